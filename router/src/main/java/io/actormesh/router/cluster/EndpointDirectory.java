@@ -62,6 +62,7 @@ public final class EndpointDirectory {
   private BiFunction<NodeId, String, String> exclusions = (node, service) -> "";
   private CallerLocality callerLocality = CallerLocality.UNKNOWN;
   private boolean usesStartingNodes;
+  private Set<String> statefulServices = Set.of();
 
   /**
    * Creates a directory from an initial registry snapshot.
@@ -186,6 +187,14 @@ public final class EndpointDirectory {
     accept(latest);
   }
 
+  /**
+   * Declares services as keyed or singletons before the registry lists them. Must be called before
+   * their routes are requested.
+   */
+  public synchronized void declareStateful(Set<String> services) {
+    statefulServices = Set.copyOf(services);
+  }
+
   /** Sets the source of the endpoints in other clusters. */
   public void setRemoteEndpoints(RemoteEndpoints endpoints) {
     remote = endpoints;
@@ -204,17 +213,22 @@ public final class EndpointDirectory {
   }
 
   private synchronized ServiceRoute addRoute(String service) {
-    ServiceRoute route =
-        routes.computeIfAbsent(
-            service,
-            name ->
-                new ServiceRoute(
-                    name,
-                    balancers,
-                    outlierDetectorFactory.apply(name),
-                    settingsProvider.apply(name),
-                    (cluster, target) -> remote.of(cluster, target)));
+    ServiceRoute route = routes.computeIfAbsent(service, this::newRoute);
     refresh(route, TrackRecord.WARM);
+    return route;
+  }
+
+  private ServiceRoute newRoute(String service) {
+    ServiceRoute route =
+        new ServiceRoute(
+            service,
+            balancers,
+            outlierDetectorFactory.apply(service),
+            settingsProvider.apply(service),
+            (cluster, target) -> remote.of(cluster, target));
+    if (statefulServices.contains(service)) {
+      route.assumeStateful();
+    }
     return route;
   }
 

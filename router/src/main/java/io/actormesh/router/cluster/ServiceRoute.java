@@ -297,6 +297,12 @@ public final class ServiceRoute {
     return snapshot.partitionPicker() != null;
   }
 
+  /** Treats the service as keyed or a singleton until its endpoints show otherwise. */
+  void assumeStateful() {
+    stateful = true;
+    publish(endpoints(), isSingleton());
+  }
+
   void publish(EndpointSet endpoints, boolean isSingleton) {
     snapshot = newSnapshot(snapshot.settings(), snapshot.balancing(), endpoints, isSingleton);
     for (Runnable task = changeListeners.poll(); task != null; task = changeListeners.poll()) {

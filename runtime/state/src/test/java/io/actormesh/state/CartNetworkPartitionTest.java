@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import org.apache.pekko.cluster.Cluster;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -85,9 +86,12 @@ class CartNetworkPartitionTest {
     awaitAllCartsServed(load);
 
     mesh.network().partition(nodes.subList(0, 3), nodes.subList(3, 5));
-    await().atMost(TIMEOUT).until(() -> mesh.nodes().size() == 3);
+    await()
+        .atMost(TIMEOUT)
+        .until(() -> Cluster.get(nodes.get(0).system()).state().members().size() == 3);
     awaitAllCartsServed(load);
     mesh.network().heal();
+    await().atMost(TIMEOUT).until(() -> mesh.nodes().size() == 3);
     mesh.start();
     mesh.start();
     awaitRebalanced(nodes.get(0));

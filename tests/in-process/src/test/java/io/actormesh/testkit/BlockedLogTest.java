@@ -76,6 +76,7 @@ class BlockedLogTest {
 
       await().atMost(30, SECONDS).untilAsserted(() -> assertThat(runningOn(owner)).isEmpty());
       await().atMost(30, SECONDS).until(() -> RUNNING.stream().anyMatch(BlockedLogTest::isSingle));
+      mesh.network().heal();
       assertThat(isolated.whenTerminated()).succeedsWithin(40, SECONDS);
       assertThat(output.blocked.getCount()).isZero();
     }

@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import io.actormesh.runtime.controller.PolicyChange;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.test.UnusedPorts;
-import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -15,14 +14,13 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.Address;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests a node that joins while too many nodes are unreachable to read the policies from a
+ * Tests a node that starts while too many nodes are unreachable to read the policies from a
  * majority.
  */
 @Tag("extended")
@@ -34,12 +32,10 @@ class LateNodeTest {
   private static final String CONFIG =
       """
       actormesh.cluster.split-brain.stable-after = 300 s
-      actormesh.policies.tell-after = 1 s
-      pekko.cluster.allow-weakly-up-members = 500 ms
       """;
 
   @Test
-  void nodeIsNotReadyWithoutPoliciesAndReportsUnreachableNodes() throws Exception {
+  void nodeServesWithThePoliciesOfItsPeerAndReportsTheMissingMajority() throws Exception {
     AtomicInteger adminPort = new AtomicInteger();
     try (MeshCluster mesh =
         MeshCluster.builder()
@@ -51,32 +47,26 @@ class LateNodeTest {
       change(mesh.node(0), "deadline = 3 s");
       List<Address> unreachable =
           List.of(MembershipViews.address(mesh.node(1)), MembershipViews.address(mesh.node(2)));
-      List<String> hostPorts =
-          unreachable.stream().map(each -> "127.0.0.1:" + each.port().get()).toList();
       mesh.node(1).kill().toCompletableFuture().get(20, SECONDS);
       mesh.node(2).kill().toCompletableFuture().get(20, SECONDS);
 
       adminPort.set(UnusedPorts.next());
-      CompletableFuture<MeshNode> late = CompletableFuture.supplyAsync(mesh::start);
-      await()
-          .atMost(TIMEOUT)
-          .ignoreException(ConnectException.class)
-          // Wait until the readiness report lists every unreachable node. The report may first
-          // state only that the policies have not arrived, because the nodes are marked unreachable
-          // later and at different times.
-          .until(
-              () -> readiness(adminPort.get()),
-              text -> hostPorts.stream().allMatch(text::contains));
-      assertThat(readiness(adminPort.get()))
-          .startsWith("503")
-          .contains("a majority of the 4 nodes", "Unreachable nodes")
-          .doesNotContain("@");
-      assertThat(late).isNotDone();
+      MeshNode late = mesh.start();
+
+      assertThat(late.policies().of("greeter").current().operation("greet").deadline())
+          .hasSeconds(3);
+      assertThat(readiness(adminPort.get())).startsWith("200").contains("no majority");
 
       unreachable.forEach(address -> MembershipViews.down(mesh.node(0), address));
-      assertThat(late.get(30, SECONDS).policies().of("greeter").current().operation("greet"))
-          .satisfies(greet -> assertThat(greet.deadline()).hasSeconds(3));
-      assertThat(readiness(adminPort.get())).startsWith("200").doesNotContain("mesh's policies");
+      mesh.awaitMembers(2);
+      await()
+          .atMost(TIMEOUT)
+          .untilAsserted(
+              () ->
+                  assertThat(readiness(adminPort.get()))
+                      .startsWith("200")
+                      .doesNotContain("no majority"));
+      change(late, "deadline = 4 s");
     }
   }
 

@@ -10,6 +10,7 @@ import io.actormesh.runtime.node.MeshNodeBuilder;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.apache.pekko.cluster.Cluster;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -99,17 +100,21 @@ class MeshNetworkTest {
   }
 
   @Test
-  void minorityTerminatesAndMajorityKeepsServing(MeshCluster mesh) throws Exception {
-    MeshNode isolated = mesh.node(2);
+  void bothSidesKeepServingAndTheMinorityTerminatesWhenItLearnsOfItsRemoval(MeshCluster mesh)
+      throws Exception {
+    List<MeshNode> nodes = mesh.nodes();
+    MeshNode isolated = nodes.get(2);
 
     mesh.network().isolate(isolated);
 
     await()
         .atMost(Duration.ofSeconds(30))
-        .until(() -> isolated.whenTerminated().toCompletableFuture().isDone());
-    for (MeshNode node : List.of(mesh.node(0), mesh.node(1))) {
+        .until(() -> Cluster.get(nodes.get(0).system()).state().members().size() == 2);
+    for (MeshNode node : nodes) {
       assertThat(greet(node)).contains("Ann");
     }
+    mesh.network().heal();
+    assertThat(isolated.whenTerminated()).succeedsWithin(Duration.ofSeconds(30));
   }
 
   @Test

@@ -9,12 +9,13 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
- * A node that can host the {@link Beacon} singleton with its fencing token, and hosts entities that
- * reply with their identity.
+ * A node that can host the {@link Beacon} singleton with its fencing token, and hosts entities and
+ * a stateless service that reply with their identity.
  */
 public final class BeaconNode {
 
   private static final ServiceContract<Command> CELLS = ServiceContract.of("cell", Command.class);
+  private static final ServiceContract<Command> PAGES = ServiceContract.of("page", Command.class);
 
   sealed interface Command {}
 
@@ -29,6 +30,8 @@ public final class BeaconNode {
         .host(CELLS, Placement.keyed("cell"), cell -> entity(Identity.create(0)))
         .expose(Beacon.CONTRACT)
         .expose(CELLS, http -> http.post("/cells/{cell}", Identify.class))
+        .host(PAGES, () -> entity(Identity.create(0)))
+        .expose(PAGES, http -> http.post("/pages/{cell}", Identify.class))
         .start();
   }
 

@@ -45,7 +45,7 @@ final class Http implements PersistentConnection {
 
   static Response post(URI uri, String body) throws IOException {
     try (Http connection = new Http(uri)) {
-      return connection.send("POST", uri.getPath(), body);
+      return connection.send("POST", target(uri), body);
     }
   }
 

@@ -94,22 +94,26 @@ class PartitionTest {
 
   @Test
   @Order(1)
-  void isolatedFirstSeedDownsItselfFormsNoSecondMeshAndRejoinsWhenHealed(JvmMesh mesh)
+  void isolatedFirstSeedStaysReadyFormsNoSecondMeshAndRejoinsWhenHealed(JvmMesh mesh)
       throws Exception {
     JvmNode seed = nodes.get(0);
     List<JvmNode> majority = allBut(seed);
 
     mesh.network().isolate(seed);
-    assertThat(seed.awaitEnd(TIMEOUT)).isEqualTo(REMOVED_EXIT_CODE);
-    assertThat(seed.log()).contains("This node is downing itself", REMOVED);
+    await().atMost(TIMEOUT).untilAsserted(() -> assertMembers(majority));
+    await().atMost(TIMEOUT).until(() -> seed.log().contains("has no majority"));
+    assertThat(seed.ready()).isTrue();
+    seed.kill9();
+    seed.awaitEnd(TIMEOUT);
 
     JvmNode restarted = restart(mesh, seed);
     await().atMost(TIMEOUT).until(() -> restarted.log().contains("Not forming a new mesh"));
-    await().atMost(TIMEOUT).untilAsserted(() -> assertMembers(majority));
-    assertThat(restarted.ready()).isFalse();
+    restarted.awaitReady(TIMEOUT);
+    assertThat(Http.post(restarted.uri(Beacons.SINGLETON), "{}").body())
+        .contains("MESH-NO-MAJORITY");
+    assertMembers(majority);
 
     mesh.network().heal();
-    restarted.awaitReady(TIMEOUT);
     awaitWholeMesh();
     assertThat(restarted.log()).doesNotContain("No existing mesh found");
   }

@@ -23,6 +23,18 @@ tests:
         exp_samples:
           - { labels: '{alertname="ActormeshCallsFailing"}', value: 1 }
 
+  - name: missing majority
+    interval: 30s
+    input_series:
+      - { series: 'mesh_cluster_majority{job="a", instance="n1"}', values: 1x10 0x30 }
+      - { series: 'mesh_cluster_majority{job="a", instance="n2"}', values: 1x40 }
+      - { series: 'mesh_cluster_majority{job="healed", instance="n1"}', values: 1x10 0 0 1x28 }
+    promql_expr_test:
+      - expr: group by (alertname, job) (max_over_time(ALERTS{alertstate="firing"}[1h]))
+        eval_time: 20m
+        exp_samples:
+          - { labels: '{alertname="ActormeshNoMajority", job="a"}', value: 1 }
+
   - name: denied service
     interval: 30s
     input_series:

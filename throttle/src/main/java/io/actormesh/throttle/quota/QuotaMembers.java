@@ -9,8 +9,10 @@ import java.util.Set;
  * @param self the name of this node
  * @param reachable the reachable nodes, including this node
  * @param unreachable the unreachable nodes, which may still be serving calls
+ * @param minSize the minimum number of equal shares, which accounts for nodes that are not listed
  */
-public record QuotaMembers(String self, List<String> reachable, Set<String> unreachable) {
+public record QuotaMembers(
+    String self, List<String> reachable, Set<String> unreachable, int minSize) {
 
   public QuotaMembers {
     reachable = List.copyOf(reachable);
@@ -21,14 +23,30 @@ public record QuotaMembers(String self, List<String> reachable, Set<String> unre
     }
   }
 
+  /** Creates a membership in which all nodes are listed. */
+  public QuotaMembers(String self, List<String> reachable, Set<String> unreachable) {
+    this(self, reachable, unreachable, 1);
+  }
+
+  /**
+   * Returns a copy for a node without a majority. The reachable nodes share at most half of each
+   * quota, because a majority that they know nothing about may be using it too.
+   *
+   * @param knownSize the last known number of members, or 0 if it is unknown
+   */
+  public QuotaMembers withoutMajority(int knownSize) {
+    return new QuotaMembers(
+        self, reachable, unreachable, Math.max(knownSize, 2 * reachable.size()));
+  }
+
   /** Returns the membership of a single-node cluster. */
   public static QuotaMembers singleNode(String self) {
     return new QuotaMembers(self, List.of(self), Set.of());
   }
 
-  /** Returns the total number of nodes. */
+  /** Returns the number of equal shares. */
   int size() {
-    return reachable.size() + unreachable.size();
+    return Math.max(minSize, reachable.size() + unreachable.size());
   }
 
   /**

@@ -27,7 +27,8 @@ import java.util.function.Consumer;
  *   <li>A node that receives no new lease keeps its current rate for {@link #LEASE_DURATION} and
  *       then reverts to its equal share.
  *   <li>During a network partition, as reported by {@link QuotaMembers}, each side divides only the
- *       sum of its own nodes' equal shares. The total therefore stays within the limit.
+ *       sum of its own nodes' equal shares. The total therefore stays within the limit until one
+ *       side removes the other; see {@link QuotaMembers#withoutMajority}.
  *   <li>The equal share of a failed node is released when the node is removed from the cluster. Its
  *       lease is released after {@link #LEASE_DURATION}.
  *   <li>If a coordinator fails, another node starts a new account for the key within two ticks.

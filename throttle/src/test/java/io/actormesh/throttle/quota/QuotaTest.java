@@ -16,6 +16,8 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.DoubleRange;
 import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class QuotaTest {
 
@@ -154,5 +156,24 @@ class QuotaTest {
       double even = total / shares.length;
       assertThat(shares[i]).isGreaterThan(Math.min(demands[i], even) - 1e-6);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 30", "2, 30", "3, 20", "5, 12"})
+  void nodeWithoutMajorityKeepsItsShare(int knownSize, int perSecond) {
+    QuotaNode node = singleNode();
+    node.members(QuotaMembers.singleNode("a").withoutMajority(knownSize), 0);
+    Rate rate = new Rate(60, Duration.ofSeconds(1), 30);
+    Quota quota = node.quota("shop/calls", "calls", rate);
+    StreamQuota stream = node.streamQuota("partner", rate, warning -> {}, 0);
+    for (long now = 0; now < 600 * SECOND; now += SECOND / 100) {
+      var unusedCall = quota.tryAcquire(1, Work.ONE, now);
+      var unusedElement = stream.tryAcquire(Work.ONE, now);
+      if (now % (SECOND / 10) == 0) {
+        assertThat(node.tick(now)).isEmpty();
+      }
+    }
+    assertThat(quota.admitted() / 600.0).isCloseTo(perSecond, within(0.5));
+    assertThat(stream.granted() / 600.0).isCloseTo(perSecond, within(0.5));
   }
 }

@@ -74,11 +74,24 @@ public final class AttemptHistory {
   public void recordFailure(CallAttempt<?> attempt, AttemptFailure failure, long nowNanos) {
     lastFailure = failure;
     backedOff = false;
-    if (failure.evidence() == Failover.Evidence.LEAVING) {
+    if (failure.evidence() == Failover.Evidence.LEAVING
+        || isNewlyUnreachable(attempt.endpoint(), failure)) {
       reroutedAttempts++;
     }
     addTried(attempt.endpoint(), failure.evidence().isTransient());
     addFailed(attempt, failure.code(), failure.started(), nowNanos);
+  }
+
+  /**
+   * Returns whether the call's first attempt on an endpoint of this mesh could not be sent. Such an
+   * attempt does not count toward {@code max-attempts}, so that the call finds a surviving host
+   * however many have just crashed.
+   */
+  private boolean isNewlyUnreachable(Endpoint endpoint, AttemptFailure failure) {
+    return failure.evidence() == Failover.Evidence.UNSENT
+        && failure.code() == FailureCode.ENDPOINT_LOST
+        && endpoint.link() == null
+        && failed.stream().noneMatch(earlier -> earlier.endpoint().equals(endpoint.label()));
   }
 
   /** Records a hedge that is still in flight when its call fails. */

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -83,13 +84,25 @@ public record ClientEnvironment(
    * @param routes returns the route for a service name
    * @param links returns the link to an endpoint's node
    * @param quotas this node's state of the cluster-wide quotas
+   * @param lacksMajority a fast test of whether this node has no majority
    * @hidden
    */
   public record Routing(
       Function<String, ServiceRoute> routes,
       Function<Endpoint, Link> links,
       Policies policies,
-      QuotaNode quotas) {}
+      QuotaNode quotas,
+      BooleanSupplier lacksMajority) {
+
+    /** Creates the dependencies of a node that is not part of a cluster. */
+    public Routing(
+        Function<String, ServiceRoute> routes,
+        Function<Endpoint, Link> links,
+        Policies policies,
+        QuotaNode quotas) {
+      this(routes, links, policies, quotas, () -> false);
+    }
+  }
 
   /**
    * The dependencies for encoding messages.

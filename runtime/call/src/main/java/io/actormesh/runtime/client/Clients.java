@@ -322,7 +322,7 @@ public final class Clients implements AutoCloseable {
         new RetryBudget(environment.node().timers().nowNanos()),
         new WaitingCalls(
             environment.routing().routes().apply(service),
-            new RelocationWait(throttle),
+            new RelocationWait(throttle, new MajorityCheck(environment.routing())),
             new ReadinessWait(throttle),
             environment.node().timers(),
             holders));

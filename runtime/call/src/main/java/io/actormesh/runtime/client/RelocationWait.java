@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The rule for calls to a singleton or keyed service whose target is moving to another node or
  * being replaced. The target is expected to become available again, so calls wait until their
- * deadline.
+ * deadline, unless the {@link MajorityCheck} rejects them.
  */
 final class RelocationWait implements EndpointWaitRule {
 
@@ -28,9 +28,11 @@ final class RelocationWait implements EndpointWaitRule {
   private static final long RESEND_DELAY_NANOS = Duration.ofSeconds(1).toNanos();
 
   private final Supplier<Throttle> throttle;
+  private final MajorityCheck majority;
 
-  RelocationWait(Supplier<Throttle> throttle) {
+  RelocationWait(Supplier<Throttle> throttle, MajorityCheck majority) {
     this.throttle = throttle;
+    this.majority = majority;
   }
 
   @Override
@@ -62,6 +64,10 @@ final class RelocationWait implements EndpointWaitRule {
 
   @Override
   public boolean canResume(Waiter waiter, EndpointSet endpoints, long now) {
+    if (majority.rejects(waiter.call())) {
+      // The resumed call fails before its next pick, unless the majority has returned by then.
+      return true;
+    }
     for (Endpoint endpoint : endpoints.endpoints()) {
       boolean tried = waiter.call().tried(endpoint);
       boolean mayResend =
@@ -99,6 +105,8 @@ final class RelocationWait implements EndpointWaitRule {
           message,
           RETRY_AFTER,
           new LimitReached("throttle.moving-calls", limit, false));
+    } else if (majority.lacksMajority()) {
+      majority.fail(call);
     } else {
       call.fail(FailureCode.MOVING, Started.NO, describeMove(call, endpoints), RETRY_AFTER);
     }

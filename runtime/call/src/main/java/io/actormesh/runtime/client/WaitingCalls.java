@@ -240,7 +240,9 @@ public final class WaitingCalls {
       Waiter waiter, EndpointWaitRule rule, EndpointSet endpoints, long now) {
     if (isCompletedOrExpired(waiter, now)) {
       rule.fail(waiter.call(), endpoints, EndpointWaitRule.FailureReason.DEADLINE);
-    } else if (rule.canResume(waiter, endpoints, now)) {
+    } else if (rule.canResume(waiter, endpoints, now)
+        || !rule.shouldGiveUp(waiter, endpoints, now)) {
+      // If the reason for dequeuing the call no longer applies, its next pick queues it again.
       rule.resume(waiter.call());
       waiter.onResume().accept(waiter.call());
     } else {

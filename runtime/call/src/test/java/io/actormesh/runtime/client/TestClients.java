@@ -11,6 +11,7 @@ import io.actormesh.membership.NodeId;
 import io.actormesh.membership.NodeState;
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.membership.ServiceEntry;
+import io.actormesh.router.Endpoint;
 import io.actormesh.router.balance.Balancers;
 import io.actormesh.router.cluster.EndpointDirectory;
 import io.actormesh.router.resilience.EjectionListener;
@@ -24,6 +25,7 @@ import io.actormesh.runtime.client.layer.CallLayers;
 import io.actormesh.runtime.codec.Codecs;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.link.InboundCall;
+import io.actormesh.runtime.link.Link;
 import io.actormesh.runtime.link.LoadReport;
 import io.actormesh.runtime.link.LocalLink;
 import io.actormesh.runtime.link.Refusal;
@@ -82,6 +84,14 @@ public final class TestClients implements AutoCloseable {
   private Consumer<InboundCall> service = call -> complete(call, Optional.empty());
   private long version;
 
+  /** Whether the node has no majority. */
+  boolean lacksMajority;
+
+  private boolean singleton;
+
+  /** The link that replaces the working link to an endpoint, if any. */
+  Function<Endpoint, Optional<Link>> brokenLinks = endpoint -> Optional.empty();
+
   /**
    * Creates the clients with a new virtual clock.
    *
@@ -128,9 +138,10 @@ public final class TestClients implements AutoCloseable {
                 new ClientEnvironment.Node("home", time, random, faults, LOCAL_GROUP::equals),
                 new ClientEnvironment.Routing(
                     directory::route,
-                    endpoint -> link,
+                    endpoint -> brokenLinks.apply(endpoint).orElse(link),
                     configured,
-                    new QuotaNode("home", time.nowNanos())),
+                    new QuotaNode("home", time.nowNanos()),
+                    () -> lacksMajority),
                 new ClientEnvironment.Encoding(
                     Codecs::named,
                     UnpooledByteBufAllocator.DEFAULT,
@@ -142,6 +153,13 @@ public final class TestClients implements AutoCloseable {
                 new ClientEnvironment.Futures(Runnable::run, Runnable::run, 1),
                 new ClientEnvironment.Observation(
                     metrics, replyTo -> Optional.empty(), overloadPropagation, tap, null)));
+  }
+
+  /** Declares the service as a singleton. */
+  TestClients singleton() {
+    singleton = true;
+    directory.declareStateful(Set.of("errands"));
+    return this;
   }
 
   /** Replaces the service's instances with instances in the given states, numbered from 0. */
@@ -282,7 +300,7 @@ public final class TestClients implements AutoCloseable {
     Map<String, ServiceEntry> services =
         states.length == 0
             ? Map.of()
-            : Map.of("errands", new ServiceEntry("errands", "", instances, false));
+            : Map.of("errands", new ServiceEntry("errands", "", instances, singleton));
     NodeEntry entry = new NodeEntry(node, NodeState.READY, ++version, services);
     return RegistrySnapshot.of(version, SELF, Map.of(SELF, entry), Set.of(), Set.of());
   }

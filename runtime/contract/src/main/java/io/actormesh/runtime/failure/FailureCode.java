@@ -38,9 +38,9 @@ public enum FailureCode {
       "MESH-NO-MAJORITY",
       503,
       NO,
-      "The policy was not changed because a majority of nodes is unreachable.",
-      "Send the request to a node on the majority side, or wait until the cluster has recovered."
-          + " Calls are not affected."),
+      "The operation needs a majority of the nodes, which is unreachable.",
+      "Send the request to a node on the majority side, or retry when the cluster has recovered;"
+          + " meshctl check lists the missing nodes. Stateless services are not affected."),
   UNKNOWN_OPERATION(
       "MESH-UNKNOWN-OPERATION",
       404,

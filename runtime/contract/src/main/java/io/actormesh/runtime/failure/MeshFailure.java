@@ -77,7 +77,13 @@ public abstract sealed class MeshFailure extends RuntimeException
   /** Creates a failure of the subclass that corresponds to the error code in {@code detail}. */
   public static MeshFailure of(FailureDetail detail) {
     return switch (detail.code()) {
-      case NO_ROUTE, UNKNOWN_SERVICE, UNKNOWN_OPERATION, INCOMPATIBLE, MOVING, VIEW_UNAVAILABLE ->
+      case NO_ROUTE,
+          UNKNOWN_SERVICE,
+          UNKNOWN_OPERATION,
+          INCOMPATIBLE,
+          MOVING,
+          NO_MAJORITY,
+          VIEW_UNAVAILABLE ->
           new NoRoute(detail);
       case CALLER_LIMIT,
           RATE_LIMIT,
@@ -108,7 +114,6 @@ public abstract sealed class MeshFailure extends RuntimeException
       case ARGUMENT_FAILED,
           UNKNOWN_NODE,
           POLICY_CONFLICT,
-          NO_MAJORITY,
           NOT_ACCEPTABLE,
           BAD_REQUEST,
           IDEMPOTENCY_KEY_REUSED,

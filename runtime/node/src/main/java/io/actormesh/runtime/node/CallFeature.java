@@ -80,7 +80,7 @@ record CallFeature(
             plan.state().types().stream().map(StoredType::shape)));
     externals.start();
     Supplier<RegistrySnapshot> registry = membership.registry()::snapshot;
-    Runnable onMembersChanged = QuotaExchange.start(system, registry, quotas, timers);
+    Runnable onMembersChanged = QuotaExchange.start(system, membership, quotas, timers);
     var unused = membership.registry().subscribe(snapshot -> onMembersChanged.run());
     outliers.onChange(
         EvidenceExchange.start(system, registry, evidence, membership.lease()::isStarved, timers));

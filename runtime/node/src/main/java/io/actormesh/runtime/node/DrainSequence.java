@@ -4,6 +4,7 @@ import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.apache.pekko.Done;
 
 /** The order and the timeouts of the steps that stop a node's traffic before it leaves. */
 final class DrainSequence {
@@ -23,6 +24,7 @@ final class DrainSequence {
   private final DrainSteps steps;
   private final Timers timers;
   private final Duration timeout;
+  private volatile boolean mayLeave = true;
 
   DrainSequence(DrainSteps steps, Timers timers, Duration timeout) {
     this.steps = steps;
@@ -48,6 +50,36 @@ final class DrainSequence {
         // exits.
         .thenCompose(ignored -> steps.flushTelemetry())
         .thenApply(ignored -> Duration.ofNanos(timers.nowNanos() - startNanos));
+  }
+
+  void stopStatefulWork() {
+    steps.stopStatefulWork();
+  }
+
+  /** Completes the stateless calls of a node that has kept serving until its removal. */
+  CompletionStage<?> drainAfterRemoval() {
+    long deadlineNanos = timers.nowNanos() + timeout.toNanos();
+    // Only the peers that were removed too can still confirm the announcement.
+    CompletableFuture<Void> announced = steps.announce().thenRun(() -> {}).toCompletableFuture();
+    return timers
+        .completeOnTimeout(announced.exceptionally(failure -> null), null, REMOVAL_TIMEOUT)
+        .thenAcceptBoth(steps.drainIngress(), (confirmed, quiet) -> {})
+        .thenCompose(
+            done ->
+                steps
+                    .terminateIngress(remaining(deadlineNanos))
+                    .thenAcceptBoth(
+                        steps.drainStreams(remaining(deadlineNanos)), (closed, drained) -> {}))
+        .thenCompose(done -> steps.drainHost(remaining(deadlineNanos)))
+        .thenRun(steps::abort)
+        .thenCompose(
+            done ->
+                timers.completeOnTimeout(
+                    CompletableFuture.allOf(
+                        steps.deregister().toCompletableFuture(),
+                        steps.flushTelemetry().toCompletableFuture()),
+                    null,
+                    REMOVAL_TIMEOUT.multipliedBy(2)));
   }
 
   /**
@@ -83,13 +115,46 @@ final class DrainSequence {
             // of the time is reserved for the handoffs.
             .thenCompose(done -> steps.flushTells(timeLeft(deadlineNanos).dividedBy(2)));
     for (var drain : steps.featureDrains()) {
-      previous = previous.thenCompose(done -> drain.apply(remaining(deadlineNanos)));
+      previous =
+          previous
+              .thenCompose(done -> awaitSpareVote(deadlineNanos))
+              .thenCompose(
+                  spare ->
+                      spare
+                          ? drain.apply(remaining(deadlineNanos))
+                          : CompletableFuture.completedFuture(Done.getInstance()));
     }
     return previous
         .thenCompose(done -> steps.drainHost(remaining(deadlineNanos)))
         .thenRun(steps::stopShardRegions)
         // The last calls of the services may have sent more messages.
-        .thenCompose(done -> steps.flushTells(timeLeft(deadlineNanos)));
+        .thenCompose(done -> steps.flushTells(timeLeft(deadlineNanos)))
+        .thenCompose(done -> keepVoteIfNeeded(deadlineNanos));
+  }
+
+  /** Prevents the leave of a node that has not become ready, if the mesh needs its vote. */
+  CompletionStage<?> keepVoteIfNeeded() {
+    return keepVoteIfNeeded(timers.nowNanos() + timeout.toNanos());
+  }
+
+  private CompletionStage<?> keepVoteIfNeeded(long deadlineNanos) {
+    return awaitSpareVote(deadlineNanos)
+        .thenAccept(
+            spare -> {
+              if (!spare) {
+                steps.stopStatefulWork();
+                steps.stopWithoutLeaving();
+              }
+            });
+  }
+
+  /** Reserves a quarter of the time for the handoffs, which a failed member would block anyway. */
+  private CompletionStage<Boolean> awaitSpareVote(long deadlineNanos) {
+    return mayLeave
+        ? steps
+            .awaitSpareVote(remaining(deadlineNanos).multipliedBy(3).dividedBy(4))
+            .thenApply(spare -> mayLeave = spare)
+        : CompletableFuture.completedFuture(false);
   }
 
   private Duration timeLeft(long deadlineNanos) {

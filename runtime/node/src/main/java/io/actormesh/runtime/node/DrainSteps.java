@@ -47,4 +47,13 @@ interface DrainSteps {
 
   /** Stops the features and closes the clients immediately, without involving the peers. */
   void abort();
+
+  /** Stops the singletons, entities and consumers immediately, without a handoff. */
+  void stopStatefulWork();
+
+  /** Returns whether the node may leave, once its vote is not needed or the timeout has passed. */
+  CompletionStage<Boolean> awaitSpareVote(Duration timeout);
+
+  /** Keeps the node a voter of the mesh, so that its restart can restore a majority. */
+  void stopWithoutLeaving();
 }

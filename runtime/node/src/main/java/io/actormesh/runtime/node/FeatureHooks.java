@@ -19,7 +19,10 @@ import org.apache.pekko.Done;
  */
 final class FeatureHooks {
 
-  /** The phases of startup, in order. */
+  /**
+   * The phases of startup, in order. A node without a majority runs only {@link #OPENING} before it
+   * is ready, and the other phases after its join.
+   */
   enum Phase {
     /** The node has joined the cluster. */
     JOINED,

@@ -57,4 +57,8 @@ record Hosting<C>(
   static Optional<Hosting<?>> find(List<Hosting<?>> hostings, String service) {
     return hostings.stream().filter(each -> each.contract().name().equals(service)).findFirst();
   }
+
+  boolean isStateless() {
+    return keyed().isEmpty() && !placement().isSingle();
+  }
 }

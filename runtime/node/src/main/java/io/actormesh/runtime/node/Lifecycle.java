@@ -4,6 +4,7 @@ import io.actormesh.membership.formation.JoinFailedException;
 import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.runtime.node.NodeState.Phase;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -48,7 +49,16 @@ final class Lifecycle {
     DATABASE_REJECTED
   }
 
+  /**
+   * The shutdown reason of a node that served without a majority, and then failed to start the
+   * rest.
+   */
+  enum LateStartFailed implements CoordinatedShutdown.Reason {
+    LATE_START_FAILED
+  }
+
   private final NodeParts parts;
+  private final RestartTurn restartTurn;
   private final NodeState state;
   private final DrainSequence sequence;
   private final ConsulRegistrations registrations;
@@ -58,6 +68,7 @@ final class Lifecycle {
 
   Lifecycle(NodeParts parts, FeatureHooks hooks, ConsulRegistrations registrations) {
     this.parts = parts;
+    this.restartTurn = new RestartTurn(parts.membership(), parts.timers());
     this.state = parts.state();
     this.sequence =
         new DrainSequence(
@@ -149,6 +160,16 @@ final class Lifecycle {
     var unused = shutDown(DatabaseRejected.DATABASE_REJECTED);
   }
 
+  /** Drains and stops the node, because a step of its startup has failed after a late join. */
+  void onLateStartFailure(Throwable cause) {
+    ExitLogLine.logAfter(
+        "Node " + parts.name() + " terminated because it failed to complete its startup. " + cause,
+        terminated);
+    LOG.error(
+        "Node {} is shutting down because it failed to complete its startup", parts.name(), cause);
+    var unused = shutDown(LateStartFailed.LATE_START_FAILED);
+  }
+
   /** Drains and stops the node like {@link #drainAndStop}, but never exits the JVM. */
   CompletionStage<Done> close() {
     return shutDown(Closed.CLOSED);
@@ -195,6 +216,19 @@ final class Lifecycle {
   }
 
   private CompletionStage<Done> drainOnce() {
+    if (!wasRemoved() || !state.isReady() || !parts.membership().servesWithoutMajority()) {
+      return stopTraffic();
+    }
+    sequence.stopStatefulWork();
+    List<String> services =
+        parts.plan().hostings().stream()
+            .filter(Hosting::isStateless)
+            .map(hosting -> hosting.contract().name())
+            .toList();
+    return restartTurn.await(services).thenCompose(turn -> stopTraffic());
+  }
+
+  private CompletionStage<Done> stopTraffic() {
     if (wasRemoved()) {
       stopAfterShutdown();
     }
@@ -207,7 +241,8 @@ final class Lifecycle {
     if (previous == Phase.STARTING) {
       return started
           .stopCallers()
-          .thenCombine(registrations.deregisterAll(), (done, ignored) -> done);
+          .thenCombine(registrations.deregisterAll(), (done, ignored) -> done)
+          .thenCombine(sequence.keepVoteIfNeeded(), (done, ignored) -> done);
     }
     return (wasRemoved() ? stopAfterRemoval() : drain()).exceptionally(this::onDrainFailed);
   }
@@ -244,7 +279,11 @@ final class Lifecycle {
             + parts.membership().describeLostConnections(),
         terminated);
     LOG.warn("Node {} is shutting down because it was removed from the cluster", parts.name());
-    return sequence.stopAfterRemoval().thenApply(ignored -> Done.getInstance());
+    CompletionStage<?> stopped =
+        parts.membership().servesWithoutMajority()
+            ? sequence.drainAfterRemoval()
+            : sequence.stopAfterRemoval();
+    return stopped.thenApply(ignored -> Done.getInstance());
   }
 
   private CompletionStage<Done> drain() {

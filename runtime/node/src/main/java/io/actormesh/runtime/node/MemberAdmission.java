@@ -7,7 +7,7 @@ import io.actormesh.runtime.link.MembershipGate;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** A gate that accepts links only from cluster members. */
+/** A gate that accepts links only from cluster members and their guests. */
 final class MemberAdmission implements MembershipGate {
 
   private final Supplier<Optional<Membership>> membership;
@@ -21,7 +21,7 @@ final class MemberAdmission implements MembershipGate {
     NodeId caller = new NodeId(nodeAddress, incarnation);
     return membership
         .get()
-        .map(Membership::view)
+        .map(Membership::peers)
         .map(
             view -> {
               if (view.member(caller).isPresent()) {

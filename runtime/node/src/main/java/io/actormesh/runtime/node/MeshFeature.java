@@ -68,6 +68,13 @@ record MeshFeature(
     hooks.warnings("heap", vitals::heapWarnings);
     hooks.warnings(StuckHandlerWarning.CHECK, vitals.stuckHandlers()::warnings);
     hooks.warnings("cluster", membership::warnings);
+    hooks.warnings("majority", () -> membership.missingMajority().stream().toList());
+    hooks.metrics(
+        out ->
+            out.gauge(
+                "mesh_cluster_majority",
+                "Whether this node is part of a majority of its mesh (1) or not (0).",
+                membership.view().selfMember().isPresent() && !membership.lacksMajority()));
     hooks.metrics(vitals::writeMetrics);
     tls.ifPresent(enabled -> watch(enabled.credentials(), hooks));
   }

@@ -86,8 +86,23 @@ record NodeDrainSteps(NodeParts parts, FeatureHooks hooks, ConsulRegistrations r
 
   @Override
   public void abort() {
-    hooks.removals.forEach(Runnable::run);
+    stopStatefulWork();
     parts.clients().close();
+  }
+
+  @Override
+  public void stopStatefulWork() {
+    hooks.removals.forEach(Runnable::run);
+  }
+
+  @Override
+  public CompletionStage<Boolean> awaitSpareVote(Duration timeout) {
+    return parts.membership().whenVoteIsSpare(timeout);
+  }
+
+  @Override
+  public void stopWithoutLeaving() {
+    parts.membership().stopWithoutLeaving();
   }
 
   private CompletionStage<Done> withIngress(Function<IngressPort, CompletionStage<Done>> step) {

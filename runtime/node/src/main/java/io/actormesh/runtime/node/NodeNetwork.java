@@ -1,7 +1,9 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.NodeDescriptor;
 import io.actormesh.membership.NodeEntry;
+import io.actormesh.membership.NodeId;
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.membership.cluster.ClusterTls;
 import io.actormesh.membership.cluster.Membership;
@@ -33,7 +35,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -102,6 +106,7 @@ final class NodeNetwork {
             outliers::newDetector,
             service -> plan.policies().of(service).current().route(plan.policies().groups()),
             node.timers::nowNanos);
+    endpoints.declareStateful(statefulServices(plan));
     plan.policies().onChange(endpoints::reconfigure);
     this.remoteClusters = new NodeRemoteClusters(plan, node, endpoints, accessGate, started);
     this.evidence = new CallerEvidence(endpoints);
@@ -120,8 +125,16 @@ final class NodeNetwork {
             plan.policies(),
             plan.settings().policies().directory(),
             membership.registry()::snapshot,
-            () -> members(membership),
+            () -> policyValidators(membership),
+            membership::missingMajority,
             NodeSystem.clock());
+  }
+
+  private static Set<String> statefulServices(NodePlan plan) {
+    return plan.hostings().stream()
+        .filter(hosting -> !hosting.isStateless())
+        .map(hosting -> hosting.contract().name())
+        .collect(Collectors.toSet());
   }
 
   private static Host host(NodePlan plan, NodeSystem node, AccessGate accessGate) {
@@ -200,12 +213,19 @@ final class NodeNetwork {
 
   /** Returns all nodes of the mesh, including this node. */
   List<MeshMember> members() {
-    return members(membership);
+    return members(membership, id -> true);
   }
 
-  private static List<MeshMember> members(Membership membership) {
+  /** Returns this node and the members. A guest must neither delay nor veto a policy change. */
+  private static List<MeshMember> policyValidators(Membership membership) {
+    MembershipView view = membership.view();
+    return members(membership, id -> id.equals(view.self()) || view.member(id).isPresent());
+  }
+
+  private static List<MeshMember> members(Membership membership, Predicate<NodeId> included) {
     RegistrySnapshot snapshot = membership.registry().snapshot();
     return snapshot.entries().values().stream()
+        .filter(entry -> included.test(entry.id()))
         .map(NodeEntry::node)
         .map(
             node ->

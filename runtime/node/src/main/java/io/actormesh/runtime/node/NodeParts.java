@@ -175,7 +175,11 @@ final class NodeParts {
             HedgeTimer.on(node.loops),
             node.applicationClock),
         new ClientEnvironment.Routing(
-            network.endpoints::route, network.links::linkTo, plan.policies(), quotas),
+            network.endpoints::route,
+            network.links::linkTo,
+            plan.policies(),
+            quotas,
+            network.membership::lacksMajority),
         new ClientEnvironment.Encoding(
             name -> Codecs.named(name, node.references),
             PooledByteBufAllocator.DEFAULT,

@@ -46,6 +46,7 @@ final class NodeStart {
   private final StartWithoutLogging consoleFallback = StartWithoutLogging.create();
   private final MeshNode meshNode;
   private final AtomicBoolean callable = new AtomicBoolean();
+  private final MajoritySteps majoritySteps;
   private volatile String currentStep = "";
   private volatile CompletionStage<Done> guardianEnded = new CompletableFuture<>();
 
@@ -54,6 +55,11 @@ final class NodeStart {
     this.node = assembly.parts();
     this.parts = parts;
     this.meshNode = new MeshNode(assembly);
+    this.majoritySteps =
+        new MajoritySteps(
+            node.membership().whenServingWithoutMajority(),
+            node.state()::isLeaving,
+            this::onLateFailure);
   }
 
   /**
@@ -110,18 +116,40 @@ final class NodeStart {
     Supplier<CompletionStage<Done>> awaitWarmUp = startWarmUp();
     // Open the admin port first, so that health probes get a response while the node is joining.
     return withBindTimeout(runStep("open the admin port", assembly.admin()::open))
-        .thenCompose(open -> runStep("join the mesh", this::join))
-        .thenCompose(joined -> runPhase(Phase.JOINED))
-        .thenCompose(done -> runPhase(Phase.HOSTING))
-        .thenCompose(done -> runPhase(Phase.HOSTED))
+        .thenCompose(
+            open ->
+                majoritySteps.run(
+                    () ->
+                        runStep("join the mesh", this::join)
+                            .thenCompose(joined -> runPhase(Phase.JOINED))))
+        .thenCompose(joined -> joined ? hostAll() : hostStateless())
+        .thenCompose(done -> majoritySteps.run(() -> runPhase(Phase.HOSTED)))
         .thenCompose(done -> startGuardian())
         .thenCompose(done -> runPhase(Phase.OPENING))
         .thenCompose(done -> awaitContainer())
         .thenCompose(done -> runStep("warm up", awaitWarmUp))
-        .thenCompose(done -> runStep("verify the state database", this::awaitVerifiedDatabase))
+        .thenCompose(
+            done ->
+                majoritySteps.run(
+                    () -> runStep("verify the state database", this::awaitVerifiedDatabase)))
         .thenCompose(done -> runStep("announce readiness", this::publishReady))
         .thenCompose(done -> enterCallablePhase())
         .thenApply(done -> becomeReady());
+  }
+
+  private CompletionStage<Boolean> hostAll() {
+    return runPhase(Phase.HOSTING).thenApply(hosted -> true);
+  }
+
+  private CompletionStage<Boolean> hostStateless() {
+    LOG.warn("Node {} is starting its stateless services without a majority", node.name());
+    return runStep("load the policies of the reachable nodes", node.controller()::catchUpWithPeers)
+        .thenCompose(done -> runStep("start the stateless services", node.hosting()::hostStateless))
+        .thenCompose(done -> majoritySteps.run(this::hostAll));
+  }
+
+  private void onLateFailure(Throwable failure) {
+    assembly.lifecycle().onLateStartFailure(StartFailures.unwrap(failure));
   }
 
   private CompletionStage<?> runPhase(Phase phase) {
@@ -225,7 +253,7 @@ final class NodeStart {
 
   private CompletionStage<?> enterCallablePhase() {
     return callable.compareAndSet(false, true)
-        ? runPhase(Phase.CALLABLE)
+        ? majoritySteps.run(() -> runPhase(Phase.CALLABLE))
         : CompletableFuture.completedFuture(Done.getInstance());
   }
 
@@ -247,7 +275,7 @@ final class NodeStart {
     return node.membership()
         .registry()
         .publish(entry -> HostedEntries.withReadyDescriptor(entry, descriptor))
-        .thenApply(confirmed -> Done.getInstance());
+        .thenCombine(node.membership().becomeVoter(), (confirmed, voter) -> Done.getInstance());
   }
 
   private Done becomeReady() {

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.apache.pekko.Done;
 
 /**
@@ -27,6 +28,7 @@ final class PlannedServices {
   private final Registry registry;
   private final Function<Hosting<?>, CompletionStage<Done>> starter;
   private final BooleanSupplier leaving;
+  private final Set<Hosting<?>> selected = ConcurrentHashMap.newKeySet();
   private final Set<Hosting<?>> deferred = ConcurrentHashMap.newKeySet();
 
   /**
@@ -47,13 +49,15 @@ final class PlannedServices {
   }
 
   /**
-   * Starts the services sequentially. Each service is announced to the peers as soon as it has
-   * started.
+   * Starts the selected services sequentially, unless an earlier call has selected them. Each
+   * service is announced to the peers as soon as it has started.
    */
-  CompletionStage<Done> host() {
+  CompletionStage<Done> host(Predicate<Hosting<?>> selection) {
     CompletionStage<Done> all = CompletableFuture.completedFuture(Done.getInstance());
     for (Hosting<?> hosting : planned) {
-      all = all.thenCompose(ignored -> hostOrDefer(hosting));
+      if (selection.test(hosting) && selected.add(hosting)) {
+        all = all.thenCompose(ignored -> hostOrDefer(hosting));
+      }
     }
     return all.thenApply(
         hosted -> {

@@ -63,7 +63,12 @@ final class ServiceHosting {
    * the partitions of the keyed services have been allocated.
    */
   CompletionStage<Done> hostPlanned() {
-    return planned.host().thenCompose(hosted -> durable.keyed.whenAllocated());
+    return planned.host(any -> true).thenCompose(hosted -> durable.keyed.whenAllocated());
+  }
+
+  /** Starts the configured services that need no majority. */
+  CompletionStage<Done> hostStateless() {
+    return planned.host(Hosting::isStateless);
   }
 
   /** Returns the services that were declared when the node was built. */

@@ -49,7 +49,7 @@ final class SystemConfig {
    */
   static Config of(NodePlan plan, Config cluster, Duration drainTimeout) {
     SystemConfig config = new SystemConfig(plan);
-    config.configureShutdown(drainTimeout);
+    config.configureShutdown(drainTimeout.plus(RestartTurn.TIMEOUT));
     config.configureCluster();
     return ConfigFactory.parseMap(config.values, "actormesh node settings")
         .withFallback(plan.state().persistenceConfig(plan.settings()))
@@ -78,6 +78,7 @@ final class SystemConfig {
     override(Lifecycle.FailedStart.class, "exit-jvm", false);
     override(Lifecycle.Closed.class, "exit-jvm", false);
     override(Lifecycle.GuardianFailed.class, "exit-code", 1);
+    override(Lifecycle.LateStartFailed.class, "exit-code", 1);
     override(Lifecycle.DatabaseRejected.class, "exit-code", 1);
     // Pekko uses daemon threads, so that a stuck actor system cannot prevent the JVM from exiting.
     // ProcessHold keeps the JVM alive while the node runs.
@@ -110,7 +111,7 @@ final class SystemConfig {
     if (!StoreFeature.verifiedServices(plan).isEmpty()) {
       roles.add(StoreVerifier.ROLE);
     }
-    roles.add(LeaseProtocol.ROLE);
+    roles.addAll(LeaseProtocol.ROLES);
     values.put(ROLES, roles);
   }
 

@@ -20,6 +20,7 @@ class DrainSequenceTest {
       new DrainSequence(new SlowSteps(), time, Duration.ofSeconds(10));
   private boolean consulResponds = true;
   private boolean ingressIsIdle;
+  private boolean voteIsSpare = true;
 
   @Test
   void stepsRunInOrderAndGetOneSecondEachAfterTheDrainTimeout() {
@@ -72,6 +73,33 @@ class DrainSequenceTest {
     time.advance(Duration.ofMillis(1_999));
     assertThat(stopped).isNotDone();
     time.advance(Duration.ofMillis(1));
+    assertThat(stopped).isCompleted();
+  }
+
+  @Test
+  void nodeWhoseVoteIsNeededCompletesItsCallsButDoesNotLeave() {
+    voteIsSpare = false;
+    var unused = sequence.drain();
+
+    time.advance(Duration.ofMinutes(1));
+
+    assertThat(log)
+        .noneMatch(step -> step.contains("hand off"))
+        .containsSubsequence(
+            "10 s: drain host within 1 s",
+            "11 s: stop stateful work",
+            "11 s: stop without leaving");
+  }
+
+  @Test
+  void removedNodeThatKeptServingCompletesItsCallsBeforeItClosesItsClients() {
+    ingressIsIdle = true;
+    CompletionStage<?> stopped = sequence.drainAfterRemoval();
+
+    time.advance(Duration.ofMinutes(1));
+
+    assertThat(log)
+        .containsSubsequence("0 s: drain ingress", "0 s: drain host within 10 s", "10 s: abort");
     assertThat(stopped).isCompleted();
   }
 
@@ -139,6 +167,21 @@ class DrainSequenceTest {
     @Override
     public void abort() {
       record("abort");
+    }
+
+    @Override
+    public void stopStatefulWork() {
+      record("stop stateful work");
+    }
+
+    @Override
+    public CompletionStage<Boolean> awaitSpareVote(Duration timeout) {
+      return CompletableFuture.completedFuture(voteIsSpare);
+    }
+
+    @Override
+    public void stopWithoutLeaving() {
+      record("stop without leaving");
     }
 
     private CompletionStage<Done> instant(String step) {

@@ -5,7 +5,9 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
@@ -25,6 +27,7 @@ final class PendingPolicyChanges {
   private final TimerScheduler<PolicyKeeper.Command> timers;
   private final ActorRef<PolicyWriter.Command> writer;
   private final ActorRef<PolicyKeeper.Command> self;
+  private final Supplier<Optional<String>> missingMajority;
   private final Map<Long, CompletableFuture<PolicyOutcome>> pending = new HashMap<>();
   private long lastRequestId;
 
@@ -37,23 +40,37 @@ final class PendingPolicyChanges {
   PendingPolicyChanges(
       TimerScheduler<PolicyKeeper.Command> timers,
       ActorRef<PolicyWriter.Command> writer,
-      ActorRef<PolicyKeeper.Command> self) {
+      ActorRef<PolicyKeeper.Command> self,
+      Supplier<Optional<String>> missingMajority) {
     this.timers = timers;
     this.writer = writer;
     this.self = self;
+    this.missingMajority = missingMajority;
   }
 
   void add(PolicyChange change, CompletableFuture<PolicyOutcome> outcome) {
+    Optional<String> cause = missingMajority.get();
+    if (cause.isPresent()) {
+      outcome.complete(unavailable("The policy was not changed. " + cause.get()));
+      return;
+    }
     long number = ++lastRequestId;
     PolicyMessage.Wanted request = new PolicyMessage.Wanted(number, change, self);
     pending.put(number, outcome);
-    send(request);
+    writer.tell(request);
     timers.startTimerWithFixedDelay(resendTimerKey(number), new Resend(request), RESEND_INTERVAL);
     timers.startSingleTimer(number, new TimedOut(number), change.patience().plus(WRITER_TIMEOUT));
   }
 
-  void send(PolicyMessage.Wanted request) {
-    writer.tell(request);
+  /** Resends an unacknowledged request, or fails it if this node has since lost its majority. */
+  void resend(PolicyMessage.Wanted request) {
+    Optional<String> cause = missingMajority.get();
+    if (cause.isPresent()) {
+      String reason = "The policy writer did not respond. The change may still take effect. ";
+      complete(request.number(), unavailable(reason + cause.get()));
+    } else {
+      writer.tell(request);
+    }
   }
 
   /** Stops resending a request after the writer has acknowledged it. */
@@ -69,7 +86,7 @@ final class PendingPolicyChanges {
             : "The policy writer received the change but did not report the outcome in time. If the"
                 + " writer's node has crashed, wait until that node has been removed from the mesh,"
                 + " check the policy's revision, and retry if necessary.";
-    complete(number, PolicyOutcome.rejected(Status.UNAVAILABLE, 0, List.of(reason)));
+    complete(number, unavailable(reason));
   }
 
   void complete(long number, PolicyOutcome outcome) {
@@ -83,5 +100,9 @@ final class PendingPolicyChanges {
 
   private static String resendTimerKey(long number) {
     return "again " + number;
+  }
+
+  private static PolicyOutcome unavailable(String reason) {
+    return PolicyOutcome.rejected(Status.UNAVAILABLE, 0, List.of(reason));
   }
 }

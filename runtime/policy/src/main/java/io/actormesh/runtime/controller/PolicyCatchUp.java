@@ -14,20 +14,25 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.ClusterEvent.CurrentClusterState;
 import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.typed.Cluster;
+import org.jspecify.annotations.Nullable;
 
-/** Waits until a joining node has received the mesh's policies. */
+/** Waits until a starting node has received the mesh's policies. */
 final class PolicyCatchUp {
 
   private static final NonBlockingLogger LOG = NonBlockingLogger.of(PolicyCatchUp.class);
 
   private final ActorSystem<?> system;
   private final CompletableFuture<Done> caughtUp = new CompletableFuture<>();
+  private final CompletableFuture<Done> majorityRead = new CompletableFuture<>();
   private volatile boolean overdue;
-  private volatile boolean majorityRead;
   private volatile List<String> blockers = List.of();
+
+  /** The peers that have not responded, or null unless this node starts without a majority. */
+  private volatile @Nullable List<String> pendingPeers;
 
   PolicyCatchUp(ActorSystem<?> system) {
     this.system = system;
+    var unused = system.getWhenTerminated().whenComplete((done, failure) -> onTerminated());
   }
 
   /**
@@ -40,8 +45,30 @@ final class PolicyCatchUp {
 
   /** Records that all policies have been read from a majority of the nodes. */
   void onMajorityRead() {
-    majorityRead = true;
+    majorityRead.complete(Done.getInstance());
     completeIfReady();
+  }
+
+  boolean hasReadMajority() {
+    return majorityRead.isDone() && !majorityRead.isCompletedExceptionally();
+  }
+
+  /** Returns a stage that completes after both {@link #caughtUp} and the majority read. */
+  CompletionStage<Done> caughtUpWithMajority() {
+    return caughtUp.thenCompose(done -> majorityRead);
+  }
+
+  /** Sets the addresses of the reachable peers whose policies have not arrived yet. */
+  void setPendingPeers(List<String> addresses) {
+    if (!addresses.equals(pendingPeers)) {
+      pendingPeers = List.copyOf(addresses);
+      completeIfReady();
+    }
+  }
+
+  private boolean hasPolicies() {
+    List<String> peers = pendingPeers;
+    return hasReadMajority() || (peers != null && peers.isEmpty());
   }
 
   /**
@@ -59,7 +86,7 @@ final class PolicyCatchUp {
   }
 
   private void completeIfReady() {
-    if (majorityRead && !caughtUp.isDone()) {
+    if (hasPolicies() && !caughtUp.isDone()) {
       blockers.forEach(blocker -> LOG.error("This node is not ready: {}", blocker));
       if (blockers.isEmpty()) {
         caughtUp.complete(Done.getInstance());
@@ -75,14 +102,13 @@ final class PolicyCatchUp {
             .scheduleOnce(
                 delay, this::warnOverdue, system.dispatchers().lookup(PolicyController.DISPATCHER));
     var unusedTimer = caughtUp.whenComplete((done, failure) -> warningTimer.cancel());
-    var unusedEnd =
-        system
-            .getWhenTerminated()
-            .whenComplete(
-                (done, failure) ->
-                    caughtUp.completeExceptionally(
-                        new IllegalStateException(
-                            "The node terminated before it received the mesh's policies.")));
+  }
+
+  private void onTerminated() {
+    var failure =
+        new IllegalStateException("The node terminated before it received the mesh's policies.");
+    caughtUp.completeExceptionally(failure);
+    majorityRead.completeExceptionally(failure);
   }
 
   private void warnOverdue() {
@@ -95,13 +121,19 @@ final class PolicyCatchUp {
    * warning delay has elapsed or the problem requires operator action.
    */
   Optional<String> notReadyReason() {
-    if (majorityRead && !caughtUp.isDone() && !blockers.isEmpty()) {
+    if (hasPolicies() && !caughtUp.isDone() && !blockers.isEmpty()) {
       return Optional.of(String.join(" ", blockers));
     }
     return overdue && !caughtUp.isDone() ? Optional.of(describeWait()) : Optional.empty();
   }
 
   private String describeWait() {
+    List<String> peers = pendingPeers;
+    if (peers != null && !peers.isEmpty()) {
+      return "Waiting to read the mesh's policies from reachable nodes that have not responded: "
+          + String.join(", ", peers)
+          + ".";
+    }
     CurrentClusterState mesh = Cluster.get(system).state();
     String unreachable =
         mesh.getUnreachable().stream()

@@ -42,7 +42,10 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class PolicyController implements MeshPolicies {
 
-  private static final String NAME = "actormesh-policies";
+  static final String NAME = "actormesh-policies";
+
+  /** The delay after which a node reports the peers that have not sent their policies. */
+  private static final Duration PEER_WARNING_DELAY = Duration.ofSeconds(5);
 
   /** The interval at which a node retries policy files that it could not read or write. */
   private static final Duration FILE_RETRY_INTERVAL = Duration.ofSeconds(5);
@@ -62,6 +65,7 @@ public final class PolicyController implements MeshPolicies {
       ConfiguredPolicies policies,
       Optional<Path> directory,
       Supplier<RegistrySnapshot> mesh,
+      Supplier<Optional<String>> missingMajority,
       PolicyKeepers keepers,
       ActorRef<PolicyWriter.Command> writer) {
     this.catchUp = new PolicyCatchUp(system);
@@ -75,6 +79,7 @@ public final class PolicyController implements MeshPolicies {
             writer,
             catchUp,
             mesh,
+            missingMajority,
             FILE_RETRY_INTERVAL,
             changed -> state = changed);
     this.keeper =
@@ -91,7 +96,8 @@ public final class PolicyController implements MeshPolicies {
    * @param directory the directory for this node's copies of the policies, which survive a restart
    *     of the whole mesh; if empty, no copies are stored
    * @param mesh supplies the current registry snapshot
-   * @param nodes supplies all nodes of the mesh, including this node
+   * @param nodes supplies the nodes that validate a change, including this node
+   * @param missingMajority supplies the reason why this node has no majority, if it has none
    * @param clock the source of the timestamps in the revision history
    */
   public static PolicyController start(
@@ -100,6 +106,7 @@ public final class PolicyController implements MeshPolicies {
       Optional<Path> directory,
       Supplier<RegistrySnapshot> mesh,
       Supplier<List<MeshMember>> nodes,
+      Supplier<Optional<String>> missingMajority,
       InstantSource clock) {
     PeerActors<PolicyKeeper.Command> peers = new PeerActors<>(system, NAME);
     PolicyKeepers keepers = new PolicyKeepers(nodes, node -> peers.at(node.address()));
@@ -114,7 +121,8 @@ public final class PolicyController implements MeshPolicies {
                         "actormesh-policy-writer")
                     .withProps(DISPATCHER)
                     .withSettings(writerSettings(system)));
-    return new PolicyController(system, policies, directory, mesh, keepers, writer);
+    return new PolicyController(
+        system, policies, directory, mesh, missingMajority, keepers, writer);
   }
 
   /** Returns the writer's settings, which are independent of the application's singletons. */
@@ -137,12 +145,27 @@ public final class PolicyController implements MeshPolicies {
    * succeeds, because the node would otherwise silently serve calls with outdated access rules and
    * limits. The stage fails if the node terminates first.
    *
+   * <p>May be called repeatedly. Once {@link #catchUpWithPeers} has completed, the wait no longer
+   * affects {@link #notReadyReason}.
+   *
    * @param warnAfter the delay after which the log and {@link #notReadyReason} report the reason
    *     for the wait
    */
   public CompletionStage<Done> catchUp(Duration warnAfter) {
     catchUp.warnAfter(warnAfter);
     keeper.tell(new PolicyKeeper.CatchUp());
+    return catchUp.caughtUpWithMajority();
+  }
+
+  /**
+   * Reads the policies from every reachable peer in the registry, for a starting node that has no
+   * majority. The stage completes when all of them have responded and this node can enforce the
+   * policies, or when {@link #catchUp} completes. The node keeps exchanging policies with its peers
+   * until it has read them from a majority.
+   */
+  public CompletionStage<Done> catchUpWithPeers() {
+    catchUp.warnAfter(PEER_WARNING_DELAY);
+    keeper.tell(new PolicyKeeper.Exchange());
     return catchUp.caughtUp();
   }
 

@@ -2,6 +2,7 @@ package io.actormesh.runtime.controller;
 
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.membership.pekko.MeshReplicator;
+import io.actormesh.membership.registry.PeerActors;
 import io.actormesh.runtime.policy.ConfiguredPolicies;
 import java.io.IOException;
 import java.time.Duration;
@@ -22,7 +23,9 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.cluster.ddata.LWWMap;
+import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.util.ByteString;
 
 /** The actor on each node that stores the mesh's policies and applies them. */
@@ -35,9 +38,14 @@ final class PolicyKeeper extends AbstractBehavior<PolicyKeeper.Command> {
   private final TimerScheduler<Command> timers;
   private final AppliedPolicies applied;
   private final Map<String, StoredPolicy> policies = new HashMap<>();
+  private final PolicyExchange exchange;
   private int pendingFetches;
+  private boolean readStarted;
 
   private static final String FILE_RETRY_TIMER = "files";
+  private static final String EXCHANGE_TIMER = "exchange";
+  private static final Duration EXCHANGE_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration JOIN_POLL_INTERVAL = Duration.ofMillis(100);
 
   /** A message to the keeper. */
   interface Command {}
@@ -49,6 +57,9 @@ final class PolicyKeeper extends AbstractBehavior<PolicyKeeper.Command> {
 
   /** A request to read all policies once from a majority of the nodes. */
   record CatchUp() implements Command {}
+
+  /** A request to exchange policies with the reachable peers until a majority read succeeds. */
+  record Exchange() implements Command {}
 
   private record Fetch(Set<String> names) implements Command {}
 
@@ -71,6 +82,7 @@ final class PolicyKeeper extends AbstractBehavior<PolicyKeeper.Command> {
    *     it cannot enforce
    * @param mesh supplies the registry snapshot, used to detect rules that match no endpoint or
    *     caller
+   * @param missingMajority supplies the reason why this node has no majority, if it has none
    * @param fileRetryInterval the interval at which unreadable or unwritable files are retried
    * @param stateListener receives the policies and their problems after each change
    */
@@ -82,6 +94,7 @@ final class PolicyKeeper extends AbstractBehavior<PolicyKeeper.Command> {
       ActorRef<PolicyWriter.Command> writer,
       PolicyCatchUp catchUp,
       Supplier<RegistrySnapshot> mesh,
+      Supplier<Optional<String>> missingMajority,
       Duration fileRetryInterval,
       Consumer<PolicyState> stateListener) {}
 
@@ -94,9 +107,15 @@ final class PolicyKeeper extends AbstractBehavior<PolicyKeeper.Command> {
     this.dependencies = dependencies;
     this.timers = timers;
     this.applied = new AppliedPolicies(dependencies.policies());
-    this.pending = new PendingPolicyChanges(timers, dependencies.writer(), context.getSelf());
+    this.pending =
+        new PendingPolicyChanges(
+            timers, dependencies.writer(), context.getSelf(), dependencies.missingMajority());
     this.previews = new Previews(timers, dependencies.keepers(), context.getSelf());
     this.shared = shared;
+    PeerActors<Command> peers = new PeerActors<>(context.getSystem(), PolicyController.NAME);
+    this.exchange =
+        new PolicyExchange(
+            policies, dependencies.mesh(), (address, message) -> peers.at(address).tell(message));
     dependencies.files().load().forEach(this::restore);
     publishState();
   }
@@ -122,7 +141,7 @@ final class PolicyKeeper extends AbstractBehavior<PolicyKeeper.Command> {
             Change.class, request -> handle(() -> pending.add(request.change(), request.outcome())))
         .onMessage(
             PendingPolicyChanges.Resend.class,
-            resend -> handle(() -> pending.send(resend.request())))
+            resend -> handle(() -> pending.resend(resend.request())))
         .onMessage(
             PolicyMessage.Taken.class,
             taken -> handle(() -> pending.onAcknowledged(taken.number())))
@@ -144,6 +163,10 @@ final class PolicyKeeper extends AbstractBehavior<PolicyKeeper.Command> {
         .onMessage(
             Previews.TimedOut.class, timeout -> handle(() -> previews.complete(timeout.number())))
         .onMessage(CatchUp.class, this::onCatchUp)
+        .onMessage(Exchange.class, this::onExchange)
+        .onMessage(PolicyMessage.Digest.class, this::onDigest)
+        .onMessage(
+            PolicyMessage.Revision.class, revision -> handle(() -> restore(revision.policy())))
         .onMessage(Fetch.class, this::onFetch)
         .onMessage(Fetched.class, this::onFetched)
         .onMessage(RetryFiles.class, retry -> handle(this::retryFiles))
@@ -154,7 +177,10 @@ final class PolicyKeeper extends AbstractBehavior<PolicyKeeper.Command> {
         .build();
   }
 
-  /** Applies and replicates a policy loaded from disk, unless a later revision is already known. */
+  /**
+   * Applies and replicates a policy from disk or from a peer, unless a later revision is already
+   * known.
+   */
   private void restore(StoredPolicy policy) {
     if (isNewer(policy)) {
       shared.put(policy);
@@ -276,7 +302,33 @@ final class PolicyKeeper extends AbstractBehavior<PolicyKeeper.Command> {
    * policies.
    */
   private Behavior<Command> onCatchUp(CatchUp catchUp) {
-    shared.fetchNames(Fetch::new);
+    if (Cluster.get(getContext().getSystem())
+        .selfMember()
+        .status()
+        .equals(MemberStatus.removed())) {
+      // The replicator of a node that has not joined would regard itself as a majority.
+      timers.startSingleTimer(catchUp, JOIN_POLL_INTERVAL);
+    } else if (!readStarted) {
+      readStarted = true;
+      shared.fetchNames(Fetch::new);
+    }
+    return this;
+  }
+
+  private Behavior<Command> onExchange(Exchange request) {
+    if (!dependencies.catchUp().hasReadMajority()) {
+      timers.startSingleTimer(EXCHANGE_TIMER, request, EXCHANGE_INTERVAL);
+      exchange.request();
+      dependencies.catchUp().setPendingPeers(exchange.pendingPeers());
+    }
+    return this;
+  }
+
+  private Behavior<Command> onDigest(PolicyMessage.Digest digest) {
+    exchange.onDigest(digest);
+    if (timers.isTimerActive(EXCHANGE_TIMER)) {
+      dependencies.catchUp().setPendingPeers(exchange.pendingPeers());
+    }
     return this;
   }
 

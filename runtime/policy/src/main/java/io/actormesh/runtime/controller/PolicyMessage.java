@@ -2,6 +2,7 @@ package io.actormesh.runtime.controller;
 
 import io.actormesh.membership.registry.ControlMessage;
 import java.util.List;
+import java.util.Map;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
@@ -62,4 +63,22 @@ sealed interface PolicyMessage extends ControlMessage {
       warnings = warnings == null ? List.of() : List.copyOf(warnings);
     }
   }
+
+  /**
+   * The revisions that a node has. The recipient sends a {@link Revision} for each policy of which
+   * it has a later one.
+   *
+   * @param address the cluster address of the sender
+   * @param orders the {@link StoredPolicy#order()} of each policy, by name
+   * @param request whether the recipient then responds with its own digest
+   */
+  record Digest(String address, long incarnation, Map<String, Long> orders, boolean request)
+      implements PolicyMessage, PolicyKeeper.Command {
+    public Digest {
+      orders = Map.copyOf(orders);
+    }
+  }
+
+  /** A policy that a {@link Digest} lacked. Policies are sent separately to fit the frame size. */
+  record Revision(StoredPolicy policy) implements PolicyMessage, PolicyKeeper.Command {}
 }

@@ -7,6 +7,7 @@ import io.actormesh.runtime.client.CallAttempt;
 import io.actormesh.runtime.client.CallLayer;
 import io.actormesh.runtime.client.ClientEnvironment;
 import io.actormesh.runtime.client.Hedging;
+import io.actormesh.runtime.client.MajorityCheck;
 import io.actormesh.runtime.client.NoEndpointFailure;
 import io.actormesh.runtime.codec.CodecException;
 import io.actormesh.runtime.failure.FailureCode;
@@ -24,6 +25,7 @@ sealed class AttemptLayer implements CallLayer permits FaultyAttemptLayer {
 
   private final Ticker ticker;
   private final Function<Endpoint, Link> links;
+  private final MajorityCheck majority;
   private final ByteBufAllocator buffers;
   private final boolean encodesLocalCalls;
   private final Hedging hedging;
@@ -36,14 +38,15 @@ sealed class AttemptLayer implements CallLayer permits FaultyAttemptLayer {
    */
   AttemptLayer(
       Ticker ticker,
-      Function<Endpoint, Link> links,
+      ClientEnvironment.Routing routing,
       ClientEnvironment.Encoding encoding,
       Hedging hedging,
       boolean waitForEndpoint) {
     this.hedging = hedging;
     this.waitForEndpoint = waitForEndpoint;
     this.ticker = ticker;
-    this.links = links;
+    this.links = routing.links();
+    this.majority = new MajorityCheck(routing);
     this.buffers = encoding.buffers();
     this.encodesLocalCalls = encoding.encodesLocalCalls();
   }
@@ -51,6 +54,10 @@ sealed class AttemptLayer implements CallLayer permits FaultyAttemptLayer {
   @Override
   public void enter(Call<?> call, NextLayer next) {
     if (call.idempotency != null && call.idempotency.rejectIfInvalid()) {
+      return;
+    }
+    if (majority.rejects(call)) {
+      majority.fail(call);
       return;
     }
     call.preparePick(ticker.nowNanos());

@@ -80,7 +80,7 @@ public final class CallLayers {
             // information.
             seededFaults == null
                 ? new AttemptLayer(
-                    ticker, environment.routing().links(), environment.encoding(), hedging, true)
+                    ticker, environment.routing(), environment.encoding(), hedging, true)
                 : FaultyAttemptLayer.create(environment, hedging, seededFaults)));
     return new Clients(environment, new CallPath(layers, hedging), mirroredCalls.stats(), failures);
   }
@@ -96,7 +96,7 @@ public final class CallLayers {
             new FailoverLayer(environment.node().timers(), environment.node().random()),
             new AttemptLayer(
                 environment.node().timers(),
-                environment.routing().links(),
+                environment.routing(),
                 environment.encoding(),
                 hedging,
                 false)),

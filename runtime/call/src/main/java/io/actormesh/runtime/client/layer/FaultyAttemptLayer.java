@@ -20,11 +20,7 @@ final class FaultyAttemptLayer extends AttemptLayer {
 
   private FaultyAttemptLayer(ClientEnvironment environment, Hedging hedging, FaultSource faults) {
     super(
-        environment.node().timers(),
-        environment.routing().links(),
-        environment.encoding(),
-        hedging,
-        true);
+        environment.node().timers(), environment.routing(), environment.encoding(), hedging, true);
     this.faults = faults;
   }
 

@@ -2,6 +2,7 @@ package io.actormesh.runtime.client.quota;
 
 import io.actormesh.membership.NodeId;
 import io.actormesh.membership.RegistrySnapshot;
+import io.actormesh.membership.cluster.Membership;
 import io.actormesh.membership.registry.ControlMessage;
 import io.actormesh.membership.registry.PeerActors;
 import io.actormesh.runtime.call.Ticker;
@@ -10,7 +11,6 @@ import io.actormesh.throttle.quota.QuotaMessage;
 import io.actormesh.throttle.quota.QuotaNode;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -66,42 +66,42 @@ public final class QuotaExchange extends AbstractBehavior<QuotaExchange.Command>
       implements Command, ControlMessage {}
 
   private final TimerScheduler<Command> timers;
-  private final Supplier<RegistrySnapshot> registry;
+  private final Membership membership;
   private final QuotaNode quotas;
   private final Ticker ticker;
   private final PeerActors<Command> nodes;
   private RegistrySnapshot lastSnapshot;
+  private boolean lackedMajority;
 
   private QuotaExchange(
       ActorContext<Command> context,
       TimerScheduler<Command> timers,
-      Supplier<RegistrySnapshot> registry,
+      Membership membership,
       QuotaNode quotas,
       Ticker ticker) {
     super(context);
     this.timers = timers;
-    this.registry = registry;
+    this.membership = membership;
     this.quotas = quotas;
     this.ticker = ticker;
-    this.lastSnapshot = registry.get();
+    this.lastSnapshot = membership.registry().snapshot();
     this.nodes = new PeerActors<>(context.getSystem(), NAME);
-    quotas.members(members(lastSnapshot), ticker.nowNanos());
+    applyMembers();
     updateTimer();
   }
 
   /**
    * Starts this node's exchange actor. Must be called only once per actor system.
    *
-   * @param registry supplies the current cluster members
    * @return a callback to run when the members have changed
    */
   public static Runnable start(
-      ActorSystem<?> system, Supplier<RegistrySnapshot> registry, QuotaNode quotas, Ticker ticker) {
+      ActorSystem<?> system, Membership membership, QuotaNode quotas, Ticker ticker) {
     Behavior<Command> behavior =
         Behaviors.setup(
             context ->
                 Behaviors.withTimers(
-                    timers -> new QuotaExchange(context, timers, registry, quotas, ticker)));
+                    timers -> new QuotaExchange(context, timers, membership, quotas, ticker)));
     ActorRef<Command> exchange =
         system.systemActorOf(
             Behaviors.supervise(behavior).onFailure(SupervisorStrategy.resume()), NAME, DISPATCHER);
@@ -128,7 +128,11 @@ public final class QuotaExchange extends AbstractBehavior<QuotaExchange.Command>
   }
 
   private Behavior<Command> onMessage(Envelope envelope) {
-    if (registry.get().entries().containsKey(new NodeId(envelope.node(), envelope.incarnation()))) {
+    if (membership
+        .registry()
+        .snapshot()
+        .entries()
+        .containsKey(new NodeId(envelope.node(), envelope.incarnation()))) {
       quotas.receive(envelope.node(), envelope.letter(), ticker.nowNanos());
       updateTimer();
     }
@@ -136,17 +140,33 @@ public final class QuotaExchange extends AbstractBehavior<QuotaExchange.Command>
   }
 
   private Behavior<Command> onMembersChanged() {
-    RegistrySnapshot snapshot = registry.get();
-    if (snapshot != lastSnapshot) {
-      lastSnapshot = snapshot;
-      quotas.members(members(snapshot), ticker.nowNanos());
-    }
+    refreshMembers();
+    updateTimer();
     return this;
   }
 
-  /** Runs the periodic tick only while a quota is in use. */
+  /** Applies changes of the registry and of the majority, which are independent of each other. */
+  private void refreshMembers() {
+    RegistrySnapshot snapshot = membership.registry().snapshot();
+    if (snapshot != lastSnapshot || lackedMajority || membership.lacksMajority()) {
+      lastSnapshot = snapshot;
+      applyMembers();
+    }
+  }
+
+  private void applyMembers() {
+    lackedMajority = membership.lacksMajority();
+    QuotaMembers listed = members(lastSnapshot);
+    quotas.members(
+        lackedMajority ? listed.withoutMajority(membership.knownSize()) : listed,
+        ticker.nowNanos());
+  }
+
+  /**
+   * Runs the periodic tick only while a quota is in use, or to notice the return of the majority.
+   */
   private void updateTimer() {
-    if (quotas.isIdle()) {
+    if (quotas.isIdle() && !lackedMajority) {
       timers.cancel(TimerEvent.TICK);
     } else if (!timers.isTimerActive(TimerEvent.TICK)) {
       timers.startTimerWithFixedDelay(TimerEvent.TICK, QuotaNode.TICK_INTERVAL);
@@ -154,6 +174,7 @@ public final class QuotaExchange extends AbstractBehavior<QuotaExchange.Command>
   }
 
   private Behavior<Command> onTick() {
+    refreshMembers();
     NodeId self = lastSnapshot.self();
     for (QuotaMessage message : quotas.tick(ticker.nowNanos())) {
       nodes.at(message.to()).tell(new Envelope(self.address(), self.incarnation(), message));

@@ -30,7 +30,6 @@ final class ProblemResponses {
           FailureCode.UNKNOWN_SERVICE,
           FailureCode.UNKNOWN_NODE,
           FailureCode.POLICY_CONFLICT,
-          FailureCode.NO_MAJORITY,
           FailureCode.VIEW_UNAVAILABLE,
           FailureCode.VIEW_BEHIND,
           FailureCode.NOT_FOUND,
