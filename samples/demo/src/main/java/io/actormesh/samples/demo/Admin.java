@@ -29,6 +29,13 @@ final class Admin {
     return fetch(HttpRequest.newBuilder(node.admin().resolve("/health/ready"))).isPresent();
   }
 
+  /** Returns whether a node is ready and warns that it has no majority. */
+  boolean isReadyWithoutMajority(Node node) {
+    return get(node.admin().resolve("/health/ready"))
+        .filter(page -> page.path("warnings").findValuesAsText("check").contains("majority"))
+        .isPresent();
+  }
+
   /**
    * Returns whether the given node reports the expected number of nodes, all of them reachable and
    * with every service ready.

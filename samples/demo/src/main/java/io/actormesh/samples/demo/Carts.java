@@ -56,6 +56,17 @@ record Carts(DemoMesh mesh, Node ingress) {
     return damaged;
   }
 
+  /** Sends one request each to add an item to five new carts, and returns the outcomes. */
+  Window tryToFill() {
+    Outcomes outcomes = new Outcomes();
+    try (Customer customer = new Customer(0, List.of(ingress), outcomes)) {
+      for (int number = 0; number < COUNT; number++) {
+        customer.run(ShopRequest.putInCart("visitor-" + number));
+      }
+    }
+    return outcomes.all();
+  }
+
   /** Returns the response body, or an empty {@code Optional} if the request failed. */
   private Optional<String> send(ShopRequest request) {
     try (HttpConnection connection = HttpConnection.open(ingress.http(), ShopRequest.TIMEOUT)) {

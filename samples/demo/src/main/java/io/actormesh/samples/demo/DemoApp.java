@@ -80,7 +80,11 @@ public final class DemoApp {
     scenarios.add(new PolicyScenario());
     scenarios.add(new KillScenario(nodes.get(1)));
     if (all) {
-      scenarios.addAll(List.of(new StreamScenario(), audit));
+      scenarios.add(new StreamScenario());
+    }
+    scenarios.add(new MajorityLossScenario(nodes.get(0), nodes.subList(1, FIRST_NODES)));
+    if (all) {
+      scenarios.add(audit);
     }
     scenarios.add(new DrainScenario(nodes.get(2)));
     if (all) {

@@ -31,6 +31,7 @@ record ShopRequest(
   static final int SERVICES = 9;
 
   private static final List<String> SKUS = List.of("mug", "lamp", "chair", "rug");
+  private static final int READ_PERCENT = 75;
   private static final int ONE_PIANO_IN = 20;
 
   /**
@@ -46,7 +47,15 @@ record ShopRequest(
    * Creates a random request. One in four requests places an order, and the others are read-only.
    */
   static ShopRequest random(RandomGenerator random, String orderId) {
-    int dice = random.nextInt(100);
+    return select(random.nextInt(100), random, orderId);
+  }
+
+  /** Creates a random read-only request, which involves only stateless services. */
+  static ShopRequest browse(RandomGenerator random) {
+    return select(random.nextInt(READ_PERCENT), random, "");
+  }
+
+  private static ShopRequest select(int dice, RandomGenerator random, String orderId) {
     String sku = SKUS.get(random.nextInt(SKUS.size()));
     if (dice < 35) {
       return new ShopRequest("catalog/find", "GET", "/catalog/" + sku, null, null);
@@ -58,7 +67,7 @@ record ShopRequest(
       return new ShopRequest("inventory/level", "GET", "/stock/" + sku, null, null);
     }
     int quantity = 1 + random.nextInt(3);
-    if (dice < 75) {
+    if (dice < READ_PERCENT) {
       String body = "{\"lines\":" + lines(sku, quantity) + "}";
       return new ShopRequest("pricing/quote", "POST", "/pricing/quote", body, null);
     }

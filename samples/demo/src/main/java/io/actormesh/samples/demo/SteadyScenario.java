@@ -6,7 +6,7 @@ import java.util.List;
 /** Measures latency while all nodes are running and no fault is injected. */
 final class SteadyScenario implements Scenario {
 
-  private static final Duration DURATION = Duration.ofSeconds(4);
+  private static final Duration DURATION = Duration.ofSeconds(2);
 
   private final String title;
   private final String description;

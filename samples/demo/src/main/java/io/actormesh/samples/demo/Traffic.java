@@ -25,6 +25,7 @@ final class Traffic {
   private enum Mode {
     PAUSED,
     PACED,
+    BROWSING,
     FULL_SPEED
   }
 
@@ -70,6 +71,11 @@ final class Traffic {
     resume(Mode.FULL_SPEED);
   }
 
+  /** Resumes the customers like {@link #resume()}, but they place no orders. */
+  void resumeBrowsing() {
+    resume(Mode.BROWSING);
+  }
+
   /**
    * Pauses the customers and waits for their requests in flight. Returns the outcomes of all
    * requests since the customers were last resumed.
@@ -91,16 +97,20 @@ final class Traffic {
     long offset = INTERVAL_NANOS * number / CUSTOMERS;
     try (Customer customer = new Customer(number, nodes, outcomes)) {
       while (true) {
-        if (awaitResume() == Mode.PACED) {
+        if (awaitResume() != Mode.FULL_SPEED) {
           // Each customer sends in its own recurring time slot, which spreads the requests evenly
           // over time. A customer that has missed a slot waits for the next one.
           long sinceSlot = Math.floorMod(System.nanoTime() - offset, INTERVAL_NANOS);
           TimeUnit.MILLISECONDS.sleep(
               TimeUnit.NANOSECONDS.toMillis(INTERVAL_NANOS - sinceSlot) + 1);
         }
-        if (tryStartRequest()) {
+        Mode current = tryStartRequest();
+        if (current != Mode.PAUSED) {
           try {
-            customer.run(ShopRequest.random(random, "order-" + orders.incrementAndGet()));
+            customer.run(
+                current == Mode.BROWSING
+                    ? ShopRequest.browse(random)
+                    : ShopRequest.random(random, "order-" + orders.incrementAndGet()));
           } finally {
             onRequestCompleted();
           }
@@ -118,12 +128,12 @@ final class Traffic {
     return mode;
   }
 
-  private synchronized boolean tryStartRequest() {
-    if (mode == Mode.PAUSED) {
-      return false;
+  /** Returns the current mode, and counts a request as in flight unless the mode is paused. */
+  private synchronized Mode tryStartRequest() {
+    if (mode != Mode.PAUSED) {
+      inFlight++;
     }
-    inFlight++;
-    return true;
+    return mode;
   }
 
   private synchronized void onRequestCompleted() {

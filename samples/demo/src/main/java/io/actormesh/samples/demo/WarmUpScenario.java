@@ -9,9 +9,9 @@ import java.util.List;
  * measured in requests and takes longer on a slower machine.
  */
 final class WarmUpScenario implements Scenario {
-  private static final int REQUESTS = 6_000;
-  private static final Duration MAX_DURATION = Duration.ofSeconds(30);
-  private static final Duration MEASUREMENT = Duration.ofSeconds(2);
+  private static final int REQUESTS = 3_000;
+  private static final Duration MAX_DURATION = Duration.ofSeconds(20);
+  private static final Duration MEASUREMENT = Duration.ofSeconds(1);
 
   private final String title;
   private final String jvms;
