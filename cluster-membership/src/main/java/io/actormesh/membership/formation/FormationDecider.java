@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +20,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
@@ -46,9 +44,6 @@ final class FormationDecider implements Extension {
    */
   private static final Duration SHUTDOWN_MARGIN = Duration.ofSeconds(3);
 
-  /** The time after which a node counts as unresponsive in the current round of probes. */
-  private static final Duration ROUND_TIMEOUT = Duration.ofSeconds(3);
-
   private static final Verdict CHECKING_MEMBERS =
       new Verdict.Wait("this node has not reached every member yet", false);
 
@@ -63,8 +58,7 @@ final class FormationDecider implements Extension {
   }
 
   private final Address self;
-  private final NodeProbe probe;
-  private final Timers timers;
+  private final ProbeRounds rounds;
   private final JoinCheck joinCheck;
   private final FormationPromise formationPromise = new FormationPromise();
   private final Config cluster;
@@ -77,8 +71,6 @@ final class FormationDecider implements Extension {
   private volatile @Nullable MajorityState state;
   private volatile long evaluatedAt;
   private volatile Verdict.Wait lastWait = new Verdict.Wait("", false);
-  private Map<String, ProbeResult> lastResults = Map.of();
-  private final Set<String> loggedForeignNodes = new HashSet<>();
   private Object stableView = Map.of();
   private long stableSince;
 
@@ -86,9 +78,10 @@ final class FormationDecider implements Extension {
     this.self = Cluster.get(system).selfMember().address();
     this.cluster = system.settings().config().getConfig("pekko.cluster");
     this.terms = LeaseTerms.of(system.settings().config());
-    this.probe = new NodeProbe(system);
+    NodeProbe probe = new NodeProbe(system);
     this.systemNames = new SystemNameCheck(self);
-    this.timers = Timers.of(system);
+    Timers timers = Timers.of(system);
+    this.rounds = new ProbeRounds(HostPort.of(self).toString(), this, probe, timers);
     this.joinCheck =
         new JoinCheck(
             HostPort.of(self).toString(),
@@ -143,7 +136,7 @@ final class FormationDecider implements Extension {
    * Returns whether a round of probes has been processed, and waits for one that is in progress.
    */
   synchronized boolean hasProbed() {
-    return !lastResults.isEmpty();
+    return !rounds.lastResults().isEmpty();
   }
 
   /** Returns the name that this node has in the saved member lists of the previous cluster. */
@@ -165,7 +158,7 @@ final class FormationDecider implements Extension {
    * string if none has stored an ID.
    */
   synchronized String inheritedClusterId() {
-    return lastResults.values().stream()
+    return rounds.lastResults().values().stream()
         .filter(result -> !result.clusterId().isEmpty())
         .max(Comparator.comparingLong(result -> result.known().changedAt()))
         .map(ProbeResult::clusterId)
@@ -239,15 +232,16 @@ final class FormationDecider implements Extension {
       Collection<String> listed, boolean requestsPledges) {
     FormationCandidates candidates =
         new FormationCandidates(List.copyOf(listed), List.of(), true, "", Duration.ZERO);
-    return probeAll(candidates, requestsPledges)
+    return rounds
+        .probeAll(candidates, requestsPledges)
         .thenApply(received -> recordRound(received, candidates));
   }
 
   private synchronized Map<String, ProbeResult> recordRound(
       Map<String, ProbeResult> received, FormationCandidates candidates) {
-    lastResults = hideForeignNodes(received, candidates);
-    state().onRound(lastResults);
-    return lastResults;
+    Map<String, ProbeResult> results = rounds.record(received, candidates);
+    state().onRound(results);
+    return results;
   }
 
   private CompletionStage<Verdict> checkMembers() {
@@ -265,40 +259,19 @@ final class FormationDecider implements Extension {
   }
 
   private CompletionStage<Verdict> applyRule(FormationCandidates candidates) {
-    return probeAll(candidates, false)
+    return rounds
+        .probeAll(candidates, false)
         .thenApply(results -> decide(candidates, results))
         .thenCompose(
             verdict ->
                 verdict instanceof Verdict.RequestPromises
-                    ? probeAll(candidates, true).thenApply(results -> decide(candidates, results))
+                    ? rounds
+                        .probeAll(candidates, true)
+                        .thenApply(results -> decide(candidates, results))
                     : CompletableFuture.completedFuture(verdict));
   }
 
-  private CompletionStage<Map<String, ProbeResult>> probeAll(
-      FormationCandidates candidates, boolean requestPromises) {
-    String selfAddress = HostPort.of(self).toString();
-    boolean promised = requestPromises && promise(selfAddress);
-    Map<String, CompletionStage<ProbeResult>> probes = new HashMap<>();
-    probes.put(selfAddress, CompletableFuture.completedFuture(ownResult(promised)));
-    for (String node : nodesToProbe(candidates)) {
-      probes.computeIfAbsent(
-          node, target -> probe(target, promised ? selfAddress : null, candidates));
-    }
-    CompletionStage<Map<String, ProbeResult>> all =
-        CompletableFuture.completedFuture(new HashMap<>());
-    for (Map.Entry<String, CompletionStage<ProbeResult>> probeEntry : probes.entrySet()) {
-      all =
-          all.thenCombine(
-              probeEntry.getValue(),
-              (results, result) -> {
-                results.put(probeEntry.getKey(), result);
-                return results;
-              });
-    }
-    return all;
-  }
-
-  private ProbeResult ownResult(boolean promised) {
+  ProbeResult ownResult(boolean promised) {
     boolean joined = state().view().selfMember().isPresent();
     return new ProbeResult(
         joined ? NodeStatus.MEMBER : NodeStatus.UNJOINED,
@@ -309,47 +282,6 @@ final class FormationDecider implements Extension {
         List.of(),
         joined && !clusterId.isEmpty() ? clusterId : remembered.id(),
         state().presence());
-  }
-
-  /** Probes a node for one round. A reply that is too late for the round still starts the join. */
-  private CompletionStage<ProbeResult> probe(
-      String node, @Nullable String candidate, FormationCandidates candidates) {
-    CompletableFuture<ProbeResult> result =
-        probe.probe(address(node), candidate).toCompletableFuture();
-    var unused = result.thenAccept(reply -> onResult(node, reply, candidates));
-    return timers.completeOnTimeout(
-        result.copy(), ProbeResult.of(NodeStatus.UNRESPONSIVE), ROUND_TIMEOUT);
-  }
-
-  private synchronized void onResult(
-      String node, ProbeResult result, FormationCandidates candidates) {
-    if (result.admitsJoins() && state().view().selfMember().isEmpty()) {
-      Map<String, ProbeResult> results = new HashMap<>(lastResults);
-      results.put(HostPort.of(self).toString(), ownResult(false));
-      results.put(node, result);
-      if (result.equals(hideForeignNodes(results, candidates).get(node))) {
-        joinCheck.onResult(node, result);
-      }
-    }
-  }
-
-  private Map<String, ProbeResult> hideForeignNodes(
-      Map<String, ProbeResult> results, FormationCandidates candidates) {
-    Set<String> trusted = new HashSet<>(candidates.nodes());
-    trusted.addAll(state().guests.addresses());
-    trusted.add(HostPort.of(self).toString());
-    return ForeignNodes.hide(results, trusted);
-  }
-
-  private synchronized Set<String> nodesToProbe(FormationCandidates candidates) {
-    Set<String> nodes = new HashSet<>(candidates.nodes());
-    nodes.addAll(state().guests.addresses());
-    Stream.concat(
-            Stream.of(state().keeper.current()),
-            lastResults.values().stream().map(ProbeResult::known))
-        .flatMap(KnownMesh::addresses)
-        .forEach(nodes::add);
-    return nodes;
   }
 
   /**
@@ -363,17 +295,7 @@ final class FormationDecider implements Extension {
   private synchronized Verdict decide(
       FormationCandidates candidates, Map<String, ProbeResult> received) {
     String selfAddress = HostPort.of(self).toString();
-    Map<String, ProbeResult> results = hideForeignNodes(received, candidates);
-    received.forEach(
-        (node, result) -> {
-          if (!result.equals(results.get(node)) && loggedForeignNodes.add(node)) {
-            LOG.warn(
-                "Ignoring {}: a former member had this address, but it now belongs to a node of"
-                    + " another cluster",
-                node);
-          }
-        });
-    lastResults = results;
+    Map<String, ProbeResult> results = rounds.record(received, candidates);
     systemNames.onProbes(results);
     Map<String, Object> view =
         new HashMap<>(Map.of("listed", candidates.nodes(), "unanswered", candidates.unresolved()));

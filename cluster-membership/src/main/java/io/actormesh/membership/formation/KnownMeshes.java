@@ -192,7 +192,7 @@ final class KnownMeshes {
                       known.mesh().hasVoter(member.getKey())
                           && known.mesh().name(member.getKey()).isEmpty());
     }
-    // A node with a list of its own has moved here, and the member may be running elsewhere.
+    // A node with a saved list has moved here, and the member may be running elsewhere.
     return !isMemberName(node.name()) && node.known().isEmpty();
   }
 

@@ -29,7 +29,7 @@ public final class LeaseProtocol {
   /** The cluster role of the nodes that send heartbeats, as all do since Preview 5. */
   public static final String ROLE = "actormesh-lease-2";
 
-  /** The cluster roles of this release. The second stands for probation and for recovery. */
+  /** The cluster roles of this release. The second indicates support for probation and recovery. */
   public static final List<String> ROLES = List.of(ROLE, "actormesh-lease-3");
 
   private static final long IDLE_TICK_MILLIS = 250;
@@ -217,7 +217,7 @@ public final class LeaseProtocol {
     boolean isNews =
         onOpinions(peer, Objects.requireNonNullElse(heartbeat.opinions(), Opinions.NONE), now);
     if (peer.standing != heartbeat.standing()) {
-      // The next echo tells the peer that this node's lease no longer ignores it.
+      // The peer concludes from the next echo that this node's lease no longer ignores it.
       peer.standing = heartbeat.standing();
       holder.shortenLease();
       probation.publish();

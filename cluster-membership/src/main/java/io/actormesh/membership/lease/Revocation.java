@@ -132,7 +132,7 @@ final class Revocation {
 
   /**
    * Returns whether all remaining peers have voted. A peer that had revoked this node instead would
-   * have said so with its vote, so two survivors cannot remove each other.
+   * have reported that with its vote, so two survivors cannot remove each other.
    */
   boolean isUnanimous(List<Peer> peers) {
     return peers.stream().allMatch(peer -> peer.revoked || ballots.containsKey(peer.id));
