@@ -135,7 +135,9 @@ final class FormationRule {
             .filter(node -> node.status() == NodeStatus.MEMBER)
             .map(ProbeResult::presence)
             .anyMatch(presence -> presence != null && presence.lacksMajority());
-    return new Verdict.Wait("the mesh of " + members + " has no majority", lasting);
+    List<String> missing = new KnownMeshes(nodes, Set.of(), ProbeResult::hasResponded).missing();
+    String cause = missing.isEmpty() ? "" : " without " + missing;
+    return new Verdict.Wait("the mesh of " + members + " has no majority" + cause, lasting);
   }
 
   private static Verdict decideByPrecedence(

@@ -72,6 +72,7 @@ class WithoutMajorityTest {
     assertThat(Beacons.call(replacement, PAGE).node()).isEqualTo("a");
     assertThat(Http.get(survivor.adminUri("/mesh/v1/nodes"))).contains("guest");
 
+    assertThat(Http.get(replacement.adminUri("/health/ready"))).contains("b (", "c (");
     assertThat(declareLost(replacement, "a,b").body()).contains("Node a is not lost");
     assertThat(declareLost(replacement, "x").body()).contains("Unknown node 'x'");
     assertThat(declareLost(replacement, "b,c").status()).isBetween(200, 299);
