@@ -1,10 +1,12 @@
 package io.actormesh.membership.formation;
 
 import io.actormesh.membership.MembershipException;
+import io.actormesh.membership.quorum.Majority;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Validates an operator's declaration that nodes are permanently lost. */
 final class LossDeclaration {
@@ -55,6 +57,25 @@ final class LossDeclaration {
           "It removes dead nodes by itself, so no declaration is needed.");
     }
     return lost;
+  }
+
+  /**
+   * Verifies that the responding nodes are a quorum without the lost ones.
+   *
+   * @throws MembershipException if too many other nodes are missing
+   */
+  static void requireSufficient(
+      Set<String> lost, Map<String, ProbeResult> nodes, Majority majority) {
+    Set<String> all =
+        Stream.concat(lost.stream(), KnownMeshes.declaredLost(nodes)).collect(Collectors.toSet());
+    KnownMeshes rest = new KnownMeshes(nodes, all, ProbeResult::hasResponded);
+    if (!rest.hasQuorum(majority) && !rest.missing().isEmpty()) {
+      throw new MembershipException(
+          "The mesh would still have no majority, because it also lacks the votes of "
+              + String.join(", ", rest.missing())
+              + ".",
+          "Start these nodes first, or declare them lost in the same command.");
+    }
   }
 
   private static void requireSilent(String address, String name, Map<String, ProbeResult> nodes) {

@@ -33,6 +33,7 @@ public final class Recovery {
   private final ActorSystem<?> system;
   private final FormationDecider decider;
   private final MajorityState state;
+  private final Majority majority;
   private final RecoveryRule rule;
   private final Timers timers;
   private final Supplier<Collection<String>> listed;
@@ -47,10 +48,8 @@ public final class Recovery {
     this.state = state;
     this.listed = listed;
     this.timers = Timers.of(system);
-    this.rule =
-        new RecoveryRule(
-            Majority.of(config.getConfig("pekko.cluster.split-brain-resolver")),
-            LeaseTerms.of(config));
+    this.majority = Majority.of(config.getConfig("pekko.cluster.split-brain-resolver"));
+    this.rule = new RecoveryRule(majority, LeaseTerms.of(config));
   }
 
   /**
@@ -147,7 +146,8 @@ public final class Recovery {
 
   /**
    * Declares nodes permanently lost, and returns their display names. The stage fails with {@link
-   * MembershipException} if a node is unknown or responds, or if the mesh has a majority.
+   * MembershipException} if a node is unknown or responds, or if the mesh has a majority or would
+   * still lack one.
    */
   public CompletionStage<List<String>> declareLost(Set<String> namesOrAddresses, boolean dryRun) {
     return decider
@@ -155,6 +155,7 @@ public final class Recovery {
         .thenApply(
             nodes -> {
               Map<String, String> names = LossDeclaration.resolve(namesOrAddresses, nodes);
+              LossDeclaration.requireSufficient(names.keySet(), nodes, majority);
               if (!dryRun) {
                 LOG.warn(
                     "An operator has declared these nodes permanently lost: {}", names.values());

@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Declares nodes permanently lost, so that a mesh without a majority removes them and resumes.",
       LostCommand.RISK,
-      "Fails if a node is unknown or responds, or if the mesh has a majority. Requires the 'write' role."
+      "Fails if a node is unknown or responds, or if the mesh has a majority or would still lack one. Requires the 'write' role."
     })
 final class LostCommand implements Callable<Integer> {
 
@@ -64,8 +64,7 @@ final class LostCommand implements Callable<Integer> {
     if (confirmed) {
       context.println("Declared permanently lost: " + names + ".");
       context.println(RISK);
-      context.println(
-          "The mesh resumes within seconds, unless too many other nodes are missing. Run 'meshctl check' to verify it.");
+      context.println("The mesh resumes within seconds. Run 'meshctl nodes' to verify it.");
     } else {
       context.println("Would declare permanently lost: " + names + ".");
     }
