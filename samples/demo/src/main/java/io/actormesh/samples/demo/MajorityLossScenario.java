@@ -54,6 +54,9 @@ record MajorityLossScenario(Node survivor, List<Node> victims) implements Scenar
     return new Result(
         browsing.failed() + (damaged.isEmpty() ? "; no state lost" : "; state lost"),
         List.of(
+            "In flight during the kill: "
+                + browsing.filter(outcome -> outcome.startNanos() - killed <= 0).failures().size()
+                + " requests failed.",
             "Browsing after the kill: " + sentAfter(browsing, killed).failed() + ".",
             "Carts need a majority, so " + writes.failed() + ": " + writes.failureCodes() + ".",
             "The mesh healed " + healed + " after the restart."),
