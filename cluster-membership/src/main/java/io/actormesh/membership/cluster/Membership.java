@@ -178,7 +178,7 @@ public final class Membership {
    * was a member.
    */
   public String describeLostConnections() {
-    return lostConnectionLog.describe();
+    return (recovery.describeExit().orElse("") + " " + lostConnectionLog.describe()).strip();
   }
 
   /**

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -39,6 +40,7 @@ public final class Recovery {
   private final Supplier<Collection<String>> listed;
   private final CompletableFuture<Void> majorityMissing = new CompletableFuture<>();
   private volatile boolean reported;
+  private volatile Optional<String> exitReason = Optional.empty();
 
   private Recovery(
       ActorSystem<?> system, MajorityState state, Supplier<Collection<String>> listed) {
@@ -67,6 +69,11 @@ public final class Recovery {
   /** Returns a stage that completes when this node first lacks a majority and knows its guests. */
   public CompletionStage<Void> whenMajorityMissing() {
     return majorityMissing;
+  }
+
+  /** Returns the reason as a sentence if {@link RecoveryRule} has made this node exit. */
+  public Optional<String> describeExit() {
+    return exitReason.map(reason -> "It downed itself, because " + reason + ".");
   }
 
   private void poll() {
@@ -138,6 +145,7 @@ public final class Recovery {
     if (verdict instanceof Verdict.Remove remove) {
       state.lease.removeMissing(remove.missing());
     } else if (verdict instanceof Verdict.Exit exit && !state.lease.isConfirmed()) {
+      exitReason = Optional.of(exit.reason());
       LOG.warn("This node is downing itself, because {}", exit.reason());
       Cluster cluster = Cluster.get(system);
       cluster.down(cluster.selfAddress());

@@ -78,7 +78,7 @@ final class RecoveryRule {
 
     for (ProbeResult node : responders) {
       if (supersedes(node, own, now)) {
-        return new Verdict.Exit("the mesh of " + id(node).address() + " has continued without it");
+        return new Verdict.Exit(describeSuccessor(node, own));
       }
     }
     if (nodes.values().stream().anyMatch(ProbeResult::admitsJoins)) {
@@ -160,7 +160,10 @@ final class RecoveryRule {
     // A member's standing arrives in its heartbeats, so it once had this node in its view.
     boolean knewThisNode =
         members.contains(other.id()) && own.known().hasVoter(other.id().address());
-    if (knewThisNode || (other.confirmed() && Collections.disjoint(members, other.members()))) {
+    // Until a node of the new mesh is ready, this node may be the only one that serves.
+    boolean replaced =
+        other.confirmed() && other.ready() && Collections.disjoint(members, other.members());
+    if (knewThisNode || replaced) {
       return true;
     }
     // Otherwise, gossip may only be late. If not, one of two meshes must yield for either to
@@ -170,6 +173,15 @@ final class RecoveryRule {
             .thenComparing(RecoveryRule::id);
     return wasSeenBy(node, now - terms.longestHold())
         && (other.confirmed() || age.compare(node, own) > 0);
+  }
+
+  private static String describeSuccessor(ProbeResult node, ProbeResult own) {
+    String address = id(node).address();
+    return node.clusterId().equals(own.clusterId())
+        ? "the mesh of " + address + " has continued without it"
+        : address
+            + " has started a new mesh, which this node can join only after a restart. To prevent"
+            + " this, list all nodes in the MESH_SEEDS of every node";
   }
 
   private static NodeId id(ProbeResult node) {

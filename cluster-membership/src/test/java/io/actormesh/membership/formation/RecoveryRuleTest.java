@@ -1,0 +1,62 @@
+package io.actormesh.membership.formation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.ConfigFactory;
+import io.actormesh.membership.NodeId;
+import io.actormesh.membership.formation.ProbeResult.NodeStatus;
+import io.actormesh.membership.formation.RecoveryRule.Verdict;
+import io.actormesh.membership.lease.LeaseTerms;
+import io.actormesh.membership.quorum.Majority;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+class RecoveryRuleTest {
+
+  private static final NodeId DEAD = new NodeId("h:1", 1);
+  private static final NodeId RESTARTED = new NodeId("h:1", 2);
+  private static final NodeId SURVIVOR = new NodeId("h:2", 3);
+
+  private final RecoveryRule rule =
+      new RecoveryRule(
+          Majority.of(ConfigFactory.parseString("active-strategy = keep-majority")),
+          new LeaseTerms(5_000, 7_000, 10_000, true));
+
+  @Test
+  void survivorKeepsServingWhileTheNewMeshIsStarting() {
+    assertThat(meetNewMesh(false)).isEqualTo(new Verdict.Wait());
+  }
+
+  @Test
+  void survivorThatYieldsToANewMeshNamesTheFix() {
+    assertThat(meetNewMesh(true))
+        .isInstanceOfSatisfying(
+            Verdict.Exit.class,
+            exit -> assertThat(exit.reason()).contains("h:1 has started a new mesh", "MESH_SEEDS"));
+  }
+
+  private Verdict meetNewMesh(boolean ready) {
+    ProbeResult own =
+        member("old", new Presence(SURVIVOR, false, true, true, List.of(DEAD, SURVIVOR), Set.of()));
+    ProbeResult other =
+        member("new", new Presence(RESTARTED, true, false, ready, List.of(RESTARTED), Set.of()));
+    return rule.evaluate(own, Map.of("h:1", other, "h:2", own), 0);
+  }
+
+  private static ProbeResult member(String clusterId, Presence presence) {
+    Map<String, String> names =
+        presence.members().stream().collect(Collectors.toMap(NodeId::address, NodeId::address));
+    return new ProbeResult(
+        NodeStatus.MEMBER,
+        presence.id().address(),
+        new KnownMesh(1, names),
+        false,
+        List.of(),
+        List.of(),
+        clusterId,
+        presence);
+  }
+}
