@@ -78,6 +78,9 @@ public final class ClusterConfig {
     // A handshake that times out can quarantine its peer, which then leaves the cluster. A starved
     // node needs more than Pekko's default of 20 s.
     put(artery + "advanced.handshake-timeout", "5m");
+    // Pekko's default of 6 h would quarantine the members on both sides of a long partition, so all
+    // of them would exit after its repair. The removal of a member still ends the redelivery.
+    put(artery + "advanced.give-up-system-message-after", "365d");
     // A starved node would otherwise close new connections before it gets to read them.
     put("pekko.io.tcp.register-timeout", "5m");
     // Artery repeats the handshake before a message, in case the peer has restarted. At Pekko's

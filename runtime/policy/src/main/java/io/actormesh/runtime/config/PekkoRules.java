@@ -93,6 +93,7 @@ final class PekkoRules {
     honored(DEFAULT, ARTERY, "propagate-harmless-quarantine-events");
     honored(DEFAULT, "pekko.io.tcp.", "register-timeout");
     honored(DEFAULT, ARTERY + "advanced.", "handshake-timeout", "inject-handshake-interval");
+    honored(DEFAULT, ARTERY + "advanced.", "give-up-system-message-after");
     replaced(FIXED, ARTERY + "transport", "actormesh.cluster.tls.enabled");
     replaced(UNUSED, ARTERY + "ssl", "actormesh.cluster.tls");
     honored(MERGED, ARTERY + "ssl.rotating-keys-engine.", "protocol", "enabled-algorithms");

@@ -32,6 +32,8 @@ class ClusterConfigTest {
     assertThat(config.getInt("pekko.remote.artery.bind.port")).isEqualTo(7355);
     assertThat(config.getBoolean("pekko.remote.artery.propagate-harmless-quarantine-events"))
         .isFalse();
+    assertThat(config.getDuration("pekko.remote.artery.advanced.give-up-system-message-after"))
+        .hasDays(365);
     assertThat(config.getString("pekko.cluster.downing-provider-class"))
         .endsWith("SplitBrainResolverProvider");
     assertThat(LeaseTerms.of(config)).isEqualTo(new LeaseTerms(5_000, 7_000, 10_000, true));
