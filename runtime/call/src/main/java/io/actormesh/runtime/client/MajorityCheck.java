@@ -38,6 +38,13 @@ public final class MajorityCheck {
     call.fail(FailureCode.NO_MAJORITY, Started.NO, MESSAGE, RETRY_AFTER);
   }
 
+  /** Returns the likely cause if a call finds no endpoint, or an empty string with a majority. */
+  public String explainMissingEndpoint() {
+    return lacksMajority()
+        ? "This node has no majority, so it may not know all hosts, and cannot call singletons or keyed services."
+        : "";
+  }
+
   boolean lacksMajority() {
     return lacksMajority.getAsBoolean();
   }

@@ -55,6 +55,14 @@ class MajorityCheckTest {
   }
 
   @Test
+  void callToAnUnknownServiceNamesTheMissingMajority() throws Exception {
+    assertThat(TestClients.failure(caller.call(MINUTE))).hasMessageNotContaining("majority");
+    caller.lacksMajority = true;
+    assertThat(TestClients.failure(caller.call(MINUTE)))
+        .hasMessageContainingAll("MESH-NO-ROUTE", "has no majority");
+  }
+
+  @Test
   void waitingCallFailsWhenMajorityIsLost() throws Exception {
     CompletableFuture<?> call = caller.singleton().instances(REPLACED).call(MINUTE);
     caller.advance(Duration.ofSeconds(5));

@@ -8,9 +8,9 @@ import org.apache.pekko.Done;
  * Manages the entities of one keyed service, from any node of the mesh. Thread-safe.
  *
  * <p>A returned stage fails with {@link IllegalArgumentException} if the request is invalid, and
- * with {@link IllegalStateException} if a node or the database is unavailable. It fails with {@code
- * MESH-FORBIDDEN} if an access rule of the service denies the caller. All methods are safe to
- * retry.
+ * with {@link IllegalStateException} if a node, the database or a majority of the mesh is
+ * unavailable. It fails with {@code MESH-FORBIDDEN} if an access rule of the service denies the
+ * caller. All methods are safe to retry.
  *
  * <p>To determine an entity's persistence ID, a node creates the entity's behavior and stops it
  * before recovery. The service's behavior factory therefore runs once for each method call that

@@ -19,6 +19,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
@@ -51,20 +52,29 @@ public final class RoutedEntities implements Entities {
 
   private static final Duration RETRY_DELAY = Duration.ofMillis(250);
 
+  private static final String NO_MAJORITY =
+      "MESH-NO-MAJORITY: This node cannot reach a majority of the mesh's nodes, so the request has"
+          + " not started. Retry it when a majority is back";
+
   private final ActorSystem<?> system;
   private final Supplier<RegistrySnapshot> registry;
+  private final BooleanSupplier lacksMajority;
   private final String service;
   private final Predicate<String> defersErasure;
   private final @Nullable Supplier<CallOrigin> origin;
 
   public RoutedEntities(
-      ActorSystem<?> system, Supplier<RegistrySnapshot> registry, String service) {
-    this(system, registry, service, key -> false, null);
+      ActorSystem<?> system,
+      Supplier<RegistrySnapshot> registry,
+      BooleanSupplier lacksMajority,
+      String service) {
+    this(system, registry, lacksMajority, service, key -> false, null);
   }
 
   private RoutedEntities(
       ActorSystem<?> system,
       Supplier<RegistrySnapshot> registry,
+      BooleanSupplier lacksMajority,
       String service,
       Predicate<String> defersErasure,
       @Nullable Supplier<CallOrigin> origin) {
@@ -72,6 +82,7 @@ public final class RoutedEntities implements Entities {
     this.defersErasure = defersErasure;
     this.system = system;
     this.registry = registry;
+    this.lacksMajority = lacksMajority;
     this.service = service;
   }
 
@@ -100,12 +111,12 @@ public final class RoutedEntities implements Entities {
   }
 
   RoutedEntities deferring(Predicate<String> erasure) {
-    return new RoutedEntities(system, registry, service, erasure, origin);
+    return new RoutedEntities(system, registry, lacksMajority, service, erasure, origin);
   }
 
   /** Returns a copy whose requests are subject to the service's access rules. */
   public RoutedEntities from(Supplier<CallOrigin> caller) {
-    return new RoutedEntities(system, registry, service, defersErasure, caller);
+    return new RoutedEntities(system, registry, lacksMajority, service, defersErasure, caller);
   }
 
   CompletionStage<Integer> eraseAfter(String key, String consumer, long sequenceNumber) {
@@ -133,9 +144,12 @@ public final class RoutedEntities implements Entities {
     if (problem.isPresent()) {
       return CompletableFuture.failedStage(new IllegalArgumentException(problem.get()));
     }
-    CallOrigin caller = origin == null ? null : origin.get();
     boolean needsOwner =
         action == Action.PASSIVATE || action == Action.ERASE || action == Action.RELEASE_KEYS;
+    if (lacksMajority.getAsBoolean() && (needsOwner || hostingInstances().isEmpty())) {
+      return CompletableFuture.failedStage(new IllegalStateException(NO_MAJORITY));
+    }
+    CallOrigin caller = origin == null ? null : origin.get();
     return ScopedStages.of(
             attempt(
                 needsOwner ? Optional.of(key) : Optional.empty(),
@@ -152,7 +166,8 @@ public final class RoutedEntities implements Entities {
     if (action == Action.CANCEL_REMINDER && (name.isBlank() || name.length() > 100)) {
       return Optional.of("name: '" + name + "' (expected: 1 to 100 characters)");
     }
-    if (hostingInstances().isEmpty()) {
+    // Without a majority, the hosts of a valid service may be unknown to this node.
+    if (hostingInstances().isEmpty() && !lacksMajority.getAsBoolean()) {
       return Optional.of(
           "service: "
               + service

@@ -404,7 +404,7 @@ final class NodeParts {
   }
 
   RoutedEntities entities(String service) {
-    return new RoutedEntities(system(), registry()::snapshot, service);
+    return new RoutedEntities(system(), registry()::snapshot, membership()::lacksMajority, service);
   }
 
   /** Returns the clients that identify themselves as the given caller. */

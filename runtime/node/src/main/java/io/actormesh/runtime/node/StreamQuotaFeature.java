@@ -13,7 +13,8 @@ record StreamQuotaFeature(Membership membership, QuotaNode quotas, StreamThrottl
   @Override
   public void install(FeatureHooks hooks) {
     hooks.started.addSync("stream quotas", StopPhase.CALLER, throttles, StreamThrottles::close);
-    var unused = membership.subscribe(throttles::onMembersChanged);
+    // A removed node remains among its own peers, and completes its calls with a minority's share.
+    var unused = membership.subscribe(view -> throttles.onMembersChanged(membership.peers()));
     hooks.warnings(
         "limits",
         () -> quotas.streamQuotas().stream().flatMap(quota -> quota.warnings().stream()).toList());

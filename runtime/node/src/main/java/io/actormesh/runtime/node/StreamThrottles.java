@@ -44,7 +44,7 @@ final class StreamThrottles {
     return RateLimit.flow(quota, cost, timers::nowNanos).via(killSwitch.<T>flow());
   }
 
-  /** Fails the streams as soon as the other nodes may divide this node's share among themselves. */
+  /** Fails the streams as soon as this node has left, and the other nodes divide its share. */
   void onMembersChanged(MembershipView view) {
     if (view.selfMember().filter(self -> self.status() != MemberStatus.DOWN).isPresent()) {
       joined = true;

@@ -69,7 +69,8 @@ sealed class AttemptLayer implements CallLayer permits FaultyAttemptLayer {
     } else if (waitForEndpoint && call.target.waiting().shouldWait(call)) {
       call.target.waiting().add(call, resumed -> enter(resumed, next));
     } else if (!call.endpointsExhausted()) {
-      NoEndpointFailure.fail(call, call.target.route().endpoints(), "", null);
+      NoEndpointFailure.fail(
+          call, call.target.route().endpoints(), majority.explainMissingEndpoint(), null);
     }
   }
 
