@@ -29,7 +29,8 @@ final class NodesCommand implements Callable<Integer> {
     for (JsonNode node : response.path("nodes")) {
       table.row(
           TextFormats.text(node, "name"),
-          TextFormats.text(node, "state"),
+          // The last reported state is misleading, because a minority cannot remove a dead node.
+          node.path("reachable").asBoolean(true) ? TextFormats.text(node, "state") : "UNREACHABLE",
           TextFormats.text(node, "member"),
           TextFormats.text(node, "zone"),
           TextFormats.text(node, "version"),

@@ -90,6 +90,13 @@ class MeshctlTest {
   }
 
   @Test
+  void unreachableNodeIsNotListedAsReady() {
+    node.on("GET /mesh/v1/nodes", 200, NODES.replace("\"up\"", "\"up\",\"reachable\":false"));
+
+    assertThat(node.meshctl("nodes").out()).contains("UNREACHABLE").doesNotContain("READY");
+  }
+
+  @Test
   void entitiesAreListedWithoutControlCharactersAndErased() {
     node.on(
         "GET /mesh/v1/entities/cart/keys?limit=100", 200, "{\"keys\":[\"ann\",\"b\\u001bob\"]}");
