@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The split brain settings, which decide which side survives a network partition.
+ * The split brain settings, which decide which side of a network partition removes the other.
  *
  * @param strategy {@code keep-majority}, {@code static-quorum}, {@code keep-oldest} or {@code
  *     down-all}
@@ -23,7 +23,7 @@ public record SplitBrain(
     boolean auto,
     WithoutMajority withoutMajority) {
 
-  /** The strategy in which the larger side survives. */
+  /** The strategy in which the larger side continues the mesh. */
   public static final String KEEP_MAJORITY = Majority.KEEP_MAJORITY;
 
   static final String STATIC_QUORUM = Majority.STATIC_QUORUM;
@@ -94,7 +94,10 @@ public record SplitBrain(
     return strategy.equals(KEEP_MAJORITY) || strategy.equals(STATIC_QUORUM);
   }
 
-  /** Returns settings in which the larger side survives, with the given {@code stable-after}. */
+  /**
+   * Returns settings in which the larger side continues the mesh, with the given {@code
+   * stable-after}.
+   */
   public static SplitBrain keepMajority(Duration stableAfter) {
     return new SplitBrain(KEEP_MAJORITY, stableAfter, 0, false, WithoutMajority.AUTO);
   }

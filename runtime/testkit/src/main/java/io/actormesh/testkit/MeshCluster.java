@@ -240,8 +240,8 @@ public final class MeshCluster implements ServiceClients, AutoCloseable {
    * Returns when the node has terminated. The other nodes stop sending calls to it immediately, but
    * need a few seconds to remove it from the cluster; see {@link #awaitMembers}.
    *
-   * <p>If the surviving nodes are not a majority, they would down themselves. In that case the test
-   * kit marks the killed node as down, as an operator would.
+   * <p>If the surviving nodes are not a majority, they cannot remove it. In that case the test kit
+   * marks the killed node as down, as an operator would.
    */
   public void kill(MeshNode node) {
     Address address = MembershipViews.address(node);
