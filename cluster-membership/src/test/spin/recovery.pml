@@ -18,7 +18,7 @@
  *   COUNT_NEW_MEMBER    A member counts, and can be the candidate, before all have seen it up.
  *   NO_RECOVERY_PLEDGE  A recovery needs no pledges.
  *   NO_FORMATION_PLEDGE The formation of a new mesh needs no pledges.
- *   NO_JOIN_PLEDGE      A process does not pledge to the member that downs its predecessor.
+ *   JOIN_DOWNS          A join at the same address downs the former process without a vote.
  *   JOIN_ENDS_PLEDGES   A process clears its pledges before it is up.
  *   PROBE_BEFORE_WAIT   The candidate uses a probe from before the confirmations expired.
  *   STALE_PROBE         The candidate uses a probe from before the last change of its view.
@@ -381,15 +381,14 @@ active proctype mesh() {
                IS_MEMBER(n) && KNOWS(m, n) && HAS(SENDERS(n), process[m]) && !AGREE(n, m) ->
                receiveGossip()
              }
-          :: d_step { /* A join at the same address downs the former incarnation. */
+#ifdef JOIN_DOWNS
+          :: d_step {
                events > 0 && !IS_MEMBER(n) && ADMITS(m) && HAS(ACTIVE(m), INCARNATIONS(BIT(n))) ->
                events--;
-#ifndef NO_JOIN_PLEDGE
-               pledges[n] = pledges[n] | BIT(m);
-#endif
                view[m].down = view[m].down | (ACTIVE(m) & INCARNATIONS(BIT(n)));
                onViewChanged(m)
              }
+#endif
           :: d_step { /* The process joins. At a new address, its predecessor can remain. */
                events > 0 && !IS_MEMBER(n) && ADMITS(m) ->
                events--;

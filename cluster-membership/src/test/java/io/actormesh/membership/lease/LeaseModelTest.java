@@ -82,7 +82,7 @@ class LeaseModelTest {
     "recovery, COUNT_NEW_MEMBER",
     "recovery, NO_RECOVERY_PLEDGE",
     "recovery, NO_FORMATION_PLEDGE",
-    "recovery, NO_JOIN_PLEDGE",
+    "recovery, JOIN_DOWNS",
     "recovery, JOIN_ENDS_PLEDGES",
     "recovery, PROBE_BEFORE_WAIT",
     "recovery, STALE_PROBE",
