@@ -552,10 +552,10 @@
         <artifactId>spotless-maven-plugin</artifactId>
         <configuration>
           <java>
+            <!-- This step also removes unused imports. -->
             <googleJavaFormat>
               <version>${google-java-format.version}</version>
             </googleJavaFormat>
-            <removeUnusedImports/>
             <formatAnnotations/>
           </java>
         </configuration>
