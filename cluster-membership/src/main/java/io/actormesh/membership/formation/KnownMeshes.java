@@ -168,9 +168,8 @@ final class KnownMeshes {
   }
 
   /**
-   * Returns whether a node with the former member's name is waiting to join, or a new node is
-   * waiting to join at that member's address. A member that has moved to another member's address
-   * is counted only once.
+   * Returns whether a node with the former member's name is waiting to join. A member that has
+   * moved to another member's address is counted only once.
    */
   private boolean isPresent(Map.Entry<String, String> member) {
     return isPresent(member, eligible.and(this::hasNoOpenPledge));
@@ -182,18 +181,18 @@ final class KnownMeshes {
         || nodes.values().stream().filter(node -> hasName(node, member)).anyMatch(counts);
   }
 
-  /** Returns whether the node at a member's address counts as that member despite its name. */
+  /**
+   * Returns whether the node at the address of a member without a known name counts as that member.
+   * An address never overrides a name, because the member may be running at another address.
+   */
   private boolean standsIn(ProbeResult node, Map.Entry<String, String> member) {
-    if (member.getValue().isEmpty()) {
-      return !isMemberName(node.name())
-          || newest.stream()
-              .noneMatch(
-                  known ->
-                      known.mesh().hasVoter(member.getKey())
-                          && known.mesh().name(member.getKey()).isEmpty());
-    }
-    // A node with a saved list has moved here, and the member may be running elsewhere.
-    return !isMemberName(node.name()) && node.known().isEmpty();
+    String address = member.getKey();
+    return member.getValue().isEmpty()
+        && (!isMemberName(node.name())
+            || newest.stream()
+                .noneMatch(
+                    known ->
+                        known.mesh().hasVoter(address) && known.mesh().name(address).isEmpty()));
   }
 
   /** Consults the node's own list if the other list lacks the name, as it does for a joiner. */

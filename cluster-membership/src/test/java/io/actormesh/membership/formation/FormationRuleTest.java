@@ -259,6 +259,17 @@ class FormationRuleTest {
   }
 
   @Test
+  void newNodeAtTheAddressOfAMemberDoesNotCountAsThatMember() {
+    Map<String, ProbeResult> nodes = nodes("1+ 3?", "1 2 3");
+    nodes.put(address("2"), new ProbeResult(NodeStatus.UNJOINED, "new", KnownMesh.NONE, true));
+    assertThat(rule(true).evaluate(address("1"), seeds("1 2"), nodes, LONG_TIME))
+        .isInstanceOfSatisfying(
+            Verdict.Wait.class, wait -> assertThat(wait.reason()).contains("n2 (10.0.0.1:2)"));
+    assertThat(rule(true, "n2").evaluate(address("1"), seeds("1 2"), nodes, LONG_TIME))
+        .isInstanceOf(Verdict.Form.class);
+  }
+
+  @Test
   void requiresPromisesFromAllReachableNodes() {
     Map<String, ProbeResult> nodes = nodes("1+ 2+", "");
     nodes.put(address("2"), new ProbeResult(NodeStatus.UNJOINED, "n2", KnownMesh.NONE, false));

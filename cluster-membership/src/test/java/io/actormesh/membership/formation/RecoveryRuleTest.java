@@ -13,12 +13,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RecoveryRuleTest {
 
   private static final NodeId DEAD = new NodeId("h:1", 1);
   private static final NodeId RESTARTED = new NodeId("h:1", 2);
   private static final NodeId SURVIVOR = new NodeId("h:2", 3);
+  private static final ProbeResult OWN =
+      member("old", new Presence(SURVIVOR, false, true, true, List.of(DEAD, SURVIVOR), Set.of()));
 
   private final RecoveryRule rule =
       new RecoveryRule(
@@ -38,12 +42,24 @@ class RecoveryRuleTest {
             exit -> assertThat(exit.reason()).contains("h:1 has started a new mesh", "MESH_SEEDS"));
   }
 
+  @ParameterizedTest
+  @CsvSource({"h:1, Remove", "stranger, Wait"})
+  void onlyANodeWithTheNameOfAMemberRestoresItsVote(String name, String verdict) {
+    Presence starting = new Presence(RESTARTED, false, true, true, List.of(), Set.of());
+    ProbeResult other =
+        new ProbeResult(
+            NodeStatus.UNJOINED, name, KnownMesh.NONE, true, List.of(), List.of(), "", starting);
+    Map<String, ProbeResult> nodes = Map.of("h:1", other, "h:2", OWN);
+
+    for (long now : new long[] {0, 600_000}) {
+      assertThat(rule.evaluate(OWN, nodes, now).getClass().getSimpleName()).isEqualTo(verdict);
+    }
+  }
+
   private Verdict meetNewMesh(boolean ready) {
-    ProbeResult own =
-        member("old", new Presence(SURVIVOR, false, true, true, List.of(DEAD, SURVIVOR), Set.of()));
     ProbeResult other =
         member("new", new Presence(RESTARTED, true, false, ready, List.of(RESTARTED), Set.of()));
-    return rule.evaluate(own, Map.of("h:1", other, "h:2", own), 0);
+    return rule.evaluate(OWN, Map.of("h:1", other, "h:2", OWN), 0);
   }
 
   private static ProbeResult member(String clusterId, Presence presence) {

@@ -67,7 +67,8 @@ class WithoutMajorityTest {
     JvmNode survivor = nodes.get(0);
     kill(nodes.get(1), nodes.get(2));
 
-    JvmNode replacement = mesh.start(List.of(withoutPages(node("d", 3)))).get(0);
+    // The replacement has the address of b, which must not give it the vote of b.
+    JvmNode replacement = mesh.start(List.of(withoutPages(node("d", 1)))).get(0);
     awaitNoMajority(replacement);
     assertThat(Beacons.call(replacement, PAGE).node()).isEqualTo("a");
     assertThat(Http.get(survivor.adminUri("/mesh/v1/nodes"))).contains("guest");
