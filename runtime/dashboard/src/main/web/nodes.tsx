@@ -21,6 +21,9 @@ export function Nodes({ nodes, events }: { nodes: NodeStatus[]; events: NodeEven
   const [nodeToDrain, setNodeToDrain] = useState<NodeStatus | null>(null);
   const members = new Set(nodes.filter((node) => node.node).map((node) => node.name));
   const statsByAddress = new Map(stats.data?.nodes.map((node) => [node.address, node]));
+  // A guest at a new address has the name of the dead member that it will replace.
+  const rowId = (node: NodeStatus) =>
+    nodes.some((other) => other !== node && other.name === node.name) ? `${node.name} ${node.address}` : node.name;
   return (
     <>
       <h1>Nodes</h1>
@@ -28,7 +31,7 @@ export function Nodes({ nodes, events }: { nodes: NodeStatus[]; events: NodeEven
         <Table
           label="Nodes"
           rows={nodes}
-          id={(node) => `${node.name} ${node.address}`}
+          id={rowId}
           tone={(node) => (node.tone === "bad" ? "bad" : undefined)}
           columns={[
             { name: "Node", cell: (node) => <Name node={node} /> },
