@@ -93,7 +93,8 @@ public final class MajorityState {
   }
 
   private String displayName(String address) {
-    return (keeper.names().getOrDefault(address, "") + " (" + address + ")").strip();
+    String name = keeper.names().getOrDefault(address, "");
+    return name.isEmpty() || name.equals(address) ? address : name + " (" + address + ")";
   }
 
   /** Records the verdict of a round before the join. */
