@@ -8,7 +8,7 @@ export function MissingMajority({ nodes }: { nodes: MeshNode[] }) {
   }
   return (
     <div class="notice bad" role="alert">
-      <strong>No majority: singletons, entities, consumers, views and policy changes are unavailable.</strong> Stateless services, the
+      <strong>No majority: singletons, entities, consumers, topics and policy changes are unavailable.</strong> Stateless services, the
       ingress and proxy routes keep working.
       <div>{warning.reason}</div>
       <div>

@@ -1,5 +1,6 @@
 package io.actormesh.state;
 
+import com.zaxxer.hikari.HikariConfig;
 import io.actormesh.runtime.config.StateSettings;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -30,6 +31,8 @@ final class Connections {
   private static final Map<String, String> MARIADB =
       Map.of("connectTimeout", "2000", "socketTimeout", "10000");
 
+  private static final int CONNECT_TIMEOUT_MILLIS = 2000;
+
   private Connections() {}
 
   /** Returns the properties for {@link StateDriver}, without the user and password. */
@@ -44,6 +47,23 @@ final class Connections {
         .passwordFile()
         .ifPresent(file -> properties.put(StateDriver.PASSWORD_FILE, file.toString()));
     return properties;
+  }
+
+  /** Returns the configuration of a pool that opens connections only on demand. */
+  static HikariConfig lazyPool(String name, String storeId, String url, StateSettings settings) {
+    HikariConfig pool = new HikariConfig();
+    pool.setPoolName(name);
+    pool.setJdbcUrl(StateDriver.wrap(storeId, url));
+    pool.setDriverClassName(StateDriver.class.getName());
+    pool.setUsername(settings.user());
+    pool.setPassword(settings.password());
+    pool.setMaximumPoolSize(settings.connections());
+    pool.setMinimumIdle(0);
+    pool.setConnectionTimeout(CONNECT_TIMEOUT_MILLIS);
+    // Do not fail if the database is unreachable, because it may start later than the node.
+    pool.setInitializationFailTimeout(-1);
+    properties(Database.of(url).orElseThrow(), settings).forEach(pool::addDataSourceProperty);
+    return pool;
   }
 
   /** Opens an unpooled connection. */

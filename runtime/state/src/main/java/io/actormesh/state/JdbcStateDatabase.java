@@ -17,6 +17,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.persistence.Persistence;
 import org.apache.pekko.persistence.jdbc.db.SlickDatabase;
@@ -52,17 +53,35 @@ final class JdbcStateDatabase implements StateDatabase {
   private volatile boolean verified;
 
   JdbcStateDatabase(ActorSystem<?> system, String storeId, String url, StateSettings settings) {
+    this(
+        system,
+        storeId,
+        url,
+        settings,
+        ((HikariCPJdbcDataSource) slick(system).database().source()).ds(),
+        slick(system).profile()::quoteIdentifier);
+  }
+
+  /**
+   * Creates an instance that uses another pool.
+   *
+   * @param quote quotes an identifier as the plugin does
+   */
+  JdbcStateDatabase(
+      ActorSystem<?> system,
+      String storeId,
+      String url,
+      StateSettings settings,
+      HikariDataSource pool,
+      UnaryOperator<String> quote) {
     Config config = system.settings().config();
-    SlickDatabase slick =
-        ((SlickExtensionImpl) SlickExtension.get(system.classicSystem()))
-            .database(config.getConfig("jdbc-journal"));
     this.system = system;
     this.settings = settings;
     this.markers = JdbcStoreMarkers.of(storeId);
     this.database = Database.of(url).orElseThrow();
     this.tables = new Tables(url, settings);
-    this.entities = new EntityTables(config, database, slick.profile()::quoteIdentifier);
-    this.pool = ((HikariCPJdbcDataSource) slick.database().source()).ds();
+    this.entities = new EntityTables(config, database, quote);
+    this.pool = pool;
     this.journal = ConsumerSchema.journal(config);
     this.consumerErasure =
         new ConsumerErasure(new ConsumerTables(database, journal, settings), journal);
@@ -74,6 +93,11 @@ final class JdbcStateDatabase implements StateDatabase {
         new JdbcViewStore(
             system.classicSystem(), pool, database, settings, tables, journal, positions);
     this.meshJournal = usesMeshJournal(config);
+  }
+
+  private static SlickDatabase slick(ActorSystem<?> system) {
+    return ((SlickExtensionImpl) SlickExtension.get(system.classicSystem()))
+        .database(system.settings().config().getConfig("jdbc-journal"));
   }
 
   private static boolean usesMeshJournal(Config config) {

@@ -2,6 +2,8 @@ package io.actormesh.state;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import com.zaxxer.hikari.HikariConfig;
+import com.zaxxer.hikari.HikariDataSource;
 import io.actormesh.runtime.config.StateSettings;
 import io.actormesh.runtime.state.IdempotencyStore;
 import io.actormesh.runtime.state.ReminderStore;
@@ -45,6 +47,11 @@ public final class JdbcStateStore implements StateStore {
    * node, and leaves connections available for recovering actors.
    */
   private static final int CONNECTIONS_PER_WRITER = 10;
+
+  /**
+   * The shortest idle timeout that HikariCP accepts. The pool is unused once its node has joined.
+   */
+  private static final long UNVERIFIED_IDLE_MILLIS = 10_000;
 
   /** The ID by which the connection pools of this store find its markers. */
   private final String id = UUID.randomUUID().toString();
@@ -165,6 +172,22 @@ public final class JdbcStateStore implements StateStore {
   @Override
   public StateDatabase database(ActorSystem<?> system, StateSettings settings) {
     return new JdbcStateDatabase(system, id, url(settings), settings);
+  }
+
+  @Override
+  public StateDatabase unverifiedDatabase(ActorSystem<?> system, StateSettings settings) {
+    // No markers are registered under this ID, so the driver does not verify the connections.
+    String unverified = id + "-unverified";
+    HikariConfig config =
+        Connections.lazyPool("actormesh-view-reads", unverified, url(settings), settings);
+    config.setIdleTimeout(UNVERIFIED_IDLE_MILLIS);
+    if (Database.of(url(settings)).orElseThrow() == Database.POSTGRESQL) {
+      config.setConnectionInitSql(PostgresSession.INIT_SQL);
+    }
+    HikariDataSource pool = new HikariDataSource(config);
+    var unused = system.getWhenTerminated().thenRun(pool::close);
+    return new JdbcStateDatabase(
+        system, unverified, url(settings), settings, pool, ViewSchema::quote);
   }
 
   @Override

@@ -52,7 +52,6 @@ final class ReminderTable implements ReminderStore {
           + " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)";
 
   private static final int MAX_CONNECTIONS = 4;
-  private static final int CONNECT_TIMEOUT_MILLIS = 2000;
 
   private final String storeId;
   private final Database database;
@@ -67,18 +66,8 @@ final class ReminderTable implements ReminderStore {
   /** Creates a reminder table whose pool opens connections only on demand. */
   static ReminderTable of(String storeId, String url, StateSettings settings) {
     Database database = Database.of(url).orElseThrow();
-    HikariConfig pool = new HikariConfig();
-    pool.setPoolName("actormesh-reminders");
-    pool.setJdbcUrl(StateDriver.wrap(storeId, url));
-    pool.setDriverClassName(StateDriver.class.getName());
-    pool.setUsername(settings.user());
-    pool.setPassword(settings.password());
+    HikariConfig pool = Connections.lazyPool("actormesh-reminders", storeId, url, settings);
     pool.setMaximumPoolSize(Math.min(MAX_CONNECTIONS, settings.connections()));
-    pool.setMinimumIdle(0);
-    pool.setConnectionTimeout(CONNECT_TIMEOUT_MILLIS);
-    // Do not fail if the database is unreachable, because it may start later than the node.
-    pool.setInitializationFailTimeout(-1);
-    Connections.properties(database, settings).forEach(pool::addDataSourceProperty);
     if (database == Database.POSTGRESQL) {
       // Do not cache query plans, because a plan created for an empty table may use the wrong
       // index.

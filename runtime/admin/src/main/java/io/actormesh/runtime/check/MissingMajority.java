@@ -16,7 +16,7 @@ final class MissingMajority {
 
   private static final String IMPACT =
       " Stateless services, the ingress and proxy routes keep working there, with the last policies."
-          + " Singletons, entities, consumers, views and policy changes are unavailable.";
+          + " Singletons, entities, consumers, topics and policy changes are unavailable.";
 
   private static final String RESTORE_NODES =
       "Restart the missing nodes or repair the network, and the mesh resumes automatically."

@@ -47,6 +47,12 @@ public interface StateStore {
   StateDatabase database(ActorSystem<?> system, StateSettings settings);
 
   /**
+   * Returns access through a separate pool that does not depend on {@link StoreMarkers#trust}, and
+   * must be used only for reading. The pool keeps no idle connections, and closes with the system.
+   */
+  StateDatabase unverifiedDatabase(ActorSystem<?> system, StateSettings settings);
+
+  /**
    * Returns the markers of this node, without accessing the database. From this call on, the
    * store's connection pools depend on {@link StoreMarkers#trust}.
    *

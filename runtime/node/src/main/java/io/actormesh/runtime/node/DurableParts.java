@@ -12,8 +12,6 @@ import io.actormesh.runtime.durable.store.StoreVerifier;
 import io.actormesh.runtime.events.consumer.NodeConsumers;
 import io.actormesh.runtime.events.delivery.DeliveryEnvironment;
 import io.actormesh.runtime.keyed.KeyedDefinition;
-import io.actormesh.runtime.state.StateDatabase;
-import io.actormesh.runtime.state.StoreUnavailableException;
 import io.actormesh.runtime.view.LocalViews;
 import java.util.List;
 import java.util.Optional;
@@ -95,7 +93,8 @@ final class DurableParts {
             plan.views(),
             service -> Hosting.find(plan.hostings(), service).isPresent(),
             new LocalViews.Environment(
-                this::database,
+                new ViewDatabase(
+                    node, persistence, network.membership.whenServingWithoutMajority()),
                 consumers,
                 system.timers,
                 system.applicationClock,
@@ -117,15 +116,5 @@ final class DurableParts {
         hosting.stored(),
         key -> hosting.create(clientsOf.apply(name), key),
         key -> hosting.create(new ProbeClients(clientsOf.apply(name), system.ignoreRef()), key));
-  }
-
-  private StateDatabase database() {
-    return persistence
-        .health()
-        .database()
-        .orElseThrow(
-            () ->
-                new StoreUnavailableException(
-                    "The node has not opened its database yet", new IllegalStateException()));
   }
 }
