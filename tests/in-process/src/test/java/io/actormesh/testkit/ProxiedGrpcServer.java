@@ -80,6 +80,15 @@ final class ProxiedGrpcServer {
         if (path.endsWith("/Blocked")) {
           // This stream is not counted, because Netty does not close a channel with unread frames.
           context.channel().config().setAutoRead(false);
+          // Closing the stream releases those frames.
+          context
+              .channel()
+              .parent()
+              .closeFuture()
+              .addListener(
+                  closed -> {
+                    var unused = context.close();
+                  });
         } else {
           openStreams.incrementAndGet();
           context.channel().closeFuture().addListener(closed -> openStreams.decrementAndGet());
