@@ -111,7 +111,7 @@ public final class Membership {
     // The registry subscribes first, so that it is notified of a membership change before any other
     // listener.
     guests.peers().subscribe(registry::onMembersChanged);
-    view.subscribe(guests::onView);
+    view.subscribe(majority::onView);
     sizeMonitor =
         new ClusterSizeMonitor(
             resolver.getDuration("stable-after"),

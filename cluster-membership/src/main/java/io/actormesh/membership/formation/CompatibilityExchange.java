@@ -71,7 +71,8 @@ public final class CompatibilityExchange {
                     view.self(),
                     guest,
                     recovers,
-                    recovers ? decider.name() : decider.memberName()),
+                    recovers ? decider.name() : decider.memberName(),
+                    state.lease.isConfirmed() ? state.downed.at(address) : null),
             timeout)
         .thenApply(
             reply -> {
@@ -92,7 +93,7 @@ public final class CompatibilityExchange {
             node,
             replyTo ->
                 new Introductions.Who(
-                    replyTo, null, self, holdMillis, false, null, null, false, false, null))
+                    replyTo, null, self, holdMillis, false, null, null, false, false, null, null))
         .thenApply(reply -> reply.vouches() == null || reply.vouches());
   }
 

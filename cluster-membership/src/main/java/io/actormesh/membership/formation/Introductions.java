@@ -32,6 +32,8 @@ final class Introductions {
    * @param recovers whether the candidate is a member that wants to recover its running mesh, and
    *     needs a saved pledge
    * @param name the name of the sender
+   * @param downed the member at the recipient's address that the sender's majority has downed, or
+   *     null
    */
   record Who(
       ActorRef<Introduced> replyTo,
@@ -43,7 +45,8 @@ final class Introductions {
       @Nullable NodeId from,
       boolean guest,
       boolean recovers,
-      @Nullable String name)
+      @Nullable String name,
+      @Nullable NodeId downed)
       implements Message {}
 
   /**

@@ -3,6 +3,7 @@ package io.actormesh.membership.formation;
 import io.actormesh.membership.Member;
 import io.actormesh.membership.MemberStatus;
 import io.actormesh.membership.MembershipView;
+import io.actormesh.membership.NodeId;
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.membership.lease.MajorityLease;
 import io.actormesh.runtime.time.Timers;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
@@ -24,6 +26,10 @@ public final class MajorityState {
   final MajorityLease lease;
   final Guests guests;
   final KnownMeshKeeper keeper;
+  final DownedMembers downed = new DownedMembers();
+
+  /** The first node that has reported the removal of this node. */
+  final CompletableFuture<NodeId> removedBy = new CompletableFuture<>();
 
   /** The nodes that an operator has declared lost, until this node has a majority. */
   final Set<String> lost = ConcurrentHashMap.newKeySet();
@@ -108,6 +114,12 @@ public final class MajorityState {
     } else {
       waitingSince = NOT_WAITING;
     }
+  }
+
+  /** Applies a new view of the members. */
+  public void onView(MembershipView next) {
+    guests.onView(next);
+    downed.onView(next);
   }
 
   void onConfirmed() {

@@ -59,6 +59,9 @@ public final class ProbeResponder {
     } else if (!state.lease.hasEnded()) {
       // A removed node stays silent, because it would look like a node that can form a mesh.
       if (from != null) {
+        if (state.view().self().equals(request.downed()) && state.lease.lacksMajority()) {
+          state.removedBy.complete(from);
+        }
         if (joined && state.view().member(from).isEmpty()) {
           state.lease.onProcessSeen(from);
         }

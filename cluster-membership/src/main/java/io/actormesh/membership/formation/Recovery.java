@@ -63,6 +63,9 @@ public final class Recovery {
       ActorSystem<?> system, MajorityState state, Supplier<Collection<String>> listed) {
     Recovery recovery = new Recovery(system, state, listed);
     recovery.timers.schedule(INTERVAL, recovery::poll);
+    var unused =
+        state.removedBy.thenAccept(
+            node -> recovery.apply(new Verdict.Exit(node.address() + " has reported its removal")));
     return recovery;
   }
 
