@@ -155,7 +155,10 @@ public final class LeaseProtocol {
    * false suspicion causes rounds of gossip, which would slow a starved mesh further.
    */
   public long extensionMillis(String address) {
-    return starvation.measured() + (startup.excusesLinkTo(address) ? terms.startupTime() : 0);
+    // Without a majority, nobody removes a dead member, so a starting node must suspect it itself.
+    // It would otherwise wait for that member's policies until its grace period ends.
+    boolean excused = startup.excusesLinkTo(address) && !isolation.lacksMajority();
+    return starvation.measured() + (excused ? terms.startupTime() : 0);
   }
 
   /** Returns whether this node's timers or its fastest majority have recently been late. */
