@@ -19,7 +19,10 @@ final class DownedMembers {
 
   private final Map<String, NodeId> byAddress = new LinkedHashMap<>();
 
-  /** Applies a view. Absence is no evidence, because a stopping node sees all members vanish. */
+  /**
+   * Records the members that are down. Missing members are ignored, because Pekko removes all
+   * members from the view of a node that shuts down.
+   */
   synchronized void onView(MembershipView view) {
     for (Member member : view.members()) {
       if (member.status() == MemberStatus.DOWN) {

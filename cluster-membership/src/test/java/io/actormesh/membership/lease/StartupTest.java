@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** Tests the grace period of a node that has joined, and that no peer answers. */
+/** Tests the startup grace period of a joining node whose peers do not respond. */
 class StartupTest {
 
   private static final NodeId SELF = new NodeId("h:3", 3);

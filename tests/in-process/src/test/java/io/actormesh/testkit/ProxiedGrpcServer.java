@@ -80,7 +80,7 @@ final class ProxiedGrpcServer {
         if (path.endsWith("/Blocked")) {
           // This stream is not counted, because Netty does not close a channel with unread frames.
           context.channel().config().setAutoRead(false);
-          // Closing the stream releases those frames.
+          // Closing the stream releases the unread frames.
           context
               .channel()
               .parent()

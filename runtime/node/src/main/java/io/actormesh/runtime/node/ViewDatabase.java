@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The database of a node's views. A guest cannot verify its database before its join, but its
- * stateless services must answer like those of the other replicas, so it reads without the
- * verification. Views start to write only after the verified database is open. Thread-safe.
+ * stateless services may query views, so it reads through an unverified connection pool. Views
+ * start to write only after the verified database is open. Thread-safe.
  */
 final class ViewDatabase implements Supplier<StateDatabase> {
 
