@@ -227,14 +227,18 @@ final class InMemoryCall extends InboundCall {
     if (untaken != null) {
       untaken.release();
     }
-    server.onCallCompleted(this);
+    // A closing server must wait for the delivery, as a socket sends its data before it closes.
     link.deliverOutcome(
         call,
         () -> {
           call.recordServerTimes(queuedMicros(), servedMicros());
           onDelivered.run();
+          server.onCallCompleted(this);
         },
-        onLost);
+        () -> {
+          onLost.run();
+          server.onCallCompleted(this);
+        });
     return true;
   }
 
