@@ -55,10 +55,6 @@ final class ConsulNodes {
     return ProbeNode.builder(name).config(config).environment(Map.of());
   }
 
-  static String metrics(MeshNode node) throws IOException {
-    return Http.get(URI.create("http://127.0.0.1:" + node.adminPort() + "/metrics"));
-  }
-
   /** Returns the members of the mesh as reported by the node's admin API. */
   static JsonNode members(MeshNode node) throws IOException {
     return Http.json(URI.create("http://127.0.0.1:" + node.adminPort() + "/mesh/v1/nodes"))

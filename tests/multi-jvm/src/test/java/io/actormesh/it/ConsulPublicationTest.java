@@ -16,6 +16,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,12 +35,15 @@ class ConsulPublicationTest {
       cluster.name = shop
       node { zone = west, version = "1.4.2", labels { "example.org/tier" = web } }
       consul { publish = on, tags = [blue] }
+      services.probe.deadline = 30 s
+      ingress.max-deadline = 30 s
+      drain.patience = 30 s
       """;
 
-  private static final String IN_FLIGHT =
-      "(?s).*\nmesh_ingress_requests_in_flight(\\{[^}]*})? [1-9].*";
-
   @TempDir Path folder;
+
+  /** The call that the replacement of the probe service holds until the test replies to it. */
+  private final CompletableFuture<Probe.Work> held = new CompletableFuture<>();
 
   @Test
   void serviceIsPublishedAndDeregisteredBeforeItsNodeLeaves() throws Exception {
@@ -85,7 +90,7 @@ class ConsulPublicationTest {
     assertThat(response.body()).contains("ingress");
   }
 
-  private static void assertOutOfRotationWithoutInstances(ConsulAgent agent, MeshNode node)
+  private void assertOutOfRotationWithoutInstances(ConsulAgent agent, MeshNode node)
       throws Exception {
     node.withdraw("probe").toCompletableFuture().orTimeout(30, SECONDS).join();
 
@@ -94,11 +99,16 @@ class ConsulPublicationTest {
         .contains("No instance of probe is accepting calls.");
     assertThat(agent.passingInstances("relay")).hasSize(1);
 
-    node.host(Probe.CONTRACT, () -> Probe.create("ingress"))
+    node.host(Probe.CONTRACT, () -> Behaviors.receiveMessage(this::hold))
         .toCompletableFuture()
         .orTimeout(30, SECONDS)
         .join();
     eventually().until(() -> agent.passingInstances("probe").size() == 1);
+  }
+
+  private Behavior<Probe.Command> hold(Probe.Command call) {
+    held.complete((Probe.Work) call);
+    return Behaviors.same();
   }
 
   private static void assertRegisteredAgainAfterAgentRestart(ConsulAgent agent) throws Exception {
@@ -111,7 +121,7 @@ class ConsulPublicationTest {
                     && agent.passingInstances("relay").size() == 1);
   }
 
-  private static void assertDeregisteredBeforeNodeLeaves(ConsulAgent agent, MeshNode node)
+  private void assertDeregisteredBeforeNodeLeaves(ConsulAgent agent, MeshNode node)
       throws Exception {
     CompletableFuture<List<JsonNode>> instancesAtLeave = new CompletableFuture<>();
     CoordinatedShutdown.get(node.system())
@@ -121,15 +131,19 @@ class ConsulPublicationTest {
             () -> recordInstances(agent, instancesAtLeave));
     URI ingress = URI.create("http://127.0.0.1:" + node.httpPort().orElseThrow() + "/probe/work");
     CompletableFuture<Http.Response> running =
-        CompletableFuture.supplyAsync(() -> post(ingress, "{\"millis\":2000}"));
-    eventually().until(() -> ConsulNodes.metrics(node).matches(IN_FLIGHT));
+        CompletableFuture.supplyAsync(() -> post(ingress, "{\"millis\":0}"));
+    Probe.Work call = held.orTimeout(30, SECONDS).join();
 
     CompletionStage<Done> drained = node.drain();
 
-    eventually().until(() -> agent.passingInstances("probe").isEmpty());
+    eventually()
+        .untilAsserted(
+            () ->
+                assertThat(agent.instances("probe").toString())
+                    .contains("_service_maintenance", "The node is draining."));
+    assertThat(agent.passingInstances("probe")).isEmpty();
     assertThat(running).isNotDone();
-    assertThat(agent.instances("probe").toString())
-        .contains("_service_maintenance", "The node is draining.");
+    call.replyTo().tell(new Probe.Served("ingress"));
     assertThat(running.orTimeout(30, SECONDS).join().status()).isEqualTo(200);
     drained.toCompletableFuture().orTimeout(30, SECONDS).join();
     assertThat(instancesAtLeave.orTimeout(30, SECONDS).join()).isEmpty();
