@@ -2,6 +2,7 @@ package io.actormesh.state;
 
 import com.zaxxer.hikari.HikariConfig;
 import io.actormesh.runtime.config.StateSettings;
+import io.actormesh.runtime.state.HistoryGate;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -68,6 +69,18 @@ final class Connections {
 
   /** Opens an unpooled connection. */
   static Connection open(String url, StateSettings settings) throws SQLException {
+    return open(url, credentials(url, settings));
+  }
+
+  /** Opens a connection without verifying the database. */
+  static Connection open(String url, Properties properties) throws SQLException {
+    return Database.of(url).orElseThrow() == Database.POSTGRESQL
+        ? new Primaries(url, new HistoryGate()).open(properties).connection()
+        : StateDriver.open(url, properties);
+  }
+
+  /** Returns all properties of an unpooled connection, including the user and password. */
+  static Properties credentials(String url, StateSettings settings) {
     Properties properties = new Properties();
     properties.putAll(properties(Database.of(url).orElseThrow(), settings));
     if (!settings.user().isEmpty()) {
@@ -76,7 +89,7 @@ final class Connections {
     if (!settings.password().isEmpty()) {
       properties.put("password", settings.password());
     }
-    return StateDriver.open(url, properties);
+    return properties;
   }
 
   /**

@@ -47,6 +47,11 @@ final class Jdbc {
     if (parameters.isEmpty()) {
       return new int[0];
     }
+    if (connection.getAutoCommit()) {
+      // HistoryConnection cannot add its guard to the statements of a batch.
+      return Connections.inTransaction(
+          connection, transaction -> batch(transaction, sql, parameters));
+    }
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
       for (Object[] each : parameters) {
         bind(statement, each);

@@ -208,6 +208,7 @@ final class JdbcStateDatabase implements StateDatabase {
   public List<String> warnings() {
     List<String> warnings = new ArrayList<>(serverWarnings());
     warnings.addAll(run(positions::warnings));
+    markers.ifPresent(verifying -> warnings.addAll(verifying.warnings()));
     return warnings;
   }
 

@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigFactory;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import io.actormesh.runtime.config.StateSettings;
+import io.actormesh.runtime.state.HistoryGate;
 import io.actormesh.runtime.state.IdempotencyStore;
 import io.actormesh.runtime.state.ReminderStore;
 import io.actormesh.runtime.state.StateDatabase;
@@ -55,6 +56,8 @@ public final class JdbcStateStore implements StateStore {
 
   /** The ID by which the connection pools of this store find its markers. */
   private final String id = UUID.randomUUID().toString();
+
+  private final HistoryGate history = new HistoryGate();
 
   /** Creates the store. {@link java.util.ServiceLoader} calls this constructor. */
   public JdbcStateStore() {}
@@ -197,7 +200,17 @@ public final class JdbcStateStore implements StateStore {
 
   @Override
   public StoreMarkers markers(StateSettings settings, String node) {
-    return JdbcStoreMarkers.open(id, url(settings), settings, node);
+    return JdbcStoreMarkers.open(id, url(settings), settings, node, history);
+  }
+
+  @Override
+  public HistoryGate history() {
+    return history;
+  }
+
+  @Override
+  public boolean checkHistory() {
+    return JdbcStoreMarkers.of(id).filter(JdbcStoreMarkers::canConnect).isPresent();
   }
 
   @Override

@@ -1,13 +1,17 @@
 package io.actormesh.state;
 
 import io.actormesh.runtime.config.StateSettings;
+import io.actormesh.runtime.state.DatabaseHistory;
+import io.actormesh.runtime.state.HistoryGate;
 import io.actormesh.runtime.state.StoreMarkers;
 import io.actormesh.runtime.state.StoreUnavailableException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -29,22 +33,31 @@ final class JdbcStoreMarkers implements StoreMarkers {
   private final StateSettings settings;
   private final String node;
   private final MarkerTable table;
+  private final HistoryGate gate;
+
+  /** The servers of a PostgreSQL database, or null for another database. */
+  private final @Nullable Primaries primaries;
 
   /** The action for a lost marker, or null while the database is not trusted. */
   private final AtomicReference<@Nullable Runnable> trusted = new AtomicReference<>();
 
   private volatile long renewedMillis;
 
-  private JdbcStoreMarkers(String storeId, String url, StateSettings settings, String node) {
+  private JdbcStoreMarkers(
+      String storeId, String url, StateSettings settings, String node, HistoryGate gate) {
+    Database database = Database.of(url).orElseThrow();
     this.storeId = storeId;
     this.url = url;
     this.settings = settings;
     this.node = node;
-    this.table = new MarkerTable(Database.of(url).orElseThrow());
+    this.table = new MarkerTable(database);
+    this.gate = gate;
+    this.primaries = database == Database.POSTGRESQL ? new Primaries(url, gate) : null;
   }
 
-  static JdbcStoreMarkers open(String storeId, String url, StateSettings settings, String node) {
-    JdbcStoreMarkers markers = new JdbcStoreMarkers(storeId, url, settings, node);
+  static JdbcStoreMarkers open(
+      String storeId, String url, StateSettings settings, String node, HistoryGate gate) {
+    JdbcStoreMarkers markers = new JdbcStoreMarkers(storeId, url, settings, node, gate);
     OPEN.put(storeId, markers);
     return markers;
   }
@@ -97,13 +110,11 @@ final class JdbcStoreMarkers implements StoreMarkers {
 
   @Override
   public void write(String other, String token) {
-    var unused =
-        run(
-            connection -> {
-              verify(connection);
-              table.write(connection, other, token);
-              return true;
-            });
+    try (Connection connection = connect(Connections.credentials(url, settings))) {
+      table.write(connection, other, token);
+    } catch (SQLException e) {
+      throw unavailable(e);
+    }
   }
 
   @Override
@@ -118,8 +129,54 @@ final class JdbcStoreMarkers implements StoreMarkers {
     }
   }
 
-  /** Fails unless the database is trusted and the connection sees this node's marker. */
+  /** Opens a connection to the trusted database, which obeys the {@link HistoryGate}. */
+  Connection connect(Properties properties) throws SQLException {
+    Primaries.Session session = primaries == null ? null : primaries.open(properties);
+    Connection connection =
+        session == null ? StateDriver.open(url, properties) : session.connection();
+    try {
+      requireMarker(connection);
+    } catch (SQLException | RuntimeException e) {
+      connection.close();
+      throw e;
+    }
+    if (session == null) {
+      return connection;
+    }
+    gate.observe(session.history());
+    return HistoryConnection.wrap(session, gate);
+  }
+
+  /** Returns whether a new connection succeeds. */
+  boolean canConnect() {
+    try {
+      connect(Connections.credentials(url, settings)).close();
+      return true;
+    } catch (SQLException e) {
+      return false;
+    }
+  }
+
+  /** Returns a warning for each former primary that is running. */
+  List<String> warnings() {
+    return primaries == null
+        ? List.of()
+        : primaries.warnings(Connections.credentials(url, settings));
+  }
+
+  /**
+   * Repeats the checks of a new connection, because a restore can replace tables while it is open.
+   */
   void verify(Connection connection) throws SQLException {
+    DatabaseHistory history = gate.state().history();
+    requireMarker(connection);
+    if (history != null) {
+      HistoryConnection.requireUnchanged(connection, history, gate);
+    }
+  }
+
+  /** Fails unless the database is trusted and the connection sees this node's marker. */
+  private void requireMarker(Connection connection) throws SQLException {
     requireTrusted();
     // No DNS record or proxy can replace a database that runs in this process.
     if (!StateSettings.isInProcess(url) && table.read(connection, node).isEmpty()) {
@@ -144,12 +201,20 @@ final class JdbcStoreMarkers implements StoreMarkers {
   }
 
   private <T> T run(PooledStatements.Work<T> work) {
-    try (Connection connection = Connections.open(url, settings)) {
+    try (Connection connection =
+        primaries == null
+            ? Connections.open(url, settings)
+            : primaries.open(Connections.credentials(url, settings)).connection()) {
       return work.execute(connection);
     } catch (SQLException e) {
-      throw new StoreUnavailableException(
-          "Failed to access the state database " + settings + ": " + SqlErrors.describe(e), e);
+      throw unavailable(e);
     }
+  }
+
+  private StoreUnavailableException unavailable(SQLException cause) {
+    return new StoreUnavailableException(
+        "Failed to access the state database " + settings + ": " + SqlErrors.describe(cause),
+        cause);
   }
 
   @Override

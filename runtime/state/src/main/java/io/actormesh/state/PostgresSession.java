@@ -1,7 +1,6 @@
 package io.actormesh.state;
 
 import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -107,20 +106,18 @@ final class PostgresSession {
   private static Connection withTransactionLimits(Connection connection) {
     InvocationHandler handler =
         (proxy, method, arguments) -> {
-          Object result;
-          try {
-            result = method.invoke(connection, arguments);
-          } catch (InvocationTargetException e) {
-            throw e.getTargetException();
-          }
+          Object result = Proxies.invoke(connection, method, arguments);
           if (method.getName().equals("setAutoCommit") && !connection.getAutoCommit()) {
             Jdbc.execute(connection, TRANSACTION_LIMITS);
           }
           return result;
         };
-    return (Connection)
-        Proxy.newProxyInstance(
-            PostgresSession.class.getClassLoader(), new Class<?>[] {Connection.class}, handler);
+    return Proxies.of(Connection.class, handler);
+  }
+
+  /** Returns whether a result of {@link #withLimits} is a connection to a pooler. */
+  static boolean isPooled(Connection connection) {
+    return Proxy.isProxyClass(connection.getClass());
   }
 
   /** Returns a statement that sets a timeout if it is disabled or exceeds the maximum. */

@@ -53,16 +53,9 @@ public final class StateDriver implements Driver {
     int separator = url.indexOf(':', PREFIX.length());
     Optional<JdbcStoreMarkers> markers =
         JdbcStoreMarkers.of(url.substring(PREFIX.length(), separator));
-    Connection connection = open(url.substring(separator + 1), info);
-    try {
-      if (markers.isPresent()) {
-        markers.get().verify(connection);
-      }
-      return connection;
-    } catch (SQLException | RuntimeException e) {
-      connection.close();
-      throw e;
-    }
+    return markers.isPresent()
+        ? markers.get().connect(info)
+        : Connections.open(url.substring(separator + 1), info);
   }
 
   /** Opens a connection, given the URL of the real driver. */

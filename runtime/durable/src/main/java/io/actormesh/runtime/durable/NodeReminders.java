@@ -143,6 +143,16 @@ public final class NodeReminders {
     suspended = value;
   }
 
+  /** Ignores the outcomes of the deliveries in flight, so that their reminders are sent again. */
+  void discardDeliveries() {
+    senders.values().forEach(ReminderSender::discardDeliveries);
+  }
+
+  /** Returns whether a change of a reminder is running or waiting. */
+  boolean isWriting() {
+    return !writes.isIdle() || senders.values().stream().anyMatch(ReminderSender::isWriting);
+  }
+
   /** Returns whether no reminder is being read or delivered. */
   boolean isIdle() {
     return senders.values().stream().allMatch(ReminderSender::isIdle);

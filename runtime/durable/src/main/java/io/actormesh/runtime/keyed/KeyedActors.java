@@ -98,6 +98,9 @@ public final class KeyedActors<C> {
     NOW
   }
 
+  /** A request to stop the current entities, whose state the database may have lost. */
+  record Discard(CompletableFuture<Done> stopped) implements KeyedMessage {}
+
   private enum Tick implements KeyedMessage {
     CHECK_IDLE,
     CHECK_PENDING_STOPS,
@@ -141,6 +144,7 @@ public final class KeyedActors<C> {
       new CallsByKey<>(KeyActor::checkFinished);
   private final DeliveryBatch<Delivery<C>> batch = new DeliveryBatch<>();
   private final KeySuspensions<C> suspensions = new KeySuspensions<>();
+  private final AwaitedStops discarded = new AwaitedStops();
   private final EarlyCalls<EarlyCall<C>> earlyCalls;
   private final IdleActors<C> idleActors;
 
@@ -241,6 +245,7 @@ public final class KeyedActors<C> {
         .onMessage(StopUnused.class, this::onStopUnused)
         .onMessage(Release.class, this::onRelease)
         .onMessageEquals(StopAll.NOW, this::onStopAll)
+        .onMessage(Discard.class, this::onDiscard)
         .onMessage(Suspend.class, this::onSuspend)
         .onMessage(Resume.class, this::onResume)
         .onMessage(ListKeys.class, this::onListKeys)
@@ -496,6 +501,7 @@ public final class KeyedActors<C> {
       return Behaviors.same();
     }
     ownership.onEntityTerminated();
+    discarded.onTerminated(signal.getRef());
     instance.setActorCount(byRef.size());
     long now = instance.nowNanos();
     boolean stopRequested = actor.stopping;
@@ -610,6 +616,12 @@ public final class KeyedActors<C> {
           running,
           instance.service());
     }
+    return Behaviors.same();
+  }
+
+  private Behavior<KeyedMessage> onDiscard(Discard command) {
+    discarded.await(byRef.keySet(), command.stopped());
+    byRef.values().forEach(this::stop);
     return Behaviors.same();
   }
 

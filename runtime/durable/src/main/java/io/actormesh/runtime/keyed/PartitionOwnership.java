@@ -215,6 +215,13 @@ public final class PartitionOwnership {
     }
   }
 
+  /** Stops the current entities without waiting for their calls. New entities can still start. */
+  public CompletableFuture<Done> discardEntities() {
+    CompletableFuture<Done> stopped = new CompletableFuture<>();
+    send(new KeyedActors.Discard(stopped), stopped);
+    return stopped;
+  }
+
   /** Lets entities start again after {@link #stopAllEntities}. */
   public void resumeEntities() {
     entitiesStopped = false;

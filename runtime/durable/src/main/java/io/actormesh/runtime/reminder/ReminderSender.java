@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.jetbrains.annotations.ApiStatus;
@@ -62,6 +63,7 @@ public final class ReminderSender<C> {
   private final AtomicBoolean reading = new AtomicBoolean();
   private final FailedReminders failures;
   private final AtomicLong attempts = new AtomicLong();
+  private final AtomicInteger writing = new AtomicInteger();
   private volatile boolean hasBacklog;
   private volatile boolean storeUnavailable;
 
@@ -116,6 +118,16 @@ public final class ReminderSender<C> {
   /** Returns whether no reminder is being read or delivered. */
   public boolean isIdle() {
     return !reading.get() && window.inFlight() == 0;
+  }
+
+  /** Ignores the outcomes of the deliveries in flight, whose effects the database may have lost. */
+  public void discardDeliveries() {
+    window.discardAll();
+  }
+
+  /** Returns whether the outcome of a delivery is being stored. */
+  public boolean isWriting() {
+    return writing.get() > 0;
   }
 
   /** Returns whether a reminder of this type can be delivered. */
@@ -258,11 +270,15 @@ public final class ReminderSender<C> {
   private void onDeliveryCompleted(
       Lane lane, StoredReminder reminder, @Nullable Throwable failure) {
     attempts.incrementAndGet();
+    writing.incrementAndGet();
     try {
-      store.compareAndSet(reminder, reschedule(reminder, failure));
+      if (!window.isDiscarded(reminder.key(), reminder.name())) {
+        store.compareAndSet(reminder, reschedule(reminder, failure));
+      }
     } catch (RuntimeException e) {
       LOG.debug("Failed to update reminder {}; it will be sent again", reminder.name(), e);
     } finally {
+      writing.decrementAndGet();
       window.release(reminder.key(), reminder.name());
     }
     // To reduce the number of queries, the main lane is refilled only when half of its slots are

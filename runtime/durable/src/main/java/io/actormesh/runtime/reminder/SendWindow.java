@@ -37,6 +37,9 @@ final class SendWindow {
   /** The reminders that the current query may return although their delivery has completed. */
   private final Set<Id> releasedDuringRead = new HashSet<>();
 
+  /** The reminders in flight whose outcome must not be stored. */
+  private final Set<Id> discarded = new HashSet<>();
+
   private int main;
   private int express;
   private int expressLimit;
@@ -77,9 +80,18 @@ final class SendWindow {
     return true;
   }
 
+  synchronized void discardAll() {
+    discarded.addAll(inFlight.keySet());
+  }
+
+  synchronized boolean isDiscarded(String key, String name) {
+    return discarded.contains(new Id(key, name));
+  }
+
   synchronized void release(String key, String name) {
     Id id = new Id(key, name);
     releasedDuringRead.add(id);
+    discarded.remove(id);
     Lane lane = inFlight.remove(id);
     if (lane != null) {
       adjustCount(lane, -1);

@@ -60,6 +60,14 @@ public interface StateStore {
    */
   StoreMarkers markers(StateSettings settings, String node);
 
+  /** Returns the gate that the store's connections obey. It stays open except on PostgreSQL. */
+  HistoryGate history();
+
+  /**
+   * Updates the {@link #history} through a new connection, and returns false if that fails. Blocks.
+   */
+  boolean checkHistory();
+
   /** Returns the reminder store, which opens no connection until it is first used. */
   ReminderStore reminders(StateSettings settings);
 

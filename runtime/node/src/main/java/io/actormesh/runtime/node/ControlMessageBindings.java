@@ -39,6 +39,7 @@ final class ControlMessageBindings {
           "io.actormesh.runtime.entity.EntityRequest",
           "io.actormesh.runtime.events.admin.ConsumerRequest",
           "io.actormesh.runtime.durable.partition.PartitionPlace",
+          "io.actormesh.runtime.durable.store.HistoryRequest",
           "io.actormesh.runtime.durable.store.StoreRequest",
           "io.actormesh.runtime.tap.TapMessage");
 

@@ -3,11 +3,13 @@ package io.actormesh.runtime.node;
 import io.actormesh.runtime.access.StoredDataAccess;
 import io.actormesh.runtime.client.Clients;
 import io.actormesh.runtime.client.ServiceClient;
+import io.actormesh.runtime.durable.DerivedState;
 import io.actormesh.runtime.durable.DurableNode;
 import io.actormesh.runtime.durable.NodeDeduplication;
 import io.actormesh.runtime.durable.NodePersistence;
 import io.actormesh.runtime.durable.NodeReminders;
 import io.actormesh.runtime.durable.partition.KeyedServices;
+import io.actormesh.runtime.durable.store.HistoryChanges;
 import io.actormesh.runtime.durable.store.StoreVerifier;
 import io.actormesh.runtime.events.consumer.NodeConsumers;
 import io.actormesh.runtime.events.delivery.DeliveryEnvironment;
@@ -31,6 +33,7 @@ final class DurableParts {
   final NodeConsumers consumers;
   final LocalViews views;
   final KeyedServices keyed;
+  final Optional<HistoryChanges> history;
 
   /**
    * Creates the components without accessing the database.
@@ -105,6 +108,8 @@ final class DurableParts {
     keyed =
         new KeyedServices(
             node, network.host, network.membership, clients, persistence, deduplication, consumers);
+    var derived = new DerivedState(system.timers, persistence, consumers, keyed::storingOwnerships);
+    history = verifier.map(any -> new HistoryChanges(node, network.membership, derived));
   }
 
   private static <C> KeyedDefinition<C> define(

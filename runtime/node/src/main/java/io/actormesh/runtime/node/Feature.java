@@ -51,7 +51,8 @@ interface Feature {
             node.remoteClusters(),
             node.metrics().limitHolders()),
         new StreamQuotaFeature(node.membership(), node.quotas(), node.nodeClients().throttles()),
-        new StoreFeature(node.plan(), node.durable().node, node.durable().verifier),
+        new StoreFeature(
+            node.plan(), node.durable().node, node.durable().verifier, node.durable().history),
         new KeyedFeature(node.durable().persistence, node.durable().keyed),
         new ConsumerFeature(
             node.plan(),

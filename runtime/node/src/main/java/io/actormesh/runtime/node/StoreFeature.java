@@ -2,6 +2,7 @@ package io.actormesh.runtime.node;
 
 import io.actormesh.runtime.durable.DurableNode;
 import io.actormesh.runtime.durable.store.EmbeddedStoreCheck;
+import io.actormesh.runtime.durable.store.HistoryChanges;
 import io.actormesh.runtime.durable.store.StoreVerifier;
 import io.actormesh.runtime.node.FeatureHooks.Phase;
 import java.util.List;
@@ -9,7 +10,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The verification that the node has the same database as the other hosts of its services. */
-record StoreFeature(NodePlan plan, DurableNode node, Optional<StoreVerifier> verifier)
+record StoreFeature(
+    NodePlan plan,
+    DurableNode node,
+    Optional<StoreVerifier> verifier,
+    Optional<HistoryChanges> history)
     implements Feature {
 
   /**
@@ -44,7 +49,20 @@ record StoreFeature(NodePlan plan, DurableNode node, Optional<StoreVerifier> ver
         store -> {
           hooks.started.add("database verification", store, StoreVerifier::close);
           hooks.warnings("store", () -> store.warning().stream().toList());
-          hooks.onStart(Phase.JOINED, "verify the state database", store::start);
+          hooks.onStart(
+              Phase.JOINED,
+              "verify the state database",
+              () -> {
+                history.ifPresent(HistoryChanges::onJoined);
+                return store.start();
+              });
         });
+    history
+        .map(HistoryChanges::report)
+        .ifPresent(
+            report -> {
+              hooks.warnings("store", report::warnings);
+              hooks.metrics(report::writeMetrics);
+            });
   }
 }

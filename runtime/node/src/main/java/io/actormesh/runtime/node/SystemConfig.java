@@ -7,6 +7,7 @@ import io.actormesh.membership.lease.LeaseProtocol;
 import io.actormesh.membership.pekko.MeshReplicator;
 import io.actormesh.runtime.config.PekkoOverrides;
 import io.actormesh.runtime.durable.partition.KeyedServices;
+import io.actormesh.runtime.durable.store.HistoryChanges;
 import io.actormesh.runtime.durable.store.StoreVerifier;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -110,6 +111,7 @@ final class SystemConfig {
     }
     if (!StoreFeature.verifiedServices(plan).isEmpty()) {
       roles.add(StoreVerifier.ROLE);
+      roles.add(HistoryChanges.ROLE);
     }
     roles.addAll(LeaseProtocol.ROLES);
     values.put(ROLES, roles);

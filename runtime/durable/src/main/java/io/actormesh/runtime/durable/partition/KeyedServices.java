@@ -30,6 +30,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -127,6 +128,16 @@ public final class KeyedServices {
   /** Returns the partitions of each registered service. */
   public List<PartitionOwnership> ownerships() {
     return services.values().stream().map(service -> service.local().ownership()).toList();
+  }
+
+  /** Returns the partitions of each registered service that stores its state. */
+  public List<PartitionOwnership> storingOwnerships() {
+    return node.services().stream()
+        .filter(KeyedDefinition::stores)
+        .map(service -> services.get(service.name()))
+        .filter(Objects::nonNull)
+        .map(service -> service.local().ownership())
+        .toList();
   }
 
   /**

@@ -236,6 +236,27 @@ final class LocalConsumer {
     }
   }
 
+  /** Closes the engine. A consumer that an operator has retired keeps its closed one. */
+  synchronized void discard() {
+    suspended = true;
+    DeliveryEngine running = engine;
+    if (running != null) {
+      running.close();
+      engine = problem == null ? null : running;
+    }
+  }
+
+  /**
+   * Registers again after {@link #discard}, because the database may have lost the registration.
+   */
+  synchronized void restart() {
+    suspended = false;
+    ConsumedService source = service;
+    if (source != null && engine == null) {
+      registerLater(source, Duration.ZERO);
+    }
+  }
+
   Optional<String> warning() {
     return Optional.ofNullable(problem);
   }

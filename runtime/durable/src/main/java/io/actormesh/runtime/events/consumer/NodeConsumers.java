@@ -252,6 +252,19 @@ public final class NodeConsumers implements Consumers {
     consumers.values().forEach(LocalConsumer::resume);
   }
 
+  /**
+   * Abandons all deliveries and acknowledgements until {@link #restartAll}. Their events stay
+   * pending.
+   */
+  public void discardAll() {
+    consumers.values().forEach(LocalConsumer::discard);
+  }
+
+  /** Restarts the consumers after {@link #discardAll}, without blocking. */
+  public void restartAll() {
+    consumers.values().forEach(LocalConsumer::restart);
+  }
+
   @Override
   public List<ConsumerStats> stats() {
     return consumers.values().stream().map(LocalConsumer::stats).toList();

@@ -1,0 +1,70 @@
+package io.actormesh.runtime.durable;
+
+import io.actormesh.runtime.events.consumer.NodeConsumers;
+import io.actormesh.runtime.keyed.PartitionOwnership;
+import io.actormesh.runtime.state.HistoryGate;
+import io.actormesh.runtime.state.StateDatabase;
+import io.actormesh.runtime.time.Timers;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.apache.pekko.Done;
+
+/** The knowledge that a node has derived from its database: entities, and deliveries in flight. */
+public record DerivedState(
+    Timers timers,
+    NodePersistence persistence,
+    NodeConsumers consumers,
+    Supplier<List<PartitionOwnership>> storingServices) {
+
+  /** The wait for a blocked entity, which takes no further call when its handler returns. */
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
+
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(25);
+
+  /** The number of idle polls to wait for, because a write can be between two queues at one. */
+  private static final int IDLE_POLLS = 4;
+
+  /** Stops the consumers and the current entities. The stage completes when those have stopped. */
+  public CompletionStage<?> discard() {
+    consumers.discardAll();
+    persistence.reminders().discardDeliveries();
+    return CompletableFuture.allOf(
+        storingServices.get().stream()
+            .map(
+                service ->
+                    timers.completeOnTimeout(service.discardEntities(), Done.done(), STOP_TIMEOUT))
+            .toArray(CompletableFuture<?>[]::new));
+  }
+
+  /**
+   * Waits until the queued statements have failed, as all do while the {@link HistoryGate} is
+   * closed.
+   */
+  public CompletionStage<?> whenIdle() {
+    CompletableFuture<Done> idle = new CompletableFuture<>();
+    awaitIdle(IDLE_POLLS, idle);
+    return idle;
+  }
+
+  /** Restarts the consumers from the pending events in the database. */
+  public void resume() {
+    consumers.restartAll();
+  }
+
+  private void awaitIdle(int polls, CompletableFuture<Done> idle) {
+    if (polls == 0) {
+      idle.complete(Done.done());
+    } else {
+      timers.schedule(POLL_INTERVAL, () -> awaitIdle(isIdle() ? polls - 1 : polls, idle));
+    }
+  }
+
+  private boolean isIdle() {
+    return !persistence.reminders().isWriting()
+        && persistence.health().database().map(StateDatabase::pool).stream()
+            .allMatch(pool -> pool.active() + pool.waiting() == 0);
+  }
+}

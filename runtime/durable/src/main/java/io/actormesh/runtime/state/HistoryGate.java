@@ -1,0 +1,96 @@
+package io.actormesh.runtime.state;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps a node from using one history of its database with knowledge from another. The gate closes
+ * when the history changes, and opens when the mesh has discarded that knowledge. This class is
+ * thread-safe.
+ */
+public final class HistoryGate {
+
+  /**
+   * The state of the gate.
+   *
+   * @param epoch a number that grows whenever the gate closes
+   * @param history the history that this node has last seen, or null if it must look again
+   */
+  public record State(long epoch, @Nullable DatabaseHistory history, boolean open) {}
+
+  private record Lineage(String database, String system) {}
+
+  private final Map<Lineage, DatabaseHistory> latest = new HashMap<>();
+  private volatile State state = new State(0, null, true);
+  private volatile Runnable onClosed = () -> {};
+  private volatile @Nullable DatabaseHistory used;
+
+  /** Sets the action that runs whenever the gate closes. It must not block. */
+  public void onClosed(Runnable action) {
+    onClosed = action;
+  }
+
+  public State state() {
+    return state;
+  }
+
+  /** Returns the last history for which the gate was open, or null before the first connection. */
+  public @Nullable DatabaseHistory used() {
+    return used;
+  }
+
+  /** Returns the history that has replaced that of a former primary, or empty for any other. */
+  public synchronized Optional<DatabaseHistory> successorOf(DatabaseHistory history) {
+    return latest.values().stream().filter(known -> known.succeeds(history)).findAny();
+  }
+
+  /** Records that a history exists, so that its predecessors are refused from now on. */
+  public synchronized void learn(DatabaseHistory history) {
+    latest.merge(
+        new Lineage(history.database(), history.system()),
+        history,
+        (known, next) -> known.timeline() > next.timeline() ? known : next);
+    DatabaseHistory current = state.history();
+    if (current != null && history.succeeds(current)) {
+      close(null);
+    }
+  }
+
+  /** Records the history of a connection to the mesh's database. */
+  public synchronized void observe(DatabaseHistory history) {
+    if (history.isSameAs(state.history()) || successorOf(history).isPresent()) {
+      return;
+    }
+    if (used == null) {
+      used = history;
+      state = new State(0, history, true);
+    } else {
+      close(history);
+    }
+    learn(history);
+  }
+
+  /** Closes the gate if it is still in the given state, because a peer sees another history. */
+  public synchronized void distrust(State expected) {
+    if (state.equals(expected) && state.history() != null) {
+      close(null);
+    }
+  }
+
+  /** Opens the gate, and returns false instead if it has left the given state. */
+  public synchronized boolean open(State expected) {
+    if (!state.equals(expected)) {
+      return false;
+    }
+    used = state.history();
+    state = new State(state.epoch(), state.history(), true);
+    return true;
+  }
+
+  private void close(@Nullable DatabaseHistory next) {
+    state = new State(state.epoch() + 1, next, false);
+    onClosed.run();
+  }
+}

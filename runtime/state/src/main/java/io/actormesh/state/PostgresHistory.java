@@ -1,0 +1,101 @@
+package io.actormesh.state;
+
+import io.actormesh.runtime.state.DatabaseHistory;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Set;
+
+/** The queries for the {@link DatabaseHistory} of a connection. They need no privileges. */
+final class PostgresHistory {
+
+  /** The identity of the server process. A primary gets another timeline only after a restart. */
+  private static final String PROCESS =
+      "extract(epoch FROM pg_postmaster_start_time())::text || '/' || pg_is_in_recovery()";
+
+  private static final String COMMON =
+      "SELECT "
+          + PROCESS
+          + ", "
+          + tables(ReminderTable.NAME)
+          + ", coalesce(host(inet_server_addr()) || ':' || inet_server_port(), '')";
+
+  /** The name of a WAL file starts with the timeline, which the control file reports too late. */
+  private static final String LINEAGE =
+      ", (SELECT system_identifier::text FROM pg_control_system()), CASE WHEN pg_is_in_recovery()"
+          + " THEN '0' ELSE left(pg_walfile_name(pg_current_wal_lsn()), 8) END";
+
+  /** The errors of servers that do not provide the functions of {@link #LINEAGE}. */
+  private static final Set<String> UNSUPPORTED = Set.of("0A000", "42501", "42883", "55000");
+
+  private static final String CHANGED = "actormesh: history changed";
+
+  private PostgresHistory() {}
+
+  /**
+   * Reads the history through an auto-commit connection.
+   *
+   * @param host the server's name in the URL
+   */
+  static DatabaseHistory read(Connection connection, String host) throws SQLException {
+    try {
+      return read(connection, host, LINEAGE);
+    } catch (SQLException e) {
+      if (!UNSUPPORTED.contains(String.valueOf(e.getSQLState()))) {
+        throw e;
+      }
+      return read(connection, host, ", '', '0'");
+    }
+  }
+
+  private static DatabaseHistory read(Connection connection, String host, String lineage)
+      throws SQLException {
+    String database = identity(connection);
+    return Jdbc.query(
+            connection,
+            COMMON + lineage,
+            row ->
+                new DatabaseHistory(
+                    database,
+                    row.getString(4),
+                    Long.parseLong(row.getString(5), 16),
+                    row.getString(1),
+                    row.getString(2),
+                    name(host, row.getString(3))))
+        .get(0);
+  }
+
+  /** Returns the ID of the database. A node that only uses the arbiter may be unable to read it. */
+  private static String identity(Connection connection) throws SQLException {
+    String readable = "SELECT 1 WHERE has_table_privilege(to_regclass(?), 'SELECT')";
+    return Jdbc.exists(connection, readable, ReminderTable.NAME)
+        ? new MarkerTable(Database.POSTGRESQL).identity(connection).orElse("")
+        : "";
+  }
+
+  private static String name(String host, String address) {
+    return address.isEmpty() || address.equals(host) ? host : host + " (" + address + ")";
+  }
+
+  /** Returns an expression whose value starts with the process, and changes with the history. */
+  static String fingerprint(String table) {
+    return PROCESS + " || ' ' || " + tables(table);
+  }
+
+  private static String tables(String table) {
+    return "(SELECT oid FROM pg_database WHERE datname = current_database()) || '/'"
+        + (" || coalesce(to_regclass('" + table + "')::oid, 0)");
+  }
+
+  /** Returns a statement that aborts its transaction on any other history. */
+  static String guard(DatabaseHistory history) {
+    String expected = (history.process() + " " + history.tables()).replace("'", "''");
+    return ("SELECT (CASE " + fingerprint(ReminderTable.NAME) + " WHEN '" + expected + "'")
+        + (" THEN '1' ELSE '" + CHANGED + "' END)::int");
+  }
+
+  /** Returns whether a {@link #guard} has failed. */
+  static boolean isGuardFailure(SQLException failure) {
+    return "22P02".equals(failure.getSQLState())
+        && String.valueOf(failure.getMessage()).contains(CHANGED);
+  }
+}
