@@ -1,5 +1,6 @@
 package io.actormesh.it;
 
+import io.actormesh.test.NodeNetwork;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -4,6 +4,7 @@ import static io.actormesh.it.NamespacedMesh.ARCHIVES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.it.Fault.Kind;
+import io.actormesh.test.NodeNetwork;
 import io.actormesh.test.Prerequisites;
 import io.actormesh.test.StartsJvms;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.actormesh.it;
+package io.actormesh.test;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
  * <p>Traffic between two nodes can be dropped silently in one direction by sending it to an unused
  * MAC address.
  */
-final class NodeNetwork {
+public final class NodeNetwork {
 
   /**
    * The address prefix. RFC 5737 reserves this range for documentation, so no real network uses it.
@@ -30,7 +30,7 @@ final class NodeNetwork {
   private final int nodes;
   private final List<Integer> rejecting = new ArrayList<>();
 
-  NodeNetwork(int nodes) {
+  public NodeNetwork(int nodes) {
     this.nodes = nodes;
     ip(
         List.of(),
@@ -56,22 +56,22 @@ final class NodeNetwork {
     heal(node);
   }
 
-  static String address(int node) {
+  public static String address(int node) {
     return ADDRESS_PREFIX + (node + 1);
   }
 
   /** Returns the command prefix that runs a program in the node's network namespace. */
-  static List<String> inNamespace(int node) {
+  public static List<String> inNamespace(int node) {
     return List.of("ip", "netns", "exec", namespace(node));
   }
 
   /** Drops all packets that node {@code from} sends to node {@code to}. */
-  void cut(int from, int to) {
+  public void cut(int from, int to) {
     ip(List.of("-n", namespace(from)), route(to, UNUSED_HARDWARE_ADDRESS));
   }
 
   /** Resets all connections from other nodes to a node, which itself sees only silence. */
-  void reject(int node) {
+  public void reject(int node) {
     String peers = address(0) + "-" + address(nodes - 1);
     nft(
         node,
@@ -91,7 +91,7 @@ final class NodeNetwork {
     run(command, rules);
   }
 
-  void heal() {
+  public void heal() {
     rejecting.forEach(node -> nft(node, "flush ruleset\n"));
     rejecting.clear();
     IntStream.range(0, nodes).forEach(this::heal);
@@ -153,7 +153,7 @@ final class NodeNetwork {
    * Returns the command prefix that runs a program in new network, mount and PID namespaces, which
    * are destroyed when the program exits.
    */
-  static List<String> isolated() {
+  public static List<String> isolated() {
     return List.of(
         "unshare",
         "--net",
