@@ -66,6 +66,7 @@ public final class Membership {
   private final DuplicateMeshDetector duplicateMeshDetector;
   private final KnownMeshKeeper meshKeeper;
   private final ExitPolicy exitPolicy;
+  private final Optional<ArbiterClient> arbiter;
   private final Guests guests;
   private final MajorityState majority;
   private final Recovery recovery;
@@ -98,6 +99,7 @@ public final class Membership {
             member -> registry.snapshot().isStarting(member),
             exitPolicy);
     exitPolicy.watch(() -> registry.snapshot().isStarting(id), lease::isConfirmed);
+    arbiter = settings.arbiter().map(store -> ArbiterClient.start(system, store, lease, view::get));
     meshKeeper =
         KnownMeshKeeper.start(
             system,
@@ -106,7 +108,15 @@ public final class Membership {
             registry::snapshot,
             lease::isEstablished,
             settings.clock());
-    majority = new MajorityState(lease, guests, meshKeeper, view::get, registry::snapshot, timers);
+    majority =
+        new MajorityState(
+            lease,
+            guests,
+            meshKeeper,
+            view::get,
+            registry::snapshot,
+            () -> arbiter.flatMap(ArbiterClient::problem),
+            timers);
     ProbeResponder.start(system, self.name(), majority);
     // The registry subscribes first, so that it is notified of a membership change before any other
     // listener.
@@ -171,6 +181,11 @@ public final class Membership {
   /** Returns this node's lease for work that only one node of the mesh may do at a time. */
   public MajorityLease lease() {
     return lease;
+  }
+
+  /** Returns the client of the arbiter, if this node has one. */
+  public Optional<ArbiterClient> arbiter() {
+    return arbiter;
   }
 
   /**

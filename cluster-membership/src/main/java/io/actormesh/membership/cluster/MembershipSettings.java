@@ -1,5 +1,6 @@
 package io.actormesh.membership.cluster;
 
+import io.actormesh.membership.arbiter.ArbiterStore;
 import io.actormesh.membership.formation.FormationSettings;
 import io.actormesh.membership.registry.RegistrySettings;
 import java.nio.file.Path;
@@ -16,20 +17,23 @@ import java.util.concurrent.Executor;
  * @param callbacks the executor that completes all futures of {@link Membership} and its registry
  * @param directory the directory in which the node persists the member list across restarts, or
  *     empty to persist nothing. Nodes must not share a directory
+ * @param arbiter the voter outside the mesh, which the membership closes. The node must then have
+ *     the role {@link io.actormesh.membership.lease.Quorum#ARBITER_ROLE}
  */
 public record MembershipSettings(
     FormationSettings formation,
     RegistrySettings registry,
     InstantSource clock,
     Executor callbacks,
-    Optional<Path> directory) {
+    Optional<Path> directory,
+    Optional<ArbiterStore> arbiter) {
 
-  /** Creates settings that do not persist the member list. */
+  /** Creates settings that do not persist the member list, and have no arbiter. */
   public MembershipSettings(
       FormationSettings formation,
       RegistrySettings registry,
       InstantSource clock,
       Executor callbacks) {
-    this(formation, registry, clock, callbacks, Optional.empty());
+    this(formation, registry, clock, callbacks, Optional.empty(), Optional.empty());
   }
 }

@@ -52,11 +52,13 @@ public record DiscoverySettings(
    *
    * @param dnsMethod the name of the Pekko discovery method that implements {@code dns}
    */
-  public FormationSettings formation(String cluster, int adminPort, String dnsMethod) {
+  public FormationSettings formation(
+      String cluster, int adminPort, String dnsMethod, boolean hasArbiter) {
+    FormationMethod alone = hasArbiter ? new ArbiterFormation() : FormationMethod.self();
     FormationMethod formation =
         usesLookup()
             ? discoveredNodes(cluster, adminPort, dnsMethod)
-            : seeds.isEmpty() ? FormationMethod.self() : FormationMethod.seeds(seeds);
+            : seeds.isEmpty() ? alone : FormationMethod.seeds(seeds);
     return new FormationSettings(formation, joinTimeout, lookupInterval, formsNew, lostNodes);
   }
 

@@ -3,9 +3,11 @@ package io.actormesh.membership.formation;
 import static java.util.Objects.requireNonNull;
 
 import com.typesafe.config.Config;
+import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.formation.FormationRule.Verdict;
 import io.actormesh.membership.formation.ProbeResult.NodeStatus;
 import io.actormesh.membership.lease.LeaseTerms;
+import io.actormesh.membership.lease.Quorum;
 import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.membership.quorum.Majority;
 import io.actormesh.runtime.time.Timers;
@@ -68,6 +70,7 @@ final class FormationDecider implements Extension {
   private volatile String name = "";
   private volatile String clusterId = "";
   private volatile @Nullable FormationRule rule;
+  private volatile @Nullable ArbiterRule arbiterRule;
   private volatile @Nullable MajorityState state;
   private volatile long evaluatedAt;
   private volatile Verdict.Wait lastWait = new Verdict.Wait("", false);
@@ -127,6 +130,15 @@ final class FormationDecider implements Extension {
     return name;
   }
 
+  /** Returns whether the arbiter alone decides whether this node may continue the mesh. */
+  boolean reliesOnArbiter() {
+    ArbiterRule withArbiter = arbiterRule;
+    MembershipView view = state().view();
+    return view.selfMember().isPresent()
+        ? !Quorum.of(view).needsMajority()
+        : withArbiter != null && withArbiter.onlyMethod();
+  }
+
   /** Returns whether this node waits for a majority, and has looked for one within the time. */
   boolean awaitsMajority(Duration within) {
     return state().lacksMajority() && nowMillis() - evaluatedAt < within.toMillis();
@@ -174,7 +186,16 @@ final class FormationDecider implements Extension {
   }
 
   /** Initializes the formation rule. Must be called before the first evaluation. */
-  void initialize(boolean formsNew, Set<String> lost) {
+  void initialize(FormationSettings settings) {
+    boolean formsNew = settings.formsNew();
+    Set<String> lost = settings.lostNodes();
+    if (cluster.getStringList("roles").contains(Quorum.ARBITER_ROLE)) {
+      arbiterRule =
+          new ArbiterRule(
+              settings.method() instanceof ArbiterFormation,
+              formsNew,
+              state().lease::onNoMeshFound);
+    }
     Majority majority = Majority.of(cluster.getConfig("split-brain-resolver"));
     // A restarted node has forgotten the leases that it confirmed, so they must have expired.
     long stopMillis =
@@ -322,6 +343,12 @@ final class FormationDecider implements Extension {
                   + " was about to form a mesh and does not respond; if it has stopped, restart"
                   + " this node",
               true);
+    }
+    ArbiterRule withArbiter = arbiterRule;
+    if (withArbiter != null) {
+      verdict =
+          withArbiter.evaluate(
+              verdict, results, state().lease.arbiterStatus(), state().arbiterProblem.get());
     }
     recordVerdict(verdict);
     state().onVerdict(verdict);

@@ -43,6 +43,21 @@ final class JoinDiagnosis {
     return new JoinFailedException(problem + "no response from " + tried + ".", fix, tried);
   }
 
+  static JoinFailedException arbiterUnavailable(
+      FormationSettings settings, HostPort self, List<HostPort> tried, String problem) {
+    return new JoinFailedException(
+        timeoutPrefix(settings, self) + problem + ".",
+        "Check the database server, and the URL and credentials in actormesh.state.",
+        tried);
+  }
+
+  static JoinFailedException revoked(HostPort self, List<HostPort> tried) {
+    return new JoinFailedException(
+        "Node " + self + " was revoked in the arbiter before it had joined.",
+        "Restart it, and check that it can reach the cluster ports of all other nodes.",
+        tried);
+  }
+
   private static String timeoutPrefix(FormationSettings settings, HostPort self) {
     return "Node "
         + self

@@ -7,6 +7,7 @@ import io.actormesh.membership.publication.Published;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -90,7 +91,7 @@ public final class Joiner {
 
   private void start() {
     LOG.info("Joining as {} using {}", self, settings.method().describe());
-    decider.initialize(settings.formsNew(), settings.lostNodes());
+    decider.initialize(settings);
     if (settings.method() instanceof DiscoveredNodes) {
       ClusterBootstrap.get(system).start();
     }
@@ -126,6 +127,15 @@ public final class Joiner {
 
   private void lookUp() {
     if (view.get().selfMember().isPresent() || joined.isDone()) {
+      return;
+    }
+    if (decider
+        .state()
+        .lease
+        .arbiterStatus()
+        .filter(status -> status.own().hasEnded())
+        .isPresent()) {
+      fail(JoinDiagnosis.revoked(self, progress.points()));
       return;
     }
     try {
@@ -243,6 +253,10 @@ public final class Joiner {
 
   private JoinFailedException timeoutFailure() {
     List<HostPort> points = progress.points();
+    Optional<String> arbiter = decider.state().arbiterProblem.get();
+    if (arbiter.isPresent() && view.get().selfMember().isEmpty()) {
+      return JoinDiagnosis.arbiterUnavailable(settings, self, points, arbiter.get());
+    }
     JoinFailedException failure =
         JoinDiagnosis.timedOut(
             settings, self, points, unresponsiveNames(points), progress.problem(), view.get());

@@ -4,6 +4,7 @@ import io.actormesh.membership.Member;
 import io.actormesh.membership.MemberStatus;
 import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.NodeId;
+import io.actormesh.membership.lease.Quorum;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -73,6 +74,15 @@ public record KnownMesh(
       }
     }
     return new KnownMesh(changedAt, members, outdated, changing, pledges);
+  }
+
+  /**
+   * Returns the list to save for a view. With an arbiter, any member can continue the mesh alone,
+   * so the list omits its owner, as after a graceful leave. Nodes that restart without the arbiter
+   * then do not mistake a majority of this list for a quorum.
+   */
+  KnownMesh toSave(MembershipView view) {
+    return Quorum.of(view).needsArbiter() ? without(Set.of(view.self().address())) : this;
   }
 
   KnownMesh withPledge(String address, String name) {

@@ -182,7 +182,9 @@ public final class KnownMeshKeeper {
       return;
     }
     KnownMesh known = decider.knownMesh();
-    boolean sameMembers = members.equals(known.members()) && !known.outdated();
+    boolean sameMembers =
+        new KnownMesh(0, members).toSave(current).members().equals(known.members())
+            && !known.outdated();
     KnownMesh mesh = new KnownMesh(sameMembers ? known.changedAt() : clock.millis(), members);
     // A node that is not up does not vote, and must not wait for the nodes that leave with it.
     save(status.get().isUpOrWeaklyUp() ? mesh.withChangesOf(current, established) : mesh);
@@ -196,7 +198,9 @@ public final class KnownMeshKeeper {
   private void save(KnownMesh mesh) {
     RememberedCluster before = decider.remembered();
     String id = decider.clusterId().isEmpty() ? before.id() : decider.clusterId();
-    store(new RememberedCluster(mesh.withPledges(openPledges()), id, view.get().self().address()));
+    store(
+        new RememberedCluster(
+            mesh.toSave(view.get()).withPledges(openPledges()), id, view.get().self().address()));
     hasSaved = true;
   }
 

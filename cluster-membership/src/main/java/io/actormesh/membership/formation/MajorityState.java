@@ -6,6 +6,7 @@ import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.NodeId;
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.membership.lease.MajorityLease;
+import io.actormesh.membership.lease.Quorum;
 import io.actormesh.runtime.time.Timers;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,7 @@ public final class MajorityState {
   final MajorityLease lease;
   final Guests guests;
   final KnownMeshKeeper keeper;
+  final Supplier<Optional<String>> arbiterProblem;
   final DownedMembers downed = new DownedMembers();
 
   /** The first node that has reported the removal of this node. */
@@ -50,7 +52,9 @@ public final class MajorityState {
       KnownMeshKeeper keeper,
       Supplier<MembershipView> view,
       Supplier<RegistrySnapshot> registry,
+      Supplier<Optional<String>> arbiterProblem,
       Timers timers) {
+    this.arbiterProblem = arbiterProblem;
     this.lease = lease;
     this.guests = guests;
     this.keeper = keeper;
@@ -90,12 +94,26 @@ public final class MajorityState {
         current.unreachable().stream().map(id -> displayName(id.address())).sorted().toList();
     String cause =
         missing.isEmpty() ? "" : ", because " + String.join(", ", missing) + " cannot be reached";
+    if (!Quorum.of(current).needsMajority()) {
+      return Optional.of(
+          "This node has no majority: neither the arbiter nor all other members confirm it"
+              + cause
+              + ".");
+    }
     return Optional.of(
         "This node has no majority of the "
             + current.members().size()
             + " members of its mesh"
             + cause
             + ".");
+  }
+
+  /** Returns the addresses of the other processes that the arbiter last listed. */
+  List<String> listedByArbiter() {
+    return lease.arbiterStatus().stream()
+        .flatMap(status -> status.listed().stream())
+        .map(row -> row.id().address())
+        .toList();
   }
 
   private String displayName(String address) {

@@ -105,6 +105,7 @@ final class ProbeRounds {
       Map<String, ProbeResult> results, FormationCandidates candidates) {
     Set<String> trusted = new HashSet<>(candidates.nodes());
     trusted.addAll(decider.state().guests.addresses());
+    trusted.addAll(decider.state().listedByArbiter());
     trusted.add(self);
     return ForeignNodes.hide(results, trusted);
   }
@@ -112,6 +113,7 @@ final class ProbeRounds {
   private Set<String> nodesToProbe(FormationCandidates candidates) {
     Set<String> nodes = new HashSet<>(candidates.nodes());
     nodes.addAll(decider.state().guests.addresses());
+    nodes.addAll(decider.state().listedByArbiter());
     Stream.concat(
             Stream.of(decider.state().keeper.current()),
             lastResults.values().stream().map(ProbeResult::known))

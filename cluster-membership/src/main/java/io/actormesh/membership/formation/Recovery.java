@@ -9,6 +9,7 @@ import io.actormesh.membership.MembershipException;
 import io.actormesh.membership.NodeId;
 import io.actormesh.membership.formation.RecoveryRule.Verdict;
 import io.actormesh.membership.lease.LeaseTerms;
+import io.actormesh.membership.lease.Quorum;
 import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.membership.quorum.Majority;
 import io.actormesh.runtime.time.Timers;
@@ -112,8 +113,11 @@ public final class Recovery {
     if (lacking && !reported) {
       LOG.warn(
           "{} Singleton services, entities and policy changes are unavailable until a majority is back."
-              + " If nodes are permanently lost, declare them with meshctl lost",
-          state.describe().orElse(""));
+              + " {}",
+          state.describe().orElse(""),
+          decider.reliesOnArbiter()
+              ? "The arbiter restores it"
+              : "If nodes are permanently lost, declare them with meshctl lost");
     } else if (reported && !lacking) {
       LOG.info("This node has a majority again");
     }
@@ -131,7 +135,8 @@ public final class Recovery {
                 // The round does not cover the current members.
                 return CompletableFuture.completedFuture(null);
               }
-              Verdict verdict = rule.evaluate(own, nodes, timers.nowMillis());
+              Verdict verdict =
+                  rule.evaluate(own, nodes, Quorum.of(state.view()), timers.nowMillis());
               if (verdict instanceof Verdict.RequestPledges && !requestsPledges) {
                 return round(true);
               }
@@ -161,6 +166,12 @@ public final class Recovery {
    * still lack one.
    */
   public CompletionStage<List<String>> declareLost(Set<String> namesOrAddresses, boolean dryRun) {
+    if (decider.reliesOnArbiter()) {
+      return CompletableFuture.failedFuture(
+          new MembershipException(
+              "This mesh has an arbiter, which removes dead nodes by itself.",
+              "If this node has no majority, restore its connection to the database."));
+    }
     return decider
         .probeForRecovery(listed.get(), false)
         .thenApply(

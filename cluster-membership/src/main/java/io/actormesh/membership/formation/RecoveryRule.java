@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.actormesh.membership.NodeId;
 import io.actormesh.membership.formation.ProbeResult.NodeStatus;
 import io.actormesh.membership.lease.LeaseTerms;
+import io.actormesh.membership.lease.Quorum;
 import io.actormesh.membership.quorum.Majority;
 import java.util.Collections;
 import java.util.Comparator;
@@ -69,7 +70,7 @@ final class RecoveryRule {
    *
    * @param nodes the results by address, including {@code own}
    */
-  Verdict evaluate(ProbeResult own, Map<String, ProbeResult> nodes, long now) {
+  Verdict evaluate(ProbeResult own, Map<String, ProbeResult> nodes, Quorum quorum, long now) {
     Presence self = requireNonNull(own.presence());
     List<ProbeResult> responders =
         nodes.values().stream().filter(node -> node.presence() != null).toList();
@@ -81,7 +82,8 @@ final class RecoveryRule {
         return new Verdict.Exit(describeSuccessor(node, own));
       }
     }
-    if (nodes.values().stream().anyMatch(ProbeResult::admitsJoins)) {
+    // No number of members can prove that the arbiter confirms nobody.
+    if (!quorum.needsMajority() || nodes.values().stream().anyMatch(ProbeResult::admitsJoins)) {
       // The waits start again when the last lease has ended.
       seenSince.remove(self.id());
       return new Verdict.Wait();

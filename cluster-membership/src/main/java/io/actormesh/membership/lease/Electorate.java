@@ -39,6 +39,7 @@ final class Electorate {
   }
 
   private final Majority majority;
+  private final Quorum quorum;
   private final int selfRank;
   private final MemberStatus selfStatus;
   private final Supplier<Standing> selfStanding;
@@ -58,11 +59,13 @@ final class Electorate {
    */
   Electorate(
       Majority majority,
+      Quorum quorum,
       NodeId self,
       MemberStatus selfStatus,
       Supplier<Standing> selfStanding,
       List<Peer> peers) {
     this.majority = majority;
+    this.quorum = quorum;
     this.selfStatus = selfStatus;
     this.selfStanding = selfStanding;
     this.peers = peers;
@@ -93,6 +96,11 @@ final class Electorate {
   /** Returns the members whose addresses precede that of this node. */
   List<Peer> predecessors() {
     return peers.subList(0, selfRank);
+  }
+
+  /** Returns the quorum of this view. The other methods count only the majority. */
+  Quorum quorum() {
+    return quorum;
   }
 
   MemberStatus selfStatus() {

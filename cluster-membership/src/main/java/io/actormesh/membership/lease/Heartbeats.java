@@ -5,6 +5,8 @@ import static io.actormesh.membership.lease.LeaseClock.NEVER;
 import io.actormesh.membership.lease.LeaseHeartbeat.Echo;
 import io.actormesh.membership.lease.LeaseHeartbeat.Opinions;
 import io.actormesh.membership.lease.LeaseHeartbeat.Request;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Decides the hold times that this node requests and grants, and sends them to the members. */
 final class Heartbeats {
@@ -70,9 +72,18 @@ final class Heartbeats {
             echo,
             token,
             urgent,
-            opinions.equals(Opinions.NONE) ? null : opinions,
+            opinionsFor(peer, opinions),
             padded,
             voters.standing()));
+  }
+
+  /** Keeps a member without the arbiter from convicting a node that the arbiter still confirms. */
+  private @Nullable Opinions opinionsFor(Peer peer, Opinions all) {
+    Opinions opinions =
+        voters.quorum().needsArbiter() && !Quorum.usesArbiter(peer.member)
+            ? new Opinions(all.late(), all.broken(), List.of(), all.revoked())
+            : all;
+    return opinions.equals(Opinions.NONE) ? null : opinions;
   }
 
   /** Returns the hold time to request. A slow node may have as long as a silent one is kept. */

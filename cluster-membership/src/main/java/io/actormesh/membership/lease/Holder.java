@@ -67,6 +67,10 @@ final class Holder {
     }
   }
 
+  boolean isAnyWorkRunning() {
+    return work.stream().anyMatch(LeasedWork::isRunning);
+  }
+
   boolean isFenced() {
     return !work.isEmpty() && work.stream().allMatch(LeasedWork::isFenced);
   }
@@ -92,14 +96,14 @@ final class Holder {
     return revoked;
   }
 
-  /** Records a member's confirmation of the request that this node sent at the given time. */
-  void onConfirmed(Peer peer, long requestedAt, long hold, long now) {
+  /** Records a voter's confirmation of the request that this node sent at the given time. */
+  void onConfirmed(Confirmation voter, long requestedAt, long hold, long now) {
     long usable = earlier.limitHold(hold, false);
     long untilLastCall = terms.untilLastCall(usable, voters.size());
     // A first confirmation that is too late to be of use must not end the excuse of a new member.
-    boolean useful = peer.confirmation.wasReceived() || now <= requestedAt + untilLastCall;
+    boolean useful = voter.wasReceived() || now <= requestedAt + untilLastCall;
     if (useful && requestedAt >= distrustedBefore) {
-      peer.confirmation.add(requestedAt, usable, untilLastCall);
+      voter.add(requestedAt, usable, untilLastCall);
     }
   }
 
@@ -115,6 +119,7 @@ final class Holder {
     lastCallAt = NEVER;
     resumedAt = running ? now : resumedAt;
     voters.peers().forEach(peer -> peer.confirmation.limit(NEVER, 0, 0));
+    voters.arbiter.confirmation.limit(NEVER, 0, 0);
   }
 
   /** Ends the lease permanently, because Pekko has downed or removed this node. */
@@ -158,7 +163,11 @@ final class Holder {
     long lastCall = deadline(Deadline.LAST_CALL);
     confirmedUntil = voters.isCountBased() ? lastCall : FOREVER;
     if (running && now >= Math.max(stopAt, resumedAt + RESUME_GRACE_MILLIS)) {
-      stop("a majority of the nodes has not confirmed it in time", now);
+      stop(
+          voters.quorum().needsArbiter()
+              ? "neither the arbiter nor all other nodes have confirmed it in time"
+              : "a majority of the nodes has not confirmed it in time",
+          now);
     } else if (!running && now <= lastCall && !voters.isJoining()) {
       running = true;
       halts = false;
@@ -174,7 +183,7 @@ final class Holder {
     if (stopped) {
       return;
     }
-    boolean wasRunning = work.stream().anyMatch(LeasedWork::isRunning);
+    boolean wasRunning = isAnyWorkRunning();
     lastCallAt = NEVER;
     running = false;
     stopped = true;
@@ -219,10 +228,10 @@ final class Holder {
   }
 
   long deadline(Deadline deadline) {
-    return voters
-        .electorate()
-        .highest(
-            peer -> peer.confirmation.at(deadline),
-            peer -> peer.confirmation.excusedUntil(deadline));
+    return voters.highest(
+        peer -> peer.confirmation.at(deadline),
+        peer -> peer.confirmation.excusedUntil(deadline),
+        voters.arbiter.confirmation.at(deadline),
+        voters.arbiter.running.at(deadline));
   }
 }

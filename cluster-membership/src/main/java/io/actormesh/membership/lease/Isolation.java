@@ -94,9 +94,11 @@ final class Isolation {
   private long isolatedAt(long extension) {
     long settled = voters.isJoining() ? voters.joinedAt() + extension : voters.upSince();
     long heardAt =
-        voters
-            .electorate()
-            .highest(peer -> peer.link.heardAt() + peer.link.extension, peer -> NEVER);
+        voters.highest(
+            peer -> peer.link.heardAt() + peer.link.extension,
+            peer -> NEVER,
+            voters.arbiter.confirmedAt,
+            LeaseClock.FOREVER);
     return Math.max(
         holder.deadline(Deadline.CONTACT),
         Math.max(Math.max(settled, excusedAt), heardAt) + terms.acceptablePause());

@@ -6,6 +6,9 @@ import io.actormesh.membership.Member;
 import io.actormesh.membership.MemberStatus;
 import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.NodeId;
+import io.actormesh.membership.arbiter.ArbiterLink;
+import io.actormesh.membership.arbiter.ArbiterRequest;
+import io.actormesh.membership.arbiter.ArbiterStatus;
 import io.actormesh.membership.lease.LeaseHeartbeat.Echo;
 import io.actormesh.membership.lease.LeaseHeartbeat.Opinions;
 import io.actormesh.membership.lease.LeaseHeartbeat.Vote;
@@ -13,9 +16,12 @@ import io.actormesh.membership.quorum.Majority;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One node's part in the lease protocol. Messages and views only change the recorded state, and a
@@ -53,6 +59,8 @@ public final class LeaseProtocol {
   private final Revocations revocations;
   private final Takeovers takeovers;
   private final Heartbeats heartbeats;
+  private final Arbiter arbiter;
+  private @Nullable ArbiterLink arbiterLink;
   private Timers.Timer timer = () -> {};
   private long tickAt = FOREVER;
   private long roundAt;
@@ -80,6 +88,44 @@ public final class LeaseProtocol {
     this.revocations = new Revocations(voters, terms, isolation, earlier, environment);
     this.takeovers = new Takeovers(voters, environment::wallMillis);
     this.heartbeats = new Heartbeats(voters, terms, holder, starvation, earlier, environment);
+    this.arbiter =
+        new Arbiter(voters, terms, holder, takeovers, suspicions, revocations, environment);
+  }
+
+  /**
+   * Starts using the arbiter. A node with {@link Quorum#ARBITER_ROLE} calls this before it joins.
+   */
+  public void startArbiter(ArbiterLink link) {
+    arbiterLink = link;
+    tickWithin(0);
+  }
+
+  /** Returns the arbiter's status once it has replied. Any thread may call this method. */
+  public Optional<ArbiterStatus> arbiterStatus() {
+    return arbiter.status();
+  }
+
+  /**
+   * Lets this node claim the arbiter for a new mesh, once the leases of the former members have
+   * ended.
+   *
+   * @param vacantByAddress whether each probed address is known to have no member
+   */
+  public void onNoMeshFound(Map<String, Boolean> vacantByAddress) {
+    arbiter.claim.onNoMeshFound(vacantByAddress, clock.now());
+  }
+
+  /**
+   * Ends the lease of a node that is shutting down, and reports that to the arbiter if no work
+   * runs.
+   */
+  public void retire(Runnable onDone) {
+    holder.onRemoved(clock.now());
+    if (arbiterLink == null || holder.isAnyWorkRunning()) {
+      onDone.run();
+    } else {
+      arbiterLink.exchange(arbiter.retirement(clock.now()), reply -> onDone.run());
+    }
   }
 
   /** Returns whether a call to leased work may start. */
@@ -144,7 +190,10 @@ public final class LeaseProtocol {
         && !holder.isRevoked()
         && missing.stream().noneMatch(peer -> suspicions.isWitness(peer, now))) {
       for (Peer peer : missing) {
-        revocations.revoke(peer.id, now).missing = true;
+        peer.missing = true;
+        if (!voters.quorum().needsArbiter()) {
+          revocations.revoke(peer.id, now);
+        }
       }
       tickWithin(0);
     }
@@ -191,6 +240,9 @@ public final class LeaseProtocol {
       Electorate previous = voters.electorate();
       List<Peer> departed = voters.update(view, own, now);
       earlier.onView(now);
+      if (voters.quorum() != previous.quorum()) {
+        holder.shortenLease();
+      }
       probation.publish();
       if (voters.isCountBased()) {
         revocations.onView(departed, previous, now);
@@ -211,6 +263,7 @@ public final class LeaseProtocol {
       return;
     }
     peer.link.onHeard(now);
+    peer.missing &= peer.revoked;
     peer.token = heartbeat.token();
     takeovers.onToken(heartbeat.token());
     Echo echo = heartbeat.echo();
@@ -254,7 +307,7 @@ public final class LeaseProtocol {
     peer.link.extension = echo.extension();
     peer.confirmation.extendContact(echo.sentAt() + terms.acceptablePause() + echo.extension());
     if (echo.hold() > 0) {
-      holder.onConfirmed(peer, echo.sentAt(), echo.hold(), now);
+      holder.onConfirmed(peer.confirmation, echo.sentAt(), echo.hold(), now);
     }
   }
 
@@ -304,8 +357,11 @@ public final class LeaseProtocol {
     tickWithin(IDLE_TICK_MILLIS);
     boolean wasPaused = delay >= Holder.PAUSE_MILLIS;
     boolean suspended = clock.detectSuspension(() -> holder.onSuspension(now));
-    starvation.update(voters.electorate(), delay, now);
+    starvation.update(voters, delay, now);
     startup.update(now);
+    if (arbiterLink != null) {
+      arbiter.update(now);
+    }
     long deadline = holder.update(wasPaused, now);
     isolation.update(wasPaused, starvation.current(), now);
     departure.update(isolation.lacksMajority() || holder.isRevoked(), now);
@@ -322,6 +378,9 @@ public final class LeaseProtocol {
       sendRound(urgent, now);
     }
     needsEchoes = false;
+    if (arbiterLink != null) {
+      contactArbiter(arbiterLink, needsToken || suspended, now);
+    }
     if (probation.update(
         voters.hasJoined() && revocations.areKnown(now) && revocations.haveAllStopped(), now)) {
       probation.publish();
@@ -336,11 +395,25 @@ public final class LeaseProtocol {
     tickWithin(Math.max(0, (deadline > now ? Math.min(next, deadline) : next) - clock.now()));
   }
 
+  private void contactArbiter(ArbiterLink link, boolean needsReply, long now) {
+    ArbiterRequest request = arbiter.poll(heartbeats.requestedHold(), needsReply, now);
+    if (request != null) {
+      link.exchange(
+          request,
+          result -> {
+            result.ifPresentOrElse(
+                reply -> arbiter.onReply(request, reply, clock.now()), arbiter::onFailure);
+            tickWithin(0);
+          });
+    }
+    tickWithin(Math.max(0, Math.min(IDLE_TICK_MILLIS, arbiter.dueAt() - now)));
+  }
+
   /** Accuses, revokes and downs members, and returns whether the others should hear of it now. */
   private boolean judge(long now) {
     boolean accuses = suspicions.update(starvation, isolation.isIsolated(), now);
-    for (Peer peer : suspicions.convicted(now)) {
-      revocations.revoke(peer.id, now);
+    if (!voters.quorum().needsArbiter()) {
+      suspicions.convicted(now).forEach(peer -> revocations.revoke(peer.id, now));
     }
     revocations.update(peer -> suspicions.isWitness(peer, now), now);
     boolean revokes = revocations.takeNews();

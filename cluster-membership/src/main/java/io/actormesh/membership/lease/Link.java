@@ -16,6 +16,9 @@ final class Link {
   /** Whether the member's responses were late at the last check. */
   boolean late;
 
+  /** The time since which the link has been broken without a break. */
+  long brokenSince = FOREVER;
+
   /** The last time at which this node did not hear the member. */
   long unheardAt = NEVER;
 

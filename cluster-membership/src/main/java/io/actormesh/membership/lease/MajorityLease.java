@@ -1,8 +1,12 @@
 package io.actormesh.membership.lease;
 
 import io.actormesh.membership.NodeId;
+import io.actormesh.membership.arbiter.ArbiterLink;
+import io.actormesh.membership.arbiter.ArbiterStatus;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -105,6 +109,32 @@ public final class MajorityLease {
   /** Removes members without a majority; see {@link LeaseProtocol#removeMissing}. */
   public void removeMissing(List<NodeId> members) {
     thread.execute(() -> protocol.removeMissing(members));
+  }
+
+  /** Starts using the arbiter. The link's callbacks may run on any thread. */
+  public void startArbiter(ArbiterLink link) {
+    thread.execute(
+        () ->
+            protocol.startArbiter(
+                (request, onReply) ->
+                    link.exchange(request, reply -> thread.execute(() -> onReply.accept(reply)))));
+  }
+
+  /** Returns the arbiter's status once it has replied. */
+  public Optional<ArbiterStatus> arbiterStatus() {
+    return protocol.arbiterStatus();
+  }
+
+  /** Lets this node claim the arbiter; see {@link LeaseProtocol#onNoMeshFound}. */
+  public void onNoMeshFound(Map<String, Boolean> vacantByAddress) {
+    thread.execute(() -> protocol.onNoMeshFound(vacantByAddress));
+  }
+
+  /** Ends the lease at shutdown; see {@link LeaseProtocol#retire}. */
+  public CompletableFuture<Void> retire() {
+    CompletableFuture<Void> done = new CompletableFuture<>();
+    thread.execute(() -> protocol.retire(() -> done.complete(null)));
+    return done;
   }
 
   /** Declares work that runs under the lease. */

@@ -38,6 +38,15 @@ final class Peer {
   /** Whether this node has revoked the peer. */
   boolean revoked;
 
+  /** Whether the peer can no longer revoke this node through the arbiter. */
+  boolean dismissed;
+
+  /** Whether this node has seen the peer's row, which proves that both use the same arbiter. */
+  boolean listed;
+
+  /** Whether this node is recovering its mesh without the peer. */
+  boolean missing;
+
   /** Whether the peer has been exiting, which remains true if it is downed afterward. */
   boolean exited;
 
@@ -94,7 +103,12 @@ final class Peer {
 
   /** Records a confirmation of a request that arrived at the given time. */
   void grant(long arrivedAt, long hold) {
-    grantedUntil = Math.max(grantedUntil, arrivedAt + hold + hold / DRIFT_DIVISOR + TIMER_MILLIS);
+    grantedUntil = Math.max(grantedUntil, expiry(arrivedAt, hold));
+  }
+
+  /** Returns the time by which a confirmation has expired on its holder's clock too. */
+  static long expiry(long arrivedAt, long hold) {
+    return arrivedAt + hold + hold / DRIFT_DIVISOR + TIMER_MILLIS;
   }
 
   /** Returns the time at which all confirmations that this node gave the peer have expired. */

@@ -40,8 +40,8 @@ final class Revocation {
   /** Whether the member was revoked before Pekko had downed it. */
   boolean convicted;
 
-  /** Whether this node is recovering its mesh without the member. */
-  boolean missing;
+  /** The time at which the arbiter's confirmations expire, once it has revoked the member. */
+  long arbiterExpiry = FOREVER;
 
   boolean downed;
 
@@ -102,12 +102,28 @@ final class Revocation {
         countedByAll || (request != null && request.confirmed()));
   }
 
-  /** Returns whether the votes prove that the member has no majority from the given time on. */
-  boolean hasExpired(boolean countedByAll, long time) {
-    return subject != null
-        && electorate != null
-        && electorate.removes(
-            subject, ownBallot(countedByAll).stance(time), peer -> ballot(peer).stance(time));
+  /** Returns the quorum under which the member last held its lease, as far as this node knows. */
+  Quorum quorum(Electorate current) {
+    return (electorate == null ? current : electorate).quorum();
+  }
+
+  /** Returns whether the votes prove that the member has no lease from the given time on. */
+  boolean hasExpired(Voters voters, long now, long time) {
+    if (subject == null || electorate == null) {
+      return false;
+    }
+    Stance own = ownBallot(voters.isCountedByAll(now)).stance(time);
+    Quorum quorum = electorate.quorum();
+    // A joining node has become a voter only by a claim, which has ended the mesh's leases.
+    boolean refuses =
+        voters.isJoining()
+            ? own != Stance.AGAINST && voters.arbiter.admitted
+            : own == Stance.FOR
+                && electorate.selfStatus() != MemberStatus.LEAVING
+                && electorate.selfStatus() != MemberStatus.EXITING;
+    return (!quorum.needsArbiter() || (refuses && arbiterExpiry <= time))
+        && (!quorum.needsMajority()
+            || electorate.removes(subject, own, peer -> ballot(peer).stance(time)));
   }
 
   /**
@@ -124,6 +140,7 @@ final class Revocation {
             && electorate != null
             && electorate.peers().stream().allMatch(expired.or(peer -> peer.revoked && !peer.left));
     return (formerVoted || now - revokedAt > longestWait)
+        && (!quorum(remaining).needsArbiter() || arbiterExpiry <= now)
         && ownBallot(true).expiresAt() <= now
         && remaining.peers().stream()
             .filter(peer -> peer.status() == MemberStatus.UP)

@@ -6,6 +6,7 @@ import io.actormesh.membership.MemberStatus;
 import io.actormesh.membership.NodeId;
 import io.actormesh.membership.lease.LeaseHeartbeat.Vote;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -124,7 +125,7 @@ final class Revocations {
   void update(Predicate<Peer> isHeard, long now) {
     all.values()
         .removeIf(revocation -> revocation.stopped && now - revocation.neededAt > MEMORY_MILLIS);
-    boolean countedByAll = voters.isCountedByAll(now);
+
     settled = now - voters.upSince() >= SETTLE_MILLIS;
     long longest = terms.removalTime() + terms.longestHold();
     for (Revocation revocation : all.values()) {
@@ -135,8 +136,12 @@ final class Revocations {
       if (!revocation.stopped) {
         earlier.addVotes(revocation, isHeard, now);
         revocation.stopped =
-            (isDown && revocation.knowsVoters && revocation.hasExpired(countedByAll, now))
+            (isDown && revocation.knowsVoters && revocation.hasExpired(voters, now, now))
                 || (peer == null && revocation.hasExpiredOnAll(voters.electorate(), longest, now));
+      }
+      Peer subject = revocation.subject();
+      if (subject != null) {
+        subject.dismissed |= revocation.stopped;
       }
       if (peer != null) {
         revocation.neededAt = now;
@@ -155,8 +160,8 @@ final class Revocations {
     if (revocation.decidedAt == FOREVER
         && (peer.status() == MemberStatus.DOWN
             || revocation.stopped
-            || (revocation.missing && revocation.isUnanimous(voters.peers()))
-            || revocation.hasExpired(voters.isCountedByAll(now), now + lead))) {
+            || (peer.missing && revocation.isUnanimous(voters.peers()))
+            || revocation.hasExpired(voters, now, now + lead))) {
       revocation.decidedAt = now;
     }
     // Concurrent changes would delay the convergence of gossip, so one node goes first.
@@ -165,7 +170,7 @@ final class Revocations {
             .noneMatch(other -> EarlierReleases.sendsHeartbeats(other) && isHeard.test(other));
     if (now >= revocation.decidedAt + (isFirst ? 0 : TAKEOVER_MILLIS)) {
       revocation.downed = true;
-      if (revocation.missing) {
+      if (peer.missing) {
         environment.warn(
             "Removing node "
                 + peer.id
@@ -174,7 +179,8 @@ final class Revocations {
         environment.warn(
             "Removing node "
                 + peer.id
-                + ": a majority of the nodes has revoked its lease, because "
+                + (voters.quorum().needsMajority() ? ": a majority of the nodes" : ": the arbiter")
+                + " has revoked its lease, because "
                 + cause(peer, now));
       }
       // Pekko downs by address, where the next incarnation may already have joined.
@@ -206,6 +212,10 @@ final class Revocations {
       }
     }
     return votes;
+  }
+
+  Collection<Revocation> all() {
+    return all.values();
   }
 
   /** Returns whether the leases of all revoked members have ended. */

@@ -27,7 +27,8 @@ final class Starvation {
     this.terms = terms;
   }
 
-  void update(Electorate electorate, long timerDelay, long now) {
+  void update(Voters voters, long timerDelay, long now) {
+    Electorate electorate = voters.electorate();
     long interval = terms.interval(electorate.size());
     long roundTrip = lag(electorate, peer -> peer.link.roundTrip());
     long overdue =
@@ -36,8 +37,14 @@ final class Starvation {
     peak = Math.max(faded, (double) Math.max(timerDelay, roundTrip));
     updatedAt = now;
     measured = terms.extension((long) peak);
-    // The silence of the only other member does not indicate starvation.
-    current = electorate.size() > 2 ? Math.max(measured, terms.extension(overdue)) : measured;
+    // Silence does not indicate starvation if there is only one peer, or if the arbiter responds.
+    boolean arbitrated =
+        !voters.quorum().needsMajority()
+            && now - voters.arbiter.confirmedAt <= terms.lateAfter(electorate.size());
+    current =
+        electorate.size() > 2 && !arbitrated
+            ? Math.max(measured, terms.extension(overdue))
+            : measured;
   }
 
   /** Returns the delay of the fastest majority, or zero if no member is slow enough to matter. */

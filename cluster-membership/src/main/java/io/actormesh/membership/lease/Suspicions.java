@@ -71,6 +71,8 @@ final class Suspicions {
     Set<NodeId> next = new LinkedHashSet<>();
     for (Peer peer : voters.peers()) {
       review(peer, extension, now);
+      peer.link.brokenSince =
+          broken.contains(peer.id) ? Math.min(peer.link.brokenSince, now) : LeaseClock.FOREVER;
       probe(peer, probeAfter, now);
       if (isWitness(peer, now)) {
         anyReported |= !peer.opinions.late().isEmpty();
@@ -92,6 +94,11 @@ final class Suspicions {
     boolean isNews = !accused.containsAll(next);
     accused = next;
     return isNews;
+  }
+
+  /** Returns whether this node accuses a member because its process seems to have ended. */
+  boolean accusesAsDead(Peer peer) {
+    return accused.contains(peer.id) && seemsDead(peer);
   }
 
   private boolean seemsDead(Peer peer) {

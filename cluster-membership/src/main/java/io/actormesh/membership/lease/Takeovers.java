@@ -2,7 +2,6 @@ package io.actormesh.membership.lease;
 
 import static io.actormesh.membership.lease.LeaseClock.NEVER;
 
-import io.actormesh.membership.lease.Electorate.Stance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
@@ -70,17 +69,19 @@ final class Takeovers {
     waitingForToken.clear();
     List<Runnable> ready = new ArrayList<>(waiting);
     waiting.clear();
-    Electorate electorate = voters.electorate();
+
     for (TokenRequest request : List.copyOf(requests)) {
       if (request.token == NEVER
-          && electorate.supportsSelf(
-              peer -> Stance.of(peer.link.echoedAt() >= request.startedAt))) {
+          && voters.support(
+              peer -> peer.link.echoedAt() >= request.startedAt,
+              voters.arbiter.confirmedAt >= request.startedAt)) {
         highestToken = Math.max(highestToken + 1, wallMillis.getAsLong());
         request.token = highestToken;
         needsRound = true;
       }
       if (request.token != NEVER
-          && electorate.supportsSelf(peer -> Stance.of(peer.token >= request.token))) {
+          && voters.support(
+              peer -> peer.token >= request.token, voters.arbiter.token >= request.token)) {
         requests.remove(request);
         ready.add(() -> request.recipient.accept(request.token));
       }

@@ -12,6 +12,9 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The peers and the electorate of this node's latest membership view. */
@@ -20,11 +23,17 @@ final class Voters {
   private static final Comparator<Peer> ORDER =
       Comparator.comparing((Peer peer) -> peer.id, Majority.NODES);
 
+  final ArbiterVote arbiter = new ArbiterVote();
+
   private final NodeId self;
   private final long startedAt;
   private final Majority majority;
   private final LeaseTerms terms;
   private final Map<NodeId, Peer> byId = new HashMap<>();
+
+  /** The peers that Pekko has removed although they may still revoke this node. */
+  private final List<Peer> undismissed = new ArrayList<>();
+
   private MembershipView view;
   private Electorate electorate;
   private Standing standing = Standing.ESTABLISHED;
@@ -38,7 +47,8 @@ final class Voters {
     this.terms = terms;
     this.view = MembershipView.empty(self);
     this.electorate =
-        new Electorate(majority, self, MemberStatus.JOINING, this::standing, List.of());
+        new Electorate(
+            majority, Quorum.MAJORITY, self, MemberStatus.JOINING, this::standing, List.of());
   }
 
   /** Applies a view that contains this node, and returns the peers that it no longer contains. */
@@ -50,6 +60,9 @@ final class Voters {
       (next.member(peer.id).isPresent() ? peers : departed).add(peer);
     }
     departed.forEach(peer -> byId.remove(peer.id));
+    if (quorum().needsArbiter()) {
+      undismissed.addAll(departed);
+    }
     int known = peers.size();
     for (Member member : next.members()) {
       if (!member.id().equals(self)) {
@@ -64,7 +77,7 @@ final class Voters {
     if (peers.size() > known) {
       peers.sort(ORDER);
     }
-    electorate = new Electorate(majority, self, selfStatus, this::standing, peers);
+    electorate = new Electorate(majority, Quorum.of(next), self, selfStatus, this::standing, peers);
     joinedAt = Math.min(joinedAt, now);
     upSince = isJoining() ? upSince : Math.min(upSince, now);
     return departed;
@@ -126,6 +139,49 @@ final class Voters {
 
   Electorate electorate() {
     return electorate;
+  }
+
+  Quorum quorum() {
+    return electorate.quorum();
+  }
+
+  /**
+   * Returns the highest value that a quorum for a lease reaches.
+   *
+   * @param excused the value up to which a member is ignored if its own value is lower
+   * @param withoutArbiter the limit of the value that the members reach without the arbiter
+   */
+  long highest(
+      ToLongFunction<Peer> value,
+      ToLongFunction<Peer> excused,
+      long ofArbiter,
+      long withoutArbiter) {
+    long ofMajority = quorum().needsMajority() ? electorate.highest(value, excused) : FOREVER;
+    if (!needsArbiter()) {
+      return ofMajority;
+    }
+    long ofAll =
+        possibleRevokers()
+            .mapToLong(peer -> Math.max(value.applyAsLong(peer), excused.applyAsLong(peer)))
+            .reduce(withoutArbiter, Math::min);
+    return Math.min(ofMajority, Math.max(ofArbiter, ofAll));
+  }
+
+  /** Returns whether this node and its supporters are a quorum for a lease. */
+  boolean support(Predicate<Peer> supporters, boolean arbiterSupports) {
+    return (!quorum().needsMajority()
+            || electorate.supportsSelf(peer -> Electorate.Stance.of(supporters.test(peer))))
+        && (!needsArbiter() || arbiterSupports || possibleRevokers().allMatch(supporters));
+  }
+
+  private boolean needsArbiter() {
+    undismissed.removeIf(peer -> peer.dismissed || peer.exited);
+    return quorum().needsArbiter() || !undismissed.isEmpty();
+  }
+
+  private Stream<Peer> possibleRevokers() {
+    return Stream.concat(peers().stream(), undismissed.stream())
+        .filter(peer -> !peer.dismissed && !peer.exited);
   }
 
   int size() {

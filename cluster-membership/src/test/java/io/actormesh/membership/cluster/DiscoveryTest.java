@@ -286,7 +286,7 @@ class DiscoveryTest {
         String name, String discovery, String host, int adminPort, String nodeOverrides) {
       DiscoverySettings settings = settings(discovery);
       FormationSettings formation =
-          settings.formation("membership", adminPort, DiscoveredNodes.DNS);
+          settings.formation("membership", adminPort, DiscoveredNodes.DNS, false);
       Config overlay =
           ConfigFactory.parseString(
                   "pekko.discovery.known-nodes.class = \""

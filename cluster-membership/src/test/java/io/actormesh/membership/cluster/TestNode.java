@@ -98,7 +98,12 @@ final class TestNode implements AutoCloseable {
         system,
         descriptor,
         new MembershipSettings(
-            formation, registry, InstantSource.system(), ForkJoinPool.commonPool(), directory));
+            formation,
+            registry,
+            InstantSource.system(),
+            ForkJoinPool.commonPool(),
+            directory,
+            Optional.empty()));
   }
 
   NodeId id() {

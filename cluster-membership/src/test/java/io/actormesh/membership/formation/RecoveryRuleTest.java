@@ -7,6 +7,7 @@ import io.actormesh.membership.NodeId;
 import io.actormesh.membership.formation.ProbeResult.NodeStatus;
 import io.actormesh.membership.formation.RecoveryRule.Verdict;
 import io.actormesh.membership.lease.LeaseTerms;
+import io.actormesh.membership.lease.Quorum;
 import io.actormesh.membership.quorum.Majority;
 import java.util.List;
 import java.util.Map;
@@ -52,14 +53,15 @@ class RecoveryRuleTest {
     Map<String, ProbeResult> nodes = Map.of("h:1", other, "h:2", OWN);
 
     for (long now : new long[] {0, 600_000}) {
-      assertThat(rule.evaluate(OWN, nodes, now).getClass().getSimpleName()).isEqualTo(verdict);
+      assertThat(rule.evaluate(OWN, nodes, Quorum.MAJORITY, now).getClass().getSimpleName())
+          .isEqualTo(verdict);
     }
   }
 
   private Verdict meetNewMesh(boolean ready) {
     ProbeResult other =
         member("new", new Presence(RESTARTED, true, false, ready, List.of(RESTARTED), Set.of()));
-    return rule.evaluate(OWN, Map.of("h:1", other, "h:2", OWN), 0);
+    return rule.evaluate(OWN, Map.of("h:1", other, "h:2", OWN), Quorum.MAJORITY, 0);
   }
 
   private static ProbeResult member(String clusterId, Presence presence) {

@@ -7,13 +7,16 @@ import io.actormesh.membership.NodeId;
 import io.actormesh.membership.formation.ProbeResult.NodeStatus;
 import io.actormesh.membership.lease.LeaseProtocol;
 import io.actormesh.membership.lease.LeaseTerms;
+import io.actormesh.membership.lease.Quorum;
 import io.actormesh.membership.quorum.Majority;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +59,8 @@ public final class SimulatedFormation {
   private final RecoveryRule recovery;
   private final FormationPromise promise = new FormationPromise();
   private final Set<String> lost = new HashSet<>();
+  private BiFunction<FormationRule.Verdict, Map<String, ProbeResult>, FormationRule.Verdict>
+      arbiter = (usual, nodes) -> usual;
   private MembershipView view;
   private long changedAt;
   private boolean saved;
@@ -70,6 +75,12 @@ public final class SimulatedFormation {
     this.formation =
         new FormationRule(majority, true, Set.of(), Duration.ofMillis(terms.longestHold() + 3_000));
     this.recovery = new RecoveryRule(majority, terms);
+  }
+
+  public void useArbiter(boolean onlyMethod, LeaseProtocol lease) {
+    ArbiterRule rule = new ArbiterRule(onlyMethod, true, lease::onNoMeshFound);
+    arbiter =
+        (usual, nodes) -> rule.evaluate(usual, nodes, lease.arbiterStatus(), Optional.empty());
   }
 
   public boolean wasVoter() {
@@ -89,7 +100,7 @@ public final class SimulatedFormation {
     MemberStatus own = view.selfMember().map(Member::status).orElse(MemberStatus.JOINING);
     if (own != MemberStatus.JOINING && !saved) {
       KnownMesh active = list(member -> member.status().isUpOrWeaklyUp());
-      disk.list = own.isUpOrWeaklyUp() ? withChanges(active) : active;
+      disk.list = (own.isUpOrWeaklyUp() ? withChanges(active) : active).toSave(view);
       disk.address = view.self().address();
     }
     saved = true;
@@ -109,8 +120,10 @@ public final class SimulatedFormation {
   /** Runs one round of a process that has not joined. */
   public void formIfAllowed() {
     FormationRule.Verdict verdict = evaluateFormation(false);
-    if (verdict instanceof FormationRule.Verdict.RequestPromises
-        && evaluateFormation(true) instanceof FormationRule.Verdict.Form) {
+    if (verdict instanceof FormationRule.Verdict.RequestPromises) {
+      verdict = evaluateFormation(true);
+    }
+    if (verdict instanceof FormationRule.Verdict.Form) {
       environment.form();
     }
   }
@@ -125,10 +138,12 @@ public final class SimulatedFormation {
     FormationCandidates seeds =
         new FormationCandidates(
             List.copyOf(nodes.keySet()), List.of(), true, "", Duration.ofSeconds(5));
-    return promise.renewIfSilent(nodes, now).isPresent()
-        ? new FormationRule.Verdict.Wait("the candidate is silent", true)
-        : formation.evaluate(
-            view.self().address(), seeds, nodes, Duration.ofMillis(now - stableSince));
+    FormationRule.Verdict usual =
+        promise.renewIfSilent(nodes, now).isPresent()
+            ? new FormationRule.Verdict.Wait("the candidate is silent", true)
+            : formation.evaluate(
+                view.self().address(), seeds, nodes, Duration.ofMillis(now - stableSince));
+    return arbiter.apply(usual, nodes);
   }
 
   /** Runs one round of a member, and returns the members to remove. */
@@ -141,9 +156,10 @@ public final class SimulatedFormation {
       return List.of();
     }
     RecoveryRule.Verdict verdict =
-        recovery.evaluate(state(false), probeAll(false), environment.nowMillis());
+        recovery.evaluate(state(false), probeAll(false), Quorum.of(view), environment.nowMillis());
     if (verdict instanceof RecoveryRule.Verdict.RequestPledges) {
-      verdict = recovery.evaluate(state(false), probeAll(true), environment.nowMillis());
+      verdict =
+          recovery.evaluate(state(false), probeAll(true), Quorum.of(view), environment.nowMillis());
     }
     if (verdict instanceof RecoveryRule.Verdict.Exit exit) {
       environment.exit(exit.reason());

@@ -35,7 +35,7 @@ class LeaseModelTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"lease", "membership", "probation", "recovery"})
+  @ValueSource(strings = {"lease", "membership", "probation", "recovery", "arbiter"})
   void workNeverRunsOnTwoNodes(String model, @TempDir Path folder) throws Exception {
     // The verifier also reports no errors if it reaches its limit of memory or depth.
     assertThat(verify(folder, model, "-O1"))
@@ -44,7 +44,7 @@ class LeaseModelTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"lease", "membership", "probation", "recovery"})
+  @ValueSource(strings = {"lease", "membership", "probation", "recovery", "arbiter"})
   void takeoverIsReachable(String model, @TempDir Path folder) throws Exception {
     assertThat(verify(folder, model, "-O0", "-DFIND_TAKEOVER")).contains(COUNTEREXAMPLE);
   }
@@ -86,7 +86,17 @@ class LeaseModelTest {
     "recovery, JOIN_ENDS_PLEDGES",
     "recovery, PROBE_BEFORE_WAIT",
     "recovery, STALE_PROBE",
-    "recovery, NO_VOTES"
+    "recovery, NO_VOTES",
+    "arbiter, MAJORITY_OR_ARBITER",
+    "arbiter, NO_REFUSAL",
+    "arbiter, NO_ARBITER_EXPIRY",
+    "arbiter, HOLD_FROM_REPLY",
+    "arbiter, IGNORE_OWN_ROW",
+    "arbiter, REVOKED_ACT",
+    "arbiter, DISMISS_ON_DOWN",
+    "arbiter, NO_JOINT_QUORUM",
+    "arbiter, ASYNC_PROMOTION",
+    "arbiter, CLAIM_LIVE_MESH"
   })
   void workRunsTwiceWithoutASafetyStep(String model, String variant, @TempDir Path folder)
       throws Exception {

@@ -34,6 +34,9 @@ final class Formation implements SimulatedFormation.Environment {
             this);
     LeaseProtocol lease = node.protocol().currentRelease();
     if (lease != null) {
+      if (node.protocol() instanceof ArbiterProtocol protocol) {
+        rules.useArbiter(!protocol.hasSeeds(), lease);
+      }
       if (rules.wasVoter()) {
         lease.onReady(() -> {});
       }
@@ -44,7 +47,11 @@ final class Formation implements SimulatedFormation.Environment {
   private void round(LeaseProtocol lease) {
     node.scheduler.after(ROUND_MILLIS, () -> round(lease));
     if (node.cluster.status() == Status.UNKNOWN) {
-      rules.formIfAllowed();
+      if (lease.hasEnded()) {
+        node.exit("exits, because it was revoked before its join");
+      } else {
+        rules.formIfAllowed();
+      }
       return;
     }
     List<NodeId> missing = rules.recover(lease);

@@ -2,8 +2,11 @@ package io.actormesh.membership.simulation;
 
 import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.NodeId;
+import io.actormesh.membership.arbiter.ArbiterReply;
+import io.actormesh.membership.arbiter.ArbiterRequest;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -38,6 +41,9 @@ interface Host {
 
   /** Reports within about a second whether the member's port refuses connections. */
   void probePort(NodeId member, Consumer<Boolean> onRefused);
+
+  /** Sends a request to the arbiter, and reports its reply or its timeout. */
+  void exchange(ArbiterRequest request, Consumer<Optional<ArbiterReply>> onReply);
 
   /** Returns whether the member has yet to become ready. A starved process remains starting. */
   boolean isStarting(NodeId member);

@@ -2,12 +2,15 @@ package io.actormesh.membership.simulation;
 
 import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.NodeId;
+import io.actormesh.membership.arbiter.ArbiterReply;
+import io.actormesh.membership.arbiter.ArbiterRequest;
 import io.actormesh.membership.lease.LeaseProtocol;
 import io.actormesh.membership.simulation.GossipState.Status;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.LinkedHashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -210,6 +213,11 @@ final class Node implements Host {
   @Override
   public void probePort(NodeId member, Consumer<Boolean> onRefused) {
     world.network.probePort(this, world.node(member), onRefused);
+  }
+
+  @Override
+  public void exchange(ArbiterRequest request, Consumer<Optional<ArbiterReply>> onReply) {
+    world.database.exchange(this, request, onReply);
   }
 
   @Override

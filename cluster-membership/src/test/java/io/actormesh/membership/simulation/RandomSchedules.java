@@ -86,6 +86,58 @@ final class RandomSchedules {
     return s;
   }
 
+  /** Returns faults of the arbiter alone, which may harm no machine. */
+  static Schedule databaseFaults(long seed, int size) {
+    RandomSchedules generator = new RandomSchedules("database faults", seed, size);
+    for (int faults = 0; faults < 6; faults++) {
+      generator.addDatabaseFault();
+      generator.schedule.waitMillis(generator.duration());
+    }
+    return generator.schedule;
+  }
+
+  /**
+   * Returns faults of the machines, the links and the arbiter. Only safety and recovery are
+   * required.
+   *
+   * @param switches whether the machines also change to the second protocol, one after another
+   */
+  static Schedule withDatabase(long seed, int size, boolean switches) {
+    RandomSchedules generator = new RandomSchedules("with database", seed, size);
+    Schedule s = generator.schedule;
+    int[] all = s.allBut();
+    s.mayEnd(all);
+    for (int step = 1; step <= Math.max(size, 4); step++) {
+      if (switches && step <= size) {
+        s.install(step, true).drain(step).waitMillis(generator.random.nextLong(10_000));
+      }
+      generator.addDatabaseFault();
+      int number = generator.anyMachine();
+      switch (generator.random.nextInt(switches ? 3 : 7)) {
+        case 0, 1 -> s.isolate(generator.someOf(all, 1));
+        case 2 -> s.crash(number);
+        case 3 -> generator.addLinkFault(generator.someOf(all, 1), generator.someOf(all, 1));
+        case 4 -> Arrays.stream(generator.someOf(all, 1)).forEach(s::crash);
+        default -> generator.addProcessFault(number);
+      }
+      generator.waitAndMaybeHeal();
+      if (switches) {
+        s.waitMillis(generator.duration()).heal().withoutDatabase().slowDatabase(2).awaitWhole();
+      }
+    }
+    return s;
+  }
+
+  private void addDatabaseFault() {
+    switch (random.nextInt(6)) {
+      case 0 -> schedule.withoutDatabase(schedule.allBut());
+      case 1, 2 -> schedule.withoutDatabase(someOf(schedule.allBut(), 1));
+      case 3 -> schedule.slowDatabase(random.nextLong(100, 6_000));
+      case 4 -> schedule.promote();
+      default -> schedule.withoutDatabase().slowDatabase(2);
+    }
+  }
+
   private void addSingleLinkFault() {
     int number = anyMachine();
     int peer = oneOf(schedule.allBut(number));

@@ -144,6 +144,31 @@ final class Schedule {
     return step("heal", world -> world.network.heal());
   }
 
+  /** Lets all machines except the given ones reach the arbiter. */
+  Schedule withoutDatabase(int... numbers) {
+    return step(
+        "database unreachable for " + Bits.of(numbers),
+        world -> {
+          world.database.cutOff.clear();
+          world.database.cutOff.or(Bits.of(numbers));
+        });
+  }
+
+  Schedule slowDatabase(long maxDelayMillis) {
+    return step(
+        "database delay " + maxDelayMillis + " ms",
+        world -> world.database.maxDelayMillis = maxDelayMillis);
+  }
+
+  /** Makes the next promotion lose all commits from now on. */
+  Schedule stopReplication() {
+    return step("stop the replication", world -> world.database.stopReplication());
+  }
+
+  Schedule promote() {
+    return step("promote the standby", world -> world.database.promote());
+  }
+
   Schedule pause(int number, long millis) {
     return onProcess(
         "pause " + millis + " ms", number, node -> node.scheduler.pause(millis, false));

@@ -55,6 +55,7 @@ final class Simulation {
   private static void endFaults(World world) {
     world.trace("schedule", "all faults end");
     world.network.heal();
+    world.database.heal();
     for (Node node : world.processes()) {
       if (node.isDisplaced()) {
         node.exit("is killed");

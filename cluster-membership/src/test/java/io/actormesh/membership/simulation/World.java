@@ -22,6 +22,7 @@ final class World {
   final VirtualTime time = VirtualTime.startingAt(0);
   final SplittableRandom random;
   final Network network;
+  final Database database = new Database(this);
   final Invariants invariants;
   final List<Machine> machines = new ArrayList<>();
   final Trace trace = new Trace();

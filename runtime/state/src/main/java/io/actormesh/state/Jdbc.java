@@ -31,6 +31,14 @@ final class Jdbc {
     }
   }
 
+  /** Runs one or more statements in one round trip, and ignores their results. */
+  static void run(Connection connection, String sql, Object... parameters) throws SQLException {
+    try (PreparedStatement statement = connection.prepareStatement(sql)) {
+      bind(statement, parameters);
+      statement.execute();
+    }
+  }
+
   /** Runs a statement that has no parameters, and ignores its result. */
   static void execute(Connection connection, String sql) throws SQLException {
     try (Statement statement = connection.createStatement()) {

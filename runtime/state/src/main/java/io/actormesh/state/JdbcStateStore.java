@@ -4,7 +4,9 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import io.actormesh.membership.arbiter.ArbiterStore;
 import io.actormesh.runtime.config.StateSettings;
+import io.actormesh.runtime.controller.PolicyArchive;
 import io.actormesh.runtime.state.HistoryGate;
 import io.actormesh.runtime.state.IdempotencyStore;
 import io.actormesh.runtime.state.ReminderStore;
@@ -211,6 +213,19 @@ public final class JdbcStateStore implements StateStore {
   @Override
   public boolean checkHistory() {
     return JdbcStoreMarkers.of(id).filter(JdbcStoreMarkers::canConnect).isPresent();
+  }
+
+  @Override
+  public ArbiterStore arbiter(StateSettings settings, String mesh) {
+    try (ArbiterConnection first = new ArbiterConnection(settings, history)) {
+      first.prepare();
+    }
+    return new MemberTable(new ArbiterConnection(settings, history), mesh);
+  }
+
+  @Override
+  public PolicyArchive policies(StateSettings settings, String mesh) {
+    return new PolicyCopies(new ArbiterConnection(settings, history), mesh);
   }
 
   @Override

@@ -49,7 +49,10 @@ final class PostgresHistory {
 
   private static DatabaseHistory read(Connection connection, String host, String lineage)
       throws SQLException {
-    String database = identity(connection);
+    String database =
+        canReadMarkers(connection)
+            ? new MarkerTable(Database.POSTGRESQL).identity(connection).orElse("")
+            : "";
     return Jdbc.query(
             connection,
             COMMON + lineage,
@@ -64,12 +67,14 @@ final class PostgresHistory {
         .get(0);
   }
 
-  /** Returns the ID of the database. A node that only uses the arbiter may be unable to read it. */
-  private static String identity(Connection connection) throws SQLException {
-    String readable = "SELECT 1 WHERE has_table_privilege(to_regclass(?), 'SELECT')";
-    return Jdbc.exists(connection, readable, ReminderTable.NAME)
-        ? new MarkerTable(Database.POSTGRESQL).identity(connection).orElse("")
-        : "";
+  /**
+   * Returns whether the table of markers is readable. A node that only uses the arbiter needs none.
+   */
+  static boolean canReadMarkers(Connection connection) throws SQLException {
+    return Jdbc.exists(
+        connection,
+        "SELECT 1 WHERE has_table_privilege(to_regclass(?), 'SELECT')",
+        ReminderTable.NAME);
   }
 
   private static String name(String host, String address) {

@@ -21,6 +21,7 @@ public final class PrintTables {
    *       to the journal table
    *   <li>{@code idempotency-keys}: the table of idempotency keys, for a database whose other
    *       tables were created by an earlier release
+   *   <li>{@code arbiter}: the tables for {@code actormesh.cluster.arbiter}
    *   <li>{@code views} and class names: the tables of the views in the classes' static fields
    * </ul>
    */
@@ -51,6 +52,9 @@ public final class PrintTables {
     if (ConsumerSchema.supports(database) && args[1].equals("views") && args.length > 2) {
       return withGrants(ViewScripts.of(database, List.of(args).subList(2, args.length)), database);
     }
+    if (database == Database.POSTGRESQL && args[1].equals("arbiter") && args.length == 2) {
+      return withGrants(ArbiterSchema.SCRIPT, database);
+    }
     throw usage();
   }
 
@@ -60,7 +64,8 @@ public final class PrintTables {
             + Database.names()
             + "\n   or: PrintTables <postgresql or h2> consumers"
             + "\n   or: PrintTables <postgresql or h2> idempotency-keys"
-            + "\n   or: PrintTables <postgresql or h2> views <class>...");
+            + "\n   or: PrintTables <postgresql or h2> views <class>..."
+            + "\n   or: PrintTables postgresql arbiter");
   }
 
   private static String withGrants(String script, Database database) {

@@ -26,6 +26,7 @@ final class TestNodeConfig {
           bind-host = ""
           bind-port = ""
           profile = fast
+          arbiter = none
           split-brain.stable-after = 1 s
           failure-detector { heartbeat-interval = 500 ms, acceptable-pause = 3 s }
         }

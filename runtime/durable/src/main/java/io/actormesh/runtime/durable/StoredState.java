@@ -84,7 +84,10 @@ public record StoredState(List<StoredType> types, Optional<StateStore> store, bo
         application.hasPath(JOURNAL_PLUGIN_KEY)
             && !application.getString(JOURNAL_PLUGIN_KEY).isEmpty();
 
-    if (hasCustomJournal && stores && !settings.state().embedded()) {
+    if (hasCustomJournal
+        && stores
+        && !settings.state().embedded()
+        && !settings.cluster().hasArbiter()) {
       findings.add(
           Finding.warning(
               "actormesh.state.url",

@@ -1,7 +1,9 @@
 package io.actormesh.runtime.state;
 
 import com.typesafe.config.Config;
+import io.actormesh.membership.arbiter.ArbiterStore;
 import io.actormesh.runtime.config.StateSettings;
+import io.actormesh.runtime.controller.PolicyArchive;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -67,6 +69,18 @@ public interface StateStore {
    * Updates the {@link #history} through a new connection, and returns false if that fails. Blocks.
    */
   boolean checkHistory();
+
+  /**
+   * Returns the arbiter of a mesh, and creates its tables if the settings allow it. Blocks. An
+   * unreachable database is not an error.
+   *
+   * @throws io.actormesh.runtime.config.StartRejectedException if the tables are missing or
+   *     unusable
+   */
+  ArbiterStore arbiter(StateSettings settings, String mesh);
+
+  /** Returns the copies of a mesh's policies in the arbiter's tables, without accessing them. */
+  PolicyArchive policies(StateSettings settings, String mesh);
 
   /** Returns the reminder store, which opens no connection until it is first used. */
   ReminderStore reminders(StateSettings settings);

@@ -15,6 +15,7 @@ interface Feature {
    */
   static void validateAll(NodePlan plan, Findings findings) {
     MeshFeature.validate(plan, findings);
+    ArbiterFeature.validate(plan, findings);
     CallFeature.validate(plan, findings);
     KeyedFeature.validate(plan, findings);
     ConsumerFeature.validate(plan, findings);
@@ -37,6 +38,7 @@ interface Feature {
             node.deploymentWarnings(),
             node.tls(),
             node.transport()),
+        new ArbiterFeature(node.membership()),
         new CallFeature(
             node.plan(),
             node.system(),

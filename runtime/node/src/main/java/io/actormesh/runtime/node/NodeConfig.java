@@ -2,6 +2,7 @@ package io.actormesh.runtime.node;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.actormesh.membership.arbiter.ArbiterStore;
 import io.actormesh.membership.cluster.ClusterConfig;
 import io.actormesh.membership.cluster.ClusterTls;
 import io.actormesh.membership.cluster.MembershipSettings;
@@ -103,20 +104,23 @@ final class NodeConfig {
         .plus(DRAIN_MARGIN);
   }
 
-  MembershipSettings membership(InstantSource clock, Executor callbacks) {
+  MembershipSettings membership(
+      InstantSource clock, Executor callbacks, Optional<ArbiterStore> arbiter) {
     return new MembershipSettings(
         formation(),
         settings.cluster().registry(),
         clock,
         callbacks,
-        settings.policies().directory());
+        settings.policies().directory(),
+        arbiter);
   }
 
   FormationSettings formation() {
     NodeSettings.Cluster cluster = settings.cluster();
     return cluster
         .discovery()
-        .formation(cluster.name(), settings.admin().port(), DnsNodeDiscovery.METHOD);
+        .formation(
+            cluster.name(), settings.admin().port(), DnsNodeDiscovery.METHOD, cluster.hasArbiter());
   }
 
   /** Adds the settings of the classes that Pekko instantiates. */

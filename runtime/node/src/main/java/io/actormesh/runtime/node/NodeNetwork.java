@@ -16,6 +16,7 @@ import io.actormesh.runtime.codec.Codecs;
 import io.actormesh.runtime.codec.CompactCodec;
 import io.actormesh.runtime.codec.PayloadCodec;
 import io.actormesh.runtime.config.NodeSettings;
+import io.actormesh.runtime.config.StateSettings;
 import io.actormesh.runtime.controller.MeshMember;
 import io.actormesh.runtime.controller.PolicyController;
 import io.actormesh.runtime.host.Host;
@@ -28,6 +29,7 @@ import io.actormesh.runtime.link.NettyLinkTransport;
 import io.actormesh.runtime.link.NetworkFaults;
 import io.actormesh.runtime.node.StartedParts.StopPhase;
 import io.actormesh.runtime.reference.ActorReferences;
+import io.actormesh.runtime.state.StateStore;
 import io.actormesh.runtime.telemetry.HostMetrics;
 import io.actormesh.runtime.telemetry.LinkMetrics;
 import java.time.Duration;
@@ -92,11 +94,17 @@ final class NodeNetwork {
     node.metrics.addMemoryBudget(host::memory);
     node.metrics.addMemoryBudget(transport::memory);
     node.tls.ifPresent(clusterTls -> renewOnReload(transport, clusterTls));
+    Optional<StateStore> arbiter = ArbiterFeature.store(plan);
+    StateSettings database = plan.settings().state();
+    String mesh = plan.settings().cluster().name();
     this.membership =
         Membership.start(
             node.actors,
             descriptor(node, transport, 0, 0),
-            node.config.membership(NodeSystem.clock(), node.callbacks.executor()));
+            node.config.membership(
+                NodeSystem.clock(),
+                node.callbacks.executor(),
+                arbiter.map(store -> store.arbiter(database, mesh))));
     membershipRef.set(membership);
     this.outliers = new EjectedEndpoints(node.random, node.timers);
     this.endpoints =
@@ -124,6 +132,7 @@ final class NodeNetwork {
             node.actors,
             plan.policies(),
             plan.settings().policies().directory(),
+            arbiter.map(store -> store.policies(database, mesh)),
             membership.registry()::snapshot,
             () -> policyValidators(membership),
             membership::missingMajority,

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
 import io.actormesh.membership.lease.LeaseProtocol;
+import io.actormesh.membership.lease.Quorum;
 import io.actormesh.membership.pekko.MeshReplicator;
 import io.actormesh.runtime.config.PekkoOverrides;
 import io.actormesh.runtime.durable.partition.KeyedServices;
@@ -112,6 +113,9 @@ final class SystemConfig {
     if (!StoreFeature.verifiedServices(plan).isEmpty()) {
       roles.add(StoreVerifier.ROLE);
       roles.add(HistoryChanges.ROLE);
+    }
+    if (plan.settings().cluster().hasArbiter()) {
+      roles.add(Quorum.ARBITER_ROLE);
     }
     roles.addAll(LeaseProtocol.ROLES);
     values.put(ROLES, roles);

@@ -27,6 +27,7 @@ final class Environment {
           Map.entry("MESH_ADMIN_PORT", "actormesh.admin.port"),
           Map.entry("MESH_ADMIN_TOKEN", "actormesh.admin.token"),
           Map.entry("MESH_SEEDS", "actormesh.discovery.seeds"),
+          Map.entry("MESH_ARBITER", "actormesh.cluster.arbiter"),
           Map.entry("MESH_ZONE", "actormesh.node.zone"),
           Map.entry("MESH_VERSION", "actormesh.node.version"),
           Map.entry(LABELS, "actormesh.node.labels"),

@@ -43,7 +43,8 @@ final class MembershipReader {
         pause,
         frameBytes,
         registry(cluster, frameBytes),
-        DiscoveryReader.read(discovery, new HostPort(host, port)));
+        DiscoveryReader.read(discovery, new HostPort(host, port)),
+        cluster.choice("arbiter", Map.of("none", false, "postgresql", true)));
   }
 
   private static SplitBrain splitBrain(StrictConfig cluster) {

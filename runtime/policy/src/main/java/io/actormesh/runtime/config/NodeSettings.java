@@ -233,7 +233,8 @@ public record NodeSettings(
       Duration heartbeatPause,
       long maxFrameBytes,
       RegistrySettings registry,
-      DiscoverySettings discovery) {
+      DiscoverySettings discovery,
+      boolean hasArbiter) {
 
     /** Returns the seed nodes to join. If there are none, the discovery method finds the nodes. */
     public List<HostPort> seeds() {

@@ -25,6 +25,7 @@ public final class SeparateMeshCheck {
   public static Optional<Finding> check(NodeSettings settings, Config application) {
     if (PekkoValues.isSet(application, METHOD)
         || !settings.cluster().seeds().isEmpty()
+        || settings.cluster().hasArbiter()
         || !sharesJournal(settings, application)) {
       return Optional.empty();
     }

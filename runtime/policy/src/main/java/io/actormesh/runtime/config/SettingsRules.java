@@ -1,5 +1,6 @@
 package io.actormesh.runtime.config;
 
+import io.actormesh.membership.cluster.SplitBrain;
 import io.actormesh.membership.formation.HostPort;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -23,6 +24,7 @@ final class SettingsRules {
     rules.checkPortConflicts();
     rules.checkLinkSettings();
     rules.checkTlsFiles();
+    rules.checkArbiter();
     AdminRules.check(settings, root);
     rules.checkDocsRequireOpenApi();
     rules.checkAccessLogOutput();
@@ -30,6 +32,29 @@ final class SettingsRules {
     if (settings.profile() == NodeSettings.Profile.PROD) {
       rules.checkNoLoopbackInProd();
       rules.checkSeedsInProd();
+    }
+  }
+
+  private void checkArbiter() {
+    String key = "cluster.arbiter";
+    if (!root.isValid(key) || !settings.cluster().hasArbiter()) {
+      return;
+    }
+    if (root.isValid("state.url") && !settings.state().url().startsWith("jdbc:postgresql:")) {
+      root.reject(
+          key,
+          "the arbiter requires a PostgreSQL database in actormesh.state.url",
+          "Set actormesh.state.url (MESH_STATE_URL), for example to jdbc:postgresql://db:5432/shop");
+    }
+    String strategy = "cluster.split-brain.strategy";
+    if (root.isValid(strategy)
+        && !settings.cluster().splitBrain().strategy().equals(SplitBrain.KEEP_MAJORITY)) {
+      root.rejectEither(
+          key,
+          strategy,
+          "the arbiter cannot be combined with the strategy "
+              + settings.cluster().splitBrain().strategy(),
+          "Remove one of the two settings");
     }
   }
 
@@ -208,7 +233,8 @@ final class SettingsRules {
   }
 
   private void checkSeedsInProd() {
-    if (root.isValid("discovery.seeds")
+    if (root.isValid("discovery.seeds", "cluster.arbiter")
+        && !settings.cluster().hasArbiter()
         && settings.cluster().seeds().isEmpty()
         && !settings.cluster().usesLookup()) {
       root.reject(
@@ -217,7 +243,7 @@ final class SettingsRules {
               + " form a separate cluster by accident",
           "Set actormesh.discovery.seeds (MESH_SEEDS) to the host:port of the initial nodes, with"
               + " the same list on every node, or set actormesh.discovery.method to dns, consul or"
-              + " kubernetes");
+              + " kubernetes, or set actormesh.cluster.arbiter (MESH_ARBITER) to postgresql");
     }
     if (settings.cluster().seeds().stream().anyMatch(seed -> HostNames.isLoopback(seed.host()))) {
       root.reject(

@@ -7,6 +7,7 @@ import io.actormesh.membership.pekko.MeshReplicator;
 import io.actormesh.membership.pekko.PekkoDefaults;
 import io.actormesh.membership.registry.PeerActors;
 import io.actormesh.runtime.policy.ConfiguredPolicies;
+import io.actormesh.runtime.time.Timers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -14,7 +15,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -58,12 +61,15 @@ public final class PolicyController implements MeshPolicies {
 
   private final ActorRef<PolicyKeeper.Command> keeper;
   private final PolicyCatchUp catchUp;
+  private final Optional<PolicyMirror> mirror;
+  private final Supplier<RegistrySnapshot> mesh;
   private volatile PolicyState state = PolicyState.EMPTY;
 
   private PolicyController(
       ActorSystem<?> system,
       ConfiguredPolicies policies,
       Optional<Path> directory,
+      Optional<PolicyArchive> archive,
       Supplier<RegistrySnapshot> mesh,
       Supplier<Optional<String>> missingMajority,
       PolicyKeepers keepers,
@@ -88,6 +94,18 @@ public final class PolicyController implements MeshPolicies {
                 .onFailure(SupervisorStrategy.resume()),
             NAME,
             DISPATCHER);
+    this.mesh = mesh;
+    this.mirror =
+        archive.map(
+            copies ->
+                new PolicyMirror(
+                    copies,
+                    () -> state.policies(),
+                    policy -> keeper.tell(new PolicyMessage.Revision(policy)),
+                    Timers.of(system),
+                    system.dispatchers().lookup(DISPATCHER)));
+    archive.ifPresent(copies -> system.getWhenTerminated().thenRun(copies::close));
+    mirror.ifPresent(PolicyMirror::start);
   }
 
   /**
@@ -95,6 +113,7 @@ public final class PolicyController implements MeshPolicies {
    *
    * @param directory the directory for this node's copies of the policies, which survive a restart
    *     of the whole mesh; if empty, no copies are stored
+   * @param archive the copies in the arbiter's database, which the controller closes
    * @param mesh supplies the current registry snapshot
    * @param nodes supplies the nodes that validate a change, including this node
    * @param missingMajority supplies the reason why this node has no majority, if it has none
@@ -104,6 +123,7 @@ public final class PolicyController implements MeshPolicies {
       ActorSystem<?> system,
       ConfiguredPolicies policies,
       Optional<Path> directory,
+      Optional<PolicyArchive> archive,
       Supplier<RegistrySnapshot> mesh,
       Supplier<List<MeshMember>> nodes,
       Supplier<Optional<String>> missingMajority,
@@ -122,7 +142,7 @@ public final class PolicyController implements MeshPolicies {
                     .withProps(DISPATCHER)
                     .withSettings(writerSettings(system)));
     return new PolicyController(
-        system, policies, directory, mesh, missingMajority, keepers, writer);
+        system, policies, directory, archive, mesh, missingMajority, keepers, writer);
   }
 
   /** Returns the writer's settings, which are independent of the application's singletons. */
@@ -153,7 +173,7 @@ public final class PolicyController implements MeshPolicies {
    */
   public CompletionStage<Done> catchUp(Duration warnAfter) {
     catchUp.warnAfter(warnAfter);
-    keeper.tell(new PolicyKeeper.CatchUp());
+    afterArchive(new PolicyKeeper.CatchUp());
     return catchUp.caughtUpWithMajority();
   }
 
@@ -165,8 +185,19 @@ public final class PolicyController implements MeshPolicies {
    */
   public CompletionStage<Done> catchUpWithPeers() {
     catchUp.warnAfter(PEER_WARNING_DELAY);
-    keeper.tell(new PolicyKeeper.Exchange());
+    afterArchive(new PolicyKeeper.Exchange());
     return catchUp.caughtUp();
+  }
+
+  /**
+   * Sends a command after the archived policies, which may be the only copy of the access rules.
+   */
+  private void afterArchive(PolicyKeeper.Command command) {
+    BooleanSupplier hasOtherSource =
+        () -> !state.policies().isEmpty() || !mesh.get().candidateNodes().isEmpty();
+    mirror.ifPresentOrElse(
+        copies -> copies.whenRead(hasOtherSource).thenRun(() -> keeper.tell(command)),
+        () -> keeper.tell(command));
   }
 
   /**
@@ -174,7 +205,8 @@ public final class PolicyController implements MeshPolicies {
    * apply.
    */
   public List<String> warnings() {
-    return state.warnings();
+    return Stream.concat(state.warnings().stream(), mirror.flatMap(PolicyMirror::problem).stream())
+        .toList();
   }
 
   /**
@@ -182,7 +214,9 @@ public final class PolicyController implements MeshPolicies {
    * the {@code warnAfter} delay has elapsed or the problem requires operator action.
    */
   public Optional<String> notReadyReason() {
-    return catchUp.notReadyReason();
+    return catchUp
+        .notReadyReason()
+        .map(reason -> mirror.flatMap(PolicyMirror::problem).orElse(reason));
   }
 
   /**
@@ -205,7 +239,13 @@ public final class PolicyController implements MeshPolicies {
     }
     CompletableFuture<PolicyOutcome> outcome = new CompletableFuture<>();
     keeper.tell(new PolicyKeeper.Change(change.withText(PolicyText.canonical(settings)), outcome));
-    return outcome;
+    return outcome.thenCompose(this::archive);
+  }
+
+  private CompletionStage<PolicyOutcome> archive(PolicyOutcome outcome) {
+    return mirror.isPresent() && outcome.status() == PolicyOutcome.Status.ACCEPTED
+        ? mirror.get().synchronize().thenApply(outcome::afterArchiving)
+        : CompletableFuture.completedFuture(outcome);
   }
 
   @Override

@@ -2,6 +2,8 @@ package io.actormesh.runtime.controller;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The outcome of a policy change.
@@ -45,6 +47,19 @@ public record PolicyOutcome(
     problems = List.copyOf(problems);
     // Nodes of older releases do not send warnings.
     warnings = warnings == null ? List.of() : List.copyOf(warnings);
+  }
+
+  /** Returns a copy that reports the problem, or else counts the database as every node's copy. */
+  PolicyOutcome afterArchiving(Optional<String> problem) {
+    return new PolicyOutcome(
+        status,
+        revision,
+        nodes,
+        applied,
+        missing,
+        problem.isEmpty() ? nodes : kept,
+        problems,
+        Stream.concat(warnings.stream(), problem.stream()).toList());
   }
 
   static PolicyOutcome rejected(Status status, long revision, List<String> problems) {

@@ -196,7 +196,8 @@ class ClusterConfigTest {
 
   @Test
   void nodeFormsItsOwnClusterByDefault() {
-    FormationSettings formation = settings("").cluster().discovery().formation("mesh", 7626, "dns");
+    FormationSettings formation =
+        settings("").cluster().discovery().formation("mesh", 7626, "dns", false);
 
     assertThat(formation.method().describe()).isEqualTo("self");
     assertThat(formation.joinTimeout()).hasSeconds(60);

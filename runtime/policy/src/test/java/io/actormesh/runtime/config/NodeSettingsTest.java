@@ -372,6 +372,20 @@ class NodeSettingsTest {
   }
 
   @Test
+  void arbiterRequiresPostgresAndTheDefaultStrategy() {
+    Map<String, String> arbiter = Map.of("MESH_ARBITER", "postgresql");
+    String database = "state.url = \"postgres://db/shop\"\n";
+
+    assertThat(load(database, arbiter).cluster().hasArbiter()).isTrue();
+    assertThat(load(database, Map.of()).cluster().hasArbiter()).isFalse();
+    assertThat(findings("", arbiter)).singleElement().asString().contains("MESH_STATE_URL");
+    assertThat(findings(database + "cluster.split-brain.strategy = down-all", arbiter))
+        .singleElement()
+        .asString()
+        .contains("cannot be combined with the strategy down-all");
+  }
+
+  @Test
   void reportsMissingReferenceConf() {
     Findings findings = new Findings();
 

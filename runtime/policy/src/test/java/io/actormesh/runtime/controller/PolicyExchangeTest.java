@@ -141,6 +141,7 @@ class PolicyExchangeTest {
         kit.system(),
         ConfiguredPolicies.load(ConfigFactory.load()),
         Optional.of(directory),
+        Optional.empty(),
         () -> snapshot(self),
         List::of,
         () -> Optional.of("No majority."),

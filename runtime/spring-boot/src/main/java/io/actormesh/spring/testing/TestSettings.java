@@ -33,7 +33,7 @@ record TestSettings(boolean keepPorts, ClassLoader loader) {
       actormesh {
         profile = dev
         warm-up = ""
-        cluster { host = "127.0.0.1", bind-host = "" }
+        cluster { host = "127.0.0.1", bind-host = "", arbiter = none }
         ingress.bind-host = ""
         admin.bind-host = ""
         discovery { method = self, seeds = [], forms-new = on }

@@ -21,6 +21,8 @@ class TestSettingsTest {
           "9000",
           "actormesh.profile",
           "prod",
+          "actormesh.cluster.arbiter",
+          "postgresql",
           "actormesh.discovery.seeds",
           List.of("seed:7355"),
           "actormesh.state.url",
@@ -41,6 +43,7 @@ class TestSettingsTest {
     assertThat(config.getInt("ingress.port")).isZero();
     assertThat(config.getString("profile")).isEqualTo("dev");
     assertThat(config.getList("discovery.seeds")).isEmpty();
+    assertThat(config.getString("cluster.arbiter")).isEqualTo("none");
     assertThat(config.getString("state.url"))
         .startsWith("jdbc:h2:mem:")
         .isNotEqualTo(apply(MAIN, false).getString("state.url"));

@@ -1,0 +1,180 @@
+package io.actormesh.membership.lease;
+
+import static io.actormesh.membership.lease.LeaseClock.FOREVER;
+import static io.actormesh.membership.lease.LeaseClock.NEVER;
+
+import io.actormesh.membership.MemberStatus;
+import io.actormesh.membership.NodeId;
+import io.actormesh.membership.arbiter.ArbiterReply;
+import io.actormesh.membership.arbiter.ArbiterRequest;
+import io.actormesh.membership.arbiter.ArbiterRow;
+import io.actormesh.membership.arbiter.ArbiterRow.State;
+import io.actormesh.membership.arbiter.ArbiterStatus;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** This node's exchanges with the voter outside the mesh. One request at a time is in flight. */
+final class Arbiter {
+
+  /** The interval between renewals. It leaves room for two slow ones before calls must wait. */
+  private static final long INTERVAL_MILLIS = 560;
+
+  private final Voters voters;
+  private final LeaseTerms terms;
+  private final Holder holder;
+  private final Takeovers takeovers;
+  private final LeaseEnvironment environment;
+  private final ArbiterRows rows;
+  private final ArbiterChanges changes;
+  final ArbiterClaim claim;
+
+  private volatile Optional<ArbiterStatus> status = Optional.empty();
+  private Map<NodeId, State> lastChanges = Map.of();
+  private boolean inFlight;
+  private boolean urgent;
+  private long sentAt = NEVER;
+  private long reliedUntil = NEVER;
+  private long updatedAtWall = NEVER;
+  private long awakeFrom = NEVER;
+
+  Arbiter(
+      Voters voters,
+      LeaseTerms terms,
+      Holder holder,
+      Takeovers takeovers,
+      Suspicions suspicions,
+      Revocations revocations,
+      LeaseEnvironment environment) {
+    this.voters = voters;
+    this.terms = terms;
+    this.holder = holder;
+    this.takeovers = takeovers;
+    this.environment = environment;
+    this.rows = new ArbiterRows(terms);
+    this.changes = new ArbiterChanges(voters, terms, rows, suspicions, revocations);
+    this.claim = new ArbiterClaim(voters, terms, rows);
+  }
+
+  /** Returns the status at the last reply, if there was one. Any thread may call this method. */
+  Optional<ArbiterStatus> status() {
+    return status;
+  }
+
+  /** Applies the last reply to the current view. Call this method before the holder's update. */
+  void update(long now) {
+    // The wall clock also shows a suspension of the machine.
+    long wall = environment.wallMillis();
+    if (updatedAtWall != NEVER && wall - updatedAtWall > terms.longestHold()) {
+      // A new mesh may have formed, so the arbiter gets the time to report that.
+      awakeFrom = now + terms.removalTime();
+      voters.arbiter.running.limit(NEVER, 0, 0);
+    }
+    updatedAtWall = wall;
+    if (now >= awakeFrom) {
+      holder.onConfirmed(voters.arbiter.running, now, terms.longestHold(), now);
+    }
+    if (!holder.isRevoked()) {
+      changes.follow(now);
+    }
+  }
+
+  /** Returns the time of the next renewal. */
+  long dueAt() {
+    return inFlight || holder.isRevoked()
+        ? FOREVER
+        : sentAt + (urgent ? 1 : Math.min(INTERVAL_MILLIS, terms.acceptablePause() / 2));
+  }
+
+  /**
+   * Returns the request to send now, if any.
+   *
+   * @param needsReply whether this node waits for the reply to a request that is sent from now on
+   */
+  @Nullable ArbiterRequest poll(long hold, boolean needsReply, long now) {
+    boolean admitted = voters.arbiter.admitted;
+    Map<NodeId, State> due =
+        admitted && voters.hasJoined()
+            ? changes.due(holder.isConfirmed() || !voters.quorum().needsMajority(), now)
+            : Map.of();
+    urgent |=
+        rows.isReachable(now)
+            && (needsReply || !lastChanges.entrySet().containsAll(due.entrySet()));
+    if (now < dueAt()) {
+      return null;
+    }
+    inFlight = true;
+    urgent = false;
+    sentAt = now;
+    lastChanges = due;
+    // A row has one hold time, which must also cover the earlier renewals.
+    reliedUntil = Math.max(reliedUntil, now + hold);
+    State state = voters.hasJoined() && !voters.isJoining() ? State.UP : State.STARTING;
+    return new ArbiterRequest(
+        new ArbiterRow(voters.self(), state, now, reliedUntil - now),
+        takeovers.highestToken(),
+        changes.watched(),
+        due,
+        admitted ? null : claim.due(holder.isConfirmed(), now));
+  }
+
+  /** Returns the request that marks this node as stopped, so that nobody waits for its lease. */
+  ArbiterRequest retirement(long now) {
+    return new ArbiterRequest(
+        new ArbiterRow(voters.self(), State.STOPPED, now + 1, 0),
+        takeovers.highestToken(),
+        Set.of(),
+        Map.of(),
+        null);
+  }
+
+  void onFailure() {
+    inFlight = false;
+    rows.onFailure();
+  }
+
+  void onReply(ArbiterRequest request, ArbiterReply reply, long now) {
+    ArbiterRow own = request.own();
+    inFlight = false;
+    rows.onReply(reply, own.renewal(), now);
+    takeovers.onToken(reply.token());
+    State state = rows.state(own.id());
+    voters.arbiter.admitted = state == State.VOTER;
+    if (state.hasEnded()) {
+      onRevoked(now);
+    } else if (rows.areTrusted(now)
+        && reply
+            .rows()
+            .contains(new ArbiterRow(own.id(), State.VOTER, own.renewal(), own.hold()))) {
+      holder.onConfirmed(voters.arbiter.confirmation, own.renewal(), own.hold(), now);
+      voters.arbiter.confirmedAt = own.renewal();
+      voters.arbiter.token = request.token();
+    }
+    publish(state);
+  }
+
+  private void onRevoked(long now) {
+    // The members also stop the row of a node that has left, which must not down itself.
+    if (!holder.isRevoked() && voters.electorate().selfStatus() != MemberStatus.EXITING) {
+      environment.warn("Another node has revoked this node in the arbiter, so it must restart");
+      holder.onRevoked(now);
+    }
+  }
+
+  private void publish(State own) {
+    List<ArbiterRow> listed =
+        rows.all().stream()
+            .filter(row -> !row.id().equals(voters.self()) && row.state() != State.STOPPED)
+            .toList();
+    List<NodeId> unlisted =
+        voters.peers().stream()
+            .filter(
+                peer -> Quorum.usesArbiter(peer.member) && !peer.listed && !rows.contains(peer.id))
+            .filter(peer -> rows.readAt() - peer.link.createdAt() > terms.removalTime())
+            .map(peer -> peer.id)
+            .toList();
+    status = Optional.of(new ArbiterStatus(own, listed, unlisted));
+  }
+}

@@ -1,0 +1,158 @@
+/*
+ * The arbiter as a voter. Node 0 owns the work, nodes 1 and 2 use the arbiter too, and node 3 does
+ * not. Node 3 repeatedly joins and leaves, which switches the arbiter off and on.
+ *
+ * Every step is optional, so each node can lose any link, or the database, for any time. lease.pml
+ * shows that a holder gives up a confirmation before its voter does, so one bit represents both.
+ *
+ * Each of these switches removes a safety step:
+ *   MAJORITY_OR_ARBITER  A majority can replace the arbiter's confirmation.
+ *   NO_REFUSAL           The successor keeps confirming the owner.
+ *   NO_ARBITER_EXPIRY    The successor does not wait for the arbiter's confirmation to expire.
+ *   HOLD_FROM_REPLY      The owner counts a slow renewal from its reply.
+ *   IGNORE_OWN_ROW       The owner ignores revoked members, although it is revoked too.
+ *   REVOKED_ACT          A revoked node revokes others and takes over.
+ *   DISMISS_ON_DOWN      The owner ignores a member that only Pekko has removed.
+ *   NO_JOINT_QUORUM      The quorum changes in one step.
+ *   ASYNC_PROMOTION      The database replies before its standby has the commit.
+ *   CLAIM_LIVE_MESH      A new node forms a mesh although no member has stopped.
+ * The last two are limits of the protocol.
+ */
+
+#define ABSENT  0
+#define JOINING 1
+#define UP      2
+#define LEAVING 3
+
+#define BIT(n) (1 << (n))
+
+byte view[3];    /* The status of node 3 in each view. */
+byte primary;    /* The set of revoked rows. */
+byte standby;
+byte confirms;   /* The members whose confirmation of the owner has not expired. */
+byte refuses;    /* The members that will never confirm the owner again. */
+byte dismissed;  /* The members that the owner no longer needs. */
+byte informed;   /* The members that have read the owner's revocation. */
+byte ended;      /* The nodes that have read their own revocation. */
+bool renewed;    /* The owner's last renewal has not expired. */
+bool replying;   /* The reply to that renewal is in transit. */
+bool arbitrated; /* The owner relies on the arbiter. */
+bool taken;
+
+#ifdef NO_JOINT_QUORUM
+#define NEEDS_MAJORITY(n) (view[n] == UP)
+#else
+#define NEEDS_MAJORITY(n) (view[n] != ABSENT)
+#endif
+#define NEEDS_ARBITER(n) (view[n] != UP)
+
+/* The owner wins ties. A node that is joining or leaving counts only against a group. */
+#define PEERS(n) (view[n] == ABSENT -> 6 : 14)
+#define HAS_MAJORITY ((confirms & (view[0] == UP -> 14 : 6)) != 0)
+#define EXPIRED (refuses & ~confirms)
+
+#ifdef MAJORITY_OR_ARBITER
+#define HAS_ALL HAS_MAJORITY
+#else
+#define HAS_ALL (((confirms | dismissed) & PEERS(0)) == PEERS(0))
+#endif
+
+#define HAS_LEASE (!(ended & 1) && (!NEEDS_MAJORITY(0) || HAS_MAJORITY) \
+  && (!NEEDS_ARBITER(0) || arbitrated || HAS_ALL))
+
+#ifdef ASYNC_PROMOTION
+#define COMMITTED true
+#else
+#define COMMITTED (standby == primary)
+#endif
+
+#ifdef REVOKED_ACT
+#define IS_VOTER(n) true
+#define HAS_ENDED(n) false
+#else
+#define IS_VOTER(n) !(primary & BIT(n))
+#define HAS_ENDED(n) (ended & BIT(n))
+#endif
+
+#ifdef NO_REFUSAL
+#define HAS_REFUSED(n) true
+#else
+#define HAS_REFUSED(n) (EXPIRED & BIT(n))
+#endif
+
+#ifdef NO_ARBITER_EXPIRY
+#define RENEWAL_EXPIRED true
+#else
+#define RENEWAL_EXPIRED !renewed
+#endif
+
+#ifdef CLAIM_LIVE_MESH
+#define ONE_HAS_STOPPED true
+#else
+#define ONE_HAS_STOPPED (EXPIRED & ~primary & 6)
+#endif
+
+/* Pekko advances a status only after all members have seen it. A removed owner sees no change. */
+#define SEEN(n, other) (view[other] == view[n] || view[other] == (view[n] + 1) % 4)
+#define MAY_ADVANCE(n) (!taken && SEEN(n, 0) && SEEN(n, 1) && SEEN(n, 2))
+
+#define REVOKE(n, subject) \
+  :: d_step { IS_VOTER(n) -> primary = primary | BIT(subject) }
+
+#define MEMBER(n) \
+  :: d_step { !(refuses & BIT(n)) -> confirms = confirms | BIT(n) } \
+  :: confirms = confirms & ~BIT(n) \
+  :: refuses = refuses | BIT(n)
+
+#define SUCCESSOR(n) \
+  :: d_step { COMMITTED -> \
+       informed = informed | (primary & 1) << n; ended = ended | (primary & BIT(n)) } \
+  :: d_step { !HAS_ENDED(n) \
+       && (!NEEDS_MAJORITY(n) || (EXPIRED & PEERS(n)) == PEERS(n)) \
+       && (!NEEDS_ARBITER(n) || ((informed & BIT(n)) && RENEWAL_EXPIRED && HAS_REFUSED(n))) -> \
+       taken = true }
+
+#define GOSSIP(n) \
+  :: d_step { MAY_ADVANCE(n) -> view[n] = (view[n] + 1) % 4 }
+
+active proctype mesh() {
+  do
+  MEMBER(1) MEMBER(2) MEMBER(3)
+  SUCCESSOR(1) SUCCESSOR(2)
+  GOSSIP(0) GOSSIP(1) GOSSIP(2)
+  REVOKE(0, 1) REVOKE(0, 2) REVOKE(1, 0) REVOKE(1, 2) REVOKE(2, 0) REVOKE(2, 1)
+
+  /* The owner renews its row. */
+  :: d_step { !(primary & 1) -> renewed = true; replying = true }
+  :: d_step { replying -> arbitrated = true; replying = false }
+  :: d_step {
+       renewed = false; arbitrated = false;
+#ifndef HOLD_FROM_REPLY
+       replying = false
+#endif
+     }
+  :: d_step {
+       COMMITTED -> dismissed = dismissed | (primary & 6);
+#ifndef IGNORE_OWN_ROW
+       ended = ended | (primary & 1)
+#endif
+     }
+#ifdef DISMISS_ON_DOWN
+  :: dismissed = dismissed | 2
+#endif
+
+  /* The standby receives the commits, or is promoted without them. */
+  :: standby = primary
+  :: primary = standby
+
+  /* A new node claims the arbiter. A member that has stopped refuses all confirmations. */
+  :: d_step { view[0] == ABSENT && !renewed && ONE_HAS_STOPPED ->
+       primary = 7; standby = 7; taken = true }
+
+#ifdef FIND_TAKEOVER
+  :: assert(!(taken && informed == 2 && refuses == 2 && primary == 1))
+#else
+  :: assert(!(taken && HAS_LEASE))
+#endif
+  od
+}

@@ -1,0 +1,57 @@
+package io.actormesh.runtime.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class HistoryGateTest {
+
+  private static final DatabaseHistory FIRST = history("shop", 1, "first");
+  private static final DatabaseHistory RESTARTED = history("shop", 1, "restarted");
+  private static final DatabaseHistory PROMOTED = history("shop", 2, "promoted");
+
+  private final HistoryGate gate = new HistoryGate();
+
+  private static DatabaseHistory history(String database, long timeline, String process) {
+    return new DatabaseHistory(database, "system", timeline, process, "tables", "db:5432");
+  }
+
+  @BeforeEach
+  void connect() {
+    gate.observe(FIRST);
+  }
+
+  @Test
+  void gateStaysClosedIfTheHistoryChangesAgainDuringTheDiscard() {
+    gate.observe(RESTARTED);
+    HistoryGate.State discarded = gate.state();
+    gate.observe(PROMOTED);
+
+    assertThat(gate.open(discarded)).isFalse();
+    assertThat(gate.open(gate.state())).isTrue();
+    assertThat(gate.used()).isEqualTo(PROMOTED);
+  }
+
+  @Test
+  void promotionThatAPeerReportsEndsTheUseOfTheFormerPrimary() {
+    gate.learn(PROMOTED);
+    gate.observe(RESTARTED);
+
+    assertThat(gate.state()).isEqualTo(new HistoryGate.State(1, null, false));
+    assertThat(gate.successorOf(RESTARTED)).contains(PROMOTED);
+  }
+
+  @Test
+  void promotionOfAnotherDatabaseWithTheSameSystemIdChangesNothing() {
+    gate.learn(history("billing", 2, "other"));
+    gate.observe(FIRST);
+
+    assertThat(gate.state()).isEqualTo(new HistoryGate.State(0, FIRST, true));
+  }
+
+  @Test
+  void serverWithoutATimelineIsNoFormerPrimary() {
+    assertThat(gate.successorOf(history("shop", 0, "unknown"))).isEmpty();
+  }
+}

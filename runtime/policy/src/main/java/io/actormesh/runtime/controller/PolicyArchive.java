@@ -1,0 +1,27 @@
+package io.actormesh.runtime.controller;
+
+import java.util.Map;
+import java.util.Optional;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * The copies of a mesh's policies in a database. The methods block, and throw a runtime exception
+ * that names the database if it fails. One thread at a time calls them.
+ *
+ * @hidden
+ */
+@ApiStatus.Internal
+public interface PolicyArchive extends AutoCloseable {
+
+  /** Returns the sort key of each stored policy, by name. A later revision has a higher key. */
+  Map<String, Long> orders();
+
+  /** Returns the JSON of a policy. */
+  Optional<String> read(String name);
+
+  /** Stores a policy, unless the same or a later revision is stored. */
+  void write(String name, long order, String json);
+
+  @Override
+  void close();
+}

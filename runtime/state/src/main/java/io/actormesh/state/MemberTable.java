@@ -1,0 +1,192 @@
+package io.actormesh.state;
+
+import io.actormesh.membership.NodeId;
+import io.actormesh.membership.arbiter.ArbiterReply;
+import io.actormesh.membership.arbiter.ArbiterRequest;
+import io.actormesh.membership.arbiter.ArbiterRow;
+import io.actormesh.membership.arbiter.ArbiterStore;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The {@link ArbiterStore} on PostgreSQL. Each transaction takes one round trip, so a node that
+ * pauses or dies holds no lock. The numbers in the statements are {@linkplain ArbiterRow.State#code
+ * states}. The server's clock decides only when a row is deleted.
+ */
+final class MemberTable implements ArbiterStore {
+
+  /**
+   * The renewal and the snapshot. Its commit also waits for the replication of all that it has
+   * read.
+   */
+  private static final String RENEW =
+      """
+      WITH renewed AS (
+        INSERT INTO actormesh_member AS m (mesh, incarnation, address, state, renewal, hold, token)
+        VALUES (?, ?, ?, ?, ?, ?, ?)
+        ON CONFLICT (mesh, incarnation) DO UPDATE SET state = greatest(m.state, excluded.state),
+          renewal = excluded.renewal, hold = excluded.hold, token = excluded.token, changed = now()
+        WHERE m.renewal < excluded.renewal AND (m.state < 3 OR excluded.state = 4)
+        RETURNING *),
+      everyone AS (
+        SELECT * FROM renewed UNION ALL SELECT * FROM actormesh_member
+        WHERE mesh = ? AND incarnation NOT IN (SELECT incarnation FROM renewed))
+      SELECT *, (SELECT max(token) FROM everyone) AS highest, (@history) AS history
+      FROM everyone WHERE state < 4 OR incarnation = ? OR incarnation = ANY (?)
+      """
+          .replace("@history", PostgresHistory.fingerprint(ArbiterSchema.MEMBERS));
+
+  /** The start of a transaction whose later statements see all earlier changes and claims. */
+  private static final String LOCK =
+      "BEGIN ISOLATION LEVEL READ COMMITTED; SELECT pg_advisory_xact_lock(7355027);";
+
+  private static final String CHANGE =
+      LOCK
+          + """
+          INSERT INTO actormesh_member AS m (mesh, incarnation, address, state)
+          SELECT voter.mesh, c.* FROM unnest(?::bigint[], ?::text[], ?::int[]) c, actormesh_member voter
+          WHERE voter.mesh = ? AND voter.incarnation = ? AND voter.state = 2
+          ON CONFLICT (mesh, incarnation) DO UPDATE SET state = excluded.state, changed = now()
+          WHERE m.state < excluded.state;
+          COMMIT
+          """;
+
+  /** The claim. The row locks keep a renewal from committing between its check and its update. */
+  private static final String CLAIM =
+      LOCK
+          + """
+          SELECT FROM actormesh_member WHERE mesh = ? AND state < 4 FOR UPDATE;
+          WITH live AS (
+            SELECT mesh, incarnation, state, incarnation = ? AS own,
+              (incarnation, renewal) IN (SELECT * FROM unnest(?::bigint[], ?::bigint[])) AS expired
+            FROM actormesh_member WHERE mesh = ? AND state < 4)
+          UPDATE actormesh_member m SET state = CASE WHEN live.own THEN 2 ELSE 4 END, changed = now()
+          FROM live WHERE (m.mesh, m.incarnation) = (live.mesh, live.incarnation)
+            AND (live.own OR live.expired) AND EXISTS (SELECT FROM live WHERE own AND state < 2)
+            AND NOT EXISTS (SELECT FROM live WHERE state >= 2 AND NOT expired);
+          COMMIT
+          """;
+
+  /**
+   * The deletion of old rows, except that of the highest token. A process whose row is deleted
+   * inserts it again without a vote.
+   */
+  private static final String CLEAN_UP =
+      """
+      DELETE FROM actormesh_member WHERE (mesh, incarnation) IN (
+        SELECT mesh, incarnation FROM actormesh_member old WHERE mesh = ?
+          AND changed < now() - CASE state WHEN 0 THEN interval '1 min' WHEN 4 THEN '1 hour' END
+          AND token <= (SELECT token FROM actormesh_member WHERE mesh = old.mesh AND incarnation = ?)
+        FOR UPDATE SKIP LOCKED)
+      """;
+
+  /** The number of exchanges between deletions, which is about five minutes. */
+  private static final int CLEAN_UP_EVERY = 500;
+
+  private record Result(ArbiterRow row, long token, String history) {}
+
+  private final ArbiterConnection database;
+  private final String mesh;
+  private long exchanges;
+
+  MemberTable(ArbiterConnection database, String mesh) {
+    this.database = database;
+    this.mesh = mesh;
+  }
+
+  @Override
+  public ArbiterReply exchange(ArbiterRequest request) {
+    long self = request.own().id().incarnation();
+    List<ArbiterRow> claim = request.claim();
+    return database.run(
+        connection -> {
+          if (!request.changes().isEmpty()) {
+            change(connection, self, request.changes());
+          }
+          if (claim != null) {
+            Jdbc.run(
+                connection,
+                CLAIM,
+                mesh,
+                self,
+                incarnations(claim.stream().map(ArbiterRow::id).toList()),
+                claim.stream().mapToLong(ArbiterRow::renewal).toArray(),
+                mesh);
+          }
+          ArbiterReply reply = renew(connection, request);
+          // The second renewal is the first that carries the highest token.
+          if (exchanges++ % CLEAN_UP_EVERY == 1) {
+            Jdbc.update(connection, CLEAN_UP, mesh, self);
+          }
+          return reply;
+        });
+  }
+
+  private void change(Connection connection, long self, Map<NodeId, ArbiterRow.State> changes)
+      throws SQLException {
+    Jdbc.run(
+        connection,
+        CHANGE,
+        incarnations(changes.keySet()),
+        changes.keySet().stream().map(NodeId::address).toArray(String[]::new),
+        changes.values().stream().mapToInt(ArbiterRow.State::code).toArray(),
+        mesh,
+        self);
+  }
+
+  private ArbiterReply renew(Connection connection, ArbiterRequest request) throws SQLException {
+    ArbiterRow own = request.own();
+    long self = own.id().incarnation();
+    List<Result> results =
+        Jdbc.query(
+            connection,
+            RENEW,
+            MemberTable::read,
+            mesh,
+            self,
+            own.id().address(),
+            own.state().code(),
+            own.renewal(),
+            own.hold(),
+            request.token(),
+            mesh,
+            self,
+            incarnations(request.watched()));
+    Result first =
+        results.stream()
+            .findFirst()
+            .orElseThrow(() -> new SQLException("The row of this node was inserted concurrently"));
+    database.requireSameServer(first.history());
+    List<ArbiterRow> rows = new ArrayList<>(results.stream().map(Result::row).toList());
+    if (rows.contains(own) && own.state() == ArbiterRow.State.STARTING) {
+      rows.addAll(UnlistedNodes.find(connection, mesh));
+    }
+    return new ArbiterReply(rows, first.token(), first.history());
+  }
+
+  private static Result read(ResultSet row) throws SQLException {
+    ArbiterSchema.requireFormat(row, ArbiterSchema.MEMBERS);
+    return new Result(
+        new ArbiterRow(
+            new NodeId(row.getString("address"), row.getLong("incarnation")),
+            ArbiterRow.State.of(row.getInt("state")),
+            row.getLong("renewal"),
+            row.getLong("hold")),
+        row.getLong("highest"),
+        row.getString("history"));
+  }
+
+  private static long[] incarnations(Collection<NodeId> nodes) {
+    return nodes.stream().mapToLong(NodeId::incarnation).toArray();
+  }
+
+  @Override
+  public void close() {
+    database.close();
+  }
+}
