@@ -40,7 +40,7 @@ class PostgresFailoverTest {
       standby.execute("select pg_promote()");
       diaries.awaitWritable();
 
-      assertThat(succeeds(diaries.append("account", "after e3"))).isFalse();
+      assertThat(diaries.read("account")).containsExactly("e1", "e2");
       await().atMost(30, SECONDS).until(() -> succeeds(diaries.append("account", "after e2")));
       assertThat(diaries.recover("account")).containsExactly("e1", "e2", "after e2");
     }

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,7 +44,8 @@ class SpringSampleTest {
 
     try (PostgresDatabase database = PostgresDatabase.create()) {
       Files.writeString(
-          bank.file("src/main/resources/db/migration/V2__actormesh.sql"), tables(bank));
+          bank.file("src/main/resources/db/migration/V2__actormesh.sql"),
+          tables(bank) + tables(bank, "arbiter"));
       String output =
           bank.build(
               "test",
@@ -51,6 +53,7 @@ class SpringSampleTest {
               "-Dtest=BankTest",
               "-Dspring.profiles.active=postgres",
               "-Dactormesh.state.create-tables=off",
+              "-Dactormesh.cluster.arbiter=postgresql",
               "-Dspring.datasource.url=" + database.url(),
               "-Dspring.datasource.username=shop");
 
@@ -58,17 +61,19 @@ class SpringSampleTest {
       assertThat(database.count("event_journal"))
           .as("the events of seven transfers")
           .isGreaterThanOrEqualTo(7);
+      assertThat(database.count("actormesh_member where state >= 2")).isPositive();
     }
   }
 
-  private static String tables(MavenProject project) {
+  private static String tables(MavenProject project, String... script) {
     StringWriter output = new StringWriter();
     PrintWriter writer = new PrintWriter(output);
     var shell =
         new CommandEnvironment(
             writer, writer, InputStream.nullInputStream(), Map.of(), InstantSource.system(), false);
-    int code =
-        Meshctl.run(shell, "tables", project.file("target/bank.jar").toString(), "postgresql");
+    Stream<String> command =
+        Stream.of("tables", project.file("target/bank.jar").toString(), "postgresql");
+    int code = Meshctl.run(shell, Stream.concat(command, Stream.of(script)).toArray(String[]::new));
     assertThat(code).as(output::toString).isZero();
     return output.toString();
   }

@@ -75,6 +75,18 @@ class HelmChartTest {
   }
 
   @Test
+  void arbiterReplacesTheKubernetesLookupOnlyOnRequest() throws Exception {
+    Config beside = settings(render("shop", List.of("--set", "arbiter=postgresql")));
+    Config alone =
+        settings(render("shop", List.of("--set", "arbiter=postgresql,discovery=arbiter")));
+
+    assertThat(List.of(beside, alone))
+        .allMatch(each -> each.getString("actormesh.cluster.arbiter").equals("postgresql"));
+    assertThat(beside.getString("actormesh.discovery.method")).isEqualTo("kubernetes");
+    assertThat(alone.getObject("actormesh.discovery")).containsOnlyKeys("join-timeout");
+  }
+
+  @Test
   void configurationChangeChangesPodTemplate() throws Exception {
     List<String> changed = List.of("--set", "configuration=actormesh.drain.patience = 9s");
 

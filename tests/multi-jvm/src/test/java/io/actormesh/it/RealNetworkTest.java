@@ -70,7 +70,8 @@ class RealNetworkTest {
   @Test
   @Timeout(value = 5, unit = TimeUnit.MINUTES)
   void liveNodeBehindRejectingFirewallStopsBeforeItIsRemovedEarly() throws Exception {
-    Prerequisites.require(succeeds("nft", "list", "ruleset"), "nft (nftables) and root");
+    Prerequisites.require(
+        NodeNetwork.succeeds("nft", "list", "ruleset"), "nft (nftables) and root");
     profile = "standard";
     run(3, List.of(new Fault(Kind.REJECTED, 0, 0, Duration.ofSeconds(14))));
     assertThat(
@@ -91,7 +92,7 @@ class RealNetworkTest {
 
   private void run(int nodes, List<Fault> faults) throws Exception {
     Prerequisites.require(
-        succeeds("ip", "link", "add", "mesh", "type", "bridge"),
+        NodeNetwork.succeeds("ip", "link", "add", "mesh", "type", "bridge"),
         "network namespaces (Linux, root, ip and unshare)");
     List<String> command = new ArrayList<>(NodeNetwork.isolated());
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -121,17 +122,6 @@ class RealNetworkTest {
       for (Path log : logs) {
         System.out.println("----- " + log.getFileName() + "\n" + Files.readString(log));
       }
-    }
-  }
-
-  /** Returns whether a command succeeds in a new network namespace. */
-  private static boolean succeeds(String... arguments) throws InterruptedException {
-    List<String> command = new ArrayList<>(NodeNetwork.isolated());
-    command.addAll(List.of(arguments));
-    try {
-      return new ProcessBuilder(command).redirectErrorStream(true).start().waitFor() == 0;
-    } catch (IOException e) {
-      return false;
     }
   }
 }

@@ -60,6 +60,11 @@ public final class NodeNetwork {
     return ADDRESS_PREFIX + (node + 1);
   }
 
+  /** Returns the address at which the nodes reach the servers of the calling process. */
+  public static String bridgeAddress() {
+    return ADDRESS_PREFIX + BRIDGE_ADDRESS;
+  }
+
   /** Returns the command prefix that runs a program in the node's network namespace. */
   public static List<String> inNamespace(int node) {
     return List.of("ip", "netns", "exec", namespace(node));
@@ -81,7 +86,16 @@ public final class NodeNetwork {
           chain out { type filter hook output priority 0; oif eth0 ip daddr %s tcp flags & rst == 0 drop; }
         }
         """
-            .formatted(peers, peers));
+            .replace("%s", peers));
+    rejecting.add(node);
+  }
+
+  /** Drops all packets that a node sends to a port at the {@link #bridgeAddress}. */
+  public void cutServer(int node, int port) {
+    nft(
+        node,
+        "table ip firewall {\nchain out { type filter hook output priority 0; ip daddr "
+            + (bridgeAddress() + " tcp dport " + port + " drop; }\n}\n"));
     rejecting.add(node);
   }
 
@@ -167,5 +181,16 @@ public final class NodeNetwork {
         // The ip command stores its namespaces under /run.
         "mount -t tmpfs none /run && exec \"$@\"",
         "sh");
+  }
+
+  /** Returns whether a command succeeds in a new network namespace. */
+  public static boolean succeeds(String... arguments) throws InterruptedException {
+    List<String> command = new ArrayList<>(isolated());
+    command.addAll(List.of(arguments));
+    try {
+      return new ProcessBuilder(command).redirectErrorStream(true).start().waitFor() == 0;
+    } catch (IOException e) {
+      return false;
+    }
   }
 }
