@@ -10,8 +10,16 @@ imagePullSecrets: []
 # The application version. It is set as a pod label and reported by each node.
 version: ""
 
-# The number of nodes, which is also the number required to form a new cluster.
+# The number of nodes. With discovery: kubernetes, it is also the number required to form a new cluster.
 replicas: 3
+
+# none, or postgresql to let any node continue alone while it reaches the database. Two replicas then suffice. Set
+# MESH_STATE_URL and the credentials in env.
+arbiter: none
+
+# How the nodes find each other: kubernetes, or arbiter. In a running mesh, change this value and arbiter in separate
+# upgrades.
+discovery: kubernetes
 
 # Additional node settings in HOCON. They override the chart's settings.
 configuration: ""
