@@ -49,7 +49,7 @@ final class HistoryConnection implements InvocationHandler {
       case "setAutoCommit" -> {
         connection.setAutoCommit((Boolean) arguments[0]);
         if (pooled && !connection.getAutoCommit()) {
-          requireUnchanged(connection, history, gate);
+          requireUnchanged();
         }
         return null;
       }
@@ -66,7 +66,7 @@ final class HistoryConnection implements InvocationHandler {
   private Object prepare(Method method, Object[] arguments) throws Throwable {
     HistoryGate.State state = gate.state();
     if (!history.isSameAs(state.history())) {
-      throw outdated();
+      throw PostgresHistory.outdated();
     }
     if (!state.open()) {
       // The pool keeps the connection, so that queued statements fail without waiting for one.
@@ -96,7 +96,7 @@ final class HistoryConnection implements InvocationHandler {
     try {
       statement.execute();
     } catch (SQLException e) {
-      throw translate(e, history, gate);
+      throw PostgresHistory.translate(e);
     }
     boolean hasRows = statement.getMoreResults();
     return switch (method.getName()) {
@@ -107,30 +107,11 @@ final class HistoryConnection implements InvocationHandler {
     };
   }
 
-  /** Fails, and closes the gate, if the connection sees another history than the given one. */
-  static void requireUnchanged(Connection connection, DatabaseHistory history, HistoryGate gate)
-      throws SQLException {
+  private void requireUnchanged() throws SQLException {
     try {
-      Jdbc.execute(connection, PostgresHistory.guard(history));
+      Jdbc.execute(connection, guard);
     } catch (SQLException e) {
-      throw translate(e, history, gate);
+      throw PostgresHistory.translate(e);
     }
-  }
-
-  private static SQLException translate(
-      SQLException failure, DatabaseHistory history, HistoryGate gate) {
-    if (!PostgresHistory.isGuardFailure(failure)) {
-      return failure;
-    }
-    HistoryGate.State state = gate.state();
-    if (history.isSameAs(state.history())) {
-      gate.distrust(state);
-    }
-    return outdated();
-  }
-
-  /** Returns a connection failure, after which the pool replaces the connection. */
-  private static SQLException outdated() {
-    return new SQLException("The database has restarted, failed over or been restored", "08006");
   }
 }

@@ -136,15 +136,15 @@ final class JdbcStoreMarkers implements StoreMarkers {
         session == null ? StateDriver.open(url, properties) : session.connection();
     try {
       requireMarker(connection);
+      if (session == null) {
+        return connection;
+      }
+      gate.observe(session.history(), PostgresHistory.positions(connection, session.history()));
+      return HistoryConnection.wrap(session, gate);
     } catch (SQLException | RuntimeException e) {
       connection.close();
       throw e;
     }
-    if (session == null) {
-      return connection;
-    }
-    gate.observe(session.history());
-    return HistoryConnection.wrap(session, gate);
   }
 
   /** Returns whether a new connection succeeds. */
@@ -171,7 +171,7 @@ final class JdbcStoreMarkers implements StoreMarkers {
     DatabaseHistory history = gate.state().history();
     requireMarker(connection);
     if (history != null) {
-      HistoryConnection.requireUnchanged(connection, history, gate);
+      gate.observe(history, PostgresHistory.positions(connection, history));
     }
   }
 

@@ -1,6 +1,7 @@
 package io.actormesh.state;
 
 import io.actormesh.runtime.state.DatabaseHistory;
+import io.actormesh.runtime.state.HistoryGate;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Set;
@@ -23,6 +24,14 @@ final class PostgresHistory {
   private static final String LINEAGE =
       ", (SELECT system_identifier::text FROM pg_control_system()), CASE WHEN pg_is_in_recovery()"
           + " THEN '0' ELSE left(pg_walfile_name(pg_current_wal_lsn()), 8) END";
+
+  /**
+   * The end of a crash recovery, if there was one. Asynchronous commits may be lost in any crash.
+   */
+  private static final String POSITIONS =
+      ", CASE current_setting('synchronous_commit') WHEN 'off' THEN 0"
+          + " ELSE coalesce(pg_last_wal_replay_lsn(), pg_current_wal_lsn()) - '0/0'::pg_lsn END,"
+          + " pg_current_wal_flush_lsn() - '0/0'::pg_lsn";
 
   /** The errors of servers that do not provide the functions of {@link #LINEAGE}. */
   private static final Set<String> UNSUPPORTED = Set.of("0A000", "42501", "42883", "55000");
@@ -98,9 +107,31 @@ final class PostgresHistory {
         + (" THEN '1' ELSE '" + CHANGED + "' END)::int");
   }
 
-  /** Returns whether a {@link #guard} has failed. */
-  static boolean isGuardFailure(SQLException failure) {
+  /** Returns the positions of a history, and fails if the connection sees another one. */
+  static HistoryGate.Positions positions(Connection connection, DatabaseHistory history)
+      throws SQLException {
+    String sql = guard(history) + (history.timeline() == 0 ? ", 0, 0" : POSITIONS);
+    try {
+      return Jdbc.query(
+              connection, sql, row -> new HistoryGate.Positions(row.getLong(2), row.getLong(3)))
+          .get(0);
+    } catch (SQLException e) {
+      throw translate(e);
+    }
+  }
+
+  /**
+   * Converts the failure of a {@link #guard} to {@link #outdated}, and returns any other as it is.
+   */
+  static SQLException translate(SQLException failure) {
     return "22P02".equals(failure.getSQLState())
-        && String.valueOf(failure.getMessage()).contains(CHANGED);
+            && String.valueOf(failure.getMessage()).contains(CHANGED)
+        ? outdated()
+        : failure;
+  }
+
+  /** Returns a connection failure, after which the pool replaces the connection. */
+  static SQLException outdated() {
+    return new SQLException("The database has restarted, failed over or been restored", "08006");
   }
 }

@@ -117,6 +117,27 @@ class PromotionTest {
     }
   }
 
+  @Test
+  void restoredDataDirectoryIsDistinguishedFromARestart() throws Exception {
+    try (PostgresServer server = startPrimary();
+        MeshCluster mesh = start(server.url())) {
+      bookOnAll(mesh, "kept");
+      server.crash();
+      server.runScript("cp -Rp data backup");
+      server.startProcess();
+      bookOnAll(mesh, "lost");
+      assertConsistent(mesh, server);
+      assertThat(ViewAdmin.get(mesh.node(0), "/health/ready")).doesNotContain("has discarded");
+
+      server.crash();
+      server.runScript("rm -r data && mv backup data");
+      server.startProcess();
+
+      awaitHealth(mesh, "has been restored");
+      assertRepeatedCommandsAreStored(mesh, server);
+    }
+  }
+
   /** Promotes a standby that has some events but lacks their effects, and then switches to it. */
   private void promoteUnderLoad(
       MeshCluster mesh, PostgresServer primary, PostgresServer standby, Callable<?> switchOver)

@@ -27,7 +27,10 @@ public record DerivedState(
   /** The number of idle polls to wait for, because a write can be between two queues at one. */
   private static final int IDLE_POLLS = 4;
 
-  /** Stops the consumers and the current entities. The stage completes when those have stopped. */
+  /**
+   * Stops the consumers and the current entities. The stage completes when the entities have
+   * stopped.
+   */
   public CompletionStage<?> discard() {
     consumers.discardAll();
     persistence.reminders().discardDeliveries();

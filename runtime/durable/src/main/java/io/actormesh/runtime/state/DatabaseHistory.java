@@ -21,6 +21,11 @@ public record DatabaseHistory(
     return other != null && process.equals(other.process) && tables.equals(other.tables);
   }
 
+  /** Returns whether at most the server process differs from the other history. */
+  public boolean isRestartOf(DatabaseHistory other) {
+    return timeline == other.timeline && system.equals(other.system) && tables.equals(other.tables);
+  }
+
   /** Returns whether a promotion has replaced the other history with this one. */
   public boolean succeeds(DatabaseHistory other) {
     // Unrelated servers that were cloned from one image have the same system ID.

@@ -20,12 +20,26 @@ public final class HistoryGate {
    */
   public record State(long epoch, @Nullable DatabaseHistory history, boolean open) {}
 
+  /**
+   * Positions in a server's write-ahead log, which are 0 if unknown.
+   *
+   * @param recovered the position up to which the server process has taken over earlier commits
+   * @param flushed the position up to which the log is durable now
+   */
+  public record Positions(long recovered, long flushed) {}
+
   private record Lineage(String database, String system) {}
 
   private final Map<Lineage, DatabaseHistory> latest = new HashMap<>();
   private volatile State state = new State(0, null, true);
   private volatile Runnable onClosed = () -> {};
   private volatile @Nullable DatabaseHistory used;
+
+  /** The highest durable position that this node has seen in the current history. */
+  private long flushed;
+
+  /** Whether this node has kept its knowledge across the last restart of the server. */
+  private boolean carriedOver;
 
   /** Sets the action that runs whenever the gate closes. It must not block. */
   public void onClosed(Runnable action) {
@@ -58,18 +72,36 @@ public final class HistoryGate {
     }
   }
 
-  /** Records the history of a connection to the mesh's database. */
-  public synchronized void observe(DatabaseHistory history) {
-    if (history.isSameAs(state.history()) || successorOf(history).isPresent()) {
-      return;
+  /** Records the history of a connection. A restart that has lost nothing leaves the gate open. */
+  public synchronized void observe(DatabaseHistory history, Positions positions) {
+    if (history.isSameAs(state.history())) {
+      flushed = Math.max(flushed, positions.flushed());
+    } else if (successorOf(history).isEmpty()) {
+      DatabaseHistory before = used;
+      carriedOver =
+          before != null
+              && state.open()
+              && history.isRestartOf(before)
+              && flushed > 0
+              && positions.recovered() >= flushed;
+      flushed = positions.flushed();
+      if (before == null || carriedOver) {
+        used = history;
+        state = new State(state.epoch(), history, true);
+      } else {
+        close(history);
+      }
+      learn(history);
     }
-    if (used == null) {
-      used = history;
-      state = new State(0, history, true);
-    } else {
-      close(history);
-    }
+  }
+
+  /** Records that a history lacks commits that a peer has seen, and returns the new state. */
+  public synchronized State onLossReported(DatabaseHistory history) {
     learn(history);
+    if (carriedOver && history.isSameAs(state.history())) {
+      close(state.history());
+    }
+    return state;
   }
 
   /** Closes the gate if it is still in the given state, because a peer sees another history. */
@@ -90,6 +122,7 @@ public final class HistoryGate {
   }
 
   private void close(@Nullable DatabaseHistory next) {
+    carriedOver = false;
     state = new State(state.epoch() + 1, next, false);
     onClosed.run();
   }

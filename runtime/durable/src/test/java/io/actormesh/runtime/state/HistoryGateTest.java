@@ -19,14 +19,14 @@ class HistoryGateTest {
 
   @BeforeEach
   void connect() {
-    gate.observe(FIRST);
+    gate.observe(FIRST, new HistoryGate.Positions(50, 100));
   }
 
   @Test
   void gateStaysClosedIfTheHistoryChangesAgainDuringTheDiscard() {
-    gate.observe(RESTARTED);
+    gate.observe(RESTARTED, new HistoryGate.Positions(50, 100));
     HistoryGate.State discarded = gate.state();
-    gate.observe(PROMOTED);
+    gate.observe(PROMOTED, new HistoryGate.Positions(50, 100));
 
     assertThat(gate.open(discarded)).isFalse();
     assertThat(gate.open(gate.state())).isTrue();
@@ -34,9 +34,19 @@ class HistoryGateTest {
   }
 
   @Test
+  void restartThatRecoversAllKnownCommitsIsHarmlessUnlessAPeerKnowsMore() {
+    gate.observe(RESTARTED, new HistoryGate.Positions(100, 120));
+
+    assertThat(gate.state()).isEqualTo(new HistoryGate.State(0, RESTARTED, true));
+    assertThat(gate.onLossReported(RESTARTED))
+        .isEqualTo(new HistoryGate.State(1, RESTARTED, false));
+    assertThat(gate.onLossReported(RESTARTED).epoch()).isEqualTo(1);
+  }
+
+  @Test
   void promotionThatAPeerReportsEndsTheUseOfTheFormerPrimary() {
     gate.learn(PROMOTED);
-    gate.observe(RESTARTED);
+    gate.observe(RESTARTED, new HistoryGate.Positions(50, 100));
 
     assertThat(gate.state()).isEqualTo(new HistoryGate.State(1, null, false));
     assertThat(gate.successorOf(RESTARTED)).contains(PROMOTED);
@@ -45,7 +55,7 @@ class HistoryGateTest {
   @Test
   void promotionOfAnotherDatabaseWithTheSameSystemIdChangesNothing() {
     gate.learn(history("billing", 2, "other"));
-    gate.observe(FIRST);
+    gate.observe(FIRST, new HistoryGate.Positions(50, 100));
 
     assertThat(gate.state()).isEqualTo(new HistoryGate.State(0, FIRST, true));
   }

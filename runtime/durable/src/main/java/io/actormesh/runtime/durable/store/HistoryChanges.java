@@ -136,8 +136,7 @@ public final class HistoryChanges {
     if (used == null || !used.database().equals(reported.database())) {
       return true;
     }
-    gate.learn(reported);
-    HistoryGate.State state = gate.state();
+    HistoryGate.State state = gate.onLossReported(reported);
     boolean same = reported.isSameAs(state.history());
     if (!same && checking.compareAndSet(false, true)) {
       node.blocking().execute(() -> check(state));

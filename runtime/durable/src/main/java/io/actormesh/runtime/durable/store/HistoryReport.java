@@ -20,8 +20,7 @@ public final class HistoryReport {
 
   private final String location;
   private final Timers timers;
-  private final Map<String, Long> counts =
-      new TreeMap<>(Map.of("promotion", 0L, "restore", 0L, "restart", 0L));
+  private final Map<String, Long> counts = new TreeMap<>(Map.of("promotion", 0L, "restore", 0L));
   private String change = "";
   private long changedAt;
   private String wait = "";
@@ -58,18 +57,12 @@ public final class HistoryReport {
               + " (timeline "
               + after.timeline()
               + "). Commits that were not replicated are lost. The former primary must stay down, or become a standby");
-    } else if (!after.tables().equals(before.tables()) || !after.system().equals(before.system())) {
+    } else {
       warn(
           "restore",
           "on the server "
               + after.server()
-              + " has been restored or replaced by a copy. Commits that followed the backup are lost");
-    } else if (!after.isSameAs(before)) {
-      counts.merge("restart", 1L, Long::sum);
-      LOG.info(
-          "The server {} of the state database {} has restarted. It may have been restored, so this node has discarded its entities and buffered events.",
-          after.server(),
-          location);
+              + " has been restored, or has restarted and may have lost commits");
     }
   }
 
