@@ -155,13 +155,22 @@ final class ArbiterMesh {
     return send(HttpRequest.newBuilder(uri(node, 7626, path)));
   }
 
-  /** Returns the body of a successful response. */
+  /** Returns the body of the response, if the request is known to have taken effect. */
   static Optional<String> post(int node, String path, String json, String... headers) {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(uri(node, 8080, path))
             .header("Content-Type", "application/json")
             .POST(HttpRequest.BodyPublishers.ofString(json));
     return send(headers.length == 0 ? request : request.headers(headers));
+  }
+
+  private static boolean tookEffect(HttpResponse<String> response) {
+    // A repeat gets this error if its node died between the commit and the storing of the reply.
+    boolean replyLost = response.body().contains("MESH-REPLY-LOST");
+    if (response.statusCode() / 100 == 4) {
+      System.out.println(response.uri() + " " + response.body());
+    }
+    return replyLost || response.statusCode() / 100 == 2;
   }
 
   private static URI uri(int node, int port, String path) {
@@ -174,7 +183,7 @@ final class ArbiterMesh {
         .handle(
             (response, failure) ->
                 Optional.ofNullable(response)
-                    .filter(each -> each.statusCode() / 100 == 2)
+                    .filter(ArbiterMesh::tookEffect)
                     .map(HttpResponse::body))
         .join();
   }

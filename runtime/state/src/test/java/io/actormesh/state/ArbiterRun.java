@@ -76,6 +76,8 @@ final class ArbiterRun {
   }
 
   private void run(List<Fault> faults) throws Exception {
+    // The first fault hits the node that has the lowest address and the singleton.
+    mesh.start(List.of(0));
     for (Fault fault : faults) {
       mesh.start(vacant().subList(0, size - mesh.healthy.size()));
       mesh.awaitVoters();
