@@ -138,7 +138,7 @@ public final class ArbiterClient {
 
   private static String describeOutage(String cause) {
     return cause
-        + ". Until it is back, this node runs singletons and entities only while it reaches all"
+        + ". Without the arbiter, this node runs singletons and entities only while it reaches all"
         + " other nodes.";
   }
 }

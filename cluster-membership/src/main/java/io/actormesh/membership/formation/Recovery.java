@@ -116,7 +116,7 @@ public final class Recovery {
               + " {}",
           state.describe().orElse(""),
           decider.reliesOnArbiter()
-              ? "The arbiter restores it"
+              ? "This node regains its majority through the arbiter, once it reaches that database"
               : "If nodes are permanently lost, declare them with meshctl lost");
     } else if (reported && !lacking) {
       LOG.info("This node has a majority again");

@@ -17,7 +17,8 @@ import java.util.TreeSet;
 final class ArbiterChanges {
 
   /**
-   * The time without a renewal that tells a dead process from a firewall that refuses connections.
+   * The time without a renewal that distinguishes a dead process from a firewall that refuses
+   * connections.
    */
   private static final long DEAD_AFTER_MILLIS = 1_000;
 

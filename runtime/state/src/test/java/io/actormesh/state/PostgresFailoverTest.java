@@ -46,12 +46,12 @@ class PostgresFailoverTest {
     }
   }
 
-  private static String settings(PostgresServer primary, PostgresServer standby) {
+  private static String settings(PostgresServer first, PostgresServer second) {
     return PostgresServer.settings(
         "jdbc:postgresql://127.0.0.1:"
-            + primary.port()
+            + first.port()
             + ",127.0.0.1:"
-            + standby.port()
+            + second.port()
             + "/postgres");
   }
 

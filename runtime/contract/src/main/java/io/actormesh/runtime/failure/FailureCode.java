@@ -40,7 +40,8 @@ public enum FailureCode {
       NO,
       "The operation needs a majority of the nodes, which is unreachable.",
       "Send the request to a node on the majority side, or retry when the cluster has recovered;"
-          + " meshctl check lists the missing nodes. Stateless services are not affected."),
+          + " meshctl check lists the missing nodes, and an unreachable arbiter."
+          + " Stateless services are not affected."),
   UNKNOWN_OPERATION(
       "MESH-UNKNOWN-OPERATION",
       404,
