@@ -12,9 +12,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when a node that no voter can admit makes itself the only voter. Its refusal does not end
- * the leases that the former members grant each other. It therefore waits until those have expired,
- * which they do if at least one of the members has stopped.
+ * Decides when this node replaces all voters because none is left to admit it. The former members
+ * can confirm each other without the arbiter, so the claim waits for their leases to expire. The
+ * leases expire only if at least one member has stopped.
  */
 final class ArbiterClaim {
 

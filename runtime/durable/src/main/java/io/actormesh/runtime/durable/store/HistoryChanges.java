@@ -17,10 +17,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes a node from one history of its database to the next. The {@link HistoryGate} opens only
- * after <i>all</i> nodes have discarded what they derived from the former history. An entity on
- * another node could otherwise confirm a redelivered event from memory, although its write is lost.
- * This class is thread-safe.
+ * Coordinates a node's recovery after a promotion or a restore of its database. The {@link
+ * HistoryGate} opens only after <i>all</i> nodes have discarded their {@link DerivedState}. An
+ * entity on another node could otherwise confirm a redelivered event from memory, although its
+ * write is lost. This class is thread-safe.
  */
 public final class HistoryChanges {
 
