@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * next call from the instance's queue. Deferred calls stay in that queue, where they can still
  * expire or be rejected.
  */
-public sealed class CallInterceptor<C> extends ServiceInterceptor<C> permits StandInInterceptor {
+public sealed class CallInterceptor<C> extends ServiceInterceptor<C> permits ExtraActorInterceptor {
 
   private boolean tokenDropped;
 

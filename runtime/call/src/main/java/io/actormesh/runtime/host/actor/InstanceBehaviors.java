@@ -10,11 +10,11 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 /** Creates the behaviors of a service's instances, initially and on each restart. */
 public final class InstanceBehaviors<C> {
   private final Function<Instance<C>, Behavior<RunToken>> own;
-  private final Function<StandInInterceptor<C>, Behavior<RunToken>> standIn;
+  private final Function<ExtraActorInterceptor<C>, Behavior<RunToken>> standIn;
 
   private InstanceBehaviors(
       Function<Instance<C>, Behavior<RunToken>> own,
-      Function<StandInInterceptor<C>, Behavior<RunToken>> standIn) {
+      Function<ExtraActorInterceptor<C>, Behavior<RunToken>> standIn) {
     this.own = own;
     this.standIn = standIn;
   }
@@ -43,7 +43,7 @@ public final class InstanceBehaviors<C> {
     return own.apply(instance);
   }
 
-  Behavior<RunToken> standIn(StandInInterceptor<C> interceptor) {
+  Behavior<RunToken> standIn(ExtraActorInterceptor<C> interceptor) {
     return standIn.apply(interceptor);
   }
 }

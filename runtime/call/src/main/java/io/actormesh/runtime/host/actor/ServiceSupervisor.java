@@ -64,7 +64,7 @@ final class ServiceSupervisor<C> {
   private final List<Instance<C>> instances;
   private final InstanceBehaviors<C> behaviors;
   private final Props props;
-  private final StandIns<C> standIns;
+  private final ExtraActors<C> standIns;
   private final Map<ActorRef<?>, Incarnation<C>> actors = new HashMap<>();
   private final Map<Integer, RestartBackoff> backoffs = new HashMap<>();
   private boolean stopping;
@@ -81,7 +81,7 @@ final class ServiceSupervisor<C> {
     this.instances = served.instances();
     this.behaviors = behaviors;
     this.props = dispatcher.withMailboxFromConfig(ServiceMailbox.PATH);
-    this.standIns = new StandIns<>(context, behaviors, props);
+    this.standIns = new ExtraActors<>(context, behaviors, props);
   }
 
   static <C> Behavior<Command> create(
@@ -168,7 +168,7 @@ final class ServiceSupervisor<C> {
     }
     for (Instance<C> instance : instances) {
       ActorRef<RunToken> current = instance.actors().current();
-      if (!stopping && current != null && StandIns.isStandInOf(undelivered.actorName(), instance)) {
+      if (!stopping && current != null && ExtraActors.isStandInOf(undelivered.actorName(), instance)) {
         current.unsafeUpcast().tell(undelivered.message());
       }
     }

@@ -9,16 +9,16 @@ import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 
 /** The stand-in actors among the children of a service's supervisor. Used only by that actor. */
-final class StandIns<C> {
+final class ExtraActors<C> {
   private static final String INFIX = "-stand-in-";
 
   private final ActorContext<?> supervisor;
   private final InstanceBehaviors<C> behaviors;
   private final Props props;
-  private final Map<ActorRef<?>, StandInInterceptor<C>> actors = new HashMap<>();
+  private final Map<ActorRef<?>, ExtraActorInterceptor<C>> actors = new HashMap<>();
   private long sequence;
 
-  StandIns(ActorContext<?> supervisor, InstanceBehaviors<C> behaviors, Props props) {
+  ExtraActors(ActorContext<?> supervisor, InstanceBehaviors<C> behaviors, Props props) {
     this.supervisor = supervisor;
     this.behaviors = behaviors;
     this.props = props;
@@ -30,7 +30,7 @@ final class StandIns<C> {
   }
 
   void spawn(Instance<C> instance) {
-    StandInInterceptor<C> interceptor = new StandInInterceptor<>(instance);
+    ExtraActorInterceptor<C> interceptor = new ExtraActorInterceptor<>(instance);
     ActorRef<RunToken> actor =
         supervisor.spawn(behaviors.standIn(interceptor), instance.id() + INFIX + ++sequence, props);
     supervisor.watch(actor);
@@ -39,7 +39,7 @@ final class StandIns<C> {
 
   /** Forgets a terminated actor, and returns whether it was a stand-in. */
   boolean onTerminated(ActorRef<?> actor) {
-    StandInInterceptor<C> interceptor = actors.remove(actor);
+    ExtraActorInterceptor<C> interceptor = actors.remove(actor);
     if (interceptor == null) {
       return false;
     }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests the actors that serve a stateless instance while its handler is blocked. */
-class StandInTest {
+class ExtraActorsTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final Duration LONG = Duration.ofHours(1);
@@ -94,7 +94,7 @@ class StandInTest {
 
     RunningHandler stuck = advanceUntilStuck();
     assertThat(stuck.operation()).isEqualTo("say");
-    assertThat(stuck.stack().toString()).contains("StandInTest");
+    assertThat(stuck.stack().toString()).contains("ExtraActorsTest");
     assertThat(waiting.awaitReply()).isEqualTo("actor 2");
   }
 

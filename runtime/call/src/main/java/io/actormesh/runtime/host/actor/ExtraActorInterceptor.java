@@ -15,7 +15,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  * Runs calls in a stand-in for a blocked actor; see {@link InstanceActors}. A stand-in affects only
  * its own calls when it stops. It stops by itself after a minute without a call.
  */
-final class StandInInterceptor<C> extends CallInterceptor<C> {
+final class ExtraActorInterceptor<C> extends CallInterceptor<C> {
   private enum Idle implements DeadLetterSuppression {
     CHECK
   }
@@ -24,7 +24,7 @@ final class StandInInterceptor<C> extends CallInterceptor<C> {
 
   private boolean used;
 
-  StandInInterceptor(Instance<C> instance) {
+  ExtraActorInterceptor(Instance<C> instance) {
     super(instance);
   }
 
