@@ -57,7 +57,7 @@ final class Servers {
             system,
             ticker,
             policies,
-            new HostDispatchers(system, loops.all(), ticker, Duration.ofMillis(50)),
+            new HostDispatchers(system, ticker),
             HostObserver.none(),
             new HostStreams(streams, Duration.ofSeconds(1), Duration.ofSeconds(1)));
     for (int service = 0; service < services; service++) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -159,6 +160,21 @@ public final class AdmissionQueue<E extends QueuedWork> {
    */
   public void markSaturated(E work) {
     work.limit().markSaturated();
+  }
+
+  /**
+   * Discards the limits that are in effect, because the server's capacity is growing.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public void liftLimits() {
+    for (String operation : List.copyOf(levels.keySet())) {
+      if (classQueues.stream().anyMatch(queue -> queue.isLimited(operation))) {
+        levels.put(operation, new AdmissionLevel());
+        classQueues.forEach(queue -> queue.replaceLimit(operation));
+      }
+    }
   }
 
   /** Adds an admitted request to the queue. */

@@ -17,6 +17,7 @@ final class PriorityClassQueue<E extends QueuedWork> {
   private static final Duration INTERVAL = Duration.ofMillis(100);
 
   private final Function<String, OperationLimit> newLimit;
+  private final Function<String, OperationLimit> limitFactory;
   private final Map<String, OperationLimit> byOperation = new ConcurrentHashMap<>();
   private final List<OperationLimit> limits = new CopyOnWriteArrayList<>();
   private final FairQueue<E> queue = new FairQueue<>();
@@ -25,6 +26,7 @@ final class PriorityClassQueue<E extends QueuedWork> {
   private boolean hasStandingQueue;
 
   PriorityClassQueue(Function<String, OperationLimit> limitFactory) {
+    this.limitFactory = limitFactory;
     newLimit =
         operation -> {
           OperationLimit created = limitFactory.apply(operation);
@@ -36,6 +38,22 @@ final class PriorityClassQueue<E extends QueuedWork> {
   OperationLimit limitOf(String operation) {
     OperationLimit limit = byOperation.get(operation);
     return limit == null ? byOperation.computeIfAbsent(operation, newLimit) : limit;
+  }
+
+  boolean isLimited(String operation) {
+    OperationLimit limit = byOperation.get(operation);
+    return limit != null && limit.value() > 0;
+  }
+
+  /** Gives an operation a new limit. The requests in flight are released to the old one. */
+  void replaceLimit(String operation) {
+    byOperation.computeIfPresent(
+        operation,
+        (name, old) -> {
+          OperationLimit created = limitFactory.apply(name);
+          limits.set(limits.indexOf(old), created);
+          return created;
+        });
   }
 
   /** Returns the sum of the limits that are in effect. */

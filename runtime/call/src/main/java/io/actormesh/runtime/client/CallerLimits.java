@@ -13,6 +13,7 @@ import io.actormesh.runtime.failure.LimitReached;
 import io.actormesh.runtime.failure.Started;
 import io.actormesh.runtime.limit.CallLimiter;
 import io.actormesh.runtime.memory.DefaultLimits;
+import io.actormesh.runtime.policy.AutoLimits;
 import io.actormesh.runtime.policy.CallLimit;
 import io.actormesh.runtime.policy.ServicePolicy.Throttle;
 import io.actormesh.runtime.telemetry.LimitSnapshot;
@@ -124,7 +125,7 @@ public final class CallerLimits {
         new SharedLimit(
             inFlightName,
             () -> throttle.get().callerInFlight(),
-            () -> throttle.get().auto().callerInFlight(),
+            () -> throttle.get().auto().has(AutoLimits.Setting.CALLER_IN_FLIGHT),
             holders);
     inFlightRefusals = new RefusalCache(Reason.IN_FLIGHT, inFlightName);
     payloads =

@@ -6,6 +6,7 @@ import io.actormesh.runtime.client.WaitingCalls.Waiter;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.LimitReached;
 import io.actormesh.runtime.failure.Started;
+import io.actormesh.runtime.policy.AutoLimits;
 import io.actormesh.runtime.policy.ServicePolicy.Throttle;
 import java.time.Duration;
 import java.util.function.Supplier;
@@ -59,7 +60,7 @@ final class RelocationWait implements EndpointWaitRule {
 
   @Override
   public boolean hasAutoLimit() {
-    return throttle.get().auto().movingCalls();
+    return throttle.get().auto().has(AutoLimits.Setting.MOVING_CALLS);
   }
 
   @Override

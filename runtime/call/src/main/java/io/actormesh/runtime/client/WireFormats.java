@@ -8,6 +8,7 @@ import io.actormesh.runtime.codec.OperationCodec;
 import io.actormesh.runtime.codec.PayloadCodec;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.link.OperationKey;
+import io.actormesh.runtime.policy.ServiceModes;
 import io.actormesh.runtime.policy.ServicePolicy;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
@@ -34,7 +35,7 @@ final class WireFormats<C> {
       Function<String, PayloadCodec> codecs) {
     this.general = format(service, operation, codecs.apply(policy.codec()));
     this.preferred =
-        policy.throttle().auto().codec()
+        ServiceModes.of(policy).encoding() == ServiceModes.Encoding.COMPACT_IF_POSSIBLE
             ? format(service, operation, codecs.apply(CompactCodec.NAME))
             : general;
     this.schemaHash = KeyHash.of(operation.schema());

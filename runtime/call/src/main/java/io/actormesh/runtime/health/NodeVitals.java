@@ -1,8 +1,10 @@
 package io.actormesh.runtime.health;
 
+import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.host.dispatch.HostDispatchers;
 import io.actormesh.runtime.host.dispatch.RunningHandler;
+import io.actormesh.runtime.link.Sampler;
 import io.actormesh.runtime.telemetry.MetricWriter;
 import io.actormesh.runtime.telemetry.StuckHandlerCount;
 import java.lang.management.GarbageCollectorMXBean;
@@ -13,25 +15,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Monitors the JVM for pauses, a full heap, starved thread pools, blocked event loops and stuck
- * handlers. The monitor runs on a dedicated thread, so it does not depend on the threads that it
- * observes. Each problem is logged once and is reported as a warning and a metric.
+ * handlers. The monitor runs on the {@link Sampler}'s thread, so it does not depend on the threads
+ * that it observes. Each problem is logged once and is reported as a warning and a metric.
  *
  * @hidden
  */
 @ApiStatus.Internal
 public final class NodeVitals implements AutoCloseable {
 
-  private static final Logger LOG = LoggerFactory.getLogger(NodeVitals.class);
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(NodeVitals.class);
 
   private static final long PERIOD_NANOS = Duration.ofMillis(200).toNanos();
 
@@ -40,8 +40,9 @@ public final class NodeVitals implements AutoCloseable {
   private final PauseDetector pauseDetector;
   private final Supplier<List<WatchedThreads>> pools;
   private final HostDispatchers dispatchers;
-  private final StuckHandlers stuckHandlers = new StuckHandlers(LOG::warn, LOG::info);
-  private final ScheduledThreadPoolExecutor scheduler;
+  private final StuckHandlers stuckHandlers =
+      new StuckHandlers(text -> LOG.warn("{}", text), text -> LOG.info("{}", text));
+  private final Future<?> polling;
   private volatile List<StarvedPoolDetector> poolDetectors = List.of();
   private List<WatchedThreads> watchedPools = List.of();
   private final HeapPressure heap = new HeapPressure();
@@ -62,16 +63,7 @@ public final class NodeVitals implements AutoCloseable {
     this.pools = pools;
     this.dispatchers = dispatchers;
     updateDetectors();
-    this.scheduler = new ScheduledThreadPoolExecutor(1, NodeVitals::newThread);
-    var unused =
-        scheduler.scheduleWithFixedDelay(
-            this::poll, PERIOD_NANOS, PERIOD_NANOS, TimeUnit.NANOSECONDS);
-  }
-
-  private static Thread newThread(Runnable task) {
-    Thread thread = new Thread(task, "actormesh-vitals");
-    thread.setDaemon(true);
-    return thread;
+    this.polling = Sampler.repeat(this::poll, PERIOD_NANOS);
   }
 
   private void poll() {
@@ -105,7 +97,7 @@ public final class NodeVitals implements AutoCloseable {
   }
 
   private void pollHandlers(long nowNanos) {
-    dispatchers.watchdog().sample();
+
     List<RunningHandler> stuck =
         dispatchers.watchdog().running().stream().filter(RunningHandler::isStuck).toList();
     dispatchers.replaceStuckThreads(stuck);
@@ -197,6 +189,6 @@ public final class NodeVitals implements AutoCloseable {
    */
   @Override
   public void close() {
-    scheduler.shutdownNow();
+    polling.cancel(false);
   }
 }

@@ -1,12 +1,11 @@
 package io.actormesh.runtime.health;
 
+import io.actormesh.membership.logging.NonBlockingLogger;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Detects pauses of the whole JVM, such as GC pauses or a suspended machine, by measuring how late
@@ -15,7 +14,7 @@ import org.slf4j.LoggerFactory;
  */
 final class PauseDetector {
 
-  private static final Logger LOG = LoggerFactory.getLogger(PauseDetector.class);
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(PauseDetector.class);
 
   /** The minimum delay that counts as a pause. Shorter delays are normal on a busy machine. */
   private static final long MIN_PAUSE_NANOS = Duration.ofMillis(100).toNanos();

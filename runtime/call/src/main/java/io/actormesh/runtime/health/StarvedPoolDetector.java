@@ -1,11 +1,10 @@
 package io.actormesh.runtime.health;
 
+import io.actormesh.membership.logging.NonBlockingLogger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Detects a thread pool whose threads are all blocked or busy. Only one thread may call {@link
@@ -13,7 +12,7 @@ import org.slf4j.LoggerFactory;
  */
 final class StarvedPoolDetector {
 
-  private static final Logger LOG = LoggerFactory.getLogger(StarvedPoolDetector.class);
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(StarvedPoolDetector.class);
 
   private static final long WARN_THRESHOLD_NANOS = Duration.ofSeconds(1).toNanos();
 

@@ -11,7 +11,6 @@ import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.host.actor.InstanceBehaviors;
 import io.actormesh.runtime.host.actor.ServiceSpawner;
 import io.actormesh.runtime.host.dispatch.HostDispatchers;
-import io.actormesh.runtime.host.instance.DeadlineSweeper;
 import io.actormesh.runtime.host.instance.HostEnvironment;
 import io.actormesh.runtime.host.instance.HostStreams;
 import io.actormesh.runtime.host.instance.HostedServiceStatus;
@@ -31,11 +30,14 @@ import io.actormesh.runtime.link.LoadReport;
 import io.actormesh.runtime.link.OperationKey;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
+import io.actormesh.runtime.link.Sampler;
+import io.actormesh.runtime.link.Sampler.Next;
 import io.actormesh.runtime.memory.MemoryBudget;
 import io.actormesh.runtime.memory.MemoryUsage;
 import io.actormesh.runtime.memory.ResourceLimits;
 import io.actormesh.runtime.policy.Policies;
 import io.actormesh.runtime.policy.PublishedPolicy;
+import io.actormesh.runtime.policy.ServicePolicy;
 import io.actormesh.runtime.telemetry.HostObserver;
 import io.actormesh.runtime.telemetry.PersistenceStats;
 import io.actormesh.runtime.telemetry.ServedLimitsSnapshot;
@@ -78,7 +80,7 @@ public final class Host implements InboundHandler, AutoCloseable {
 
   private final HostEnvironment environment;
   private final Policies policies;
-  private final DeadlineSweeper sweeper;
+  private final Sampler sweeper;
   private final ServiceSpawner spawner;
   private final Map<String, ServedService<?>> services = new ConcurrentHashMap<>();
   private final List<Consumer<InstanceChange>> listeners = new CopyOnWriteArrayList<>();
@@ -131,7 +133,7 @@ public final class Host implements InboundHandler, AutoCloseable {
       @Nullable Tracing tracing) {
     ExtendedActorSystem classic = (ExtendedActorSystem) Adapter.toClassic(system);
     this.policies = policies;
-    this.sweeper = new DeadlineSweeper(ticker, this::sweep);
+    this.sweeper = new Sampler(() -> sweep(ticker.nowNanos()) ? Next.TICK : Next.WHEN_ARMED);
     this.environment =
         new HostEnvironment(
             system,
@@ -180,7 +182,9 @@ public final class Host implements InboundHandler, AutoCloseable {
    */
   public <C> CompletionStage<HostedService> host(
       ServiceContract<C> contract, Supplier<Behavior<C>> behavior) {
-    return host(contract, behavior, policies.of(contract.name()).current().instances());
+    ServicePolicy policy = policies.of(contract.name()).current();
+    return host(
+        contract, behavior, ServedService.alternates(environment, policy) ? 2 : policy.instances());
   }
 
   /**
@@ -452,7 +456,7 @@ public final class Host implements InboundHandler, AutoCloseable {
   }
 
   /**
-   * Stops the host's thread. The deadlines of calls that are still in flight are not enforced
+   * Stops the deadline sweep. The deadlines of calls that are still in flight are not enforced
    * afterwards.
    */
   @Override

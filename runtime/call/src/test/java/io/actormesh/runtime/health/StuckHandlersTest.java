@@ -69,7 +69,7 @@ class StuckHandlersTest {
   private static RunningHandler running(String key) {
     HandlerWatchdog watchdog = new HandlerWatchdog(() -> 0);
     var unused = watchdog.enter(new Entity("carts", key), "Checkout");
-    return watchdog.runningNow().get(0);
+    return watchdog.running().get(0);
   }
 
   private record Entity(String service, String key) implements Handler {

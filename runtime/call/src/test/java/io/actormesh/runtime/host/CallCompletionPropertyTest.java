@@ -7,7 +7,6 @@ import io.actormesh.runtime.call.OverloadPropagation;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.host.dispatch.HandlerWatchdog;
 import io.actormesh.runtime.host.instance.CallState;
-import io.actormesh.runtime.host.instance.DeadlineSweeper;
 import io.actormesh.runtime.host.instance.HostEnvironment;
 import io.actormesh.runtime.host.instance.HostedCall;
 import io.actormesh.runtime.host.instance.HostedServiceStatus.InstanceStatus;
@@ -18,6 +17,7 @@ import io.actormesh.runtime.host.instance.ServiceContext;
 import io.actormesh.runtime.host.instance.ServiceLifecycle;
 import io.actormesh.runtime.host.refusal.RefusalMessages;
 import io.actormesh.runtime.link.RefusalReason;
+import io.actormesh.runtime.link.Sampler;
 import io.actormesh.runtime.memory.MemoryBudget;
 import io.actormesh.runtime.policy.PublishedPolicy;
 import java.time.Duration;
@@ -64,7 +64,7 @@ class CallCompletionPropertyTest {
   private static final class Simulation {
     private long now;
     private final HostFixture.Counters counters = new HostFixture.Counters();
-    private final DeadlineSweeper sweeper = new DeadlineSweeper(() -> now, time -> false);
+    private final Sampler sweeper = new Sampler(() -> Sampler.Next.WHEN_ARMED);
     private final ServiceContext context;
     private final Instance<Probe.Command> instance;
     private InstanceActor actor;

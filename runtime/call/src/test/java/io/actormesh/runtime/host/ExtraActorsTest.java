@@ -27,8 +27,7 @@ class ExtraActorsTest {
 
   private final AtomicLong skippedNanos = new AtomicLong();
   private final HostFixture fixture =
-      new HostFixture(
-          HostFixture.CONFIG, List.of(), () -> Ticker.system().nowNanos() + skippedNanos.get());
+      new HostFixture(HostFixture.CONFIG, () -> Ticker.system().nowNanos() + skippedNanos.get());
   private final Semaphore database = new Semaphore(0);
   private final AtomicInteger started = new AtomicInteger();
   private final AtomicInteger stopped = new AtomicInteger();

@@ -6,7 +6,6 @@ import io.actormesh.runtime.access.AccessGate;
 import io.actormesh.runtime.call.OverloadPropagation;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.host.dispatch.HandlerWatchdog;
-import io.actormesh.runtime.host.instance.DeadlineSweeper;
 import io.actormesh.runtime.host.instance.HostEnvironment;
 import io.actormesh.runtime.host.instance.HostedCall;
 import io.actormesh.runtime.host.instance.Instance;
@@ -17,6 +16,7 @@ import io.actormesh.runtime.host.instance.ServiceContext;
 import io.actormesh.runtime.host.instance.ServiceLifecycle;
 import io.actormesh.runtime.host.refusal.RefusalMessages;
 import io.actormesh.runtime.link.RefusalReason;
+import io.actormesh.runtime.link.Sampler;
 import io.actormesh.runtime.memory.MemoryBudget;
 import io.actormesh.runtime.policy.PublishedPolicy;
 import io.actormesh.runtime.telemetry.HostObserver;
@@ -39,7 +39,7 @@ class OverloadTest {
 
   private final HostFixture.Policy policy = new HostFixture.Policy().queue(1024);
   private final AtomicInteger shadowRejections = new AtomicInteger();
-  private final DeadlineSweeper sweeper = new DeadlineSweeper(() -> this.now, time -> false);
+  private final Sampler sweeper = new Sampler(() -> Sampler.Next.WHEN_ARMED);
   private final TestInbox<RunToken> mailbox = TestInbox.create();
   private final OverloadPropagation.Operation overloadPropagation =
       new OverloadPropagation().of("probe", "say");

@@ -9,7 +9,6 @@ import io.actormesh.runtime.host.FakeCall;
 import io.actormesh.runtime.host.HostFixture;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -33,7 +32,7 @@ class BatchedKeysTest {
   record Say(String id, ActorRef<String> replyTo) implements Command {}
 
   private final AtomicLong now = new AtomicLong(Ticker.system().nowNanos());
-  private final HostFixture mesh = new HostFixture(HostFixture.CONFIG, List.of(), now::get);
+  private final HostFixture mesh = new HostFixture(HostFixture.CONFIG, now::get);
   private final CountDownLatch blockingStarted = new CountDownLatch(1);
   private final CountDownLatch gate = new CountDownLatch(1);
 

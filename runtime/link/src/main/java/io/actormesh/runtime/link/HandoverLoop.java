@@ -63,7 +63,7 @@ final class HandoverLoop extends SingleThreadIoEventLoop implements InlineTasks.
     if (!io.isChangingThreadSupported()) {
       return null;
     }
-    StallWatch watch = new StallWatch(prefix + "watch");
+    StallWatch watch = new StallWatch();
     AtomicInteger count = new AtomicInteger();
     EventLoopGroup group =
         new MultiThreadIoEventLoopGroup(threads, new LoopThreads(prefix + "lifecycle-"), io) {

@@ -45,6 +45,10 @@ public final class InlineLane {
 
     long startNanos;
 
+    // Only the StallWatch uses these two fields.
+    @Nullable ThreadActivity activity;
+    int samples;
+
     private Task(InlineEligibility source, Runnable action, Executor pool) {
       this.source = source;
       this.action = action;

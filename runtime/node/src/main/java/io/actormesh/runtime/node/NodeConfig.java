@@ -39,8 +39,6 @@ final class NodeConfig {
    */
   private static final Duration DRAIN_MARGIN = Duration.ofSeconds(5);
 
-  private static final Duration BLOCKING_THRESHOLD = Duration.ofMillis(50);
-
   private static final Config DNS_DISCOVERY =
       ConfigFactory.parseMap(
           Map.of(
@@ -177,13 +175,5 @@ final class NodeConfig {
   /** Returns how long a stream waits for a subscriber. */
   Duration subscribeTimeout() {
     return settings.link().stream().subscribeTimeout();
-  }
-
-  /**
-   * Returns the maximum time that a message handler may run on an event loop before it is
-   * considered to be blocking.
-   */
-  Duration blockingThreshold() {
-    return BLOCKING_THRESHOLD;
   }
 }

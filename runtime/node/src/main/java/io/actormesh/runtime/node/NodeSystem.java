@@ -109,10 +109,7 @@ final class NodeSystem {
         started.add("metrics", new PrometheusExporter(metrics), PrometheusExporter::close);
     this.telemetry = Telemetry.start(plan, name, metrics, random, clock(), started);
     this.dispatchers =
-        started.add(
-            "dispatchers",
-            new HostDispatchers(actors, loops.all(), timers, config.blockingThreshold()),
-            HostDispatchers::close);
+        started.add("dispatchers", new HostDispatchers(actors, timers), HostDispatchers::close);
     this.streams = new StreamRunner(actors, HostDispatchers.POOL);
     this.references = new ActorReferences(actors);
     plan.hostings().forEach(hosting -> references.prepare(hosting.contract()));

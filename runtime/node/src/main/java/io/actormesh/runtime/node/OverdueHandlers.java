@@ -40,7 +40,7 @@ record OverdueHandlers(HandlerWatchdog watchdog, Timers timers) {
   }
 
   private void onTimeout(CompletableFuture<Done> done) {
-    List<RunningHandler> overdue = watchdog.runningNow();
+    List<RunningHandler> overdue = watchdog.running();
     timers.schedule(INTERRUPT_DELAY, () -> interrupt(overdue));
     timers.schedule(ABANDON_DELAY, () -> abandon(running(false)));
     var unused = timers.completeOnTimeout(done, Done.getInstance(), MAX_DELAY);
@@ -54,7 +54,7 @@ record OverdueHandlers(HandlerWatchdog watchdog, Timers timers) {
 
   /** Returns the running handlers of entities and singletons, or those of stateless services. */
   List<RunningHandler> running(boolean exclusive) {
-    return watchdog.runningNow().stream()
+    return watchdog.running().stream()
         .filter(each -> each.handler().isExclusive() == exclusive)
         .toList();
   }

@@ -1,26 +1,45 @@
 package io.actormesh.runtime.policy;
 
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * The limits and other settings of a {@link ServicePolicy} that are set to {@code auto}. Such a
- * limit always keeps a reserve for other callers, whereas a sole caller gets all of a configured
- * limit.
+ * The settings of a {@link ServicePolicy} that are {@code auto}. Such a limit always keeps a
+ * reserve for other callers, whereas a sole caller gets all of a configured limit. {@link
+ * ServiceModes} interprets the settings that are not limits.
  *
- * @param instances whether the number of instances is {@code auto}, so that the single instance may
- *     have stand-ins before it is stuck
- * @param codec whether the compact format replaces CBOR between equal schemas
- * @param execution whether short handlers may run on an event loop's thread instead of the pool
  * @hidden
  */
 @ApiStatus.Internal
-public record AutoLimits(
-    boolean callerInFlight,
-    boolean instanceInFlight,
-    boolean queue,
-    boolean queueBytes,
-    boolean instanceStreams,
-    boolean movingCalls,
-    boolean instances,
-    boolean codec,
-    boolean execution) {}
+public record AutoLimits(Set<Setting> settings) {
+  /**
+   * A setting that accepts {@code auto}.
+   *
+   * @hidden
+   */
+  public enum Setting {
+    CALLER_IN_FLIGHT,
+    INSTANCE_IN_FLIGHT,
+    QUEUE,
+    QUEUE_BYTES,
+    INSTANCE_STREAMS,
+    MOVING_CALLS,
+    INSTANCES,
+    CODEC,
+    EXECUTION
+  }
+
+  /** Returns the settings that satisfy a condition. */
+  public static AutoLimits where(Predicate<Setting> isAuto) {
+    Set<Setting> settings = EnumSet.allOf(Setting.class);
+    settings.removeIf(isAuto.negate());
+    return new AutoLimits(Collections.unmodifiableSet(settings));
+  }
+
+  public boolean has(Setting setting) {
+    return settings.contains(setting);
+  }
+}

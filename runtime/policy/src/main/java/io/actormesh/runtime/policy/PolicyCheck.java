@@ -87,7 +87,7 @@ final class PolicyCheck {
   static void check(ServicePolicy policy, Groups groups, Findings findings) {
     Map<String, Object> settings = settings(PolicyKeys.SERVICE, policy);
     settings.putAll(settings(PolicyKeys.OPERATION, policy.defaults()));
-    if (policy.throttle().auto().queueBytes()) {
+    if (policy.throttle().auto().has(AutoLimits.Setting.QUEUE_BYTES)) {
       // The rendered number would be compared with max-payload like a configured one.
       settings.put(ThrottleKeys.QUEUE_BYTES.path(), "auto");
     }

@@ -21,13 +21,15 @@ final class PolicyKeys {
           "codec",
           List.of("cbor", "kryo"),
           name -> name,
-          p -> new AutoChoice<>(p.codec(), p.throttle().auto().codec()));
+          p -> new AutoChoice<>(p.codec(), p.throttle().auto().has(AutoLimits.Setting.CODEC)));
   static final PolicyKey<ServicePolicy, AutoChoice<ExecutionModel>> EXECUTION =
       AutoChoice.key(
           "execution",
           List.of(ExecutionModel.values()),
           ConstantNames::of,
-          p -> new AutoChoice<>(p.execution(), p.throttle().auto().execution()));
+          p ->
+              new AutoChoice<>(
+                  p.execution(), p.throttle().auto().has(AutoLimits.Setting.EXECUTION)));
   static final PolicyKey<ServicePolicy, Integer> BLOCKING_THREADS =
       new PolicyKey<>(
           "blocking-threads",
@@ -38,7 +40,7 @@ final class PolicyKeys {
       new PolicyKey<>(
           "instances",
           (section, key) -> LimitValue.of(section.integerOrAuto(key, 1024, DefaultLimits.AUTO), 1),
-          p -> new LimitValue(p.instances(), p.throttle().auto().instances()),
+          p -> new LimitValue(p.instances(), p.throttle().auto().has(AutoLimits.Setting.INSTANCES)),
           LimitValue::count);
   static final PolicyKey<ServicePolicy, Long> MAX_PAYLOAD =
       size("max-payload", policy -> (long) policy.maxPayload(), 64 * MIB);

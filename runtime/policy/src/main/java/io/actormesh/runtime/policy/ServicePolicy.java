@@ -248,16 +248,17 @@ public record ServicePolicy(
           limits,
           weights,
           algorithm,
-          new AutoLimits(
-              callerInFlight == DefaultLimits.JVM.calls(),
-              instanceInFlight == DefaultLimits.JVM.calls(),
-              queue == DefaultLimits.JVM.calls(),
-              queueBytes == DefaultLimits.JVM.callBytes(),
-              instanceStreams == DefaultLimits.INSTANCE_STREAMS,
-              movingCalls == DefaultLimits.JVM.movingCalls(),
-              true,
-              true,
-              true));
+          AutoLimits.where(
+              setting ->
+                  switch (setting) {
+                    case CALLER_IN_FLIGHT -> callerInFlight == DefaultLimits.JVM.calls();
+                    case INSTANCE_IN_FLIGHT -> instanceInFlight == DefaultLimits.JVM.calls();
+                    case QUEUE -> queue == DefaultLimits.JVM.calls();
+                    case QUEUE_BYTES -> queueBytes == DefaultLimits.JVM.callBytes();
+                    case INSTANCE_STREAMS -> instanceStreams == DefaultLimits.INSTANCE_STREAMS;
+                    case MOVING_CALLS -> movingCalls == DefaultLimits.JVM.movingCalls();
+                    case INSTANCES, CODEC, EXECUTION -> true;
+                  }));
     }
 
     /**

@@ -23,19 +23,25 @@ final class ThrottleKeys {
   static final PolicyKey<ServicePolicy, LimitValue> CALLER_IN_FLIGHT =
       PolicyKeyTypes.calls(
           "throttle.caller-in-flight",
-          p -> new LimitValue(p.throttle().callerInFlight(), p.throttle().auto().callerInFlight()),
+          p ->
+              new LimitValue(
+                  p.throttle().callerInFlight(),
+                  p.throttle().auto().has(AutoLimits.Setting.CALLER_IN_FLIGHT)),
           DefaultLimits.JVM.calls());
   static final PolicyKey<ServicePolicy, LimitValue> INSTANCE_IN_FLIGHT =
       PolicyKeyTypes.calls(
           "throttle.instance-in-flight",
           p ->
               new LimitValue(
-                  p.throttle().instanceInFlight(), p.throttle().auto().instanceInFlight()),
+                  p.throttle().instanceInFlight(),
+                  p.throttle().auto().has(AutoLimits.Setting.INSTANCE_IN_FLIGHT)),
           DefaultLimits.JVM.calls());
   static final PolicyKey<ServicePolicy, LimitValue> QUEUE =
       PolicyKeyTypes.calls(
           "throttle.queue",
-          p -> new LimitValue(p.throttle().queue(), p.throttle().auto().queue()),
+          p ->
+              new LimitValue(
+                  p.throttle().queue(), p.throttle().auto().has(AutoLimits.Setting.QUEUE)),
           DefaultLimits.JVM.calls());
   static final PolicyKey<ServicePolicy, LimitValue> QUEUE_BYTES =
       new PolicyKey<>(
@@ -44,18 +50,26 @@ final class ThrottleKeys {
               LimitValue.of(
                   section.bytesOrAuto(key, PolicyKeyTypes.KIB, 4096 * MIB, DefaultLimits.AUTO),
                   DefaultLimits.JVM.callBytes()),
-          p -> new LimitValue(p.throttle().queueBytes(), p.throttle().auto().queueBytes()),
+          p ->
+              new LimitValue(
+                  p.throttle().queueBytes(),
+                  p.throttle().auto().has(AutoLimits.Setting.QUEUE_BYTES)),
           value -> UnitFormat.formatBytes(value.amount()));
   static final PolicyKey<ServicePolicy, LimitValue> INSTANCE_STREAMS =
       PolicyKeyTypes.calls(
           "throttle.instance-streams",
           p ->
-              new LimitValue(p.throttle().instanceStreams(), p.throttle().auto().instanceStreams()),
+              new LimitValue(
+                  p.throttle().instanceStreams(),
+                  p.throttle().auto().has(AutoLimits.Setting.INSTANCE_STREAMS)),
           DefaultLimits.INSTANCE_STREAMS);
   static final PolicyKey<ServicePolicy, LimitValue> MOVING_CALLS =
       PolicyKeyTypes.calls(
           "throttle.moving-calls",
-          p -> new LimitValue(p.throttle().movingCalls(), p.throttle().auto().movingCalls()),
+          p ->
+              new LimitValue(
+                  p.throttle().movingCalls(),
+                  p.throttle().auto().has(AutoLimits.Setting.MOVING_CALLS)),
           DefaultLimits.JVM.movingCalls());
 
   static final PolicyKey<ServicePolicy, Integer> CALLER_PENDING =
@@ -134,15 +148,18 @@ final class ThrottleKeys {
         layer.get(LIMITS),
         layer.get(WEIGHTS),
         layer.get(ALGORITHM),
-        new AutoLimits(
-            layer.get(CALLER_IN_FLIGHT).auto(),
-            layer.get(INSTANCE_IN_FLIGHT).auto(),
-            layer.get(QUEUE).auto(),
-            layer.get(QUEUE_BYTES).auto(),
-            layer.get(INSTANCE_STREAMS).auto(),
-            layer.get(MOVING_CALLS).auto(),
-            layer.get(PolicyKeys.INSTANCES).auto(),
-            layer.get(PolicyKeys.CODEC).auto(),
-            layer.get(PolicyKeys.EXECUTION).auto()));
+        AutoLimits.where(
+            setting ->
+                switch (setting) {
+                  case CALLER_IN_FLIGHT -> layer.get(CALLER_IN_FLIGHT).auto();
+                  case INSTANCE_IN_FLIGHT -> layer.get(INSTANCE_IN_FLIGHT).auto();
+                  case QUEUE -> layer.get(QUEUE).auto();
+                  case QUEUE_BYTES -> layer.get(QUEUE_BYTES).auto();
+                  case INSTANCE_STREAMS -> layer.get(INSTANCE_STREAMS).auto();
+                  case MOVING_CALLS -> layer.get(MOVING_CALLS).auto();
+                  case INSTANCES -> layer.get(PolicyKeys.INSTANCES).auto();
+                  case CODEC -> layer.get(PolicyKeys.CODEC).auto();
+                  case EXECUTION -> layer.get(PolicyKeys.EXECUTION).auto();
+                }));
   }
 }

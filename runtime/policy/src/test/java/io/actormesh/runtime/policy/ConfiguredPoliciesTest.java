@@ -104,9 +104,14 @@ class ConfiguredPoliciesTest {
                     defaults.movingCalls()));
 
     assertThat(policies.of("greeter").current().throttle().auto())
-        .isEqualTo(new AutoLimits(false, false, false, false, false, false, true, true, true));
+        .isEqualTo(
+            new AutoLimits(
+                Set.of(
+                    AutoLimits.Setting.INSTANCES,
+                    AutoLimits.Setting.CODEC,
+                    AutoLimits.Setting.EXECUTION)));
     assertThat(policies.of("other").current().throttle().auto())
-        .isEqualTo(new AutoLimits(true, true, true, true, true, true, true, true, true));
+        .isEqualTo(AutoLimits.where(any -> true));
   }
 
   @ParameterizedTest
@@ -117,7 +122,7 @@ class ConfiguredPoliciesTest {
 
     ServicePolicy policy = load("").ofExternal("billing", defaults).current();
 
-    assertThat(policy.throttle().auto().callerInFlight()).isEqualTo(auto);
+    assertThat(policy.throttle().auto().has(AutoLimits.Setting.CALLER_IN_FLIGHT)).isEqualTo(auto);
   }
 
   @Test

@@ -84,10 +84,10 @@ public sealed class CallInterceptor<C> extends ServiceInterceptor<C> permits Ext
   }
 
   @Override
-  public final void onStillRunning(RunningHandler running) {
+  public final void onSampled(RunningHandler running) {
     InstanceActor self = actor;
     if (self != null && !persistent && !isExclusive()) {
-      instance.actors().onStillRunning(self, running);
+      self.onSampled(running);
     }
   }
 

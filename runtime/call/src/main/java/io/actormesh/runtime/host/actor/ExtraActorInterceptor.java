@@ -12,15 +12,15 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
- * Runs calls in a stand-in for a blocked actor; see {@link InstanceActors}. A stand-in affects only
- * its own calls when it stops. It stops by itself after a minute without a call.
+ * Runs calls in an extra actor; see {@link InstanceActors}. Such an actor affects only its own
+ * calls when it stops. It stops by itself once it is no longer needed and has had no call for 15 s.
  */
 final class ExtraActorInterceptor<C> extends CallInterceptor<C> {
   private enum Idle implements DeadLetterSuppression {
     CHECK
   }
 
-  private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(1);
+  private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(15);
 
   private boolean used;
 
@@ -30,7 +30,7 @@ final class ExtraActorInterceptor<C> extends CallInterceptor<C> {
 
   @Override
   void onStarted(InstanceActor actor, ActorContext<?> context) {
-    instance.actors().onStandInStarted(actor);
+    instance.actors().onExtraStarted(actor);
     scheduleIdleCheck(context);
   }
 
@@ -63,7 +63,7 @@ final class ExtraActorInterceptor<C> extends CallInterceptor<C> {
 
   @Override
   void onStopping() {
-    instance.actors().removeStandIn(actor());
+    instance.actors().remove(actor());
   }
 
   @Override

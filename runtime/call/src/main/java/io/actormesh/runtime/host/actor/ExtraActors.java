@@ -8,9 +8,9 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 
-/** The stand-in actors among the children of a service's supervisor. Used only by that actor. */
+/** The extra actors among the children of a service's supervisor. Used only by that actor. */
 final class ExtraActors<C> {
-  private static final String INFIX = "-stand-in-";
+  private static final String INFIX = "-extra-";
 
   private final ActorContext<?> supervisor;
   private final InstanceBehaviors<C> behaviors;
@@ -24,29 +24,29 @@ final class ExtraActors<C> {
     this.props = props;
   }
 
-  /** Returns whether an actor's name is that of a stand-in for the given instance. */
-  static boolean isStandInOf(String actorName, Instance<?> instance) {
+  /** Returns whether an actor's name is that of an extra actor for the given instance. */
+  static boolean isExtraOf(String actorName, Instance<?> instance) {
     return actorName.startsWith(instance.id() + INFIX);
   }
 
   void spawn(Instance<C> instance) {
     ExtraActorInterceptor<C> interceptor = new ExtraActorInterceptor<>(instance);
     ActorRef<RunToken> actor =
-        supervisor.spawn(behaviors.standIn(interceptor), instance.id() + INFIX + ++sequence, props);
+        supervisor.spawn(behaviors.extra(interceptor), instance.id() + INFIX + ++sequence, props);
     supervisor.watch(actor);
     actors.put(actor, interceptor);
   }
 
-  /** Forgets a terminated actor, and returns whether it was a stand-in. */
+  /** Forgets a terminated actor, and returns whether it was an extra actor. */
   boolean onTerminated(ActorRef<?> actor) {
     ExtraActorInterceptor<C> interceptor = actors.remove(actor);
     if (interceptor == null) {
       return false;
     }
     if (interceptor.hasStarted()) {
-      interceptor.instance.actors().removeStandIn(interceptor.actor());
+      interceptor.instance.actors().remove(interceptor.actor());
     } else {
-      interceptor.instance.actors().onStandInFailedToStart();
+      interceptor.instance.actors().onExtraFailedToStart();
     }
     return true;
   }

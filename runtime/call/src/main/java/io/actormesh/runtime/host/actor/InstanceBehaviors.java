@@ -10,13 +10,13 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 /** Creates the behaviors of a service's instances, initially and on each restart. */
 public final class InstanceBehaviors<C> {
   private final Function<Instance<C>, Behavior<RunToken>> own;
-  private final Function<ExtraActorInterceptor<C>, Behavior<RunToken>> standIn;
+  private final Function<ExtraActorInterceptor<C>, Behavior<RunToken>> extra;
 
   private InstanceBehaviors(
       Function<Instance<C>, Behavior<RunToken>> own,
-      Function<ExtraActorInterceptor<C>, Behavior<RunToken>> standIn) {
+      Function<ExtraActorInterceptor<C>, Behavior<RunToken>> extra) {
     this.own = own;
-    this.standIn = standIn;
+    this.extra = extra;
   }
 
   /** Returns the behaviors that pass calls to the application's behavior. */
@@ -26,7 +26,7 @@ public final class InstanceBehaviors<C> {
         interceptor -> intercept(interceptor, application));
   }
 
-  /** Returns the behaviors of a keyed service's parent actor, which never has a stand-in. */
+  /** Returns the behaviors of a keyed service's parent actor, which never has an extra actor. */
   public static <C> InstanceBehaviors<C> ofParent(
       Function<Instance<C>, Behavior<RunToken>> parent) {
     return new InstanceBehaviors<>(parent, interceptor -> Behaviors.stopped());
@@ -43,7 +43,7 @@ public final class InstanceBehaviors<C> {
     return own.apply(instance);
   }
 
-  Behavior<RunToken> standIn(ExtraActorInterceptor<C> interceptor) {
-    return standIn.apply(interceptor);
+  Behavior<RunToken> extra(ExtraActorInterceptor<C> interceptor) {
+    return extra.apply(interceptor);
   }
 }

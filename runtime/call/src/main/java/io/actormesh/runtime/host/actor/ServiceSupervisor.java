@@ -40,7 +40,7 @@ final class ServiceSupervisor<C> {
 
   private record Spawn(int instance) implements Command {}
 
-  private record SpawnStandIn(int instance) implements Command, DeadLetterSuppression {}
+  private record SpawnExtra(int instance) implements Command, DeadLetterSuppression {}
 
   private record Undelivered(String actorName, Object message) implements Command {}
 
@@ -64,7 +64,7 @@ final class ServiceSupervisor<C> {
   private final List<Instance<C>> instances;
   private final InstanceBehaviors<C> behaviors;
   private final Props props;
-  private final ExtraActors<C> standIns;
+  private final ExtraActors<C> extras;
   private final Map<ActorRef<?>, Incarnation<C>> actors = new HashMap<>();
   private final Map<Integer, RestartBackoff> backoffs = new HashMap<>();
   private boolean stopping;
@@ -81,7 +81,7 @@ final class ServiceSupervisor<C> {
     this.instances = served.instances();
     this.behaviors = behaviors;
     this.props = dispatcher.withMailboxFromConfig(ServiceMailbox.PATH);
-    this.standIns = new ExtraActors<>(context, behaviors, props);
+    this.extras = new ExtraActors<>(context, behaviors, props);
   }
 
   static <C> Behavior<Command> create(
@@ -105,12 +105,12 @@ final class ServiceSupervisor<C> {
     LateMessageRouter.spawn(
         context, service, (name, late) -> self.tell(new Undelivered(name, late)));
     for (Instance<C> instance : instances) {
-      instance.actors().setSpawner(() -> self.tell(new SpawnStandIn(instance.id())));
+      instance.actors().setSpawner(() -> self.tell(new SpawnExtra(instance.id())));
       spawn(instance);
     }
     return Behaviors.receive(Command.class)
         .onMessage(Spawn.class, this::onSpawn)
-        .onMessage(SpawnStandIn.class, this::onSpawnStandIn)
+        .onMessage(SpawnExtra.class, this::onSpawnExtra)
         .onMessage(Unhandled.class, this::onUnhandled)
         .onMessage(Undelivered.class, this::onUndelivered)
         .onMessageEquals(Stop.NOW, this::onStop)
@@ -139,9 +139,9 @@ final class ServiceSupervisor<C> {
     return Behaviors.same();
   }
 
-  private Behavior<Command> onSpawnStandIn(SpawnStandIn spawn) {
+  private Behavior<Command> onSpawnExtra(SpawnExtra spawn) {
     if (!stopping) {
-      standIns.spawn(instances.get(spawn.instance()));
+      extras.spawn(instances.get(spawn.instance()));
     }
     return Behaviors.same();
   }
@@ -167,9 +167,11 @@ final class ServiceSupervisor<C> {
       }
     }
     for (Instance<C> instance : instances) {
-      ActorRef<RunToken> current = instance.actors().current();
-      if (!stopping && current != null && ExtraActors.isStandInOf(undelivered.actorName(), instance)) {
-        current.unsafeUpcast().tell(undelivered.message());
+      if (!stopping && ExtraActors.isExtraOf(undelivered.actorName(), instance)) {
+        instance
+            .actors()
+            .current()
+            .ifPresent(actor -> actor.unsafeUpcast().tell(undelivered.message()));
       }
     }
     return Behaviors.same();
@@ -178,8 +180,8 @@ final class ServiceSupervisor<C> {
   private Behavior<Command> onStop() {
     stopping = true;
     actors.keySet().forEach(context::stop);
-    standIns.stopAll();
-    return actors.isEmpty() && standIns.isEmpty() ? Behaviors.stopped() : Behaviors.same();
+    extras.stopAll();
+    return actors.isEmpty() && extras.isEmpty() ? Behaviors.stopped() : Behaviors.same();
   }
 
   private Behavior<Command> onFailed(ChildFailed failure) {
@@ -193,7 +195,7 @@ final class ServiceSupervisor<C> {
   }
 
   private Behavior<Command> onTerminated(Terminated signal, Refusal refusal, Throwable cause) {
-    if (standIns.onTerminated(signal.getRef())) {
+    if (extras.onTerminated(signal.getRef())) {
       return stopping ? onStop() : Behaviors.same();
     }
     Incarnation<C> incarnation = actors.remove(signal.getRef());

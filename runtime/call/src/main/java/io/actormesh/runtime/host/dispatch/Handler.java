@@ -21,8 +21,8 @@ public interface Handler {
   /** Returns how long the actor may take to handle a subject. */
   long timeoutNanosOf(Object subject);
 
-  /** Runs at each sample that finds the actor still handling the same subject. */
-  default void onStillRunning(RunningHandler running) {}
+  /** Runs when a sample first finds the actor handling a subject. */
+  default void onSampled(RunningHandler running) {}
 
   /**
    * Lets the actor's parent terminate although the handler is still running. Invoke it only while

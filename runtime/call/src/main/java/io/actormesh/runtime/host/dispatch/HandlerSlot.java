@@ -1,5 +1,6 @@
 package io.actormesh.runtime.host.dispatch;
 
+import io.actormesh.runtime.link.ThreadActivity;
 import java.lang.invoke.VarHandle;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
@@ -33,11 +34,11 @@ public final class HandlerSlot {
   private static final int INDEX = 16;
 
   final Thread thread = Thread.currentThread();
+  final ThreadActivity activity = new ThreadActivity(thread);
   private final AtomicReferenceArray<@Nullable Invocation> padded =
       new AtomicReferenceArray<>(2 * INDEX);
 
-  // The watchdog's lock guards these two fields.
-  @Nullable Invocation sampled;
+  /** The invocation that the last sample has found. The watchdog's lock guards this field. */
   @Nullable RunningHandler running;
 
   HandlerSlot() {}

@@ -1,9 +1,9 @@
 package io.actormesh.runtime.host.dispatch;
 
 import io.actormesh.runtime.call.Ticker;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -53,7 +53,7 @@ public final class HandlerWatchdog {
     return slot;
   }
 
-  /** Samples all threads, and notifies the handlers that were already running last time. */
+  /** Samples all threads, and notifies the handlers that it finds for the first time. */
   public synchronized void sample() {
     long now = ticker.nowNanos();
     long intervalNanos = Math.min(now - lastSampleNanos, MAX_INTERVAL_NANOS);
@@ -64,40 +64,22 @@ public final class HandlerWatchdog {
     }
   }
 
-  @SuppressWarnings("ReferenceEquality") // Equal invocations are still different ones.
   private static void sample(HandlerSlot slot, long intervalNanos) {
-    HandlerSlot.Invocation current = slot.current();
-    if (current == null || current != slot.sampled) {
-      slot.sampled = current;
-      slot.running = null;
+    if (slot.running != null && slot.running.isRunning()) {
+      slot.running.onSample(intervalNanos);
       return;
     }
-    RunningHandler running = slot.running;
-    if (running == null) {
-      running = new RunningHandler(slot, current);
-      slot.running = running;
+    HandlerSlot.Invocation current = slot.current();
+    slot.running = current == null ? null : new RunningHandler(slot, current);
+    if (slot.running != null) {
+      slot.running.handler().onSampled(slot.running);
     }
-    running.onSample(intervalNanos);
-    current.handler().onStillRunning(running);
   }
 
-  /** Returns the handlers that have been running since before the last sample. */
+  /** Takes a sample, and returns the handlers that are running. */
   public synchronized List<RunningHandler> running() {
-    List<RunningHandler> handlers = new ArrayList<>();
-    for (HandlerSlot slot : slots) {
-      if (slot.running != null && slot.running.isRunning()) {
-        handlers.add(slot.running);
-      }
-    }
-    return handlers;
-  }
-
-  /** Returns all handlers that are running now, however recently they have started. */
-  public synchronized List<RunningHandler> runningNow() {
-    // A handler counts as running from the second sample that finds it.
     sample();
-    sample();
-    return running();
+    return slots.stream().map(slot -> slot.running).filter(Objects::nonNull).toList();
   }
 
   /** Returns the number of threads that each running service currently occupies. */

@@ -2,9 +2,8 @@ package io.actormesh.runtime.host.dispatch;
 
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.policy.ExecutionModel;
+import io.actormesh.runtime.policy.ServiceModes;
 import io.actormesh.runtime.policy.ServicePolicy;
-import io.netty.channel.EventLoop;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -19,9 +18,9 @@ import org.apache.pekko.dispatch.Dispatchers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Assigns each service to a shared thread pool that is sized to the number of CPU cores, to its own
- * {@link BlockingPool}, or to the links' event loops. The event loops are monitored for blocking
- * handlers. There is one instance of this class per actor system. This class is thread-safe.
+ * Assigns each service to a shared thread pool that is sized to the number of CPU cores or to its
+ * own {@link BlockingPool}. There is one instance of this class per actor system. This class is
+ * thread-safe.
  */
 public final class HostDispatchers implements AutoCloseable {
 
@@ -34,46 +33,24 @@ public final class HostDispatchers implements AutoCloseable {
   /** The configuration path that the dispatchers of all blocking pools share. */
   private static final String BLOCKING = "actormesh.dispatchers.service-blocking";
 
-  private static final Placement ON_POOL = new Placement(ExecutionModel.DISPATCHER, false);
-
-  /**
-   * The threads on which a service runs.
-   *
-   * @param execution the execution model that the service's next task will use
-   * @param movedToPool whether the service was moved from the event loops to the pool because it
-   *     blocked a loop
-   */
-  public record Placement(ExecutionModel execution, boolean movedToPool) {}
-
-  private static final AtomicInteger INSTANCE_COUNTER = new AtomicInteger();
+  private static final AtomicInteger DISPATCHER_COUNTER = new AtomicInteger();
 
   private final Dispatchers dispatchers;
-  private final MonitoredLoops monitoredLoops;
+
   private final ExecutorService pool;
   private final AtomicInteger replacedThreads = new AtomicInteger();
-  private final Map<String, LoopExecutor> loopExecutors = new ConcurrentHashMap<>();
+
   private final Map<String, BlockingPool> blockingPools = new ConcurrentHashMap<>();
   private final Map<String, PoolLane> lanes = new ConcurrentHashMap<>();
   private final HandlerWatchdog watchdog;
-  private final int instanceNumber = INSTANCE_COUNTER.incrementAndGet();
 
   /**
    * Creates the dispatchers for an actor system.
    *
    * @param system the actor system, whose configuration must include the runtime's {@code
    *     reference.conf}
-   * @param loops the event loops of the links; may be empty if no service is configured to run on
-   *     them
-   * @param blockingThreshold how long a task may wait or compute on an event loop. A service is
-   *     moved to the pool if it exceeds the threshold three times within a minute, or once by a
-   *     factor of ten. The recommended value is 50 ms, because heartbeats and all other calls on
-   *     the loop are delayed for the same time
    */
-  public HostDispatchers(
-      ActorSystem<?> system,
-      List<? extends EventLoop> loops,
-      Ticker ticker,
-      Duration blockingThreshold) {
+  public HostDispatchers(ActorSystem<?> system, Ticker ticker) {
     this.dispatchers = Adapter.toClassic(system).dispatchers();
     this.pool = ExecutorDispatcherConfigurator.newExecutor(dispatchers, POOL);
     var unusedTermination = system.getWhenTerminated().thenRun(pool::shutdown);
@@ -82,7 +59,6 @@ public final class HostDispatchers implements AutoCloseable {
         dispatchers.registerConfigurator(
             POOL, ExecutorDispatcherConfigurator.of(dispatchers, POOL, POOL, newLane()));
     this.watchdog = new HandlerWatchdog(ticker);
-    this.monitoredLoops = new MonitoredLoops(loops, ticker, blockingThreshold);
   }
 
   /**
@@ -94,16 +70,14 @@ public final class HostDispatchers implements AutoCloseable {
    */
   public DispatcherSelector select(
       String service, ServicePolicy policy, @Nullable KeyExecutor keyExecutor) {
+    if (policy.execution() == ExecutionModel.BLOCKING) {
+      return DispatcherSelector.fromConfig(blockingDispatcher(service, policy.blockingThreads()));
+    }
     return DispatcherSelector.fromConfig(
-        switch (policy.execution()) {
-          case DISPATCHER ->
-              register(
-                  POOL,
-                  service,
-                  keyExecutor == null ? newSharedExecutor(service, policy) : keyExecutor);
-          case EVENT_LOOP -> loopDispatcher(service);
-          case BLOCKING -> blockingDispatcher(service, policy.blockingThreads());
-        });
+        register(
+            policy.execution() == ExecutionModel.EVENT_LOOP ? LOOP : POOL,
+            service,
+            keyExecutor == null ? newSharedExecutor(service, policy) : keyExecutor));
   }
 
   /** Returns an executor on the shared pool, with one service's share of the spare threads. */
@@ -114,7 +88,8 @@ public final class HostDispatchers implements AutoCloseable {
   private BorrowedExecutor newSharedExecutor(String service, ServicePolicy policy) {
     // An application that has replaced the pool's executor expects its handlers to run there.
     ExecutorService threads = pool instanceof GatedPool gate ? gate.delegate() : pool;
-    return policy.throttle().auto().execution() && threads instanceof ServicePool
+    return ServiceModes.of(policy).threads() == ServiceModes.Threads.INLINE_OR_SHARED_POOL
+            && threads instanceof ServicePool
         ? gated(new AutoExecutor(newLane(service), dispatchers.prerequisites().threadFactory()))
         : newLane(service);
   }
@@ -140,20 +115,6 @@ public final class HostDispatchers implements AutoCloseable {
 
   private PoolLane newLane() {
     return new PoolLane(pool, replacedThreads);
-  }
-
-  /** Returns the threads on which a service currently runs. */
-  public Placement placement(String service) {
-    if (blockingPools.containsKey(service)) {
-      return new Placement(ExecutionModel.BLOCKING, false);
-    }
-    LoopExecutor executor = loopExecutors.get(service);
-    if (executor == null) {
-      return ON_POOL;
-    }
-    return executor.moved()
-        ? new Placement(ExecutionModel.DISPATCHER, true)
-        : new Placement(ExecutionModel.EVENT_LOOP, false);
   }
 
   /** Returns the pool of a service, or null if the service does not have its own pool. */
@@ -193,7 +154,7 @@ public final class HostDispatchers implements AutoCloseable {
   /** Returns the number of threads of the shared pool that each service currently occupies. */
   public Map<String, Integer> sharedPoolOccupants() {
     Map<String, Integer> threads = watchdog.threadsByService();
-    threads.keySet().removeIf(name -> placement(name).execution() != ExecutionModel.DISPATCHER);
+    threads.keySet().removeIf(blockingPools::containsKey);
     return threads;
   }
 
@@ -207,40 +168,25 @@ public final class HostDispatchers implements AutoCloseable {
   /** Releases the threads of a service whose actors have stopped. */
   public void release(String service) {
     lanes.remove(service);
-    loopExecutors.remove(service);
+
     BlockingPool executor = blockingPools.remove(service);
     if (executor != null) {
       executor.releaseThreads();
     }
   }
 
-  private String loopDispatcher(String service) {
-    if (monitoredLoops.isEmpty()) {
-      throw new IllegalStateException(
-          "Service " + service + " has execution = event-loop, but this node has no event loops");
-    }
-    LoopExecutor executor = new LoopExecutor(service, monitoredLoops, newLane(service));
-    loopExecutors.put(service, executor);
-    monitoredLoops.startMonitoring();
-    return register(LOOP, service, gated(executor));
-  }
-
   /** Registers a new dispatcher with the configuration at the given path, and returns its ID. */
   private String register(String path, String service, BorrowedExecutor executor) {
-    String id = path + "-" + service + "-" + instanceNumber + "-" + monitoredLoops.nextNumber();
+    String id = path + "-" + service + "-" + DISPATCHER_COUNTER.incrementAndGet();
     boolean unused =
         dispatchers.registerConfigurator(
             id, ExecutorDispatcherConfigurator.of(dispatchers, path, id, executor));
     return id;
   }
 
-  /**
-   * Releases the blocking pools and stops monitoring the event loops. The loops keep running,
-   * because the links own them.
-   */
+  /** Releases the blocking pools. */
   @Override
   public void close() {
     blockingPools.keySet().forEach(this::release);
-    monitoredLoops.close();
   }
 }

@@ -97,8 +97,8 @@ final class PoolLane extends BorrowedExecutor {
     private final Runnable action;
     private volatile int state;
 
-    /** The number of samples that found this task computing. Only the sampler uses it. */
-    int samples;
+    /** The time for which samples have found this task running. Only the sampler uses it. */
+    long sampledNanos;
 
     Task(PoolLane lane, Runnable action) {
       this.lane = lane;

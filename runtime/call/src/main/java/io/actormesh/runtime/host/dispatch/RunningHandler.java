@@ -1,14 +1,14 @@
 package io.actormesh.runtime.host.dispatch;
 
-import io.actormesh.runtime.link.ThreadStates;
+import io.actormesh.runtime.link.ThreadActivity;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An invocation of a handler that has outlasted a sample of the {@link HandlerWatchdog}. Its times
- * are sums of sampling intervals, so they exclude pauses of the JVM. This class is thread-safe.
+ * An invocation of a handler that the {@link HandlerWatchdog} has found. Its times are sums of
+ * sampling intervals, so they exclude pauses of the JVM. This class is thread-safe.
  */
 public final class RunningHandler {
   /** The minimum time after which a handler is stuck, because a timeout can be very short. */
@@ -16,9 +16,8 @@ public final class RunningHandler {
 
   private final HandlerSlot slot;
   private final HandlerSlot.Invocation invocation;
-  private final StallTime stalled = new StallTime();
+
   private volatile long runningNanos;
-  private long intervalNanos;
 
   RunningHandler(HandlerSlot slot, HandlerSlot.Invocation invocation) {
     this.slot = slot;
@@ -26,21 +25,14 @@ public final class RunningHandler {
   }
 
   synchronized void onSample(long nanos) {
-    intervalNanos = nanos;
     runningNanos = runningNanos + nanos;
   }
 
   /**
-   * Samples the thread's state, and returns for how long the handler has made no progress. Invoke
-   * it only from {@link Handler#onStillRunning}.
+   * Returns whether the handler is running and blocked. Only the sampler's thread may invoke it.
    */
-  public synchronized long sampleStalledNanos() {
-    Thread thread = slot.thread;
-    return stalled.add(
-        intervalNanos,
-        thread.getState(),
-        ThreadStates.isBlocked(thread),
-        ThreadStates.cpuNanos(thread));
+  public boolean isBlocked() {
+    return slot.activity.sample() == ThreadActivity.State.BLOCKED && isRunning();
   }
 
   /** Returns whether the handler has still not returned. */

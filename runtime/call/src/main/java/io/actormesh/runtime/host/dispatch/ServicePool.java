@@ -1,7 +1,9 @@
 package io.actormesh.runtime.host.dispatch;
 
 import io.actormesh.runtime.call.Ticker;
-import io.actormesh.runtime.link.ThreadStates;
+import io.actormesh.runtime.link.Sampler;
+import io.actormesh.runtime.link.Sampler.Next;
+import io.actormesh.runtime.link.ThreadActivity;
 import java.util.Deque;
 import java.util.List;
 import java.util.Queue;
@@ -10,12 +12,12 @@ import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,14 +29,15 @@ import org.jspecify.annotations.Nullable;
  * block, which JDBC drivers and locks do not do. The threads are sampled only while tasks wait, so
  * an idle pool causes no wake-ups. This class is thread-safe.
  */
-final class ServicePool extends AbstractExecutorService {
-  private static final long SAMPLE_INTERVAL_MILLIS = 5;
+public final class ServicePool extends AbstractExecutorService {
+  /** The time for which further tasks are likely to block after one has. */
+  private static final long FOLLOW_UP_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  /** The interval after a replacement, because the next tasks are likely to block as well. */
-  private static final long FOLLOW_UP_INTERVAL_MILLIS = 1;
+  /** The time after which a thread that is not blocked is replaced. */
+  private static final long MAX_COMPUTING_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  /** The number of samples, about 100 ms, after which a computing thread is replaced. */
-  private static final int MAX_COMPUTING_SAMPLES = 20;
+  /** The most that one sample counts. A longer interval means that the JVM was paused or idle. */
+  private static final long MAX_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   private static final long KEEP_ALIVE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
@@ -50,15 +53,22 @@ final class ServicePool extends AbstractExecutorService {
   /** The number of workers that are neither idle nor replaced. */
   private final AtomicInteger active = new AtomicInteger();
 
-  private final AtomicBoolean sampling = new AtomicBoolean();
-  private final ScheduledThreadPoolExecutor sampler =
-      HostTimers.newSingleThreadScheduler("actormesh-pool-watch");
+  private final AtomicInteger replacedWorkers = new AtomicInteger();
+  private final Sampler sampler = new Sampler(this::sample);
+  private volatile long replacedNanos;
+  private long sampledNanos = Ticker.system().nowNanos();
   private volatile boolean shutDown;
 
-  ServicePool(int parallelism, ThreadFactory threads) {
+  public ServicePool(int parallelism, ThreadFactory threads) {
     this.parallelism = parallelism;
     this.threads = threads;
     this.defaultLane = new PoolLane(this, new AtomicInteger());
+  }
+
+  /** Returns a factory for executors that divide the spare threads among themselves. */
+  public Supplier<Executor> newLanes() {
+    AtomicInteger held = new AtomicInteger();
+    return () -> new PoolLane(this, held);
   }
 
   /** Runs a task. Tasks that belong to no service, such as those of streams, share one lane. */
@@ -97,41 +107,41 @@ final class ServicePool extends AbstractExecutorService {
   }
 
   private void startSampling() {
-    if (!sampling.get() && sampling.compareAndSet(false, true)) {
-      scheduleSample(SAMPLE_INTERVAL_MILLIS);
+    if (!sampler.armed()) {
+      sampler.arm(nextSample());
     }
   }
 
-  private void scheduleSample(long millis) {
-    var unused = sampler.schedule(this::sample, millis, TimeUnit.MILLISECONDS);
+  private Next nextSample() {
+    return replacedWorkers.get() > 0 && Ticker.system().nowNanos() - replacedNanos < FOLLOW_UP_NANOS
+        ? Next.SOON
+        : Next.TICK;
   }
 
-  private void sample() {
+  private Next sample() {
     if (tasks.isEmpty()) {
-      sampling.set(false);
-      // A task that was added in the meantime has not started the sampling.
-      if (!tasks.isEmpty()) {
-        startSampling();
-      }
-      return;
+      return Next.WHEN_ARMED;
     }
-    boolean replaced = false;
+    long now = Ticker.system().nowNanos();
+    long intervalNanos = Math.min(now - sampledNanos, MAX_INTERVAL_NANOS);
+    sampledNanos = now;
     for (Worker worker : workers) {
-      if (worker.tryReplace()) {
-        replaced = true;
+      if (worker.tryReplace(intervalNanos)) {
+        replacedNanos = now;
+        replacedWorkers.incrementAndGet();
         active.decrementAndGet();
         activateWorker();
       }
     }
     activateWorker();
-    scheduleSample(replaced ? FOLLOW_UP_INTERVAL_MILLIS : SAMPLE_INTERVAL_MILLIS);
+    return nextSample();
   }
 
   /** Ends each thread as soon as it is idle. Stopping actors may still submit tasks. */
   @Override
   public void shutdown() {
     shutDown = true;
-    sampler.shutdownNow();
+    sampler.close();
     workers.forEach(worker -> LockSupport.unpark(worker.thread));
   }
 
@@ -160,6 +170,7 @@ final class ServicePool extends AbstractExecutorService {
   /** One thread of the pool. */
   private final class Worker {
     private final Thread thread = Thread.currentThread();
+    private final ThreadActivity activity = new ThreadActivity(thread);
     private volatile PoolLane.@Nullable Task running;
     private volatile boolean woken;
 
@@ -184,9 +195,7 @@ final class ServicePool extends AbstractExecutorService {
       }
       woken = false;
       idle.addFirst(this);
-      if (!replaced) {
-        active.decrementAndGet();
-      }
+      (replaced ? replacedWorkers : active).decrementAndGet();
       // A task that was added since the last poll may have counted on this worker.
       if (!tasks.isEmpty()) {
         activateWorker();
@@ -230,13 +239,14 @@ final class ServicePool extends AbstractExecutorService {
      * Marks this worker as replaced if its task is blocked or has computed for long. One sample of
      * a blocked thread is enough, because a needless replacement lasts only until the task ends.
      */
-    boolean tryReplace() {
+    boolean tryReplace(long intervalNanos) {
       PoolLane.Task task = running;
       if (task == null || task.isReplaced()) {
         return false;
       }
-      boolean blocked = ThreadStates.isBlocked(thread);
-      return (blocked || ++task.samples >= MAX_COMPUTING_SAMPLES) && task.tryReplace(blocked);
+      boolean blocked = activity.sample() == ThreadActivity.State.BLOCKED;
+      task.sampledNanos += intervalNanos;
+      return (blocked || task.sampledNanos >= MAX_COMPUTING_NANOS) && task.tryReplace(blocked);
     }
   }
 }

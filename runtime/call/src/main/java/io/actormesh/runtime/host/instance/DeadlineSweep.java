@@ -40,6 +40,7 @@ final class DeadlineSweep<C> implements Consumer<HostedCall<C>> {
   private final Predicate<HostedCall<C>> rejectIfLate;
   private long oldestArrivalNanos;
   private boolean callsRemain;
+  private boolean urgent;
 
   /**
    * Creates a sweep for the given time.
@@ -67,6 +68,8 @@ final class DeadlineSweep<C> implements Consumer<HostedCall<C>> {
       return;
     }
     callsRemain = true;
+    urgent |=
+        queued && 3 * (now - call.arrivedNanos()) > call.deadlineNanos() - call.arrivedNanos();
     if (call.state() == CallState.STARTED && !call.inbound.local()) {
       announceTimeout(call);
     }
@@ -145,5 +148,10 @@ final class DeadlineSweep<C> implements Consumer<HostedCall<C>> {
   /** Returns whether any call is still queued or running after this sweep. */
   boolean callsRemain() {
     return callsRemain;
+  }
+
+  /** Returns whether a queued call has waited for a third of its timeout. */
+  boolean hasUrgentCall() {
+    return urgent;
   }
 }

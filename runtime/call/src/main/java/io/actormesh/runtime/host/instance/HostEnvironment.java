@@ -6,6 +6,7 @@ import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.codec.PayloadCodec;
 import io.actormesh.runtime.host.dispatch.HandlerWatchdog;
 import io.actormesh.runtime.host.dispatch.HostDispatchers;
+import io.actormesh.runtime.link.Sampler;
 import io.actormesh.runtime.memory.MemoryBudget;
 import io.actormesh.runtime.telemetry.HostObserver;
 import io.actormesh.runtime.tracing.Tracing;
@@ -21,7 +22,7 @@ public record HostEnvironment(
     ActorSystem<?> system,
     ActorRefProvider refProvider,
     Ticker ticker,
-    DeadlineSweeper sweeper,
+    Sampler sweeper,
     HostDispatchers dispatchers,
     HandlerWatchdog watchdog,
     HostStreams streams,

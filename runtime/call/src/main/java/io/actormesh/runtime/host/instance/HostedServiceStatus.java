@@ -14,9 +14,7 @@ import java.util.stream.Stream;
  *
  * @param service the service name
  * @param schema the service's schema
- * @param execution the threads on which the instances currently run
- * @param movedToPool whether the service was configured to run on the event loops but was moved to
- *     the thread pool because it blocked a loop
+ * @param execution the threads on which the instances run
  * @param draining whether the service is draining and rejects new calls
  * @param instances the status of each instance, ordered by instance ID
  */
@@ -24,7 +22,6 @@ public record HostedServiceStatus(
     String service,
     String schema,
     ExecutionModel execution,
-    boolean movedToPool,
     boolean draining,
     List<InstanceStatus> instances) {
 

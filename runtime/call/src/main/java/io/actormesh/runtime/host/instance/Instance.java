@@ -72,7 +72,7 @@ public final class Instance<C> {
     streams = new InstanceStreams(service, observer);
     load = new InstanceLoad(service);
     tokens = new TokenIssuer(service, load);
-    actors = new InstanceActors(id, service, load, tokens, openCalls);
+    actors = new InstanceActors(id, service, load, tokens);
     admission = new InstanceAdmission<>(service, load, observer, queue);
     running = new RunningCalls<>(service, load, queue, admission);
     scheduler =
@@ -191,7 +191,7 @@ public final class Instance<C> {
   }
 
   LoadReport loadReport(AdmittedCall<C> call) {
-    return load.report(service.policy().throttle().shadow() ? 0 : queue.cut(call));
+    return load.report(load.sheds() ? queue.cut(call) : 0);
   }
 
   /** Enqueues or rejects a call, based only on its header. May be called from any thread. */
@@ -330,7 +330,7 @@ public final class Instance<C> {
         streams.openCount(),
         lifecycle.restarts(),
         scheduler.unanswered(),
-        service.policy().throttle().shadow() ? 0 : queue.cut(),
+        load.sheds() ? queue.cut() : 0,
         limits(),
         hardLimits(),
         entities);
@@ -343,6 +343,7 @@ public final class Instance<C> {
       limits.add(HardLimitUsage.of(limit));
     }
 
+    actors.usage().ifPresent(limits::add);
     BlockingPool pool =
         reportsPool ? service.host().dispatchers().blockingPool(service.name()) : null;
     if (pool != null && !pool.isVirtual()) {

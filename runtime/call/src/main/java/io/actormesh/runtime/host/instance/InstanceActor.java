@@ -1,34 +1,58 @@
 package io.actormesh.runtime.host.instance;
 
 import io.actormesh.runtime.host.dispatch.RunningHandler;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
 
-/** An actor that takes calls from an instance's queue: the instance's own actor, or a stand-in. */
+/** An actor that takes calls from an instance's queue, and the run tokens in its mailbox. */
 public final class InstanceActor {
   final ActorRef<RunToken> ref;
-  final RunTokens tokens;
+  private final AtomicInteger tokens = new AtomicInteger();
 
-  /** The handler for which this actor was passed over, or null. It may have returned since. */
-  volatile @Nullable RunningHandler blockedBy;
+  /** Whether the actor has taken a token, and has not finished with it. */
+  volatile boolean busy;
+
+  /** The handler that the watchdog has found last, or null. It may have returned since. */
+  private volatile @Nullable RunningHandler sampled;
 
   public InstanceActor(ActorRef<RunToken> ref) {
     this.ref = ref;
-    this.tokens = new RunTokens(ref);
+  }
+
+  /** Sends a token if the mailbox has fewer than {@code max}, and returns whether it did. */
+  boolean tryIssue(int max) {
+    for (int count = tokens.get(); count < max; count = tokens.get()) {
+      if (tokens.compareAndSet(count, count + 1)) {
+        ref.tell(RunToken.RUN);
+        return true;
+      }
+    }
+    return false;
+  }
+
+  int tokens() {
+    return tokens.get();
   }
 
   /** Records that the actor has taken a token from its mailbox. */
   public void onTokenReceived() {
-    tokens.onReceived();
+    busy = true;
+    tokens.decrementAndGet();
   }
 
-  boolean isBlocked() {
-    RunningHandler handler = blockedBy;
-    return handler != null && handler.isRunning();
+  public void onSampled(RunningHandler handler) {
+    sampled = handler;
+  }
+
+  /** Returns the handler that has been running since the last sample, or null. */
+  @Nullable RunningHandler handler() {
+    RunningHandler handler = sampled;
+    return handler != null && handler.isRunning() ? handler : null;
   }
 
   boolean isStuck() {
-    RunningHandler handler = blockedBy;
-    return handler != null && handler.isRunning() && handler.isStuck();
+    RunningHandler handler = handler();
+    return handler != null && handler.isStuck();
   }
 }

@@ -1,72 +1,74 @@
 package io.actormesh.runtime.host.instance;
 
 import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.host.dispatch.BlockingPool;
 import io.actormesh.runtime.host.dispatch.RunningHandler;
 import io.actormesh.runtime.host.refusal.RefusalMessages;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.policy.ExecutionModel;
-import io.actormesh.runtime.policy.ServicePolicy;
+import io.actormesh.runtime.policy.ServiceModes;
+import io.actormesh.runtime.telemetry.HardLimitUsage;
+import io.actormesh.throttle.queue.WorkerCount;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects the actor that receives an instance's calls. That is the instance's own actor, unless its
- * handler is blocked for unusually long and the service is stateless. A stand-in from the same
- * factory then continues with the same queue, until the handler returns. This class is thread-safe.
+ * The actors of an instance. Besides its own actor, a stateless instance with {@code instances =
+ * auto} has as many extra actors from the same factory as its {@link WorkerCount} demands. They all
+ * take their calls from one queue. This class is thread-safe.
  */
 public final class InstanceActors {
-  private static final int MAX_STAND_INS = 32;
-
+  private static final int MAX_ACTORS = 200;
   private static final NonBlockingLogger LOG = NonBlockingLogger.of(InstanceActors.class);
 
-  /** The threshold while stand-ins exist, when a handler is already known to block. */
-  private static final long REPEATED_STALL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+  /** The time after which a computation holds up the queue like a wait. */
+  private static final Duration LONG_COMPUTATION = Duration.ofSeconds(2);
 
-  /** The wait after a stand-in has failed to start, because the next one probably will too. */
+  /** The wait after an actor has failed to start, because the next one probably will too. */
   private static final long START_BACKOFF_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   /** The time after which the factory is assumed to be blocked for the same reason. */
   private static final long START_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-  private final int id;
   private final ServiceContext service;
   private final InstanceLoad load;
   private final TokenIssuer tokens;
-  private final InstanceCalls<?> openCalls;
-  private final List<InstanceActor> standIns = new CopyOnWriteArrayList<>();
-  private final StallThreshold threshold = new StallThreshold();
-
-  /** The rejection for new calls while all actors are stuck and no other can start, or null. */
-  private volatile @Nullable Refusal allStuck;
-
-  private volatile boolean anyBlocked;
+  private final Refusal stuck;
+  private final boolean elastic;
+  private volatile boolean allStuck;
 
   // This object's lock guards the following fields.
+  private final WorkerCount count = new WorkerCount();
+  private final List<InstanceActor> extras = new ArrayList<>();
   private @Nullable InstanceActor own;
   private Runnable spawner = () -> {};
-  private boolean starting;
+  private int starting;
+  private int samples;
+  private long sampledNanos;
   private long startedNanos;
   private long notBeforeNanos;
   private boolean logged;
 
-  InstanceActors(
-      int id,
-      ServiceContext service,
-      InstanceLoad load,
-      TokenIssuer tokens,
-      InstanceCalls<?> openCalls) {
-    this.id = id;
+  InstanceActors(int id, ServiceContext service, InstanceLoad load, TokenIssuer tokens) {
     this.service = service;
     this.load = load;
     this.tokens = tokens;
-    this.openCalls = openCalls;
+    this.stuck = RefusalMessages.unhealthy(service.name(), "instance " + id + " is stuck");
+    this.elastic =
+        !service.leased()
+            && ServiceModes.of(service.policy()).actors() == ServiceModes.Actors.ELASTIC;
     this.notBeforeNanos = service.host().ticker().nowNanos();
+    this.sampledNanos = notBeforeNanos;
   }
 
-  /** Sets the action that starts a stand-in asynchronously. */
+  /** Sets the action that starts an extra actor asynchronously. */
   public synchronized void setSpawner(Runnable newSpawner) {
     spawner = newSpawner;
   }
@@ -74,156 +76,140 @@ public final class InstanceActors {
   /** Sets the instance's own actor. While it is null, no actor receives calls. */
   synchronized void setOwn(@Nullable InstanceActor actor) {
     own = actor;
-    allStuck = null;
-    tokens.direct(actor);
+    direct();
   }
 
-  /** Passes over an actor whose handler has stalled. Runs at each sample of the watchdog. */
-  public void onStillRunning(InstanceActor actor, RunningHandler handler) {
-    long limit = standIns.isEmpty() ? threshold.nanos() : REPEATED_STALL_NANOS;
-    if (!actor.isBlocked()
-        && (handler.isStuck() || (replacesEarly() && handler.sampleStalledNanos() >= limit))) {
-      actor.blockedBy = handler;
-      anyBlocked = true;
-    }
-  }
-
-  private boolean replacesEarly() {
-    ServicePolicy policy = service.policy();
-    // A stand-in could be assigned to the blocked loop until the service has moved to the pool.
-    return policy.execution() != ExecutionModel.EVENT_LOOP
-        && (policy.instances() > 1 || policy.throttle().auto().instances());
+  /** Records the run time of a call, and returns the number of actors that share the calls. */
+  synchronized int recordRunTime(long nanos) {
+    count.onCompleted(nanos);
+    return Math.max(1, tokens.targets().size());
   }
 
   /**
-   * Records the run time of a call. Returns false if the actor was passed over in the meantime, so
-   * that the call has not delayed the queue for that long.
+   * Adapts the number of actors after a sample of the watchdog. Returns whether the samples must
+   * continue without calls, so that the number can fall.
+   *
+   * @param urgent whether a queued call is at risk of timing out
    */
-  boolean recordRunTime(InstanceActor actor, long nanos) {
-    if (actor.blockedBy == null) {
-      threshold.recordRunTime(nanos);
-      return true;
+  synchronized boolean update(boolean urgent, long now) {
+    List<InstanceActor> active = tokens.targets();
+    int max = maxActors(now);
+    if (elastic && !active.isEmpty()) {
+      int queued = tokens.runnableCalls();
+      boolean blocked = (queued > 0 || active.size() > 1) && isNextBlocked(active, queued > 0);
+      int busy = 0;
+      for (InstanceActor actor : active) {
+        busy += actor.handler() == null ? 0 : 1;
+      }
+      count.onSample(
+          new WorkerCount.Sample(active.size(), busy, blocked, queued, urgent, max),
+          now - sampledNanos);
+      sampledNanos = now;
+      start(Math.min(queued, Math.min(max, count.value()) - 1 - extras.size()) - starting, now);
+      if (active.size() != Math.min(count.value(), 1 + extras.size())) {
+        direct();
+      }
     }
-    actor.blockedBy = null;
-    return standIns.isEmpty();
+    load.setGrowing(count.isGrowing());
+    allStuck = (active.size() >= max || count.isExhausted()) && areAllStuck();
+    return count.value() > 1 && !active.isEmpty();
   }
 
-  /** Selects the actor again, unless no handler has been blocked since the last selection. */
-  void update() {
-    if (anyBlocked) {
-      select();
+  /** Examines one actor in turn, so that the cost of a sample does not grow with their number. */
+  private boolean isNextBlocked(List<InstanceActor> active, boolean backlog) {
+    RunningHandler handler = null;
+    // An actor that runs no handler despite a backlog lacks a thread, which more actors cannot fix.
+    for (int left = backlog ? 1 : active.size(); handler == null && left > 0; left--) {
+      handler = active.get(Math.floorMod(samples++, active.size())).handler();
     }
+    return handler != null
+        && (handler.isBlocked() || handler.runningTime().compareTo(LONG_COMPUTATION) > 0);
   }
 
-  /** Returns the rejection for a new call if no actor can run it, or null. */
-  @Nullable Refusal checkStuck() {
-    if (allStuck != null) {
-      select();
+  private int maxActors(long now) {
+    if (!elastic
+        || now - notBeforeNanos < 0
+        || (starting > 0 && now - startedNanos > START_TIMEOUT_NANOS)) {
+      return 1 + extras.size();
     }
-    return allStuck;
+    BlockingPool pool =
+        service.policy().execution() == ExecutionModel.BLOCKING
+            ? service.host().dispatchers().blockingPool(service.name())
+            : null;
+    return pool == null || pool.isVirtual() ? MAX_ACTORS : pool.threads();
   }
 
-  private void select() {
-    Refusal refusal = selectActor();
-    if (refusal != null) {
-      openCalls.rejectQueued(refusal);
-    }
-  }
-
-  /** Directs the tokens to the first free actor. Returns a rejection that has just taken effect. */
-  private synchronized @Nullable Refusal selectActor() {
-    if (own == null) {
-      return null;
-    }
-    anyBlocked = false;
-    InstanceActor free = own;
-    if (own.isBlocked()) {
-      anyBlocked = true;
-      free = standIns.stream().filter(actor -> !actor.isBlocked()).findFirst().orElse(null);
-    }
-    if (free != null) {
-      allStuck = null;
-      tokens.direct(free);
-      tokens.issue();
-      return null;
-    }
-    boolean wasStuck = allStuck != null;
-    boolean stuck =
-        !expectStandIn(own) && own.isStuck() && standIns.stream().allMatch(InstanceActor::isStuck);
-    allStuck =
-        stuck ? RefusalMessages.unhealthy(service.name(), "instance " + id + " is stuck") : null;
-    return wasStuck ? null : allStuck;
-  }
-
-  /** Starts a stand-in if calls are waiting, and returns whether one can be expected shortly. */
-  private boolean expectStandIn(InstanceActor blocked) {
-    long now = service.host().ticker().nowNanos();
-    if (starting) {
-      return now - startedNanos < START_TIMEOUT_NANOS;
-    }
-    if (standIns.size() >= MAX_STAND_INS || now - notBeforeNanos < 0) {
-      return false;
-    }
-    if (load.queued() > 0) {
-      starting = true;
+  private void start(int actors, long now) {
+    for (int i = 0; i < actors; i++) {
+      starting++;
       startedNanos = now;
-      logFirstStandIn(blocked.blockedBy);
       spawner.run();
     }
-    return true;
-  }
-
-  private void logFirstStandIn(@Nullable RunningHandler handler) {
-    if (!logged && handler != null) {
+    if (actors > 0 && !logged) {
       logged = true;
       LOG.warn(
-          "A handler of service {} has been blocked in {} for {} ms, so an additional actor serves"
-              + " the calls of instance {} until it returns. The actors share no state. If the"
-              + " service keeps state in its actor, host it as a singleton or a keyed service.",
-          service.name(),
-          handler.operation(),
-          handler.runningTime().toMillis(),
-          id);
+          "Calls to service {} are queuing behind a waiting handler, so the service gains actors."
+              + " They share no state. If its actor keeps state, host it as a singleton or a keyed"
+              + " service, or set instances = 1. This warning is logged once.",
+          service.name());
     }
   }
 
-  public void onStandInStarted(InstanceActor actor) {
-    synchronized (this) {
-      starting = false;
-      standIns.add(actor);
-    }
-    select();
+  private void direct() {
+    tokens.direct(
+        own == null
+            ? List.of()
+            : Stream.concat(Stream.of(own), extras.stream()).limit(count.value()).toList());
   }
 
-  /** Records that a stand-in has terminated before it was ready. */
-  public synchronized void onStandInFailedToStart() {
-    starting = false;
+  /** Returns the rejection for a call if all actors are stuck and no other can start, or null. */
+  @Nullable Refusal checkStuck() {
+    return allStuck && areAllStuck() ? stuck : null;
+  }
+
+  private boolean areAllStuck() {
+    List<InstanceActor> active = tokens.targets();
+    return !active.isEmpty()
+        && active.get(0).isStuck()
+        && active.stream().allMatch(InstanceActor::isStuck);
+  }
+
+  /** Records that an extra actor can receive calls. */
+  public synchronized void onExtraStarted(InstanceActor actor) {
+    starting--;
+    extras.add(actor);
+    direct();
+    tokens.issue();
+  }
+
+  /** Records that an extra actor has terminated before it was ready. */
+  public synchronized void onExtraFailedToStart() {
+    starting--;
     notBeforeNanos = service.host().ticker().nowNanos() + START_BACKOFF_NANOS;
   }
 
-  /** Stops sending calls to a stand-in. */
-  public void removeStandIn(InstanceActor actor) {
-    if (standIns.remove(actor)) {
-      select();
-    }
+  /** Stops sending calls to an extra actor. */
+  public synchronized void remove(InstanceActor actor) {
+    extras.remove(actor);
+    direct();
   }
 
-  /** Removes a stand-in unless the instance's own actor is blocked, and returns whether it did. */
-  public boolean tryRetire(InstanceActor actor) {
-    synchronized (this) {
-      if (own != null
-          && own.isBlocked()
-          && standIns.stream().filter(a -> !a.isBlocked()).count() == 1) {
-        return false;
-      }
-    }
-    removeStandIn(actor);
-    return true;
+  /** Removes an extra actor if it no longer receives calls, and returns whether it did. */
+  public synchronized boolean tryRetire(InstanceActor actor) {
+    return !tokens.targets().contains(actor) && extras.remove(actor);
   }
 
-  /** Returns the actor that currently receives the calls, or null if there is none. */
-  public @Nullable ActorRef<RunToken> current() {
-    InstanceActor actor = tokens.target();
-    return actor == null ? null : actor.ref;
+  /** Returns the number of actors as a limit, unless the instance has only its own. */
+  synchronized Optional<HardLimitUsage> usage() {
+    return extras.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new HardLimitUsage("instances", maxActors(sampledNanos), 1 + extras.size()));
+  }
+
+  /** Returns the actor that is most likely to handle a message soon, if any receives calls. */
+  public Optional<ActorRef<RunToken>> current() {
+    return tokens.targets().stream()
+        .min(Comparator.comparing(actor -> actor.handler() != null))
+        .map(actor -> actor.ref);
   }
 }

@@ -76,7 +76,7 @@ final class InstanceAdmission<C> {
     }
     ServicePolicy.Throttle throttle = policy.throttle();
     if (queue.tryAdmit(call, nowNanos) instanceof Refused refused) {
-      if (!throttle.shadow()) {
+      if (load.sheds()) {
         LimitHolder holder =
             new LimitHolder(
                 refused.limit(),
@@ -88,7 +88,9 @@ final class InstanceAdmission<C> {
         service.host().observer().onLimitHeld(holder);
         return RefusalMessages.overloaded(refused, holder.path(), load.retryAfterMillis());
       }
-      observer.onShadowRejected(inbound.priority());
+      if (throttle.shadow()) {
+        observer.onShadowRejected(inbound.priority());
+      }
       queue.admitAnyway(call, nowNanos);
     }
     Refusal rejection = tryReserveQueueCapacity(call, throttle, nowNanos);

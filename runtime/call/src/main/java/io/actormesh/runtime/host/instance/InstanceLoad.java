@@ -20,17 +20,19 @@ final class InstanceLoad {
   private final UtilizationMeter utilization;
   private volatile long lastQueueTimeNanos;
   private volatile long oldestArrivedNanos;
+  private volatile boolean growing;
 
   InstanceLoad(ServiceContext service) {
     this.service = service;
-    queue = service.newLimit(RefusalMessages.QUEUE, Throttle::queue, AutoLimits::queue);
+    queue = service.newLimit(RefusalMessages.QUEUE, Throttle::queue, AutoLimits.Setting.QUEUE);
     queueBytes =
-        service.newLimit(RefusalMessages.QUEUE_BYTES, Throttle::queueBytes, AutoLimits::queueBytes);
+        service.newLimit(
+            RefusalMessages.QUEUE_BYTES, Throttle::queueBytes, AutoLimits.Setting.QUEUE_BYTES);
     permits =
         service.newLimit(
             "throttle.instance-in-flight",
             Throttle::instanceInFlight,
-            AutoLimits::instanceInFlight);
+            AutoLimits.Setting.INSTANCE_IN_FLIGHT);
     this.utilization = new UtilizationMeter(nowNanos());
   }
 
@@ -40,6 +42,15 @@ final class InstanceLoad {
 
   SharedLimit queueBytes() {
     return queueBytes;
+  }
+
+  void setGrowing(boolean gainsActors) {
+    growing = gainsActors;
+  }
+
+  /** Returns whether the adaptive limits apply. They do not while the instance gains actors. */
+  boolean sheds() {
+    return !growing && !service.policy().throttle().shadow();
   }
 
   int queued() {
@@ -71,9 +82,10 @@ final class InstanceLoad {
     lastQueueTimeNanos = nanos;
   }
 
-  /** Records that the actor has just finished handling a call. */
-  void recordRunTime(long startedNanos, long nanos) {
-    utilization.recordBusyInterval(startedNanos, startedNanos + nanos);
+  /** Records that one of the actors has just finished handling a call. */
+  void recordRunTime(long startedNanos, long nanos, int actors) {
+    long endNanos = startedNanos + nanos;
+    utilization.recordBusyInterval(endNanos - nanos / actors, endNanos);
   }
 
   /** Updates the arrival time of the oldest queued call with the result of a deadline sweep. */

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Selects the next queued call of an instance and starts it, and expires calls whose deadline has
  * passed. This class is thread-safe. Its lock admits one consumer of the queue at a time, and is
- * uncontended unless the instance has stand-ins.
+ * uncontended unless the instance has extra actors.
  */
 public final class InstanceScheduler<C> {
 
@@ -49,9 +49,9 @@ public final class InstanceScheduler<C> {
     this.admission = admission;
   }
 
-  /** Records that the actor has taken a token from its mailbox. */
+  /** Records that the parent of a keyed service has taken a token from its mailbox. */
   public void onTokenReceived() {
-    tokens.onReceived();
+    tokens.targets().forEach(InstanceActor::onTokenReceived);
   }
 
   /** Returns the window in which the replies to a burst of calls are collected. */
@@ -120,7 +120,7 @@ public final class InstanceScheduler<C> {
    */
   private void shedSurplus() {
     HostedCall<C> call;
-    while (!service.policy().throttle().shadow() && (call = queue.takeSurplus()) != null) {
+    while (load.sheds() && (call = queue.takeSurplus()) != null) {
       int limit = queue.limit(call);
       call.rejectIfQueued(
           CallState.REJECTED, RefusalMessages.surplus(limit, load.retryAfterMillis()));
@@ -169,11 +169,10 @@ public final class InstanceScheduler<C> {
     if (call != null) {
       synchronized (this) {
         long nanos = nowNanos() - call.startedNanos();
-        if (actors.recordRunTime(actor, nanos)) {
-          window().recordRunTime(recordRunTime(call, nanos), 1);
-        }
+        window().recordRunTime(recordRunTime(call, nanos, actors.recordRunTime(nanos)), 1);
       }
     }
+    actor.busy = false;
     onTokenProcessed();
   }
 
@@ -189,30 +188,39 @@ public final class InstanceScheduler<C> {
    * Records that the actor has finished handling a call, and returns the run time in nanoseconds.
    */
   public long recordRunTime(HostedCall<C> call) {
-    return recordRunTime(call, nowNanos() - call.startedNanos());
+    return recordRunTime(call, nowNanos() - call.startedNanos(), 1);
   }
 
-  private long recordRunTime(HostedCall<C> call, long nanos) {
-    load.recordRunTime(call.startedNanos(), nanos);
-    queue.recordRunTime(call, nanos);
+  private long recordRunTime(HostedCall<C> call, long nanos, int actorCount) {
+    load.recordRunTime(call.startedNanos(), nanos, actorCount);
+    // The queue charges the caller that it has served last, which may be that of another actor.
+    queue.recordRunTime(call, actorCount == 1 ? nanos : 0);
     return nanos;
   }
 
   /**
-   * Fails the calls whose deadline has passed, and returns whether any calls remain. Must be called
+   * Fails the calls whose deadline has passed, and returns whether to sweep again. Must be called
    * only by the sweeper's thread.
    */
   public boolean sweep(long now) {
-    actors.update();
+
     if (load.queued() == 0 && load.running() == 0) {
       window().close();
-      return false;
+      return actors.update(false, now);
     }
-    tokens.resume();
     DeadlineSweep<C> sweep = new DeadlineSweep<>(now, unanswered, call -> rejectIfLate(call, now));
     openCalls.forEach(sweep);
     load.updateOldestArrival(sweep.oldestArrivalNanos());
-    return sweep.callsRemain();
+    boolean hasExtraActors = actors.update(sweep.hasUrgentCall(), now);
+    if (!load.sheds() && !service.policy().throttle().shadow()) {
+      queue.liftLimits();
+    }
+    Refusal stuck = actors.checkStuck();
+    if (stuck != null) {
+      openCalls.rejectQueued(stuck);
+    }
+    tokens.resume();
+    return sweep.callsRemain() || hasExtraActors;
   }
 
   long unanswered() {

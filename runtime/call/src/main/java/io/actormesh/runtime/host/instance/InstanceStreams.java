@@ -39,7 +39,7 @@ public final class InstanceStreams {
         service.newLimit(
             RefusalMessages.STREAMS,
             ServicePolicy.Throttle::instanceStreams,
-            AutoLimits::instanceStreams);
+            AutoLimits.Setting.INSTANCE_STREAMS);
   }
 
   SharedLimit limit() {

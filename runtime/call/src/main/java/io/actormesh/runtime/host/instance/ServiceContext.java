@@ -8,7 +8,6 @@ import io.actormesh.runtime.policy.ServicePolicy;
 import io.actormesh.runtime.telemetry.PersistenceStats;
 import io.actormesh.throttle.share.SharedLimit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -141,11 +140,11 @@ public final class ServiceContext {
 
   /** Creates a limit that follows a {@code throttle} setting of this service. */
   public SharedLimit newLimit(
-      String setting, ToLongFunction<ServicePolicy.Throttle> value, Predicate<AutoLimits> isAuto) {
+      String setting, ToLongFunction<ServicePolicy.Throttle> value, AutoLimits.Setting auto) {
     return new SharedLimit(
         setting,
         () -> value.applyAsLong(policy().throttle()),
-        () -> isAuto.test(policy().throttle().auto()),
+        () -> policy().throttle().auto().has(auto),
         host.observer()::onLimitHeld);
   }
 

@@ -3,11 +3,15 @@ package io.actormesh.runtime.host.instance;
 import io.actormesh.runtime.link.BatchWindow;
 import io.actormesh.runtime.link.DeferredWakeUps;
 import io.actormesh.runtime.policy.ExecutionModel;
-import org.jspecify.annotations.Nullable;
+import java.util.List;
 
 /**
- * Issues run tokens to the actor of an instance while calls are queued, permits are available and
+ * Issues run tokens to the actors of an instance while calls are queued, permits are available and
  * this node holds the lease to run the service. This class is thread-safe.
+ *
+ * <p>Any thread that enqueues a call, releases a permit or consumes a token then tries to issue the
+ * next token. Each thread reads the shared state only after publishing its own change, so no call
+ * is left without a token.
  */
 final class TokenIssuer {
 
@@ -15,7 +19,7 @@ final class TokenIssuer {
   private final InstanceLoad load;
   private final BatchWindow window = new BatchWindow(() -> {});
   private final Runnable issueBurst = this::issueBurst;
-  private volatile @Nullable InstanceActor target;
+  private volatile List<InstanceActor> targets = List.of();
   private volatile boolean paused;
 
   TokenIssuer(ServiceContext service, InstanceLoad load) {
@@ -23,26 +27,13 @@ final class TokenIssuer {
     this.load = load;
   }
 
-  /** Directs all subsequent tokens to the given actor. No tokens are issued while it is null. */
-  void direct(@Nullable InstanceActor actor) {
-    target = actor;
+  /** Directs all subsequent tokens to the first of the given actors that is free. */
+  void direct(List<InstanceActor> actors) {
+    targets = actors;
   }
 
-  @Nullable InstanceActor target() {
-    return target;
-  }
-
-  private @Nullable RunTokens tokens() {
-    InstanceActor actor = target;
-    return actor == null ? null : actor.tokens;
-  }
-
-  /** Records that the actor has taken a token from its mailbox. */
-  void onReceived() {
-    RunTokens current = tokens();
-    if (current != null) {
-      current.onReceived();
-    }
+  List<InstanceActor> targets() {
+    return targets;
   }
 
   /** Returns the window in which the replies to a burst of calls are collected. */
@@ -57,7 +48,7 @@ final class TokenIssuer {
   void onQueued(HostedCall<?> call, long nowNanos) {
     // The token of a one-way call must be in the mailbox by the time the caller sends the actor
     // another message. Keyed services batch their deliveries themselves.
-    if (service.keyed() || service.policy().execution() != ExecutionModel.DISPATCHER) {
+    if (service.keyed() || service.policy().execution() == ExecutionModel.BLOCKING) {
       issue();
     } else if (call.promised()) {
       // Earlier calls whose tokens are still deferred would otherwise take this call's token.
@@ -74,10 +65,10 @@ final class TokenIssuer {
   }
 
   private void issueMissing(int calls) {
-    RunTokens current = tokens();
-    for (int missing = current == null ? 0 : calls - current.outstanding();
-        missing > 0;
-        missing--) {
+    List<InstanceActor> actors = targets;
+    int missing =
+        actors.size() == 1 ? calls - actors.get(0).tokens() : Math.min(calls, actors.size());
+    for (; missing > 0; missing--) {
       issue();
     }
   }
@@ -89,16 +80,19 @@ final class TokenIssuer {
 
   /** Issues one token if more calls can run than there are outstanding tokens. */
   void issue() {
-    RunTokens current = tokens();
-    if (current == null) {
-      return;
-    }
-    int runnable = runnableCalls();
+    List<InstanceActor> actors = targets;
+    boolean sole = actors.size() == 1;
     // The parent actor of a keyed service claims many calls per token, so one token is sufficient.
-    int wanted = service.keyed() ? Math.min(1, runnable) : runnable;
-    // The lease is checked last, because that check reads the clock.
-    if (current.outstanding() < wanted && checkLease()) {
-      current.issue(wanted);
+    int wanted = sole && !service.keyed() ? runnableCalls() : Math.min(1, runnableCalls());
+    for (int i = 0; wanted > 0 && i < actors.size(); i++) {
+      InstanceActor actor = actors.get(i);
+      // The lease is checked last, because that check reads the clock.
+      if ((sole || !actor.busy)
+          && actor.tokens() < wanted
+          && checkLease()
+          && actor.tryIssue(wanted)) {
+        return;
+      }
     }
   }
 
@@ -109,8 +103,8 @@ final class TokenIssuer {
    */
   void resume() {
     window.close();
-    RunTokens current = tokens();
-    if (paused || (current != null && current.outstanding() == 0)) {
+    List<InstanceActor> actors = targets;
+    if (paused || actors.size() != 1 || actors.get(0).tokens() == 0) {
       issue();
     }
   }

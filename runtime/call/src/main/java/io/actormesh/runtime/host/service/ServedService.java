@@ -1,5 +1,6 @@
 package io.actormesh.runtime.host.service;
 
+import com.typesafe.config.Config;
 import io.actormesh.runtime.codec.CodecException;
 import io.actormesh.runtime.codec.Codecs;
 import io.actormesh.runtime.codec.OperationCodec;
@@ -7,7 +8,7 @@ import io.actormesh.runtime.codec.PayloadCodec;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.SchemaCompatibility;
 import io.actormesh.runtime.contract.ServiceContract;
-import io.actormesh.runtime.host.dispatch.HostDispatchers;
+import io.actormesh.runtime.host.instance.HostEnvironment;
 import io.actormesh.runtime.host.instance.HostedServiceStatus;
 import io.actormesh.runtime.host.instance.HostedServiceStatus.InstanceStatus;
 import io.actormesh.runtime.host.instance.Instance;
@@ -22,6 +23,9 @@ import io.actormesh.runtime.link.OperationKey;
 import io.actormesh.runtime.link.OutboundCall;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
+import io.actormesh.runtime.policy.ExecutionModel;
+import io.actormesh.runtime.policy.ServiceModes;
+import io.actormesh.runtime.policy.ServicePolicy;
 import io.actormesh.runtime.telemetry.ServedLimitsSnapshot;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,8 +38,12 @@ import org.jspecify.annotations.Nullable;
 /** A hosted service with its contract and instances. This class is thread-safe. */
 public final class ServedService<C> {
 
+  private static final String ALTERNATE = "actormesh-testkit.alternate-actors";
+
   private final ServiceContract<C> contract;
   private final ServiceContext context;
+  private final ExecutionModel execution;
+  private final boolean alternates;
   private final List<Instance<C>> instances;
   private final Map<String, OperationBinding<C>> bindings = new ConcurrentHashMap<>();
   private final AtomicInteger roundRobinIndex = new AtomicInteger();
@@ -43,11 +51,21 @@ public final class ServedService<C> {
   public ServedService(ServiceContract<C> contract, ServiceContext context, int size) {
     this.contract = contract;
     this.context = context;
+    this.alternates = size > 1 && alternates(context.host(), context.policy());
+    this.execution = context.policy().execution();
     List<Instance<C>> created = new ArrayList<>(size);
     for (int id = 0; id < size; id++) {
       created.add(new Instance<>(id, context));
     }
     this.instances = List.copyOf(created);
+  }
+
+  /** Returns whether a test makes two actors of a service take turns, to expose state in them. */
+  public static boolean alternates(HostEnvironment host, ServicePolicy policy) {
+    Config config = host.system().settings().config();
+    return config.hasPath(ALTERNATE)
+        && config.getBoolean(ALTERNATE)
+        && ServiceModes.of(policy).actors() == ServiceModes.Actors.ELASTIC;
   }
 
   public ServiceContext context() {
@@ -124,7 +142,7 @@ public final class ServedService<C> {
       reject(call, denied);
       return;
     }
-    int instanceId = call.instance();
+    int instanceId = alternates ? roundRobinIndex.getAndIncrement() & 1 : call.instance();
     Instance<C> instance =
         instanceId == OutboundCall.ANY_INSTANCE ? pickInstance() : byId(instanceId);
     if (instance != null) {
@@ -231,13 +249,8 @@ public final class ServedService<C> {
 
   public HostedServiceStatus status() {
     List<InstanceStatus> statuses = instances.stream().map(Instance::status).toList();
-    HostDispatchers.Placement placement = context.host().dispatchers().placement(context.name());
+
     return new HostedServiceStatus(
-        context.name(),
-        context.schema(),
-        placement.execution(),
-        placement.movedToPool(),
-        context.draining(),
-        statuses);
+        context.name(), context.schema(), execution, context.draining(), statuses);
   }
 }

@@ -1,20 +1,21 @@
 package io.actormesh.runtime.host.dispatch;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.host.FakeCall;
 import io.actormesh.runtime.host.HostFixture;
 import io.actormesh.runtime.host.Probe.Command;
 import io.actormesh.runtime.host.Probe.Say;
-import io.actormesh.runtime.host.instance.HostedServiceStatus;
 import io.actormesh.runtime.link.LinkLoops;
 import io.actormesh.runtime.policy.ExecutionModel;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.EventLoop;
+import io.netty.channel.epoll.Epoll;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -26,7 +27,7 @@ class HostDispatchersTest {
   private static final ServiceContract<Command> OTHER = ServiceContract.of("other", Command.class);
 
   private final LinkLoops loops = LinkLoops.start("test", 2);
-  private final HostFixture mesh = new HostFixture(HostFixture.CONFIG, List.copyOf(loops.all()));
+  private final HostFixture mesh = new HostFixture(HostFixture.CONFIG);
   private final CountDownLatch gate = new CountDownLatch(1);
 
   @AfterEach
@@ -69,10 +70,8 @@ class HostDispatchersTest {
   @Test
   void eventLoopModelRunsCallOnReceivingLoop() {
     serveOn(ExecutionModel.EVENT_LOOP);
-    // If the actor is still running on another event loop when the call arrives, it processes the
-    // call there, so the test retries.
-    await().until(() -> callFromLoop(loops.all().get(0)).equals("test-link-1"));
-    await().until(() -> callFromLoop(loops.all().get(1)).equals("test-link-2"));
+    awaitInline(0);
+    awaitInline(1);
     assertThat(mesh.host.status().get(0).execution()).isEqualTo(ExecutionModel.EVENT_LOOP);
   }
 
@@ -83,47 +82,30 @@ class HostDispatchersTest {
   }
 
   @Test
-  void callFromOtherThreadRunsOnAnyLoop() {
+  void eventLoopContinuesWhileAHandlerBlocksItsThread() {
     serveOn(ExecutionModel.EVENT_LOOP);
-    assertThat(mesh.call(mesh.say("x")).awaitReply().toString()).startsWith("test-link-");
-  }
-
-  @Test
-  void idleDispatcherDoesNotShutDownLoops() {
-    serveOn(ExecutionModel.EVENT_LOOP);
-    mesh.host.withdraw("probe", Duration.ofSeconds(10)).toCompletableFuture().join();
-    // Wait longer than the shutdown timeout of an idle dispatcher, which is 1 s.
-    await().pollDelay(Duration.ofMillis(1500)).until(() -> true);
-    serveOn(ExecutionModel.EVENT_LOOP);
-    assertThat(mesh.call(mesh.say("x")).awaitReply().toString()).startsWith("test-link-");
-  }
-
-  @Test
-  void serviceThatBlocksLoopIsMovedToPool() {
-    serveOn(ExecutionModel.EVENT_LOOP);
-    mesh.policy("other")
-        .publish(new HostFixture.Policy().on(ExecutionModel.EVENT_LOOP).of("other"));
     mesh.serve(OTHER, this::replyWithThreadName);
-    FakeCall blocking = mesh.call(mesh.say("block"));
-    await().until(() -> status("probe").movedToPool());
-    assertThat(status("probe").execution()).isEqualTo(ExecutionModel.DISPATCHER);
-    assertThat(status("other").movedToPool()).isFalse();
+    EventLoop loop = loops.all().get(0);
+    awaitInline(0);
+
+    FakeCall blocking = mesh.say("block");
+    loop.execute(() -> mesh.call(blocking));
+    await().until(() -> mesh.host.isServing("probe"));
+    FakeCall other =
+        FakeCall.remote(HostFixture.key(OTHER, "say"), Unpooled.copiedBuffer("x", UTF_8));
+    loop.execute(() -> mesh.call(other));
+
+    assertThat(other.awaitReply()).isNotNull();
     gate.countDown();
-    assertThat(blocking.awaitReply().toString()).startsWith("test-link-");
-    await()
-        .until(
-            () ->
-                mesh.call(mesh.say("x"))
-                    .awaitReply()
-                    .toString()
-                    .contains("actormesh.dispatchers.service"));
+    assertThat(blocking.awaitReply()).isNotNull();
   }
 
-  private HostedServiceStatus status(String service) {
-    return mesh.host.status().stream()
-        .filter(each -> each.service().equals(service))
-        .findFirst()
-        .orElseThrow();
+  /** Calls until the service has qualified for a loop's thread by its short run times. */
+  private void awaitInline(int loop) {
+    assumeTrue(Epoll.isAvailable());
+    await()
+        .pollInterval(Duration.ofMillis(1))
+        .until(() -> callFromLoop(loops.all().get(loop)).equals("test-link-" + (loop + 1)));
   }
 
   @Test
@@ -132,16 +114,5 @@ class HostDispatchersTest {
     loops.shutdown(Duration.ZERO).toCompletableFuture().join();
     mesh.host.drain(Duration.ofSeconds(10)).toCompletableFuture().join();
     assertThat(mesh.host.status()).isEmpty();
-  }
-
-  @Test
-  void rejectsEventLoopModelWithoutLoops() {
-    try (HostFixture loopless = new HostFixture()) {
-      loopless.with(new HostFixture.Policy().on(ExecutionModel.EVENT_LOOP));
-      assertThatThrownBy(() -> loopless.serve(this::replyWithThreadName))
-          .hasRootCauseInstanceOf(IllegalStateException.class)
-          .hasMessageContaining("no event loops");
-      loopless.with(new HostFixture.Policy()).serve(this::replyWithThreadName);
-    }
   }
 }

@@ -3,8 +3,8 @@ package io.actormesh.runtime.host.dispatch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.actormesh.runtime.host.instance.DeadlineSweeper;
 import io.actormesh.runtime.link.DeferredWrites;
+import io.actormesh.runtime.link.Sampler;
 import io.actormesh.test.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -61,7 +61,7 @@ class KeyExecutorTest {
   }
 
   private void blockUntilCheck() {
-    ticker.advance(Duration.ofMillis(DeadlineSweeper.TICK_MILLIS));
+    ticker.advance(Duration.ofMillis(Sampler.TICK_MILLIS));
     executor.check();
   }
 

@@ -282,7 +282,7 @@ class ReplyRefTest {
   @Test
   void canBeForwardedToRemoteActor() {
     mesh.close();
-    mesh = new HostFixture(REMOTE, List.of());
+    mesh = new HostFixture(REMOTE);
     ActorTestKit remoteKit = ActorTestKit.create(REMOTE);
     try {
       ActorRef<Forwarded> responder = remoteKit.spawn(responder(), "answering");

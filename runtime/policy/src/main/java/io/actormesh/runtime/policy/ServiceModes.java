@@ -1,0 +1,58 @@
+package io.actormesh.runtime.policy;
+
+import io.actormesh.runtime.policy.AutoLimits.Setting;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * How a service is run and called. Unlike the components of {@link ServicePolicy}, these values
+ * distinguish {@code auto} from the value that stands for it there.
+ *
+ * @hidden
+ */
+@ApiStatus.Internal
+public record ServiceModes(Encoding encoding, Threads threads, Actors actors) {
+  /**
+   * The choice of a wire format.
+   *
+   * @hidden
+   */
+  public enum Encoding {
+    COMPACT_IF_POSSIBLE,
+    CONFIGURED
+  }
+
+  /**
+   * The threads that run the handlers.
+   *
+   * @hidden
+   */
+  public enum Threads {
+    INLINE_OR_SHARED_POOL,
+    SHARED_POOL,
+    OWN_POOL
+  }
+
+  /**
+   * The number of actors of a stateless service.
+   *
+   * @hidden
+   */
+  public enum Actors {
+    ELASTIC,
+    EXACT
+  }
+
+  /** Resolves the modes of a policy. */
+  public static ServiceModes of(ServicePolicy policy) {
+    AutoLimits auto = policy.throttle().auto();
+    return new ServiceModes(
+        auto.has(Setting.CODEC) ? Encoding.COMPACT_IF_POSSIBLE : Encoding.CONFIGURED,
+        switch (policy.execution()) {
+          case BLOCKING -> Threads.OWN_POOL;
+          case EVENT_LOOP -> Threads.INLINE_OR_SHARED_POOL;
+          case DISPATCHER ->
+              auto.has(Setting.EXECUTION) ? Threads.INLINE_OR_SHARED_POOL : Threads.SHARED_POOL;
+        },
+        auto.has(Setting.INSTANCES) && policy.instances() == 1 ? Actors.ELASTIC : Actors.EXACT);
+  }
+}
