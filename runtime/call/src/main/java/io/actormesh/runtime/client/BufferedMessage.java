@@ -1,5 +1,6 @@
 package io.actormesh.runtime.client;
 
+import io.actormesh.runtime.link.MessageOrder;
 import org.jspecify.annotations.Nullable;
 
 /** A message in a {@link TellBuffer}. No method may block or throw. */
@@ -26,29 +27,50 @@ interface BufferedMessage {
     STOPPED
   }
 
+  /** How many messages may be in flight together with a message. */
+  enum Mode {
+    /** A fixed number, because a stateless service has no order. */
+    UNORDERED,
+    /** None. */
+    ALONE,
+    /** Those of a {@link TellWindow}. */
+    WINDOWED
+  }
+
+  /** The outcome of a turn. A delivery renews the deadlines of the waiting messages. */
+  enum Receipt {
+    UNCONFIRMED,
+    DELIVERED,
+    /** Delivered by a host that accepts a window. */
+    DELIVERED_IN_ORDER
+  }
+
   /** The turn of a message, which holds back the later messages until it ends. */
   interface Turn {
 
-    /**
-     * Ends the turn. Further invocations have no effect.
-     *
-     * @param delivered whether the target has received the message, which renews the deadlines of
-     *     the waiting messages
-     */
-    void end(boolean delivered);
+    /** Returns the place of the message among those to its target. */
+    MessageOrder order();
+
+    /** Ends the turn. Further invocations have no effect. */
+    void end(Receipt receipt);
 
     /**
      * Sends the message again after a backoff. Returns false if the turn has ended, the deadline
      * would pass first or the buffer is closed.
      */
     boolean retry();
+
+    /**
+     * Returns a message of a window that has not started to its place among the waiting ones.
+     * Returns false if the turn has ended or the buffer is closed.
+     */
+    boolean requeue();
   }
 
   /** Returns the target, which gains its key when the node discovers the service's placement. */
   Target target();
 
-  /** Returns the maximum number of concurrent turns at the target, including this message's. */
-  int window();
+  Mode mode();
 
   /** Returns the deadline that applies if the timeout starts at the given time. */
   long deadlineNanos(long startNanos);

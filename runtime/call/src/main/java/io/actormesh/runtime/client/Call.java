@@ -410,7 +410,7 @@ public final class Call<C> implements LimitedCall, Work, Claimant {
 
   @Override
   public boolean mayLeaveCluster() {
-    return target.protocol().mayLeaveCluster(this);
+    return !given.followsAnother() && target.protocol().mayLeaveCluster(this);
   }
 
   @Override

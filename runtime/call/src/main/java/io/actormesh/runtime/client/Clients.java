@@ -71,7 +71,9 @@ public final class Clients implements AutoCloseable {
             environment.futures().completions(),
             environment.futures().completionThreads(),
             environment.node().timers());
-    this.tells = new TellBuffer(environment.node().timers(), completions::add);
+    this.tells =
+        new TellBuffer(
+            environment.node().timers(), completions::add, environment.node().random().nextLong());
     this.refs = new ClientRefs(environment, tells);
   }
 

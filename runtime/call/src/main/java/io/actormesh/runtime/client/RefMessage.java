@@ -20,9 +20,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class RefMessage<C> implements BufferedMessage {
 
-  /** The maximum number of unacknowledged one-way messages to a stateless service. */
-  private static final int STATELESS_WINDOW = 64;
-
   /**
    * The default timeout of a one-way message, which has to outlast a failover or a slow handler.
    */
@@ -87,8 +84,18 @@ final class RefMessage<C> implements BufferedMessage {
   }
 
   @Override
-  public int window() {
-    return mayBeStateful() ? 1 : STATELESS_WINDOW;
+  public Mode mode() {
+    if (!mayBeStateful()) {
+      return Mode.UNORDERED;
+    }
+    // The retry of a call that may have run must not follow later messages. A stream cannot be
+    // resent.
+    return template.policy.idempotent()
+            || template.idempotency != null
+            || template.argument != null
+            || !awaitsDelivery()
+        ? Mode.ALONE
+        : Mode.WINDOWED;
   }
 
   private boolean mayBeStateful() {
@@ -120,14 +127,15 @@ final class RefMessage<C> implements BufferedMessage {
             nowNanos,
             deadlineNanos,
             (completed, outcome) -> {
-              if (!(awaitsDelivery && isTemporary(outcome.failure()) && turn.retry())) {
-                turn.end(wasDelivered(outcome.failure()));
+              if (!(awaitsDelivery && trySendAgain(turn, outcome.failure()))) {
+                turn.end(
+                    wasDelivered(outcome.failure()) ? receiptOf(completed) : Receipt.UNCONFIRMED);
                 listener.onCompleted(completed, outcome);
               }
             });
-    if (awaitsDelivery && mayBeStateful()) {
-      call.given = call.given.asOrdered();
-      call.onDelivered = oneWay ? null : () -> turn.end(true);
+    if (turn.order().previous() != 0 || (awaitsDelivery && mayBeStateful())) {
+      call.given = call.given.withOrder(turn.order());
+      call.onDelivered = oneWay ? null : () -> turn.end(receiptOf(call));
     }
     try {
       call.start();
@@ -135,12 +143,24 @@ final class RefMessage<C> implements BufferedMessage {
       call.fail(FailureCode.INTERNAL, Started.MAYBE, "Failed to send the message: " + e, null);
     }
     if (!awaitsDelivery) {
-      turn.end(false);
+      turn.end(Receipt.UNCONFIRMED);
     }
   }
 
-  private static boolean isTemporary(@Nullable MeshFailure failure) {
-    return failure != null && failure.started() == Started.NO && TEMPORARY.contains(failure.code());
+  private static boolean trySendAgain(Turn turn, @Nullable MeshFailure failure) {
+    if (failure == null || failure.started() != Started.NO) {
+      return false;
+    }
+    return turn.order().previous() != 0
+        ? turn.requeue()
+        : TEMPORARY.contains(failure.code()) && turn.retry();
+  }
+
+  private static Receipt receiptOf(Call<?> delivered) {
+    CallAttempt<?> attempt = delivered.current;
+    return attempt != null && attempt.isKeptInOrder()
+        ? Receipt.DELIVERED_IN_ORDER
+        : Receipt.DELIVERED;
   }
 
   private static boolean wasDelivered(@Nullable MeshFailure failure) {

@@ -7,6 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,9 +32,18 @@ final class TellBuffer {
 
   private final ConcurrentMap<Target, TellQueue> queues = new ConcurrentHashMap<>();
   private final AtomicInteger size = new AtomicInteger();
+  private final long nodeId;
+  private final AtomicLong lastNumber;
   private volatile boolean closed;
 
-  TellBuffer(Timers timers, Executor executor) {
+  /**
+   * Creates an empty buffer.
+   *
+   * @param nodeId a random number that distinguishes the windows of this node
+   */
+  TellBuffer(Timers timers, Executor executor, long nodeId) {
+    this.nodeId = nodeId;
+    this.lastNumber = new AtomicLong(nodeId >>> 2);
     this.timers = timers;
     this.executor = executor;
   }
@@ -52,6 +62,10 @@ final class TellBuffer {
     do {
       queue = queues.computeIfAbsent(target, absent -> new TellQueue(this, absent));
     } while (!queue.offer(message, addedNanos));
+  }
+
+  TellWindow newWindow(Target target) {
+    return new TellWindow(nodeId + target.hashCode(), lastNumber::incrementAndGet);
   }
 
   boolean hasMessages(Target target) {

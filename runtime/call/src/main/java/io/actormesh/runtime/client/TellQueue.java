@@ -1,14 +1,18 @@
 package io.actormesh.runtime.client;
 
 import io.actormesh.runtime.client.BufferedMessage.Drop;
+import io.actormesh.runtime.client.BufferedMessage.Mode;
+import io.actormesh.runtime.client.BufferedMessage.Receipt;
 import io.actormesh.runtime.client.BufferedMessage.Target;
+import io.actormesh.runtime.link.MessageOrder;
 import io.actormesh.runtime.time.ExponentialBackoff;
 import io.actormesh.runtime.time.Timers.Timer;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,14 +28,23 @@ final class TellQueue {
   private static final ExponentialBackoff BACKOFF =
       new ExponentialBackoff(Duration.ofMillis(10), Duration.ofSeconds(1));
 
+  /** The maximum number of unacknowledged one-way messages to a stateless service. */
+  static final int STATELESS_WINDOW = 64;
+
+  /** The timeout that outlasts the time for which a host holds a message of a window. */
+  private static final long MIN_WINDOW_TIMEOUT_NANOS = Duration.ofMillis(1500).toNanos();
+
   private final TellBuffer buffer;
+  private final TellWindow window;
   private final Target target;
-  private final Set<Entry> waiting = new LinkedHashSet<>();
+  private final NavigableSet<Entry> waiting =
+      new TreeSet<>(Comparator.comparingLong(entry -> entry.position));
 
   /** The messages whose turn has begun. */
   private final List<Entry> active = new ArrayList<>(1);
 
   private long lastDeliveryNanos;
+  private long added;
 
   /** Whether a task is sending the waiting messages. New messages must not overtake that task. */
   private boolean sending;
@@ -41,34 +54,46 @@ final class TellQueue {
   TellQueue(TellBuffer buffer, Target target) {
     this.buffer = buffer;
     this.target = target;
+    this.window = buffer.newWindow(target);
     this.lastDeliveryNanos = buffer.timers.nowNanos();
   }
 
   /** Sends, buffers or drops a message. Returns false if the buffer has removed this queue. */
   boolean offer(BufferedMessage message, long addedNanos) {
-    Entry entry = new Entry(message, addedNanos);
+    Entry entry;
     Drop drop;
     synchronized (this) {
       if (removed) {
         return false;
       }
+      entry = new Entry(message, addedNanos, added++);
       drop = buffer.tryReserve(waiting.size() + active.size());
       if (drop != null) {
         advance();
-      } else if (sending || !waiting.isEmpty() || active.size() >= message.window()) {
+      } else if (sending || !waiting.isEmpty() || !entry.fits()) {
         waiting.add(entry);
         entry.scheduleExpiry();
         return true;
       } else {
         entry.beginTurn();
+        // The messages of a window must reach the link in the order of their numbers.
+        sending = entry.order.previous() != 0;
       }
     }
     if (drop == null) {
       entry.send();
+      if (entry.order.previous() != 0) {
+        endSending();
+      }
     } else {
       message.drop(drop, buffer.timers.nowNanos());
     }
     return true;
+  }
+
+  private synchronized void endSending() {
+    sending = false;
+    advance();
   }
 
   synchronized int countAddedUntil(long nanos) {
@@ -118,8 +143,8 @@ final class TellQueue {
   }
 
   private @Nullable Entry nextReady() {
-    Entry next = waiting.isEmpty() ? null : waiting.iterator().next();
-    return next != null && active.size() < next.message.window() ? next : null;
+    Entry next = waiting.isEmpty() ? null : waiting.first();
+    return next != null && next.fits() ? next : null;
   }
 
   private void sendWaiting() {
@@ -131,8 +156,7 @@ final class TellQueue {
   private synchronized @Nullable Entry takeNext() {
     Entry next = nextReady();
     if (next == null) {
-      sending = false;
-      advance();
+      endSending();
     } else {
       waiting.remove(next);
       next.beginTurn();
@@ -144,15 +168,36 @@ final class TellQueue {
   private final class Entry implements BufferedMessage.Turn {
     private final BufferedMessage message;
     private final long addedNanos;
+    private final long position;
+    private MessageOrder order = MessageOrder.UNNUMBERED;
+    private long sentNanos;
     private long deadlineNanos;
     private int retries;
+
+    /** Whether the message may be part of the window, as of the last check of {@link #fits}. */
+    private boolean shares;
 
     /** The timer for the expiry or the next retry, or null while the message is in flight. */
     private @Nullable Timer timer;
 
-    Entry(BufferedMessage message, long addedNanos) {
+    Entry(BufferedMessage message, long addedNanos, long position) {
+      this.position = position;
       this.message = message;
       this.addedNanos = addedNanos;
+    }
+
+    private boolean fits() {
+      Mode mode = message.mode();
+      shares =
+          mode == Mode.WINDOWED
+              && currentDeadline() - buffer.timers.nowNanos() > MIN_WINDOW_TIMEOUT_NANOS;
+      return active.size()
+          < (mode == Mode.UNORDERED ? STATELESS_WINDOW : shares ? window.size() : 1);
+    }
+
+    @Override
+    public MessageOrder order() {
+      return order;
     }
 
     private long currentDeadline() {
@@ -193,6 +238,8 @@ final class TellQueue {
     private void beginTurn() {
       cancelTimer();
       deadlineNanos = currentDeadline();
+      sentNanos = buffer.timers.nowNanos();
+      order = window.next(shares, !waiting.isEmpty());
       active.add(this);
     }
 
@@ -202,16 +249,21 @@ final class TellQueue {
         message.send(this, buffer.timers.nowNanos(), deadlineNanos);
       } else {
         buffer.add(actual, message, addedNanos);
-        end(false);
+        end(Receipt.UNCONFIRMED);
       }
     }
 
     @Override
-    public void end(boolean delivered) {
+    public void end(Receipt receipt) {
       synchronized (TellQueue.this) {
         if (remove(this)) {
-          if (delivered) {
+          if (receipt != Receipt.UNCONFIRMED) {
             lastDeliveryNanos = buffer.timers.nowNanos();
+          }
+          if (receipt == Receipt.DELIVERED_IN_ORDER) {
+            window.onDelivered(lastDeliveryNanos - sentNanos);
+          } else {
+            window.close();
           }
           advance();
         }
@@ -229,6 +281,20 @@ final class TellQueue {
         }
         timer = buffer.timers.schedule(backoff, () -> buffer.executor.execute(this::resend));
         retries++;
+        return true;
+      }
+    }
+
+    @Override
+    public boolean requeue() {
+      synchronized (TellQueue.this) {
+        if (buffer.isClosed() || !active.remove(this)) {
+          return false;
+        }
+        window.close();
+        waiting.add(this);
+        scheduleExpiry();
+        advance();
         return true;
       }
     }

@@ -24,11 +24,11 @@ class TellBufferTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
   private final VirtualTime time = new VirtualTime();
-  private final TellBuffer buffer = new TellBuffer(time, task -> time.after(0, task));
+  private final TellBuffer buffer = new TellBuffer(time, task -> time.after(0, task), 1);
   private final List<Message> sent = new ArrayList<>();
   private final List<Drop> drops = new ArrayList<>();
   private boolean placementKnown = true;
-  private int window = 1;
+  private BufferedMessage.Mode mode = BufferedMessage.Mode.WINDOWED;
 
   private Message add(String key) {
     Message message = new Message(key);
@@ -41,7 +41,7 @@ class TellBufferTest {
   }
 
   private void deliver(Message message) {
-    message.turn().end(true);
+    message.turn().end(BufferedMessage.Receipt.DELIVERED);
     time.advance(Duration.ZERO);
   }
 
@@ -59,10 +59,10 @@ class TellBufferTest {
 
   @Test
   void newMessageDoesNotOvertakeOneThatIsAboutToBeSent() {
-    window = 2;
-    List<Message> messages = new ArrayList<>(add("a", 3));
-    messages.get(0).turn().end(true);
-    messages.get(1).turn().end(true);
+    mode = BufferedMessage.Mode.UNORDERED;
+    List<Message> messages = new ArrayList<>(add("a", TellQueue.STATELESS_WINDOW + 1));
+    messages.get(0).turn().end(BufferedMessage.Receipt.DELIVERED);
+    messages.get(1).turn().end(BufferedMessage.Receipt.DELIVERED);
 
     messages.add(add("a"));
     time.advance(Duration.ZERO);
@@ -217,8 +217,8 @@ class TellBufferTest {
     }
 
     @Override
-    public int window() {
-      return window;
+    public Mode mode() {
+      return mode;
     }
 
     @Override

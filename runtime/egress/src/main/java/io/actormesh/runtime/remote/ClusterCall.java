@@ -147,7 +147,7 @@ public record ClusterCall(
           attempt,
           trace,
           identity.isEmpty() ? null : identity,
-          CallValues.of(client, baggage, null, null, null, inherited, false));
+          CallValues.of(client, baggage, null, null, null, inherited, null));
     } catch (IndexOutOfBoundsException e) {
       throw new IllegalArgumentException("the header is truncated", e);
     } catch (LinkProtocolException e) {

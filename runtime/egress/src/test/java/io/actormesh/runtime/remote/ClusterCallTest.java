@@ -46,7 +46,7 @@ class ClusterCallTest {
                 null,
                 null,
                 new InheritedValues(requestId, new Authorities(authority)),
-                false));
+                null));
 
     ByteBuf body = Unpooled.wrappedBuffer(call.encode(Unpooled.wrappedBuffer(new byte[] {7})));
 

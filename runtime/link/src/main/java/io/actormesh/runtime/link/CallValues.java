@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param entityKey the entity key that the caller passed outside the message
  * @param delivery the place of the call in the delivery of an event
  * @param inherited the values that the handler can read and that nested calls inherit
- * @param ordered whether the caller holds back its next message until the actor receives this one
+ * @param order the place of a message from an actor reference, or null if the call is not ordered
  */
 public record CallValues(
     int client,
@@ -22,12 +22,12 @@ public record CallValues(
     @Nullable String idempotencyKey,
     @Nullable DeliveryTag delivery,
     InheritedValues inherited,
-    boolean ordered) {
+    @Nullable MessageOrder order) {
 
   private static final int MAX_REQUEST_ID = 128;
 
   public static final CallValues NONE =
-      new CallValues(0, Baggage.EMPTY, null, null, null, InheritedValues.NONE, false);
+      new CallValues(0, Baggage.EMPTY, null, null, null, InheritedValues.NONE, null);
 
   /** Returns the given values, without allocating if all are absent. */
   public static CallValues of(
@@ -37,34 +37,43 @@ public record CallValues(
       @Nullable String idempotencyKey,
       @Nullable DeliveryTag delivery,
       InheritedValues inherited,
-      boolean ordered) {
+      @Nullable MessageOrder order) {
     return client == 0
             && baggage.isEmpty()
             && entityKey == null
             && idempotencyKey == null
             && delivery == null
             && inherited.isEmpty()
-            && !ordered
+            && order == null
         ? NONE
-        : new CallValues(client, baggage, entityKey, idempotencyKey, delivery, inherited, ordered);
+        : new CallValues(client, baggage, entityKey, idempotencyKey, delivery, inherited, order);
   }
 
   public CallValues withEntityKey(@Nullable String key) {
-    return of(client, baggage, key, idempotencyKey, delivery, inherited, ordered);
+    return of(client, baggage, key, idempotencyKey, delivery, inherited, order);
   }
 
   /** Returns the caller's values together with those that the call path computes. */
   public CallValues forAttempt(
       int clientHash, Baggage merged, @Nullable String key, @Nullable DeliveryTag tag) {
-    return of(clientHash, merged, entityKey, key, tag, inherited, ordered);
+    return of(clientHash, merged, entityKey, key, tag, inherited, order);
   }
 
   public CallValues withInherited(InheritedValues values) {
-    return of(client, baggage, entityKey, idempotencyKey, delivery, values, ordered);
+    return of(client, baggage, entityKey, idempotencyKey, delivery, values, order);
   }
 
-  public CallValues asOrdered() {
-    return of(client, baggage, entityKey, idempotencyKey, delivery, inherited, true);
+  public CallValues withOrder(MessageOrder place) {
+    return of(client, baggage, entityKey, idempotencyKey, delivery, inherited, place);
+  }
+
+  public boolean ordered() {
+    return order != null;
+  }
+
+  /** Returns whether the call may be delivered only after an earlier message. */
+  public boolean followsAnother() {
+    return order != null && order.previous() != 0;
   }
 
   /** Returns a received request ID, or null if it could forge or flood a log line. */

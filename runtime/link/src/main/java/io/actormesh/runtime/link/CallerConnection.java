@@ -58,6 +58,7 @@ final class CallerConnection implements Connection, ConnectionMonitor.Monitored,
   private long pings;
   private LinkFailure failure = LinkFailure.BROKEN;
   private boolean peerReportsDelivery;
+  private boolean peerKeepsOrder;
   private boolean peerReadsFullBaggage;
   private @Nullable String closeDetail;
   private @Nullable CloseReason peerCloseReason;
@@ -155,11 +156,15 @@ final class CallerConnection implements Connection, ConnectionMonitor.Monitored,
    * Writes a call whose deadline has not passed. The frames are flushed by the next {@link #flush}.
    */
   void write(OutboundCall call, long nowNanos) {
-    Refusal tooManyStreams = shares().checkStreams(call, nowNanos);
-    if (tooManyStreams != null) {
+    call.keptInOrder = peerKeepsOrder;
+    Refusal refusal =
+        !peerKeepsOrder && call.values().followsAnother()
+            ? OrderGate.OUT_OF_ORDER
+            : shares().checkStreams(call, nowNanos);
+    if (refusal != null) {
       shares().release(call);
       resources.wheel().remove(call);
-      CallCompletion.refused(call, tooManyStreams, LoadReport.NONE);
+      CallCompletion.refused(call, refusal, LoadReport.NONE);
       return;
     }
     ByteBuf payload = call.payload;
@@ -348,6 +353,7 @@ final class CallerConnection implements Connection, ConnectionMonitor.Monitored,
     writer.setVersion(welcome.version());
     shares = new ConnectionShares(welcome, context);
     peerReportsDelivery = welcome.reportsDelivery();
+    peerKeepsOrder = welcome.keepsOrder();
     peerReadsFullBaggage = welcome.readsFullBaggage();
     credits.init(welcome.calls(), welcome.bytes());
     maxPayloadBytes = Math.min(maxPayloadBytes, welcome.maxPayloadBytes());

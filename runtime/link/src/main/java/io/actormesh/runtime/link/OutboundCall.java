@@ -20,6 +20,8 @@ public abstract class OutboundCall extends OutboundSlot implements Claimant {
   /** The instance number that lets the serving node choose any instance of the service. */
   public static final int ANY_INSTANCE = -1;
 
+  boolean keptInOrder;
+
   /** Returns the key of the target operation. */
   public abstract OperationKey key();
 
@@ -181,5 +183,10 @@ public abstract class OutboundCall extends OutboundSlot implements Claimant {
   /** Returns whether the reply is that of an earlier call with the same idempotency key. */
   public final boolean isReplayed() {
     return replayed;
+  }
+
+  /** Returns whether this call was written to a peer that accepts a window of ordered messages. */
+  public final boolean isKeptInOrder() {
+    return keptInOrder;
   }
 }

@@ -321,6 +321,7 @@ final class ServerConnection implements Connection, ConnectionMonitor.Monitored,
             limits.creditBytes(),
             limits.maxPayloadBytes(),
             true,
+            true,
             true));
     if (renewalPending) {
       writer.renew(outbox.nextFrameBuffer());

@@ -74,7 +74,7 @@ class FullBaggageTest {
           .send(TestCall.echo("x").with(baggage));
       try (RawPeer peer = RawPeer.accept(socket)) {
         peer.expect(FrameType.HELLO);
-        Welcome welcome = new Welcome(1, 100, 1000, 1000, true, readsFullBaggage);
+        Welcome welcome = new Welcome(1, 100, 1000, 1000, true, readsFullBaggage, false);
         peer.send((writer, out) -> writer.welcome(out, welcome));
         return peer.expect(readsFullBaggage ? FrameType.FULL_BAGGAGE : FrameType.BAGGAGE);
       }

@@ -38,7 +38,8 @@ class OrderedCallTest {
       try (RawPeer peer = RawPeer.accept(socket)) {
         peer.expect(FrameType.HELLO);
         peer.send(
-            (writer, out) -> writer.welcome(out, new Welcome(1, 100, 1000, 1000, true, true)));
+            (writer, out) ->
+                writer.welcome(out, new Welcome(1, 100, 1000, 1000, true, true, false)));
         peer.expect(FrameType.ORDERED);
         long id = peer.expect(FrameType.CALL).readLong();
         assertThat(call.isDelivered()).isFalse();

@@ -63,7 +63,8 @@ public final class RawPeer implements AutoCloseable {
     RawPeer peer = accept(serverSocket);
     peer.expect(FrameType.HELLO);
     peer.send(
-        (writer, out) -> writer.welcome(out, new Welcome(1, 100, 1 << 20, 1 << 20, false, false)));
+        (writer, out) ->
+            writer.welcome(out, new Welcome(1, 100, 1 << 20, 1 << 20, false, false, false)));
     return peer;
   }
 

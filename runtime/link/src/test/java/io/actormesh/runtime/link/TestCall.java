@@ -212,7 +212,14 @@ public final class TestCall extends OutboundCall {
 
   @Override
   public CallValues values() {
-    return CallValues.of(client, baggage, entityKey, null, null, InheritedValues.NONE, ordered);
+    return CallValues.of(
+        client,
+        baggage,
+        entityKey,
+        null,
+        null,
+        InheritedValues.NONE,
+        ordered ? MessageOrder.UNNUMBERED : null);
   }
 
   @Override

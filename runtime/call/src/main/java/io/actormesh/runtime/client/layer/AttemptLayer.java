@@ -66,7 +66,9 @@ sealed class AttemptLayer implements CallLayer permits FaultyAttemptLayer {
       send(call, picked.get());
     } else if (rejectIfKeyInvalid(call)) {
       return;
-    } else if (waitForEndpoint && call.target.waiting().shouldWait(call)) {
+    } else if (waitForEndpoint
+        && !call.given.followsAnother()
+        && call.target.waiting().shouldWait(call)) {
       call.target.waiting().add(call, resumed -> enter(resumed, next));
     } else if (!call.endpointsExhausted()) {
       NoEndpointFailure.fail(

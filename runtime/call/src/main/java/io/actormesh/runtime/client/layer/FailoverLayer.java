@@ -54,7 +54,10 @@ final class FailoverLayer implements CallLayer {
     long now = timers.nowNanos();
     call.history.recordFailure(attempt, failure, now);
     boolean cannotRetry =
-        call.isCompleted() || call.isArgumentConsumed() || call.deadlineNanos - now <= 0;
+        call.isCompleted()
+            || call.isArgumentConsumed()
+            || call.given.followsAnother()
+            || call.deadlineNanos - now <= 0;
     boolean deduplicated = call.idempotency != null && call.idempotency.protectsRetry();
     Failover.Verdict verdict =
         cannotRetry

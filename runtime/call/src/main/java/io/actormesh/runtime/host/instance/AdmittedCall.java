@@ -4,6 +4,7 @@ import io.actormesh.runtime.call.MeshCaller;
 import io.actormesh.runtime.call.OverloadPropagation;
 import io.actormesh.runtime.link.InboundCall;
 import io.actormesh.runtime.link.LoadReport;
+import io.actormesh.runtime.link.MessageOrder;
 import io.actormesh.runtime.replay.DeliveryTag;
 import io.actormesh.throttle.queue.QueuedWork;
 import io.actormesh.throttle.share.Claimant;
@@ -38,6 +39,7 @@ abstract class AdmittedCall<C> extends QueuedWork implements Claimant {
 
   private final int payloadBytes;
   private final int contextSize;
+  private final long arrivedNanos;
   private @Nullable InboundLimitedCall limitedCall;
 
   /**
@@ -50,6 +52,9 @@ abstract class AdmittedCall<C> extends QueuedWork implements Claimant {
     this.inbound = inbound;
     this.binding = binding;
     this.instance = instance;
+    // The wait behind the sender's own messages is no sign of overload.
+    this.arrivedNanos =
+        inbound.values().followsAnother() ? instance.nowNanos() : inbound.arrivedNanos();
     this.payloadBytes = inbound.payloadBytes();
     this.contextSize =
         inbound.values().baggage().size()
@@ -193,7 +198,7 @@ abstract class AdmittedCall<C> extends QueuedWork implements Claimant {
 
   @Override
   protected long arrivedNanos() {
-    return inbound.arrivedNanos();
+    return arrivedNanos;
   }
 
   long deadlineNanos() {
@@ -226,7 +231,7 @@ abstract class AdmittedCall<C> extends QueuedWork implements Claimant {
   }
 
   /**
-   * Returns whether the caller holds back its next message until the actor has received this one.
+   * Returns whether the caller's next message is held back until the actor has received this one.
    * Such a one-way call is accepted by {@link #onDelivered}, so a burst waits on the calling node.
    */
   public final boolean ordered() {
@@ -235,7 +240,8 @@ abstract class AdmittedCall<C> extends QueuedWork implements Claimant {
 
   /** Notifies the caller of an ordered call that the actor is about to process it. */
   public void onDelivered() {
-    if (!ordered()) {
+    MessageOrder order = inbound.values().order();
+    if (order == null) {
       return;
     }
     if (oneWay()) {
@@ -243,6 +249,7 @@ abstract class AdmittedCall<C> extends QueuedWork implements Claimant {
     } else {
       inbound.reportDelivery();
     }
+    instance.order().onDelivered(order, instance.nowNanos());
   }
 
   /** Acknowledges to the caller that this node has accepted responsibility for a one-way call. */

@@ -8,6 +8,8 @@ import io.actormesh.runtime.host.instance.HostedServiceStatus.Lifecycle;
 import io.actormesh.runtime.host.refusal.RefusalMessages;
 import io.actormesh.runtime.link.InboundCall;
 import io.actormesh.runtime.link.LoadReport;
+import io.actormesh.runtime.link.MessageOrder;
+import io.actormesh.runtime.link.OrderGate;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
 import io.actormesh.runtime.policy.CallerWeights;
@@ -50,6 +52,7 @@ public final class Instance<C> {
   private final InstanceScheduler<C> scheduler;
   private final InstanceLifecycle<C> lifecycle;
   private final InstanceActors actors;
+  private final OrderGate order = new OrderGate();
 
   /**
    * Whether this instance reports the service's own thread pool. Only the first does, so that sums
@@ -84,6 +87,10 @@ public final class Instance<C> {
 
   public HandlerWatchdog watchdog() {
     return service.host().watchdog();
+  }
+
+  public OrderGate order() {
+    return order;
   }
 
   public InstanceActors actors() {
@@ -196,6 +203,19 @@ public final class Instance<C> {
 
   /** Enqueues or rejects a call, based only on its header. May be called from any thread. */
   public void admit(InboundCall inbound, OperationBinding<C> operation) {
+    MessageOrder place = inbound.values().order();
+    if (place == null) {
+      admitNow(inbound, operation);
+    } else {
+      order.offer(
+          place,
+          inbound.arrivedNanos(),
+          () -> admitNow(inbound, operation),
+          () -> RefusalMessages.reject(inbound, OrderGate.OUT_OF_ORDER, load.report(0)));
+    }
+  }
+
+  private void admitNow(InboundCall inbound, OperationBinding<C> operation) {
     Refusal unavailable = checkAvailable();
     if (unavailable == null && operation.isStreaming()) {
       unavailable = streams.checkLimit(id, operation.name());
@@ -208,6 +228,7 @@ public final class Instance<C> {
       enqueue(call, now);
       return;
     }
+    order.onEnded(inbound.values().order());
     observer.onRejected(refusal.reason(), inbound.priority());
     traceRejected(inbound, now - inbound.arrivedNanos(), refusal);
     RefusalMessages.reject(inbound, refusal, loadReport(call));
@@ -266,6 +287,7 @@ public final class Instance<C> {
 
   /** Releases the resources of a call that left the queue without running. */
   void onRemovedFromQueue(HostedCall<C> call, RefusalReason reason) {
+    order.onEnded(call.inbound.values().order());
     admission.onStaleEntryAdded();
     call.releaseMemory();
     call.releaseQueueCapacity();
@@ -283,6 +305,7 @@ public final class Instance<C> {
    */
   void onCallFinished(HostedCall<C> call, Outcome outcome) {
     openCalls.remove(call);
+    order.onEnded(call.inbound.values().order());
     long now = nowNanos();
     service.limits().release(call, outcome, now);
     running.release(call, outcome, now);

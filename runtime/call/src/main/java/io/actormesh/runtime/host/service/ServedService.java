@@ -192,6 +192,7 @@ public final class ServedService<C> {
     for (Instance<C> instance : instances) {
       instance.lifecycle().checkReplacement(now);
       callsRemain |= instance.scheduler().sweep(now);
+      callsRemain |= instance.order().sweep(now);
     }
     return callsRemain;
   }

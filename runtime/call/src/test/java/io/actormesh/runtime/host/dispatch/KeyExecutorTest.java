@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.actormesh.runtime.link.DeferredWrites;
-import io.actormesh.runtime.link.Sampler;
 import io.actormesh.test.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -61,7 +60,7 @@ class KeyExecutorTest {
   }
 
   private void blockUntilCheck() {
-    ticker.advance(Duration.ofMillis(Sampler.TICK_MILLIS));
+    ticker.advance(Duration.ofMillis(5));
     executor.check();
   }
 

@@ -4,6 +4,7 @@ import io.actormesh.runtime.call.Authorities;
 import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.InheritedValues;
 import io.actormesh.runtime.link.CallValues;
+import io.actormesh.runtime.link.MessageOrder;
 import io.actormesh.runtime.replay.DeliveryTag;
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +20,7 @@ public final class CallValueFrames {
   private @Nullable String idempotencyKey;
   private @Nullable DeliveryTag delivery;
   private InheritedValues inherited = InheritedValues.NONE;
-  private boolean ordered;
+  private @Nullable MessageOrder order;
 
   /**
    * Writes one frame for each value that is present.
@@ -54,8 +55,12 @@ public final class CallValueFrames {
       FrameFields.writeText(out, authorities.text());
       writer.end(out, start);
     }
-    if (values.ordered()) {
+    MessageOrder order = values.order();
+    if (order != null) {
       writer.end(out, writer.begin(out, FrameType.ORDERED, FrameType.OPTIONAL));
+      int start = writer.begin(out, FrameType.SEQUENCE, FrameType.OPTIONAL);
+      out.writeLong(order.sequence()).writeLong(order.number()).writeLong(order.previous());
+      writer.end(out, start);
     }
     DeliveryFrame.write(writer, out, values.delivery());
   }
@@ -72,7 +77,9 @@ public final class CallValueFrames {
       case FrameType.REQUEST_ID ->
           inherited = inherited.withRequestId(CallValues.loggable(FrameFields.readText(body)));
       case FrameType.AUTHORITIES -> inherited = inherited.withAuthorities(readAuthorities(body));
-      case FrameType.ORDERED -> ordered = true;
+      case FrameType.ORDERED -> order = MessageOrder.UNNUMBERED;
+      case FrameType.SEQUENCE ->
+          order = new MessageOrder(body.readLong(), body.readLong(), body.readLong());
       default -> {
         return false;
       }
@@ -95,14 +102,14 @@ public final class CallValueFrames {
    */
   public CallValues take() {
     CallValues values =
-        CallValues.of(client, baggage, entityKey, idempotencyKey, delivery, inherited, ordered);
+        CallValues.of(client, baggage, entityKey, idempotencyKey, delivery, inherited, order);
     client = 0;
     baggage = Baggage.EMPTY;
     entityKey = null;
     idempotencyKey = null;
     delivery = null;
     inherited = InheritedValues.NONE;
-    ordered = false;
+    order = null;
     return values;
   }
 }

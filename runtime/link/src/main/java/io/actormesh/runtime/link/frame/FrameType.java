@@ -94,6 +94,9 @@ public final class FrameType {
   /** Carries the authorities of the identity of the next CALL frame. Always optional. */
   public static final int AUTHORITIES = 25;
 
+  /** Follows ORDERED, and carries the place of the next CALL in its window. Always optional. */
+  public static final int SEQUENCE = 26;
+
   /** Grants credits for more elements and bytes of a stream. Sent by the stream's reader. */
   public static final int STREAM_DEMAND = 32;
 

@@ -12,6 +12,7 @@ import io.netty.buffer.ByteBuf;
  * @param reportsDelivery whether the server sends DELIVERED frames; earlier releases omit the field
  * @param readsFullBaggage whether the server reads FULL_BAGGAGE frames; earlier releases omit the
  *     field
+ * @param keepsOrder whether the server reads SEQUENCE frames; earlier releases omit the field
  */
 public record Welcome(
     int version,
@@ -19,7 +20,8 @@ public record Welcome(
     long bytes,
     int maxPayloadBytes,
     boolean reportsDelivery,
-    boolean readsFullBaggage) {
+    boolean readsFullBaggage,
+    boolean keepsOrder) {
 
   void write(ByteBuf out) {
     out.writeByte(version);
@@ -28,6 +30,7 @@ public record Welcome(
     FrameFields.writeVarint(out, maxPayloadBytes);
     out.writeBoolean(reportsDelivery);
     out.writeBoolean(readsFullBaggage);
+    out.writeBoolean(keepsOrder);
   }
 
   public static Welcome read(ByteBuf in) {
@@ -36,6 +39,7 @@ public record Welcome(
         FrameFields.readInt(in, Integer.MAX_VALUE, "calls"),
         FrameFields.readVarint(in),
         FrameFields.readInt(in, Integer.MAX_VALUE, "maxPayloadBytes"),
+        in.isReadable() && in.readBoolean(),
         in.isReadable() && in.readBoolean(),
         in.isReadable() && in.readBoolean());
   }
