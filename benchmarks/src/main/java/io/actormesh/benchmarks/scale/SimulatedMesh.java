@@ -91,7 +91,7 @@ final class SimulatedMesh {
                     new ClientStreams(
                         servers.streams(), PooledByteBufAllocator.DEFAULT, Duration.ofSeconds(1)),
                     servers.system().ignoreRef()),
-                new ClientEnvironment.Futures(ForkJoinPool.commonPool(), Runnable::run, 1),
+                new ClientEnvironment.Futures(() -> ForkJoinPool.commonPool(), Runnable::run, 1),
                 new ClientEnvironment.Observation(
                     new CallMetrics(ticker, TelemetrySettings.DEFAULTS),
                     CallContexts::of,

@@ -1,12 +1,12 @@
 package io.actormesh.state;
 
-import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.events.topic.TopicHost;
 import io.actormesh.runtime.events.topic.TopicProtocol;
 import io.actormesh.runtime.events.topic.TopicProtocol.Command;
 import io.actormesh.runtime.events.topic.TopicProtocol.Publish;
 import io.actormesh.runtime.events.topic.TopicProtocol.Published;
 import io.actormesh.runtime.events.topic.TopicProtocol.Subscribe;
+import io.actormesh.runtime.host.CallContexts;
 import java.util.Optional;
 import org.apache.pekko.Done;
 import org.apache.pekko.pattern.StatusReply;
@@ -57,7 +57,7 @@ final class TopicEntity extends EventSourcedBehavior<Command, Published, Done> {
   }
 
   private Effect<Published, Done> onSubscribe(Subscribe subscribe) {
-    host.subscribe(CallContext.current().orElseThrow().caller(), subscribe);
+    host.subscribe(CallContexts.of(subscribe.replyTo()).orElseThrow().caller(), subscribe);
     return Effect().none();
   }
 

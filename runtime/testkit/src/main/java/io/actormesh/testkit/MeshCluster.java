@@ -3,6 +3,7 @@ package io.actormesh.testkit;
 import static java.util.Objects.requireNonNull;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.entity.Entities;
@@ -84,13 +85,24 @@ public final class MeshCluster implements ServiceClients, AutoCloseable {
    */
   @Override
   public <C> ServiceClient<C> client(ServiceContract<C> contract) {
-    return firstRunning().client(contract);
+    return clientsOfTest().client(contract);
+  }
+
+  @Override
+  public ServiceClients forRequest(MeshRequest request) {
+    return firstRunning().forRequest(request);
+  }
+
+  /** Returns clients that need no binding, because a test's own calls belong to no request. */
+  private ServiceClients clientsOfTest() {
+    MeshNode node = firstRunning();
+    return node.managed().hasExplicitContext() ? node.asService() : node;
   }
 
   /** Returns a client that calls an external service from the first running node. */
   @Override
   public ExternalClient external(String service) {
-    return firstRunning().external(service);
+    return clientsOfTest().external(service);
   }
 
   /** Returns a flow that uses the first running node's share of a mesh-wide quota. */
@@ -102,13 +114,13 @@ public final class MeshCluster implements ServiceClients, AutoCloseable {
   /** Returns the first running node's client for a view. */
   @Override
   public <R> ViewClient<R> view(View<R> view) {
-    return firstRunning().view(view);
+    return clientsOfTest().view(view);
   }
 
   /** Returns the first running node's {@link Entities} API for a keyed service. */
   @Override
   public Entities entities(String service) {
-    return firstRunning().entities(service);
+    return clientsOfTest().entities(service);
   }
 
   /**

@@ -9,6 +9,8 @@ import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.FailureDetail;
 import io.actormesh.runtime.failure.MeshFailure;
+import io.actormesh.runtime.node.ServiceClients;
+import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -67,6 +69,14 @@ public final class MeshStubs {
                 .call()
                 .requireKey()
                 .ifPresent(key -> delivery.handle(message -> handler.accept(key, message))));
+  }
+
+  /**
+   * Returns the given service clients as one object, for an actor that binds all its clients at
+   * once. It has no external services, views or entities.
+   */
+  public static ServiceClients clients(ServiceClient<?>... clients) {
+    return new StubbedClients(List.of(clients));
   }
 
   /** Returns a future that has completed with a reply, for a mock of {@link ServiceClient}. */

@@ -14,10 +14,13 @@ import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.client.CallStubs;
 import io.actormesh.runtime.client.ClientEnvironment;
 import io.actormesh.runtime.client.ClientStreams;
+import io.actormesh.runtime.client.RequestBinding;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.client.StubbedCall;
 import io.actormesh.runtime.client.layer.CallLayers;
 import io.actormesh.runtime.codec.Codecs;
+import io.actormesh.runtime.config.ContextModes;
+import io.actormesh.runtime.context.BindingRules;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.host.CallContexts;
 import io.actormesh.runtime.policy.ConfiguredPolicies;
@@ -53,8 +56,10 @@ final class StandaloneClients {
   static <C> ServiceClient<C> create(
       ServiceContract<C> contract, Consumer<StubDelivery<C>> receiver) {
     Consumer<StubbedCall<?>> stub = StubDelivery.to(contract, receiver);
+    // A unit test does not say which service it runs, so a mixed application is not checked.
+    var modes = new ContextModes(ContextModes.of(ConfigFactory.load()).areAllExplicit(), Map.of());
     return CallLayers.clients(environment(), Optional.of(new CallStubs(service -> stub)), null)
-        .client(contract)
+        .client(contract, null, new RequestBinding(new BindingRules(modes, NAME), null))
         .inline();
   }
 
@@ -86,7 +91,7 @@ final class StandaloneClients {
             UnpooledByteBufAllocator.DEFAULT,
             new ClientStreams(streams, UnpooledByteBufAllocator.DEFAULT, SUBSCRIBE_TIMEOUT),
             system.ignoreRef()),
-        new ClientEnvironment.Futures(system.executionContext(), Runnable::run, 1),
+        new ClientEnvironment.Futures(() -> system.executionContext(), Runnable::run, 1),
         new ClientEnvironment.Observation(
             new CallMetrics(timers, TelemetrySettings.DEFAULTS),
             replyTo -> CallContexts.of(replyTo).or(() -> Optional.of(assumedParent())),

@@ -3,6 +3,7 @@ package io.actormesh.testkit;
 import io.actormesh.runtime.call.AmbientContext;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.client.StubbedCall;
+import io.actormesh.runtime.context.StubbedRequests;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.failure.FailureCode;
@@ -109,6 +110,7 @@ record StubDelivery<C>(StubbedCall<C> call, C message) {
           return Done.getInstance();
         },
         CALLING_THREAD);
+    StubbedRequests.add(created.get(0), call.context());
     return created.get(0);
   }
 

@@ -3,6 +3,7 @@ package io.actormesh.runtime.admin;
 import io.actormesh.runtime.telemetry.LimitHolders;
 import io.actormesh.runtime.telemetry.StuckHandlerWarning;
 import java.util.List;
+import java.util.Set;
 
 /**
  * A warning that does not affect readiness.
@@ -15,13 +16,19 @@ public record HealthWarning(String check, String reason) {
   /** The name of the check that reports exemptions from access rules. */
   public static final String ACCESS = "access";
 
+  /** The name of the check that reports authorization by an inferred user. */
+  public static final String AMBIENT = "ambient";
+
+  /** The name of the check that reports that the inference of users has failed. */
+  public static final String CONTEXT = "context";
+
   /**
    * Returns the warnings for the probes and the list of nodes, which show no entity keys, stacks or
    * gaps in access rules.
    */
   static List<HealthWarning> published(List<HealthWarning> warnings) {
     return warnings.stream()
-        .filter(warning -> !warning.check.equals(ACCESS))
+        .filter(warning -> !Set.of(ACCESS, AMBIENT, CONTEXT).contains(warning.check))
         .map(warning -> new HealthWarning(warning.check, warning.publishedReason()))
         .toList();
   }

@@ -57,7 +57,7 @@ final class NodeWarnings {
                       ? "The entity or singleton is unavailable until its handler returns. End what the handler waits for, or restart "
                           + node
                           + "."
-                      : "Another actor serves the calls, but the thread stays occupied. Give the blocking call a timeout."));
+                      : "Other actors or instances serve the calls, but the thread stays occupied. Give the blocking call a timeout."));
       case "handoff" ->
           about(
               MOVING_SERVICE,
@@ -86,6 +86,14 @@ final class NodeWarnings {
                   node,
                   text,
                   "Add the rule, unless the exemption is intended."));
+      case "ambient", "context" ->
+          Symptom.of(
+              new MeshFinding(
+                  FindingCode.CONTEXT,
+                  check.equals("ambient") ? Severity.INFO : Severity.WARNING,
+                  node,
+                  text,
+                  "Bind each call with onBehalfOf(replyTo) or asService(), and set actormesh.context = explicit."));
       case "heap" ->
           Symptom.of(
               new MeshFinding(

@@ -2,7 +2,6 @@ package io.actormesh.runtime.access;
 
 import io.actormesh.membership.tls.PeerIdentity;
 import io.actormesh.runtime.call.CallContext;
-import io.actormesh.runtime.context.Framework;
 import io.actormesh.runtime.link.CallingNode;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.policy.AccessPolicy;
@@ -10,7 +9,6 @@ import io.actormesh.runtime.policy.Policies;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Applies the access rules of a service to its entity management and its views. Thread-safe. */
@@ -32,14 +30,9 @@ public final class StoredDataAccess {
     this.policies = policies;
   }
 
-  /**
-   * Returns a supplier of the origin of a client's current request.
-   *
-   * @param parent the parent of all requests, or null to use the call that the thread is serving
-   */
-  public Supplier<CallOrigin> origin(String owner, @Nullable CallContext parent) {
-    return () ->
-        CallOrigin.of(gate.self(), owner, parent == null ? Framework.currentContext() : parent);
+  /** Returns the origin of a request from this node, whose parent may be null. */
+  public CallOrigin origin(String owner, @Nullable CallContext parent) {
+    return CallOrigin.of(gate.self(), owner, parent);
   }
 
   /**

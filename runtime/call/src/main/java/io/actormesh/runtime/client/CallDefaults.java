@@ -1,8 +1,8 @@
 package io.actormesh.runtime.client;
 
 import io.actormesh.runtime.call.Baggage;
-import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.Priority;
+import io.actormesh.runtime.context.Continuation;
 import io.actormesh.runtime.link.CallValues;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param deadline the maximum duration of a call, or null to use the policy's deadline
  * @param priority the priority, or null to use that of the call context or the policy
- * @param context the parent call, or null to use the inbound call that is being handled, if any
+ * @param binding the source of the parent call
  * @param baggage the baggage to propagate in addition to that of the call context
  * @param session the session that binds calls to one instance, or null
  * @param detached whether calls may outlive the parent call
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 record CallDefaults(
     @Nullable Duration deadline,
     @Nullable Priority priority,
-    @Nullable CallContext context,
+    RequestBinding binding,
     Baggage baggage,
     @Nullable Session session,
     boolean detached,
@@ -41,7 +41,7 @@ record CallDefaults(
       new CallDefaults(
           null,
           null,
-          null,
+          RequestBinding.INTERNAL,
           Baggage.EMPTY,
           null,
           false,
@@ -51,6 +51,14 @@ record CallDefaults(
           DeliveryStep.UNNAMED,
           null);
 
+  static CallDefaults of(@Nullable String owner, RequestBinding binding) {
+    return DEFAULT.with(
+        copy -> {
+          copy.owner = owner;
+          copy.binding = binding;
+        });
+  }
+
   CallDefaults withDeadline(Duration newDeadline) {
     return with(copy -> copy.deadline = requirePositive(newDeadline));
   }
@@ -59,8 +67,8 @@ record CallDefaults(
     return with(copy -> copy.priority = newPriority);
   }
 
-  CallDefaults onBehalfOf(CallContext parent) {
-    return with(copy -> copy.context = parent);
+  CallDefaults withBinding(RequestBinding newBinding) {
+    return with(copy -> copy.binding = newBinding);
   }
 
   CallDefaults detachedFor(Duration newDeadline) {
@@ -95,6 +103,11 @@ record CallDefaults(
     return with(copy -> copy.identity = user);
   }
 
+  /** Returns the continuation of a call that the current thread makes. */
+  Continuation continuation() {
+    return binding.continuation(owner);
+  }
+
   private static Duration requirePositive(Duration deadline) {
     if (deadline.isNegative() || deadline.isZero()) {
       throw new IllegalArgumentException("deadline: " + deadline + " (expected: > 0)");
@@ -112,7 +125,7 @@ record CallDefaults(
   private final class Copy {
     @Nullable Duration deadline = deadline();
     @Nullable Priority priority = priority();
-    @Nullable CallContext context = context();
+    RequestBinding binding = binding();
     Baggage baggage = baggage();
     @Nullable Session session = session();
     boolean detached = detached();
@@ -126,7 +139,7 @@ record CallDefaults(
       return new CallDefaults(
           deadline,
           priority,
-          context,
+          binding,
           baggage,
           session,
           detached,

@@ -108,7 +108,10 @@ final class CallFactory<C> {
             ? source.values()
             : source.values().withEntityKey(options.entityKey());
     CallContext parent = settings.parentContext();
-    if (parent == null && !source.detached() && options.caller() == null) {
+    if (parent == null
+        && source.binding().request() == null
+        && !source.detached()
+        && options.caller() == null) {
       environment.observation().lostContexts().check(source.owner(), target.path());
     }
     InheritedValues inherited = parent == null ? InheritedValues.NONE : parent.inherited();
@@ -130,7 +133,8 @@ final class CallFactory<C> {
     String explicitKey =
         options.idempotencyKey() == null ? source.idempotencyKey() : options.idempotencyKey();
     Operation<C> operation = call.target.operation();
-    DeliveryScope scope = DeliveryScope.forCallFrom(call.parentContext);
+    DeliveryScope scope =
+        source.binding().isNone() ? null : DeliveryScope.forCallFrom(call.parentContext);
     if (scope != null && !operation.streamsArgument()) {
       MessageFingerprint type =
           fingerprints.computeIfAbsent(

@@ -7,6 +7,7 @@ import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.TraceContext;
 import io.actormesh.runtime.context.Framework;
 import io.actormesh.runtime.context.OutsideRequest;
+import io.actormesh.runtime.context.RequestOrigin;
 import io.actormesh.runtime.policy.OperationPolicy;
 import io.actormesh.runtime.policy.ServicePolicy;
 import io.actormesh.runtime.tracing.Tracing;
@@ -27,8 +28,10 @@ final class CallSettingsResolver {
       OperationPolicy operationPolicy,
       CallDefaults source,
       CallOptions options) {
-    CallContext context = parent(source, options);
-    RequestScope request = RequestScope.of(context);
+    MeshRequest bound = source.binding().request();
+    RequestOrigin origin = bound == null ? null : bound.origin();
+    CallContext context = bound == null ? ambientParent(options) : bound.contextOf(origin);
+    RequestScope request = origin instanceof RequestScope route ? route : RequestScope.of(context);
     CallContext parentCall = context == null || OutsideRequest.isOutside(context) ? null : context;
     // Without a priority from the HTTP client, the operation's priority applies.
     CallContext prioritySource = request == null || request.hasPriority() ? parentCall : null;
@@ -50,10 +53,7 @@ final class CallSettingsResolver {
         operationPolicy);
   }
 
-  private static @Nullable CallContext parent(CallDefaults source, CallOptions options) {
-    if (source.context() != null) {
-      return source.context();
-    }
+  private static @Nullable CallContext ambientParent(CallOptions options) {
     // The ingress and reminders name their caller. A user that their threads have inherited from
     // the framework must not apply to them.
     return options.caller() == null ? Framework.currentContext() : AmbientContext.current();
@@ -130,10 +130,11 @@ final class CallSettingsResolver {
     if (options.trace() != null) {
       return options.trace();
     }
+    CallContext traced = source.binding().isNone() ? AmbientContext.unguarded() : context;
     if (environment.observation().tracing() != null) {
-      return parentTrace(context, source);
+      return parentTrace(traced, source);
     }
-    TraceContext parent = context == null ? null : context.trace();
+    TraceContext parent = traced == null ? null : traced.trace();
     return parent == null ? null : parent.child(environment.node().random());
   }
 
@@ -145,7 +146,10 @@ final class CallSettingsResolver {
       @Nullable CallContext context, CallDefaults source) {
     // A span that the application started while handling the inbound call takes precedence over the
     // span of that call.
-    TraceContext current = source.context() == null ? Tracing.current() : null;
+    TraceContext current = Tracing.current();
+    if (context != null && source.binding().request() != null) {
+      current = context.trace() == null ? null : Tracing.currentWithin(context.trace());
+    }
     // If the context is hidden, the current span belongs to another request.
     if (context == null) {
       return AmbientContext.unguarded() == null ? current : null;

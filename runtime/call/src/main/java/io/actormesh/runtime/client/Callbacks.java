@@ -22,16 +22,15 @@ final class Callbacks {
     this.scope = scope;
   }
 
-  static Callbacks ofCurrentThread() {
-    return new Callbacks(WorkScope.capture());
+  static Callbacks of(WorkScope captured) {
+    return new Callbacks(captured);
   }
 
   /**
    * Returns the binding for callbacks that have their own executor. If the current thread has no
    * request, the executor of a route or of a delivery can still supply one.
    */
-  static Callbacks forExecutor() {
-    WorkScope captured = WorkScope.capture();
+  static Callbacks forExecutor(WorkScope captured) {
     return new Callbacks(captured.origin() == null ? null : captured);
   }
 

@@ -22,6 +22,7 @@ import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.jetbrains.annotations.ApiStatus;
@@ -134,13 +135,14 @@ public record ClientEnvironment(
   /**
    * The executors for the futures that clients return.
    *
-   * @param callbacks the default executor for the asynchronous methods of the futures
+   * @param stages creates one service's default executor for the asynchronous methods of the
+   *     futures
    * @param completions the executor that completes the futures. It must start each task immediately
    *     instead of queueing it, because an earlier task may be blocked in an application callback
-   * @param completionThreads the maximum number of threads that complete futures concurrently
+   * @param completionThreads the maximum number of threads that complete the futures of one service
    * @hidden
    */
-  public record Futures(Executor callbacks, Executor completions, int completionThreads) {}
+  public record Futures(Supplier<Executor> stages, Executor completions, int completionThreads) {}
 
   /**
    * The dependencies for observing calls.

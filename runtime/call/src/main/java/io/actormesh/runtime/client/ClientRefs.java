@@ -29,6 +29,7 @@ final class ClientRefs {
       CallFactory<?> calls,
       @Nullable String owner,
       @Nullable String identity,
+      RequestBinding binding,
       UnaryOperator<Object> unwrap) {}
 
   private record Template(RoutedClient<?> client, UnaryOperator<Object> unwrap) {}
@@ -67,7 +68,11 @@ final class ClientRefs {
   private ActorPath pathOf(RoutedClient<?> client, UnaryOperator<Object> unwrap) {
     Origin origin =
         new Origin(
-            client.callFactory(), client.defaults().owner(), client.defaults().identity(), unwrap);
+            client.callFactory(),
+            client.defaults().owner(),
+            client.defaults().identity(),
+            client.defaults().binding().forOtherNodes(),
+            unwrap);
     String id = ids.get(origin);
     if (id == null) {
       id = ids.computeIfAbsent(origin, absent -> register(client, unwrap));
@@ -80,7 +85,10 @@ final class ClientRefs {
 
   private String register(RoutedClient<?> client, UnaryOperator<Object> unwrap) {
     String owner = client.defaults().owner();
-    CallDefaults defaults = CallDefaults.DEFAULT.withIdentity(client.defaults().identity());
+    CallDefaults defaults =
+        CallDefaults.DEFAULT
+            .withIdentity(client.defaults().identity())
+            .withBinding(client.defaults().binding().forOtherNodes());
     String id = Integer.toString(lastId.incrementAndGet());
     templates.put(
         id,

@@ -47,7 +47,7 @@ public final class Clients implements AutoCloseable {
   final CallPath path;
   private final Map<String, MirrorStats> mirrored;
   private final RecentFailures failures;
-  final Completions completions;
+  final CallbackLanes lanes;
   private final TellBuffer tells;
   private final ClientRefs refs;
   private final ConcurrentMap<ServiceContract<?>, RoutedClient<?>> clients =
@@ -65,15 +65,12 @@ public final class Clients implements AutoCloseable {
     this.mirrored = mirrored;
     this.failures = failures;
     this.path = path;
-    this.completions =
-        new Completions(
-            environment.futures().callbacks(),
-            environment.futures().completions(),
-            environment.futures().completionThreads(),
-            environment.node().timers());
+    this.lanes = new CallbackLanes(environment);
     this.tells =
         new TellBuffer(
-            environment.node().timers(), completions::add, environment.node().random().nextLong());
+            environment.node().timers(),
+            lanes.internal::add,
+            environment.node().random().nextLong());
     this.refs = new ClientRefs(environment, tells);
   }
 
@@ -94,8 +91,19 @@ public final class Clients implements AutoCloseable {
 
   /** Returns a new client whose calls have the given parent, on whichever thread they are made. */
   public <C> ServiceClient<C> client(ServiceContract<C> contract, CallContext parent) {
-    RoutedClient<C> client = routedClient(contract);
-    return client.with(client.defaults().withOwner(parent.service()).onBehalfOf(parent));
+    return client(
+        contract, parent.service(), RequestBinding.INTERNAL.to(MeshRequest.ofContext(parent)));
+  }
+
+  /** Returns a new client for the application. The owner is null if the node is the caller. */
+  public <C> ServiceClient<C> client(
+      ServiceContract<C> contract, @Nullable String owner, RequestBinding binding) {
+    return routedClient(contract).with(CallDefaults.of(owner, binding));
+  }
+
+  /** Returns a client whose stages behave like the futures of calls; see {@link ScopedStages}. */
+  public <T> T scoped(Class<? super T> type, T client, String owner, RequestBinding binding) {
+    return new ScopedStages(lanes, CallDefaults.of(owner, binding)).wrap(type, client);
   }
 
   /** Returns a new client whose calls have the given authenticated identity. */
@@ -118,7 +126,7 @@ public final class Clients implements AutoCloseable {
    * Returns the executor that completes futures, so that its scheduling latency can be measured.
    */
   public Executor completions() {
-    return completions::add;
+    return lanes::probe;
   }
 
   /**
@@ -139,7 +147,7 @@ public final class Clients implements AutoCloseable {
       targets.put(operation, newTarget(contract, operation, initial));
     }
     CallFactory<C> factory = new CallFactory<>(contract, targets, policy, environment);
-    return new RoutedClient<>(factory, path, completions, refs, CallDefaults.DEFAULT, false);
+    return new RoutedClient<>(factory, path, lanes, refs, CallDefaults.DEFAULT, false);
   }
 
   /**
@@ -237,7 +245,7 @@ public final class Clients implements AutoCloseable {
     path.close();
     bulkheads.values().forEach(bulkhead -> bulkhead.waiting().close());
     externals.values().forEach(external -> external.bulkhead().waiting().close());
-    completions.endBurst();
+    lanes.endBursts();
   }
 
   /** Returns the number of retries remaining in this node's retry budget for the service. */

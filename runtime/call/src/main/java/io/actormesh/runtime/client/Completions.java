@@ -32,6 +32,7 @@ final class Completions {
   private final Executor callbacks;
   private final Executor workerExecutor;
   private final int maxWorkers;
+  private final AtomicInteger allWorkers;
   private final Ticker ticker;
   private final Queue<Runnable> queue = new ConcurrentLinkedQueue<>();
   private final BatchWindow window = new BatchWindow(this::ensureWorkerIfQueued);
@@ -60,8 +61,16 @@ final class Completions {
    * @param workerExecutor the executor for the workers, which must start each task immediately
    *     while fewer than {@code maxWorkers} are running
    * @param maxWorkers the approximate maximum number of concurrent workers
+   * @param allWorkers the number of workers of all queues. Of twice {@code maxWorkers}, a queue may
+   *     use as many as remain free, and always one
    */
-  Completions(Executor callbacks, Executor workerExecutor, int maxWorkers, Ticker ticker) {
+  Completions(
+      Executor callbacks,
+      Executor workerExecutor,
+      int maxWorkers,
+      AtomicInteger allWorkers,
+      Ticker ticker) {
+    this.allWorkers = allWorkers;
     this.ticker = ticker;
     this.callbacks = callbacks;
     this.workerExecutor = workerExecutor;
@@ -71,6 +80,10 @@ final class Completions {
   /** Returns the default executor for the asynchronous methods of the futures. */
   Executor executor() {
     return callbacks;
+  }
+
+  int workers() {
+    return workers.get();
   }
 
   void add(Runnable completion) {
@@ -122,9 +135,10 @@ final class Completions {
 
   private void ensureWorkerAvailable() {
     if (availableWorkers.get() == 0
-        && workers.get() < maxWorkers
+        && workers.get() < Math.max(1, 2 * maxWorkers - allWorkers.get())
         && availableWorkers.compareAndSet(0, 1)) {
       workers.incrementAndGet();
+      allWorkers.incrementAndGet();
       startWorker();
     }
   }
@@ -152,6 +166,7 @@ final class Completions {
       if (count > 0) {
         window.recordRunTime(ticker.nowNanos() - startNanos, count);
       }
+      allWorkers.decrementAndGet();
       workers.decrementAndGet();
       availableWorkers.decrementAndGet();
       window.close();

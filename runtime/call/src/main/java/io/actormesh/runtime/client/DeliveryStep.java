@@ -1,7 +1,6 @@
 package io.actormesh.runtime.client;
 
 import io.actormesh.runtime.call.AmbientContext;
-import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.replay.DeliveryScope;
 import io.actormesh.runtime.replay.MessageFingerprint;
 import org.jetbrains.annotations.ApiStatus;
@@ -29,8 +28,13 @@ public record DeliveryStep(
 
   /** Returns the delivery to which a call on this thread would belong, or null. */
   public static @Nullable DeliveryScope scopeOf(ServiceClient<?> client) {
-    CallContext parent =
-        client instanceof RoutedClient<?> routed ? routed.defaults().context() : null;
-    return DeliveryScope.forCallFrom(parent == null ? AmbientContext.current() : parent);
+    RequestBinding binding =
+        client instanceof RoutedClient<?> routed
+            ? routed.defaults().binding()
+            : RequestBinding.INTERNAL;
+    return binding.isNone()
+        ? null
+        : DeliveryScope.forCallFrom(
+            binding.request() == null ? AmbientContext.current() : binding.parent());
   }
 }

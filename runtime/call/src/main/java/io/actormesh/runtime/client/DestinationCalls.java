@@ -43,7 +43,7 @@ public abstract class DestinationCalls<M, R> {
   private final ExternalDestination destination;
   private final ClientEnvironment environment;
   private final CallPath path;
-  private final Completions completions;
+  private final CallbackLanes lanes;
   private final CallSettingsResolver resolver;
   private final ServiceBulkhead bulkhead;
   private final RemoteAdmissionLevel overload = new RemoteAdmissionLevel();
@@ -53,7 +53,7 @@ public abstract class DestinationCalls<M, R> {
     this.destination = destination;
     this.environment = clients.environment;
     this.path = clients.path;
-    this.completions = clients.completions;
+    this.lanes = clients.lanes;
     this.resolver = new CallSettingsResolver(environment);
     ClientEnvironment.Node node = environment.node();
     Supplier<ServicePolicy.Throttle> throttle = () -> destination.policy().current().throttle();
@@ -108,20 +108,22 @@ public abstract class DestinationCalls<M, R> {
       String operation,
       boolean idempotent,
       CallOptions options,
-      @Nullable String owner) {
+      @Nullable String owner,
+      RequestBinding binding) {
+    binding.require(owner, service());
     destination.discovery().markUsed();
     ServicePolicy service = policy();
     OperationPolicy policy = operationPolicy(service, operation, idempotent);
-    CallDefaults defaults =
-        owner == null ? CallDefaults.DEFAULT : CallDefaults.DEFAULT.withOwner(owner);
-    MeshFuture<R> future = new MeshFuture<>(completions.executor());
+    CallDefaults defaults = CallDefaults.of(owner, binding);
+    Completions completions = lanes.of(defaults);
+    MeshFuture<R> future = new MeshFuture<>(completions.executor(), defaults.continuation());
     Call<M> call =
         new Call<>(
             path,
             target(operation),
             message,
             resolver.resolve(service, policy, defaults, options),
-            (completed, outcome) -> onCompleted(completed, outcome, options, future));
+            (completed, outcome) -> onCompleted(completed, outcome, options, future, completions));
     Priority rulePriority = service.traffic().priority(call);
     if (rulePriority != null) {
       call.priority = rulePriority;
@@ -151,7 +153,11 @@ public abstract class DestinationCalls<M, R> {
   }
 
   private void onCompleted(
-      Call<M> call, Outcome outcome, CallOptions options, MeshFuture<R> future) {
+      Call<M> call,
+      Outcome outcome,
+      CallOptions options,
+      MeshFuture<R> future,
+      Completions completions) {
     CallReport report = options.report();
     if (report != null) {
       call.report(report);

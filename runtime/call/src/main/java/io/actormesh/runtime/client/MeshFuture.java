@@ -1,11 +1,15 @@
 package io.actormesh.runtime.client;
 
 import io.actormesh.runtime.SuppressForbidden;
+import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.context.Continuation;
+import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.link.InlineLane;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -20,9 +24,10 @@ import org.jspecify.annotations.Nullable;
  * thread for each task on a machine with two cores. If a thread waits in {@link #join} or {@link
  * #get} and the future has no callback, the waiting thread may complete the future itself.
  *
- * <p>Each callback, on any executor, runs in the context of the request whose code added it. Calls
- * that it makes inherit that request's identity, trace, priority and request ID, and also its
- * deadline for as long as its caller waits.
+ * <p>Each callback, on any executor, has the MDC and the span of the request whose code added it,
+ * or of the request to which that code has bound the call. With {@code context = ambient}, its
+ * unbound calls also inherit that request. A thread that waits for the future runs none of its
+ * callbacks.
  *
  * @param <T> the type of the reply
  */
@@ -31,15 +36,32 @@ public final class MeshFuture<T> extends ScopedFuture<T> {
   private final Executor executor;
   private volatile @Nullable Runnable cancelAction;
 
+  private final Continuation continuation;
+
   /**
-   * The handoff to the first thread that waits for this future. That thread runs the handoff's
-   * value, which is either the completion of this future or an empty task.
+   * The handoffs to the threads that wait for this future. Each thread runs its handoff's value,
+   * which is either the completion of this future or an empty task.
    */
-  private volatile @Nullable CompletableFuture<Runnable> waiter;
+  private volatile @Nullable Set<CompletableFuture<Runnable>> waiters;
+
+  private volatile boolean hasCallbacks;
+
+  /** A future in whose {@code join} no fork-join worker runs the queued tasks of its pool. */
+  private static final class Handoff extends CompletableFuture<Runnable> {
+    @Override
+    public Executor defaultExecutor() {
+      return Runnable::run;
+    }
+  }
 
   /** Creates a future whose asynchronous methods run on the given executor by default. */
   MeshFuture(Executor executor) {
+    this(executor, Continuation.AMBIENT);
+  }
+
+  MeshFuture(Executor executor, Continuation continuation) {
     this.executor = executor;
+    this.continuation = continuation;
   }
 
   /** Sets the action to run when this future is canceled. */
@@ -50,22 +72,49 @@ public final class MeshFuture<T> extends ScopedFuture<T> {
   /**
    * Passes the task that completes this future to a waiting thread, which saves the wake-up of a
    * callback thread. The current thread never runs the task, because a callback can be added at any
-   * time. Such a late callback runs on the waiting thread, which {@code CompletableFuture} permits.
+   * time.
    *
    * @return false if no thread waits or the future has callbacks, so the caller must run the task
    *     elsewhere
    */
   boolean tryHandOff(Runnable completion) {
-    CompletableFuture<Runnable> handoff = waiter;
-    // The handoff itself is one dependent.
-    return handoff != null && getNumberOfDependents() == 1 && handoff.complete(completion);
+    Set<CompletableFuture<Runnable>> all = waiters;
+    return all != null
+        && all.size() == 1
+        && isOnlyAwaited()
+        && all.stream().anyMatch(handoff -> handoff.complete(() -> completeOnWaiter(completion)));
+  }
+
+  private boolean isOnlyAwaited() {
+    // The wake-up of the waiting threads is one dependent.
+    return !hasCallbacks && getNumberOfDependents() == 1;
+  }
+
+  /** Completes this future, unless it has gained a callback since the handoff. */
+  private synchronized void completeOnWaiter(Runnable completion) {
+    if (isOnlyAwaited()) {
+      completion.run();
+    } else {
+      executor.execute(completion);
+    }
+  }
+
+  @Override
+  WorkScope scopeOfCallback() {
+    hasCallbacks = true;
+    if (waiters == null) {
+      return continuation.capture();
+    }
+    // A waiting thread that has missed the flag completes this future before the callback is added.
+    synchronized (this) {
+      return continuation.capture();
+    }
   }
 
   @Override
   @SuppressForbidden("the application has chosen to block")
   public T join() {
-    CompletableFuture<Runnable> handoff = startWaiting();
-    if (handoff != null) {
+    for (CompletableFuture<Runnable> handoff; (handoff = startWaiting()) != null; ) {
       handoff.join().run();
     }
     return super.join();
@@ -74,8 +123,7 @@ public final class MeshFuture<T> extends ScopedFuture<T> {
   @Override
   @SuppressForbidden("the application has chosen to block")
   public T get() throws InterruptedException, ExecutionException {
-    CompletableFuture<Runnable> handoff = startWaiting();
-    if (handoff != null) {
+    for (CompletableFuture<Runnable> handoff; (handoff = startWaiting()) != null; ) {
       try {
         handoff.get();
       } finally {
@@ -88,40 +136,69 @@ public final class MeshFuture<T> extends ScopedFuture<T> {
   @Override
   public T get(long timeout, TimeUnit unit)
       throws InterruptedException, ExecutionException, TimeoutException {
-    CompletableFuture<Runnable> handoff = startWaiting();
-    if (handoff == null) {
-      return super.get(timeout, unit);
-    }
-    try {
-      handoff.get(timeout, unit);
-    } catch (TimeoutException timedOut) {
-      // The result may have arrived in the meantime. Otherwise the call below throws again.
-    } finally {
-      stopWaiting(handoff);
+    long startNanos = Ticker.system().nowNanos();
+    for (CompletableFuture<Runnable> handoff; (handoff = startWaiting()) != null; ) {
+      try {
+        handoff.get(
+            unit.toNanos(Math.max(0, timeout)) - (Ticker.system().nowNanos() - startNanos),
+            TimeUnit.NANOSECONDS);
+      } catch (TimeoutException timedOut) {
+        // The result may have arrived in the meantime. Otherwise the call below throws again.
+        break;
+      } finally {
+        stopWaiting(handoff);
+      }
     }
     return super.get(0, unit);
   }
 
+  @Override
+  public CompletableFuture<T> orTimeout(long timeout, TimeUnit unit) {
+    return after(timeout, unit, () -> completeExceptionally(new TimeoutException()));
+  }
+
+  @Override
+  public CompletableFuture<T> completeOnTimeout(T value, long timeout, TimeUnit unit) {
+    return after(timeout, unit, () -> complete(value));
+  }
+
+  /** Keeps the callbacks off the JDK's only timer thread, where one could delay all timeouts. */
+  @SuppressForbidden("the application has chosen the JDK's timer")
+  private CompletableFuture<T> after(long timeout, TimeUnit unit, Runnable completion) {
+    CompletableFuture<Runnable> timer = new CompletableFuture<>();
+    var unused =
+        timer
+            .completeOnTimeout(() -> executor.execute(completion), timeout, unit)
+            .thenAccept(Runnable::run);
+    whenDone(() -> timer.complete(() -> {}));
+    return this;
+  }
+
   /**
-   * Returns a new handoff for the current thread, or null if the thread must wait in the ordinary
-   * way. Only the future of a call has a cancel action and can receive a completion. A fork-join
-   * worker may run other tasks while it waits, which would delay the completion.
+   * Returns a new handoff for the current thread, or null if this future is done. The JDK would let
+   * a thread that waits for this future itself run the callbacks of other requests.
    */
   private @Nullable CompletableFuture<Runnable> startWaiting() {
-    if (!isDone()) {
-      InlineLane.beforeBlocking();
-    }
-    if (isDone()
-        || waiter != null
-        || cancelAction == null
-        || Thread.currentThread() instanceof ForkJoinWorkerThread) {
+    if (isDone()) {
       return null;
     }
-    CompletableFuture<Runnable> handoff = new CompletableFuture<>();
-    // This callback ends the wait if another thread completes or cancels the future.
-    var unused = handle((value, failure) -> handoff.complete(() -> {}));
-    waiter = handoff;
-    return handoff;
+    InlineLane.beforeBlocking();
+    CompletableFuture<Runnable> handoff = new Handoff();
+    Set<CompletableFuture<Runnable>> all;
+    boolean first;
+    synchronized (this) {
+      first = waiters == null;
+      if (waiters == null) {
+        waiters = ConcurrentHashMap.newKeySet();
+      }
+      all = waiters;
+      all.removeIf(CompletableFuture::isDone);
+      all.add(handoff);
+    }
+    if (first) {
+      whenDone(() -> all.forEach(each -> each.complete(() -> {})));
+    }
+    return isDone() ? null : handoff;
   }
 
   /** Closes the handoff, and runs a completion that raced with a timeout or an interrupt. */
@@ -148,6 +225,6 @@ public final class MeshFuture<T> extends ScopedFuture<T> {
 
   @Override
   public <U> CompletableFuture<U> newIncompleteFuture() {
-    return new MeshFuture<>(executor);
+    return new MeshFuture<>(executor, continuation);
   }
 }

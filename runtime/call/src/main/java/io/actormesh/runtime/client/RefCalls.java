@@ -70,14 +70,14 @@ final class RefCalls {
               FailureDetail.of(
                   FailureCode.UNKNOWN_OPERATION, service, "", String.valueOf(e.getMessage())));
       if (Shapes.referencesIn(message)
-          .noneMatch(ref -> tryFail(ReplyRecipient.of(ref), false, failure))) {
+          .noneMatch(ref -> tryFail(ReplyRecipient.of(ref, client.defaults()), false, failure))) {
         reportLost(service, message, e);
       }
       return;
     }
     ReplyRecipient replyTo = null;
     try {
-      replyTo = replyTo(operation, command);
+      replyTo = replyTo(client, operation, command);
       start(client, operation, command, replyTo);
     } catch (RuntimeException e) {
       countUnsent(client, operation.name(), FailureCode.INTERNAL);
@@ -96,11 +96,12 @@ final class RefCalls {
   }
 
   @SuppressWarnings("ReferenceEquality") // equals() would register a temporary reference.
-  private static <C> @Nullable ReplyRecipient replyTo(Operation<C> operation, C command) {
+  private static <C> @Nullable ReplyRecipient replyTo(
+      RoutedClient<C> client, Operation<C> operation, C command) {
     ActorRef<?> replyTo = operation.replyTo(command);
     return replyTo == null || replyTo == PlaceholderRef.INSTANCE
         ? null
-        : ReplyRecipient.of(replyTo.unsafeUpcast());
+        : ReplyRecipient.of(replyTo.unsafeUpcast(), client.defaults());
   }
 
   private void complete(

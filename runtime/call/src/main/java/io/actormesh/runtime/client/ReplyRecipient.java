@@ -14,8 +14,10 @@ import org.jspecify.annotations.Nullable;
 record ReplyRecipient(ActorRef<Object> ref, @Nullable WorkScope askingScope) {
 
   /** Returns the recipient for a reply reference. Must be called on the sending thread. */
-  static ReplyRecipient of(ActorRef<Object> ref) {
-    return new ReplyRecipient(ref, VirtualRef.isLocalAsk(ref) ? ScopedOutcome.askingScope() : null);
+  static ReplyRecipient of(ActorRef<Object> ref, CallDefaults defaults) {
+    return new ReplyRecipient(
+        ref,
+        VirtualRef.isLocalAsk(ref) ? ScopedOutcome.askingScope(defaults.continuation()) : null);
   }
 
   /** Sends an outcome. If the ask has timed out, the plain outcome goes to dead letters. */

@@ -47,8 +47,8 @@ public record RequestScope(
   }
 
   /** Runs a task with this scope and its call context set as current. */
-  public void run(Runnable task) {
-    WorkScope.handling(this, false).run(task);
+  public void run(Runnable task, boolean explicit) {
+    WorkScope.handling(this, null, explicit).run(task);
   }
 
   /**
@@ -58,7 +58,7 @@ public record RequestScope(
   public void replaceCurrent() {
     RequestScope current = of(AmbientContext.current());
     if (current != null && current.isSameRequest(context)) {
-      AmbientContext.replace(context, WorkScope.handling(this, false));
+      AmbientContext.replace(context, WorkScope.handling(this, null, false));
     }
   }
 

@@ -15,6 +15,7 @@ import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.Rejected;
 import io.actormesh.runtime.failure.Started;
 import io.actormesh.runtime.grpc.DeclaredErrors;
+import io.actormesh.runtime.link.Sampler;
 import io.actormesh.runtime.replay.DeliveryScope;
 import java.time.Duration;
 import java.util.concurrent.Executor;
@@ -34,7 +35,7 @@ final class RoutedClient<C> implements ServiceClient<C>, ConfiguredDeadlines {
 
   private final CallFactory<C> callFactory;
   private final CallPath path;
-  private final Completions completions;
+  private final CallbackLanes lanes;
   private final ClientRefs refs;
   private final CallDefaults defaults;
   private final boolean inline;
@@ -45,13 +46,13 @@ final class RoutedClient<C> implements ServiceClient<C>, ConfiguredDeadlines {
   RoutedClient(
       CallFactory<C> callFactory,
       CallPath path,
-      Completions completions,
+      CallbackLanes lanes,
       ClientRefs refs,
       CallDefaults defaults,
       boolean inline) {
     this.callFactory = callFactory;
     this.path = path;
-    this.completions = completions;
+    this.lanes = lanes;
     this.refs = refs;
     this.defaults = defaults;
     this.inline = inline;
@@ -168,15 +169,16 @@ final class RoutedClient<C> implements ServiceClient<C>, ConfiguredDeadlines {
 
   @Override
   public ServiceClient<C> onBehalfOf(ActorRef<?> replyTo) {
-    return callFactory
-        .contextOf(replyTo)
-        .<ServiceClient<C>>map(context -> with(defaults.onBehalfOf(context)))
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "replyTo: "
-                        + replyTo
-                        + " (expected: the reply ref of a call received through this mesh)"));
+    return forRequest(MeshRequest.of(replyTo));
+  }
+
+  @Override
+  public ServiceClient<C> forRequest(MeshRequest request) {
+    return with(
+        defaults.withBinding(
+            defaults
+                .binding()
+                .to(requireNonNull(request, "request").orAssumed(callFactory::contextOf))));
   }
 
   @Override
@@ -186,7 +188,7 @@ final class RoutedClient<C> implements ServiceClient<C>, ConfiguredDeadlines {
 
   @Override
   public RoutedClient<C> inline() {
-    return new RoutedClient<>(callFactory, path, completions, refs, defaults, true);
+    return new RoutedClient<>(callFactory, path, lanes, refs, defaults, true);
   }
 
   @Override
@@ -230,19 +232,21 @@ final class RoutedClient<C> implements ServiceClient<C>, ConfiguredDeadlines {
   }
 
   RoutedClient<C> with(CallDefaults newDefaults) {
-    return new RoutedClient<>(callFactory, path, completions, refs, newDefaults, inline);
+    return new RoutedClient<>(callFactory, path, lanes, refs, newDefaults, inline);
   }
 
   private MeshFuture<Object> start(
       Operation<C> operation, C message, CallOptions options, boolean asStatus) {
-    MeshFuture<Object> future = new MeshFuture<>(completions.executor());
+    Completions completions = lanes.of(defaults);
+    MeshFuture<Object> future = new MeshFuture<>(completions.executor(), defaults.continuation());
     CallReport report = options.report();
     CallCompletionListener<C> listener =
         (call, outcome) -> {
           if (report != null) {
             call.report(report);
           }
-          complete(call, future, outcome, inline || options.inline(), asStatus);
+          complete(
+              call, future, outcome, completions, options.inline() || completesInline(), asStatus);
         };
     // The ingress checks each element as it decodes it.
     C checked =
@@ -257,9 +261,10 @@ final class RoutedClient<C> implements ServiceClient<C>, ConfiguredDeadlines {
 
   /** Captures the current call context, and sends a message when its turn in the buffer comes. */
   MeshFuture<Object> enqueue(Operation<C> operation, C message, TellBuffer buffer) {
-    MeshFuture<Object> future = new MeshFuture<>(completions.executor());
+    Completions completions = lanes.of(defaults);
+    MeshFuture<Object> future = new MeshFuture<>(completions.executor(), defaults.continuation());
     CallCompletionListener<C> listener =
-        (call, outcome) -> complete(call, future, outcome, true, false);
+        (call, outcome) -> complete(call, future, outcome, completions, true, false);
     C checked = callFactory.validation.withCheckedElements(operation, message);
     Call<C> call = prepare(operation, checked, CallOptions.DEFAULT, listener);
     new RefMessage<>(call, checked, defaults, listener).submit(buffer);
@@ -268,6 +273,7 @@ final class RoutedClient<C> implements ServiceClient<C>, ConfiguredDeadlines {
 
   private Call<C> prepare(
       Operation<C> operation, C message, CallOptions options, CallCompletionListener<C> listener) {
+    defaults.binding().require(defaults.owner(), contract().name());
     Call<C> call = callFactory.call(path, operation, message, defaults, options, listener);
     call.invalid = callFactory.validation.validate(call);
     if (call.invalid == null) {
@@ -276,10 +282,16 @@ final class RoutedClient<C> implements ServiceClient<C>, ConfiguredDeadlines {
     return call;
   }
 
+  /** Keeps the application's callbacks off the thread that would have to notice if they block. */
+  private boolean completesInline() {
+    return inline && !Sampler.isCurrentThread();
+  }
+
   private void complete(
       Call<C> call,
       MeshFuture<Object> future,
       Outcome outcome,
+      Completions completions,
       boolean completeInline,
       boolean asStatus) {
     Runnable completion = () -> completeWithoutContext(call, future, outcome, asStatus);

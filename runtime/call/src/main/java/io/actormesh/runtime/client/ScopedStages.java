@@ -1,9 +1,14 @@
 package io.actormesh.runtime.client;
 
 import io.actormesh.runtime.context.WorkScope;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Adds context propagation to the results of operations that are not calls, such as view queries.
@@ -12,21 +17,64 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public final class ScopedStages {
-  private ScopedStages() {}
+  private final CallbackLanes lanes;
+  private final CallDefaults defaults;
+
+  ScopedStages(CallbackLanes lanes, CallDefaults defaults) {
+    this.lanes = lanes;
+    this.defaults = defaults;
+  }
 
   /**
-   * Returns a future with the stage's outcome, whose callbacks run as a {@link MeshFuture}'s do.
+   * Returns a client whose stages complete on the caller's callback threads, instead of on those of
+   * the database or of Pekko. The same applies to the clients that are derived from it.
    */
+  @SuppressWarnings("unchecked") // T is the interface with its type arguments.
+  <T> T wrap(Class<?> type, T client) {
+    return (T)
+        Proxy.newProxyInstance(
+            type.getClassLoader(),
+            new Class<?>[] {type},
+            (proxy, method, arguments) ->
+                method.getName().equals("equals")
+                    ? proxy == arguments[0]
+                    : invoke(type, client, method, arguments));
+  }
+
+  private @Nullable Object invoke(Class<?> type, Object client, Method method, Object[] arguments)
+      throws Throwable {
+    Object result;
+    try {
+      result = method.invoke(client, arguments);
+    } catch (InvocationTargetException e) {
+      throw e.getTargetException();
+    }
+    if (result instanceof CompletionStage<?> stage) {
+      Completions lane = lanes.of(defaults);
+      return relay(
+          stage,
+          new MeshFuture<>(lane.executor(), defaults.continuation()),
+          stage.toCompletableFuture().isDone() ? Runnable::run : lane.others);
+    }
+    return type.isInstance(result) ? wrap(type, result) : result;
+  }
+
+  /** Returns a future with the stage's outcome, whose callbacks keep the request that adds them. */
   public static <T> CompletableFuture<T> of(CompletionStage<T> stage) {
-    MeshFuture<T> future = new MeshFuture<>(stage.toCompletableFuture().defaultExecutor());
+    return relay(stage, new MeshFuture<>(Runnable::run), Runnable::run);
+  }
+
+  private static <T> CompletableFuture<T> relay(
+      CompletionStage<T> stage, MeshFuture<T> future, Executor executor) {
     var unused =
-        stage.handle(
+        stage.handleAsync(
             (value, failure) ->
                 WorkScope.NONE.call(
                     () ->
                         failure == null
                             ? future.complete(value)
-                            : future.completeExceptionally(failure)));
+                            : future.completeExceptionally(failure)),
+            executor);
     return future;
   }
 }

@@ -17,11 +17,11 @@ import org.apache.pekko.pattern.StatusReply;
  * io.actormesh.runtime.failure.MeshFailure} no later than 20 ms after the call's deadline. Futures
  * complete on the mesh's executor. Canceling a future cancels the call.
  *
- * <p>Calls inherit the identity, trace, priority, request ID and deadline of the request for which
- * they are made. That context follows the request from its handler into the callbacks of the mesh's
- * futures and into the results of {@code pipeToSelf} and {@code context.ask}. The deadline applies
- * only while the request's caller waits. Where the request is unknown, such as in an unstashed
- * message or on the application's own thread, use {@link #onBehalfOf}.
+ * <p>Bind the client to the request for which it calls, with {@link #onBehalfOf} or {@link
+ * #forRequest}, or to none with {@link #asService}. With {@code context = explicit}, a call through
+ * an unbound client throws an {@link IllegalStateException}. With {@code context = ambient}, it
+ * inherits the request of its thread. That is a heuristic, which selects another user in work that
+ * the application defers or shares.
  *
  * @param <C> the protocol of the service
  */
@@ -154,11 +154,29 @@ public interface ServiceClient<C> {
 
   /**
    * Returns a client whose calls are made on behalf of the call to which {@code replyTo} belongs.
-   * The calls inherit that call's context, and keep its deadline even after the reply. This method
-   * is needed only where the mesh cannot determine the request: in an unstashed message, and on the
-   * application's own threads and futures.
+   * The calls inherit that call's context, and keep its deadline even after the reply. It is short
+   * for {@code forRequest(MeshRequest.of(replyTo))}.
    */
   ServiceClient<C> onBehalfOf(ActorRef<?> replyTo);
+
+  /**
+   * Returns a client whose calls are made for a request, on any thread. It is cheap to create.
+   *
+   * @throws IllegalArgumentException if this process has not received the request
+   */
+  default ServiceClient<C> forRequest(MeshRequest request) {
+    throw new UnsupportedOperationException(
+        getClass().getName() + " does not implement forRequest");
+  }
+
+  /**
+   * Returns a client whose calls belong to no request, such as those of a timer or a shared cache.
+   * They have no identity or baggage, and their own deadline and priority. They continue the
+   * current trace.
+   */
+  default ServiceClient<C> asService() {
+    return forRequest(MeshRequest.none());
+  }
 
   /**
    * Returns a client for work that must outlive the call being handled, such as canceling a
@@ -179,8 +197,8 @@ public interface ServiceClient<C> {
 
   /**
    * Returns an actor reference that sends its messages through this client, for code that uses
-   * {@code tell}, {@code AskPattern} or {@code context.ask}. Each message inherits the call context
-   * of the sending thread.
+   * {@code tell}, {@code AskPattern} or {@code context.ask}. Each message has the request that a
+   * call through this client would have.
    *
    * <p>The messages of one sender reach an entity or a singleton in order. They wait on this node
    * in a buffer of 10,000 messages per target, also while the target is overloaded or moving. A

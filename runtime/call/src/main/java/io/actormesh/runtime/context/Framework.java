@@ -42,6 +42,12 @@ public abstract class Framework {
     return framework != null && framework.denies(error);
   }
 
+  /** Returns whether the framework authorizes method calls by the current thread's user. */
+  public static boolean hasMethodSecurity() {
+    Framework framework = installed;
+    return framework != null && framework.securesMethods();
+  }
+
   /** Returns the HTTP status that the framework's annotations give to a type of error. */
   public static OptionalInt annotatedStatus(Class<?> error) {
     Framework framework = installed;
@@ -58,6 +64,9 @@ public abstract class Framework {
    * @return the action that restores the previous user
    */
   protected abstract Runnable bind(@Nullable RequestOrigin origin);
+
+  /** Implements {@link #hasMethodSecurity}. */
+  protected abstract boolean securesMethods();
 
   /** Implements {@link #isDenial}. */
   protected abstract boolean denies(Throwable error);

@@ -44,7 +44,7 @@ public final class LostContexts {
           "A call from {} to {} has no identity, trace, request ID or deadline, because its request"
               + " is unknown. This happens in an unstashed message, in a message without a replyTo,"
               + " and on the application's own threads and futures. Use client.onBehalfOf(replyTo),"
-              + " or client.detached(timeout) if the call belongs to no request. This warning is"
+              + " or client.asService() if the call belongs to no request. This warning is"
               + " logged once.",
           service,
           target);

@@ -6,6 +6,7 @@ import io.actormesh.runtime.call.InheritedValues;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.call.TraceContext;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,5 +40,13 @@ public record OutsideRequest(CallContext context, @Nullable Object authenticatio
   /** Returns whether a context belongs to such a request. */
   public static boolean isOutside(CallContext context) {
     return context.service().isEmpty() && context.caller().isEmpty();
+  }
+
+  /** Compares values, because the framework creates a new context for each call. */
+  @Override
+  public boolean isSameRequest(RequestOrigin other) {
+    return other instanceof OutsideRequest
+        && Objects.equals(context.identity(), other.context().identity())
+        && context.inherited().equals(other.context().inherited());
   }
 }

@@ -8,6 +8,11 @@ import org.jspecify.annotations.Nullable;
 public interface RequestOrigin {
   CallContext context();
 
+  @SuppressWarnings("ReferenceEquality") // An equal context may belong to another request.
+  default boolean isSameRequest(RequestOrigin other) {
+    return context() == other.context();
+  }
+
   /**
    * Returns whether the caller is known to be still waiting, so that its deadline still applies.
    */

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Inspects the stack of the current thread within its innermost {@link WorkScope}, which takes a
  * few microseconds. Neither Pekko nor the JDK has a hook for the events that it detects, so it
- * relies on the names of their classes and methods. {@code ContextPropagationTest} fails if those
- * change.
+ * relies on the names of their classes and methods. {@link StackAssumptions} verifies them at
+ * startup.
  */
 final class ScopeStack {
   private static final StackWalker STACK =
@@ -52,7 +52,14 @@ final class ScopeStack {
     }
   }
 
+  private static volatile boolean distrusted;
+
   private ScopeStack() {}
+
+  /** Makes all work count as that of another request, which disables inheritance. */
+  static void distrust() {
+    distrusted = true;
+  }
 
   private static Kind classify(Class<?> type) {
     String name = type.getName();
@@ -90,6 +97,9 @@ final class ScopeStack {
    * was added to a future before that future completed. Each may belong to another request.
    */
   static boolean runsOtherWork() {
+    if (distrusted) {
+      return true;
+    }
     return mayRunOtherWork()
         && anyFrame(
             frame ->
@@ -107,8 +117,8 @@ final class ScopeStack {
    * itself. The callbacks that Pekko or an executor runs belong to the current request.
    */
   static boolean runsCallbackOfApplication() {
-    if (!mayRunOtherWork()) {
-      return false;
+    if (distrusted || !mayRunOtherWork()) {
+      return distrusted;
     }
     List<StackFrame> frames = STACK.walk(all -> inScope(all).toList());
     for (int i = 1; i < frames.size(); i++) {

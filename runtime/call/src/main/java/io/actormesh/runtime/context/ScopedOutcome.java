@@ -30,13 +30,16 @@ public final class ScopedOutcome extends RuntimeException {
    * Returns the scope of the current request if the thread is in the {@code context.ask} of a
    * service's actor, or else null.
    */
-  public static @Nullable WorkScope askingScope() {
+  public static @Nullable WorkScope askingScope(Continuation continuation) {
     WorkScope scope = WorkScope.current();
-    if (scope == null || scope.origin() == null || !ScopeStack.isInContextAsk()) {
+    if (scope == null
+        || scope.origin() == null
+        || scope.isExplicit()
+        || !ScopeStack.isInContextAsk()) {
       return null;
     }
     WorkScope captured = WorkScope.captureVerified();
-    return captured.origin() == null ? null : captured;
+    return captured.origin() == null ? null : continuation.redirect(captured);
   }
 
   public WorkScope scope() {

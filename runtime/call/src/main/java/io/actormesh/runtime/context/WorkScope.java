@@ -1,8 +1,11 @@
 package io.actormesh.runtime.context;
 
+import static java.util.Objects.requireNonNull;
+
 import io.actormesh.runtime.call.AmbientContext;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.tracing.MeshSpan;
+import io.actormesh.runtime.tracing.TracingAgent;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -11,19 +14,39 @@ import org.jspecify.annotations.Nullable;
  * as a callback or the handler of a piped result. A scope is immutable, and may run on any thread.
  *
  * <p>Code in a scope can run the work of other requests, by unstashing their messages or by
- * completing their futures. That work sees no context rather than the wrong one.
+ * completing their futures. An ambient scope hides its context from the work that it recognizes on
+ * the stack. An explicit scope always hides it.
  */
 public final class WorkScope implements AmbientContext.Guard {
   /** The scope of work that belongs to no request. */
-  public static final WorkScope NONE = new WorkScope(null, null, false, false, true);
+  public static final WorkScope NONE =
+      new WorkScope(null, null, false, Inheritance.VERIFIED, true, null);
 
   /** The distance of a deadline that no longer applies, about 70 years. */
   static final long NO_DEADLINE_NANOS = Long.MAX_VALUE / 4;
 
+  /** What the code in a scope inherits, besides the MDC and the span. */
+  private enum Inheritance {
+    /** The context, unless the stack shows work that may belong to another request. */
+    VERIFIED,
+    /** The same, but the tasks of a route's executor count as callbacks of its request. */
+    TRUSTING,
+    FRAMEWORK_USER,
+    NONE;
+
+    static Inheritance of(boolean explicit) {
+      return explicit ? NONE : VERIFIED;
+    }
+  }
+
   private final @Nullable RequestOrigin origin;
   private final @Nullable String service;
   private final boolean continuation;
-  private final boolean mayRunOthers;
+  private final Inheritance inheritance;
+
+  /** The message of the request if this is the scope of its handler, or else null. */
+  private final @Nullable Object message;
+
   private final boolean logsRequest;
   private final AmbientContext.Frame frame;
 
@@ -31,12 +54,14 @@ public final class WorkScope implements AmbientContext.Guard {
       @Nullable RequestOrigin origin,
       @Nullable String service,
       boolean continuation,
-      boolean mayRunOthers,
-      boolean logsRequest) {
+      Inheritance inheritance,
+      boolean logsRequest,
+      @Nullable Object message) {
     this.origin = origin;
     this.service = service;
     this.continuation = continuation;
-    this.mayRunOthers = mayRunOthers;
+    this.inheritance = inheritance;
+    this.message = message;
     this.logsRequest = logsRequest;
     CallContext context = origin == null ? null : origin.context();
     // The framework owns the MDC of its threads, on which a callback may run.
@@ -46,24 +71,26 @@ public final class WorkScope implements AmbientContext.Guard {
             context, this, logged == null || logsRequest ? logged : anonymous(logged));
   }
 
-  /**
-   * Returns the scope of a request's own handler.
-   *
-   * @param mayRunOthers whether any callback on the stack may belong to another request. It is
-   *     false for the executor of a route, whose tasks are callbacks of its request
-   */
-  public static WorkScope handling(RequestOrigin origin, boolean mayRunOthers) {
-    return new WorkScope(origin, null, false, mayRunOthers, true);
+  /** Returns the scope of a request's own handler, whose message is null for a route. */
+  public static WorkScope handling(
+      RequestOrigin origin, @Nullable Object message, boolean explicit) {
+    Inheritance ambient = message == null ? Inheritance.TRUSTING : Inheritance.VERIFIED;
+    return new WorkScope(origin, null, false, explicit ? Inheritance.NONE : ambient, true, message);
   }
 
   /** Returns the scope of work that continues a request after its handler has returned. */
-  public static WorkScope continuing(RequestOrigin origin) {
-    return new WorkScope(origin, null, true, true, true);
+  public static WorkScope continuing(RequestOrigin origin, boolean explicit) {
+    return new WorkScope(origin, null, true, Inheritance.of(explicit), true, null);
   }
 
   /** Returns the scope of a message to a service's actor whose request is unknown. */
-  public static WorkScope unknown(String service) {
-    return new WorkScope(null, service, false, false, true);
+  public static WorkScope unknown(String service, boolean explicit) {
+    return new WorkScope(null, service, false, Inheritance.of(explicit), true, null);
+  }
+
+  /** Returns an explicit scope in which the request's user is the framework's user. */
+  public static WorkScope runningAs(@Nullable RequestOrigin origin) {
+    return new WorkScope(origin, null, true, Inheritance.FRAMEWORK_USER, true, null);
   }
 
   /**
@@ -71,32 +98,58 @@ public final class WorkScope implements AmbientContext.Guard {
    * the MDC cannot be hidden from a message that the actor unstashes.
    */
   public WorkScope withoutRequestInLogs() {
-    return new WorkScope(origin, service, continuation, mayRunOthers, false);
+    return new WorkScope(origin, service, continuation, inheritance, false, message);
   }
 
-  /** Returns the scope in which later work continues the current thread's request. */
-  public static WorkScope capture() {
-    return capture(false);
+  /**
+   * Returns the scope in which later work continues the current thread's request.
+   *
+   * @param explicit the mode for a thread that is in no scope of a request or a service
+   */
+  public static WorkScope capture(boolean explicit) {
+    return capture(false, explicit);
   }
 
   /** Returns the result of {@link #capture}, but distrusts every callback even in a route. */
   public static WorkScope captureVerified() {
-    return capture(true);
+    return capture(true, false);
   }
 
-  private static WorkScope capture(boolean verify) {
+  private static WorkScope capture(boolean verify, boolean explicit) {
     CallContext context = AmbientContext.unguarded();
+    WorkScope scope = current();
     if (context == null) {
       OutsideRequest request = verify ? null : Framework.outsideRequest();
-      return request == null ? NONE : continuing(request);
+      if (request != null) {
+        return continuing(request, explicit);
+      }
+      return scope != null && scope.isExplicit() && scope.origin == null ? scope : NONE;
     }
-    if (!(AmbientContext.guard() instanceof WorkScope scope && scope.owns(context))) {
-      return verify ? NONE : continuing(() -> context);
+    if (scope == null || !scope.owns(context)) {
+      return verify ? NONE : continuing(() -> context, explicit);
     }
-    if (scope.origin == null || (verify ? ScopeStack.runsOtherWork() : scope.runsOtherWork())) {
-      return unknown(context.service());
+    if (!scope.isExplicit() && (verify ? ScopeStack.runsOtherWork() : scope.runsOtherWork())) {
+      return unknown(context.service(), false);
     }
-    return scope.continuation && scope.logsRequest ? scope : continuing(scope.origin);
+    return scope.continuation && scope.logsRequest && !scope.grantsUser()
+        ? scope
+        : continuing(requireNonNull(scope.origin), scope.isExplicit());
+  }
+
+  /** Returns whether only bindings count, so that this scope serves only for logs and traces. */
+  public boolean isExplicit() {
+    return inheritance == Inheritance.NONE || grantsUser();
+  }
+
+  /** Returns whether the application has chosen this scope's user for its framework. */
+  public boolean grantsUser() {
+    return inheritance == Inheritance.FRAMEWORK_USER;
+  }
+
+  /** Returns the request if this is the scope of the given message's handler, or else null. */
+  @SuppressWarnings("ReferenceEquality") // An equal message may belong to another request.
+  public @Nullable RequestOrigin originOf(Object handled) {
+    return handled == message ? origin : null;
   }
 
   /** Returns the innermost scope of the current thread, or null if there is none. */
@@ -117,10 +170,17 @@ public final class WorkScope implements AmbientContext.Guard {
   /** Runs a task with this scope's context, user, MDC entries and span, and returns its result. */
   public <R extends @Nullable Object> R call(Supplier<R> task) {
     Framework framework = Framework.installed();
-    Runnable unbind = framework == null ? null : framework.bind(origin);
+    Runnable unbind =
+        framework == null ? null : framework.bind(inheritance == Inheritance.NONE ? null : origin);
     AmbientContext.Frame outer = AmbientContext.swap(frame);
     try {
       MeshSpan span = origin == null || !logsRequest ? null : origin.span();
+      if (span == null && TracingAgent.isActive() && service == null) {
+        // The agent's context follows mailboxes and workers, which serve many requests.
+        return TracingAgent.runIn(
+            origin == null || !logsRequest ? null : origin.context().trace(),
+            () -> ScopeStack.enter(task));
+      }
       return span == null ? ScopeStack.enter(task) : span.runInScope(() -> ScopeStack.enter(task));
     } finally {
       var unused = AmbientContext.swap(outer);
@@ -145,15 +205,26 @@ public final class WorkScope implements AmbientContext.Guard {
     if (origin == null || !owns(context)) {
       return context;
     }
-    if (runsOtherWork()) {
+    if (isExplicit() || runsOtherWork()) {
       return null;
     }
     boolean applies = !origin.isAnswered() && (!continuation || origin.isAwaited());
     return applies ? context : withoutDeadline(context);
   }
 
+  @Override
+  public void beforeApplicationReads() {
+    if (isExplicit()) {
+      throw new IllegalStateException(
+          "CallContext.current() is not available with context = explicit, because the thread may be"
+              + " working for another request. Write MeshRequest.of(replyTo).context(). See docs/reference/request-context.md");
+    }
+  }
+
   private boolean runsOtherWork() {
-    return mayRunOthers ? ScopeStack.runsOtherWork() : ScopeStack.runsCallbackOfApplication();
+    return inheritance == Inheritance.VERIFIED
+        ? ScopeStack.runsOtherWork()
+        : ScopeStack.runsCallbackOfApplication();
   }
 
   /** Returns whether a context is this scope's, and not one that was entered within it. */
@@ -162,7 +233,8 @@ public final class WorkScope implements AmbientContext.Guard {
     return origin != null && origin.context() == context;
   }
 
-  private static CallContext withoutDeadline(CallContext call) {
+  /** Returns a copy of a context whose deadline is in the distant future. */
+  public static CallContext withoutDeadline(CallContext call) {
     return new CallContext(
         call.service(),
         call.operation(),

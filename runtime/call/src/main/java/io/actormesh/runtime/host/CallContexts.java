@@ -1,6 +1,7 @@
 package io.actormesh.runtime.host;
 
 import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.context.StubbedRequests;
 import io.actormesh.runtime.host.instance.ReplyRef;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -18,6 +19,6 @@ public final class CallContexts {
   public static Optional<CallContext> of(ActorRef<?> replyTo) {
     return ReplyRef.toClassic(replyTo) instanceof ReplyRef ref
         ? Optional.of(ref.context())
-        : Optional.empty();
+        : StubbedRequests.contextOf(replyTo);
   }
 }

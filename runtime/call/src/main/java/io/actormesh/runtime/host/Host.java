@@ -6,6 +6,7 @@ import io.actormesh.runtime.call.OverloadPropagation;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.codec.Codecs;
 import io.actormesh.runtime.codec.PayloadCodec;
+import io.actormesh.runtime.config.ContextModes;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.host.actor.InstanceBehaviors;
@@ -233,7 +234,14 @@ public final class Host implements InboundHandler, AutoCloseable {
     ServiceLifecycle lifecycle = new ServiceLifecycle(contract.name(), instances);
     ServiceContext context =
         new ServiceContext(
-            contract.name(), contract.schema(), policy, environment, lifecycle, leaseCheck, keyed);
+            contract.name(),
+            contract.schema(),
+            policy,
+            environment,
+            lifecycle,
+            leaseCheck,
+            keyed,
+            ContextModes.of(environment.system().settings().config()).isExplicit(contract.name()));
     ServedService<C> served = new ServedService<>(contract, context, instances);
     if (services.putIfAbsent(contract.name(), served) != null) {
       return CompletableFuture.failedStage(
@@ -361,6 +369,13 @@ public final class Host implements InboundHandler, AutoCloseable {
   public boolean isServing(String service) {
     ServedService<?> served = services.get(service);
     return served != null && served.instances().stream().anyMatch(Instance::hasRunningCalls);
+  }
+
+  /** Returns a warning for each service in which work for one user has answered another. */
+  public List<String> crossedUsers() {
+    return services.values().stream()
+        .flatMap(served -> served.context().crossedUsers().warning().stream())
+        .toList();
   }
 
   /** Returns the status of every hosted service, sorted by service name. */

@@ -31,7 +31,7 @@ class CompletionsTest {
 
   private final ExecutorService pool = Executors.newCachedThreadPool();
   private final Completions completions =
-      new Completions(pool, pool, MAX_CONCURRENCY, System::nanoTime);
+      new Completions(pool, pool, MAX_CONCURRENCY, new AtomicInteger(), System::nanoTime);
 
   @AfterEach
   void close() {
@@ -86,7 +86,8 @@ class CompletionsTest {
   @Test
   void doesNotSubmitAnotherTaskWhileOneIsPending() {
     Queue<Runnable> tasks = new ArrayDeque<>();
-    Completions manualCompletions = new Completions(tasks::add, tasks::add, 4, System::nanoTime);
+    Completions manualCompletions =
+        new Completions(tasks::add, tasks::add, 4, new AtomicInteger(), System::nanoTime);
     AtomicInteger runCount = new AtomicInteger();
     for (int i = 0; i < 100; i++) {
       manualCompletions.add(runCount::incrementAndGet);
@@ -106,7 +107,7 @@ class CompletionsTest {
   @Test
   void burstOfRepliesUsesOneWorkerUnlessItsWindowTimesOut() throws Exception {
     BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
-    Completions batching = new Completions(tasks::add, tasks::add, 4, () -> 0);
+    Completions batching = new Completions(tasks::add, tasks::add, 4, new AtomicInteger(), () -> 0);
     batching.add(() -> {});
     tasks.remove().run();
     AtomicInteger runCount = new AtomicInteger();
@@ -145,7 +146,8 @@ class CompletionsTest {
   void anotherThreadEndsTheBurstOfABlockedLoop() throws Exception {
     BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
     AtomicLong now = new AtomicLong();
-    Completions batching = new Completions(tasks::add, tasks::add, 4, now::get);
+    Completions batching =
+        new Completions(tasks::add, tasks::add, 4, new AtomicInteger(), now::get);
     batching.add(() -> {});
     tasks.remove().run();
     CountDownLatch blocked = new CountDownLatch(1);
@@ -183,7 +185,8 @@ class CompletionsTest {
   @Test
   void throwingCallbackDoesNotAffectOthers() {
     Queue<Runnable> tasks = new ArrayDeque<>();
-    Completions manualCompletions = new Completions(tasks::add, tasks::add, 4, System::nanoTime);
+    Completions manualCompletions =
+        new Completions(tasks::add, tasks::add, 4, new AtomicInteger(), System::nanoTime);
     AtomicInteger runCount = new AtomicInteger();
     manualCompletions.add(
         () -> {
@@ -207,7 +210,7 @@ class CompletionsTest {
           throw new RejectedExecutionException("shut down");
         };
     AtomicInteger runCount = new AtomicInteger();
-    new Completions(rejectingExecutor, rejectingExecutor, 4, System::nanoTime)
+    new Completions(rejectingExecutor, rejectingExecutor, 4, new AtomicInteger(), System::nanoTime)
         .add(runCount::incrementAndGet);
     assertThat(runCount).hasValue(1);
   }

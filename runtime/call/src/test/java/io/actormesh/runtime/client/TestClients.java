@@ -150,7 +150,7 @@ public final class TestClients implements AutoCloseable {
                         UnpooledByteBufAllocator.DEFAULT,
                         Duration.ofSeconds(1)),
                     system.ignoreRef()),
-                new ClientEnvironment.Futures(Runnable::run, Runnable::run, 1),
+                new ClientEnvironment.Futures(() -> Runnable::run, Runnable::run, 1),
                 new ClientEnvironment.Observation(
                     metrics, replyTo -> Optional.empty(), overloadPropagation, tap, null)));
   }

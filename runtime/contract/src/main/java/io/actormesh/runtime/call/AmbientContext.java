@@ -20,6 +20,9 @@ public final class AmbientContext {
   public interface Guard {
     /** Returns the context that applies to the running code, or null if none does. */
     @Nullable CallContext check(CallContext context);
+
+    /** Throws if the application has declared that it does not rely on the thread. */
+    void beforeApplicationReads();
   }
 
   /**

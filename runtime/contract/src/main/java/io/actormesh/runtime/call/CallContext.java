@@ -113,9 +113,17 @@ public record CallContext(
    * stopped waiting, those continuations see a deadline in the distant future.
    *
    * <p>The result is empty where the call is unknown, such as in an unstashed message, and in tests
-   * that send messages directly to the actor. Use {@code CallContexts.of(replyTo)} there.
+   * that send messages directly to the actor. It is a heuristic, which returns another user's
+   * context in work that the application has deferred. Prefer {@code
+   * MeshRequest.of(replyTo).context()}.
+   *
+   * @throws IllegalStateException in a service or a route with {@code context = explicit}
    */
   public static Optional<CallContext> current() {
+    AmbientContext.Guard guard = AmbientContext.guard();
+    if (guard != null) {
+      guard.beforeApplicationReads();
+    }
     return Optional.ofNullable(AmbientContext.current());
   }
 

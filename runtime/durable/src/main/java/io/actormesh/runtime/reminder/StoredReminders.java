@@ -1,6 +1,5 @@
 package io.actormesh.runtime.reminder;
 
-import io.actormesh.runtime.client.ScopedStages;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.state.ReminderStore;
 import io.actormesh.runtime.state.ReminderStore.StoredReminder;
@@ -130,14 +129,13 @@ public final class StoredReminders<C> implements Reminders<C> {
   }
 
   private CompletionStage<Done> run(String key, Runnable task) {
-    return ScopedStages.of(
-        writes.submit(
-            service,
-            key,
-            () -> {
-              task.run();
-              return Done.getInstance();
-            }));
+    return writes.submit(
+        service,
+        key,
+        () -> {
+          task.run();
+          return Done.getInstance();
+        });
   }
 
   private static String requireName(String name) {

@@ -2,7 +2,6 @@ package io.actormesh.runtime.view;
 
 import static java.util.Objects.requireNonNull;
 
-import io.actormesh.runtime.client.ScopedStages;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -57,8 +56,8 @@ record LocalViewClient<R>(
   @Override
   public CompletionStage<ViewStatus> status() {
     ViewState state = newest().state();
-    return ScopedStages.of(
-        reads.run(state.table(), Duration.ZERO, elapsed -> Optional.of(state.refresh().status())));
+    return reads.run(
+        state.table(), Duration.ZERO, elapsed -> Optional.of(state.refresh().status()));
   }
 
   @Override
@@ -106,16 +105,15 @@ record LocalViewClient<R>(
             .map(AwaitedKey.Request::timeout)
             .max(Duration::compareTo)
             .orElse(Duration.ZERO);
-    return ScopedStages.of(
-        reads.run(
-            newest().state().table(),
-            maxWait,
-            elapsed -> {
-              ViewSource<?, R> source = readySource();
-              return keys.stream().allMatch(key -> key.isApplied(source.state(), elapsed))
-                  ? Optional.of(query.apply(source))
-                  : Optional.empty();
-            }));
+    return reads.run(
+        newest().state().table(),
+        maxWait,
+        elapsed -> {
+          ViewSource<?, R> source = readySource();
+          return keys.stream().allMatch(key -> key.isApplied(source.state(), elapsed))
+              ? Optional.of(query.apply(source))
+              : Optional.empty();
+        });
   }
 
   /**

@@ -1,10 +1,9 @@
 package io.actormesh.runtime.external;
 
-import io.actormesh.runtime.call.AmbientContext;
 import io.actormesh.runtime.call.Baggage;
-import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.client.CallOptions;
 import io.actormesh.runtime.client.DisabledClients;
+import io.actormesh.runtime.client.RequestBinding;
 import io.actormesh.runtime.config.ExternalSettings;
 import io.actormesh.runtime.external.call.ExternalCalls;
 import io.actormesh.runtime.external.call.ExternalRequest;
@@ -28,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * deadline of the call being served, and reports errors as mesh failures. Thread-safe.
  *
  * <pre>{@code
- * ExternalClient billing = node.external("billing");
+ * ExternalClient billing = clients.onBehalfOf(replyTo).external("billing");
  * billing.send("/invoices/7", HttpRequest.Builder::GET).thenApply(ExternalReply::text);
  * }</pre>
  *
@@ -56,7 +55,7 @@ public final class ExternalClient {
   private final ExternalSettings settings;
   private final ExternalCalls calls;
   private final @Nullable String owner;
-  private final @Nullable CallContext parent;
+  private final RequestBinding binding;
   private final boolean disabled;
   private final Executor callbacks;
   private final ActorSystem<?> system;
@@ -67,18 +66,18 @@ public final class ExternalClient {
       @Nullable String owner,
       Executor callbacks,
       ActorSystem<?> system) {
-    this(settings, calls, owner, null, false, callbacks, system);
+    this(settings, calls, owner, RequestBinding.INTERNAL, false, callbacks, system);
   }
 
   private ExternalClient(
       ExternalSettings settings,
       ExternalCalls calls,
       @Nullable String owner,
-      @Nullable CallContext parent,
+      RequestBinding binding,
       boolean disabled,
       Executor callbacks,
       ActorSystem<?> system) {
-    this.parent = parent;
+    this.binding = binding;
     this.disabled = disabled;
     this.system = system;
     this.settings = settings;
@@ -129,25 +128,17 @@ public final class ExternalClient {
     if (disabled) {
       return DisabledClients.failedCall();
     }
-    if (parent == null) {
-      return calls.send(request, options, owner);
-    }
-    CallContext previous = AmbientContext.enter(parent);
-    try {
-      return calls.send(request, options, owner);
-    } finally {
-      AmbientContext.leave(previous);
-    }
+    return calls.send(request, options, owner, binding);
   }
 
   /**
-   * Returns a client whose requests have the given parent, on whichever thread they are sent.
+   * Returns a client that finds the parent of its requests in the given way.
    *
    * @hidden
    */
   @ApiStatus.Internal
-  public ExternalClient withParent(CallContext context) {
-    return new ExternalClient(settings, calls, owner, context, disabled, callbacks, system);
+  public ExternalClient withBinding(RequestBinding newBinding) {
+    return new ExternalClient(settings, calls, owner, newBinding, disabled, callbacks, system);
   }
 
   /**
@@ -157,7 +148,7 @@ public final class ExternalClient {
    */
   @ApiStatus.Internal
   public ExternalClient disabled() {
-    return new ExternalClient(settings, calls, owner, parent, true, callbacks, system);
+    return new ExternalClient(settings, calls, owner, binding, true, callbacks, system);
   }
 
   /**

@@ -9,6 +9,7 @@ import io.actormesh.runtime.client.CallOptions;
 import io.actormesh.runtime.client.ConfiguredDeadlines;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.Operation;
+import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.grpc.GrpcHeaders;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.pekko.NotUsed;
@@ -34,16 +36,36 @@ import org.jspecify.annotations.Nullable;
 /** Turns the calls of a stub into calls to a service of the mesh. */
 final class ActorTransport<C> implements StubTransport {
 
+  /** The methods by contract, which are cached because each request binds its own channel. */
+  private static final ClassValue<Map<ServiceContract<?>, Map<String, ?>>> SCHEMAS =
+      new ClassValue<>() {
+        @Override
+        protected Map<ServiceContract<?>, Map<String, ?>> computeValue(Class<?> protocol) {
+          return new ConcurrentHashMap<>();
+        }
+      };
+
   private final ServiceClient<C> service;
   private final ActorSystem<?> system;
-  private final Map<String, MethodSchema<C>> methods = new HashMap<>();
+  private final Map<String, MethodSchema<C>> methods;
 
+  @SuppressWarnings("unchecked") // The methods are cached under their own contract.
   ActorTransport(ServiceClient<C> service, ActorSystem<?> system) {
     this.service = service;
     this.system = system;
-    ServiceSchema.of(ExposedService.of(service.contract()))
+    this.methods =
+        (Map<String, MethodSchema<C>>)
+            SCHEMAS
+                .get(service.contract().protocol())
+                .computeIfAbsent(service.contract(), ActorTransport::methodsOf);
+  }
+
+  private static <C> Map<String, MethodSchema<C>> methodsOf(ServiceContract<C> contract) {
+    Map<String, MethodSchema<C>> byPath = new HashMap<>();
+    ServiceSchema.of(ExposedService.of(contract))
         .methods()
-        .forEach(method -> methods.put(method.path(), method));
+        .forEach(method -> byPath.put(method.path(), method));
+    return byPath;
   }
 
   @Override

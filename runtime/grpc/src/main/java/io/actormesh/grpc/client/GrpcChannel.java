@@ -14,7 +14,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
  * is thread-safe and needs no shutdown.
  *
  * <pre>{@code
- * var rates = RatesGrpc.newFutureStub(GrpcChannel.of(clients.external("rates")));
+ * var rates = RatesGrpc.newFutureStub(GrpcChannel.of(clients.onBehalfOf(replyTo).external("rates")));
  * }</pre>
  */
 public final class GrpcChannel extends Channel {

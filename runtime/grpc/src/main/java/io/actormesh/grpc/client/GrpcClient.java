@@ -39,7 +39,7 @@ import org.reactivestreams.Subscriber;
  *
  * <pre>{@code
  * GrpcMethod<Rate> getRate = GrpcMethod.of("shop.v1.Rates/GetRate", Rate.parser()).idempotent();
- * GrpcClient rates = GrpcClient.of(clients.external("rates"));
+ * GrpcClient rates = GrpcClient.of(clients.onBehalfOf(replyTo).external("rates"));
  * CompletableFuture<Rate> rate = rates.call(getRate, request);
  * }</pre>
  *

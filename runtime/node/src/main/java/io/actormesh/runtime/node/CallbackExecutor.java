@@ -1,9 +1,8 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.runtime.host.dispatch.ServicePool;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.ForkJoinPool;
-import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -18,44 +17,38 @@ import java.util.concurrent.atomic.AtomicInteger;
  * callbacks. Because a callback may block, this pool has no queue and starts a new thread whenever
  * all threads are busy. A fork-join pool would instead queue the task behind a blocked thread.
  *
- * <p>A separate fork-join pool runs asynchronous stages, such as those created by {@code
- * thenApplyAsync}. These tasks are short and numerous, so they are queued.
+ * <p>A separate {@link ServicePool} runs asynchronous stages, such as those created by {@code
+ * thenApplyAsync}. They may be numerous and may compute, so they are queued, and blocked threads
+ * are replaced.
  */
 final class CallbackExecutor {
 
   /**
-   * The maximum number of threads that complete futures concurrently, including blocked threads.
+   * The maximum number of threads that complete the futures of one service, including blocked
+   * threads.
    */
   static final int MAX_COMPLETION_THREADS = 256;
 
   private static final int MIN_THREADS = 2;
-  private static final int SPARE_THREADS = 256;
+
   private static final int KEEP_ALIVE_SECONDS = 30;
 
-  private final ForkJoinPool asyncPool;
+  private final ServicePool asyncPool;
   private final ExecutorService completions;
 
   CallbackExecutor(String node) {
     int threads = Math.max(MIN_THREADS, Runtime.getRuntime().availableProcessors());
-    asyncPool =
-        new ForkJoinPool(
-            threads,
-            parent -> newDaemonThread(parent, node),
-            null,
-            true,
-            threads,
-            threads + SPARE_THREADS,
-            1,
-            null,
-            KEEP_ALIVE_SECONDS,
-            TimeUnit.SECONDS);
     AtomicInteger threadNumber = new AtomicInteger();
-    // The pool size is twice MAX_COMPLETION_THREADS, because a thread that has just finished a task
-    // may not be available yet when the next task is submitted.
+    asyncPool =
+        new ServicePool(
+            threads,
+            task ->
+                newDaemonThread(task, node + "-callback-step-" + threadNumber.getAndIncrement()));
+    // The clients limit the number of their workers.
     completions =
         new ThreadPoolExecutor(
             0,
-            2 * MAX_COMPLETION_THREADS,
+            Integer.MAX_VALUE,
             KEEP_ALIVE_SECONDS,
             TimeUnit.SECONDS,
             new SynchronousQueue<>(),
@@ -63,14 +56,11 @@ final class CallbackExecutor {
   }
 
   /** Returns the executor for the asynchronous stages of futures. */
-  Executor executor() {
+  ServicePool executor() {
     return asyncPool;
   }
 
-  /**
-   * Returns the executor that completes futures. Callers must not run more than {@link
-   * #MAX_COMPLETION_THREADS} tasks on it concurrently.
-   */
+  /** Returns the executor that completes futures. Its callers must limit their concurrent tasks. */
   Executor completions() {
     return completions;
   }
@@ -82,13 +72,6 @@ final class CallbackExecutor {
 
   private static Thread newDaemonThread(Runnable task, String name) {
     Thread thread = new Thread(task, name);
-    thread.setDaemon(true);
-    return thread;
-  }
-
-  private static ForkJoinWorkerThread newDaemonThread(ForkJoinPool parent, String node) {
-    ForkJoinWorkerThread thread = ForkJoinPool.defaultForkJoinWorkerThreadFactory.newThread(parent);
-    thread.setName(node + "-callback-step-" + thread.getPoolIndex());
     thread.setDaemon(true);
     return thread;
   }

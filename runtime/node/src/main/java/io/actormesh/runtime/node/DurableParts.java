@@ -56,7 +56,8 @@ final class DurableParts {
     system.keyedClients =
         () ->
             services.stream()
-                .<ServiceClient<?>>map(service -> clients.client(service.contract(), system.name))
+                .<ServiceClient<?>>map(
+                    service -> clients.client(service.contract(), system.name, system.unbound))
                 .toList();
     node =
         new DurableNode(

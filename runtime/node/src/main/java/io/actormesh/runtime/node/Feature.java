@@ -74,6 +74,7 @@ interface Feature {
         new HostingFeature(
             node.plan(),
             node.id(),
+            node.system(),
             node.host(),
             node.hosting(),
             node.health(),

@@ -8,6 +8,7 @@ import io.actormesh.runtime.host.Host;
 import io.actormesh.runtime.host.instance.HostedServiceStatus;
 import io.actormesh.runtime.node.FeatureHooks.Phase;
 import io.actormesh.runtime.telemetry.MetricSource;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,6 +16,7 @@ import org.slf4j.LoggerFactory;
 record HostingFeature(
     NodePlan plan,
     NodeId id,
+    ActorSystem<?> system,
     Host host,
     ServiceHosting hosting,
     HostedHealth health,
@@ -33,6 +35,11 @@ record HostingFeature(
   @Override
   public void install(FeatureHooks hooks) {
     AccessExemptions.of(plan).forEach(exemption -> LOG.warn("{}", exemption));
+    AmbientRisks risks = new AmbientRisks(plan, host);
+    var unused = risks.configured();
+    hooks.warnings(HealthWarning.AMBIENT, risks::configured);
+    hooks.warnings(HealthWarning.CONTEXT, risks::observed);
+    hooks.onStart(Phase.HOSTING, "verify the request context", () -> risks.verify(system));
     hooks.onStart(Phase.HOSTING, "start the hosted services", hosting::hostPlanned);
     // A started node must report the actual health of its services.
     hooks.onStart(Phase.OPENING, "run the health checks", health::whenChecked);

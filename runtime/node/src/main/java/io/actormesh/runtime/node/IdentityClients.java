@@ -2,6 +2,7 @@ package io.actormesh.runtime.node;
 
 import io.actormesh.runtime.access.CallOrigin;
 import io.actormesh.runtime.call.Identity;
+import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.entity.Entities;
@@ -31,6 +32,11 @@ record IdentityClients(NodeClients node, String name, String identity) implement
   }
 
   @Override
+  public ServiceClients forRequest(MeshRequest request) {
+    return node.forService(name).forRequest(request);
+  }
+
+  @Override
   public InstantSource clock() {
     return node.clock();
   }
@@ -57,7 +63,7 @@ record IdentityClients(NodeClients node, String name, String identity) implement
   }
 
   private CallOrigin origin() {
-    CallOrigin self = node.access().origin(name, null).get();
+    CallOrigin self = node.access().origin(name, null);
     return new CallOrigin(
         name, identity, self.node(), self.address(), self.incarnation(), self.certificate());
   }

@@ -83,4 +83,9 @@ public final class ManagedNode {
   public boolean reload(Supplier<MeshNodeBuilder> source) {
     return new RouteReload(node.parts()).run(() -> source.get().plan());
   }
+
+  /** Returns whether the node has {@code context = explicit}. */
+  public boolean hasExplicitContext() {
+    return node.parts().plan().features().contexts().nodeExplicit();
+  }
 }

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.node;
 
 import io.actormesh.runtime.SuppressForbidden;
+import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.controller.MeshPolicies;
@@ -66,12 +67,17 @@ public final class MeshNode implements ServiceClients, AutoCloseable {
 
   @Override
   public <C> ServiceClient<C> client(ServiceContract<C> contract) {
-    return parts.clients().client(contract);
+    return parts.ownClients().client(contract);
   }
 
   @Override
   public ExternalClient external(String service) {
-    return parts.externals().client(service);
+    return parts.ownClients().external(service);
+  }
+
+  @Override
+  public ServiceClients forRequest(MeshRequest request) {
+    return parts.ownClients().forRequest(request);
   }
 
   @Override
@@ -86,12 +92,12 @@ public final class MeshNode implements ServiceClients, AutoCloseable {
 
   @Override
   public <R> ViewClient<R> view(View<R> view) {
-    return parts.clientsOf(parts.name()).view(view);
+    return parts.ownClients().view(view);
   }
 
   @Override
   public Entities entities(String service) {
-    return parts.clientsOf(parts.name()).entities(service);
+    return parts.ownClients().entities(service);
   }
 
   /**

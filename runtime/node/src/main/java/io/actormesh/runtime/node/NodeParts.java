@@ -131,7 +131,8 @@ final class NodeParts {
             durable.views,
             new StoredDataAccess(network.accessGate, plan.policies()),
             node.applicationClock,
-            new StreamThrottles(name(), quotas, timers()));
+            new StreamThrottles(name(), quotas, timers()),
+            node.unbound);
     var threads = new HealthThreads(durable.node.blocking(), node.timers, random());
     this.health =
         started.add(
@@ -189,7 +190,7 @@ final class NodeParts {
             LocalSerialization.of(node.actors.settings().config()) == LocalSerialization.STRICT,
             plan.validator()),
         new ClientEnvironment.Futures(
-            node.callbacks.executor(),
+            node.callbacks.executor().newLanes(),
             node.callbacks.completions(),
             CallbackExecutor.MAX_COMPLETION_THREADS),
         new ClientEnvironment.Observation(
@@ -405,6 +406,11 @@ final class NodeParts {
 
   RoutedEntities entities(String service) {
     return new RoutedEntities(system(), registry()::snapshot, membership()::lacksMajority, service);
+  }
+
+  /** Returns the clients of the node itself. */
+  ServiceClients ownClients() {
+    return clientsOf(name());
   }
 
   /** Returns the clients that identify themselves as the given caller. */

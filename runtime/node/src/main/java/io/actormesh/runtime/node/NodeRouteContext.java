@@ -1,19 +1,23 @@
 package io.actormesh.runtime.node;
 
 import io.actormesh.runtime.call.MeshCaller;
+import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.entity.Entities;
 import io.actormesh.runtime.external.ExternalClient;
+import io.actormesh.runtime.ingress.application.ApplicationExchange;
 import io.actormesh.runtime.view.View;
 import io.actormesh.runtime.view.ViewClient;
 import io.actormesh.throttle.Rate;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.http.javadsl.server.Directives;
 import org.apache.pekko.http.javadsl.server.Route;
 import org.apache.pekko.stream.javadsl.Flow;
 
@@ -61,6 +65,16 @@ final class NodeRouteContext implements RouteContext {
   @Override
   public ExternalClient external(String service) {
     return clients.external(service);
+  }
+
+  @Override
+  public ServiceClients forRequest(MeshRequest request) {
+    return clients.forRequest(request);
+  }
+
+  @Override
+  public Route withRequest(Function<MeshRequest, Route> inner) {
+    return Directives.attribute(ApplicationExchange.REQUEST, inner);
   }
 
   @Override

@@ -6,9 +6,11 @@ import io.actormesh.membership.cluster.Membership;
 import io.actormesh.membership.tls.PeerIdentity;
 import io.actormesh.runtime.SuppressForbidden;
 import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.client.RequestBinding;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.client.ShardingSetup;
 import io.actormesh.runtime.config.NodeSettings;
+import io.actormesh.runtime.context.BindingRules;
 import io.actormesh.runtime.host.dispatch.HostDispatchers;
 import io.actormesh.runtime.link.CallingNode;
 import io.actormesh.runtime.link.LinkLoops;
@@ -58,6 +60,10 @@ final class NodeSystem {
   final InstantSource applicationClock;
   final NodeId id;
   final String name;
+
+  /** The binding with which the application receives its clients. */
+  final RequestBinding unbound;
+
   final CallMetrics metrics;
   final PrometheusExporter exporter;
   final Telemetry telemetry;
@@ -100,6 +106,7 @@ final class NodeSystem {
     this.applicationClock = ApplicationClock.of(actors);
     this.id = Membership.nodeId(actors);
     this.name = settings.name(port(id));
+    this.unbound = new RequestBinding(new BindingRules(plan.features().contexts(), name), null);
     this.metrics =
         new CallMetrics(
             timers,

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.node;
 
 import io.actormesh.runtime.client.DisabledClients;
+import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.entity.Entities;
@@ -35,6 +36,11 @@ record ProbeClients(ServiceClients real, ActorRef<?> ignoreRef) implements Servi
   @Override
   public <C> Reminders<C> reminders(ServiceContract<C> contract) {
     return DisabledClients.of(Reminders.class, real.reminders(contract), ignoreRef);
+  }
+
+  @Override
+  public ServiceClients forRequest(MeshRequest request) {
+    return new ProbeClients(real.forRequest(request), ignoreRef);
   }
 
   @Override

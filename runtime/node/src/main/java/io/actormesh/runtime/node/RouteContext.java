@@ -1,17 +1,32 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.runtime.client.MeshRequest;
+import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.http.javadsl.server.Directives;
+import org.apache.pekko.http.javadsl.server.Route;
 
 /**
  * The actor system and the service clients for the application's Pekko HTTP routes. Thread-safe.
  *
- * <p>A call that is made inside a directive has the identity, deadline, priority and trace of the
- * HTTP request, also after asynchronous directives such as {@code entity} and {@code onSuccess}. To
- * make such a call from a {@code CompletionStage} callback or a stream, run it on the executor that
- * the {@code extractExecutionContext} directive provides.
+ * <p>Bind each call to its HTTP request with {@link #withRequest}. With {@code context = ambient},
+ * an unbound call inherits the request inside a directive, and on the executor that the {@code
+ * extractExecutionContext} directive provides.
  */
 public interface RouteContext extends ServiceClients {
 
   /** Returns the node's actor system. */
   ActorSystem<?> system();
+
+  /**
+   * Returns a route that extracts the request, to which clients can be bound on any thread. The
+   * default implementation, which a test's own context inherits, extracts {@link MeshRequest#none}.
+   *
+   * <pre>{@code
+   * context.withRequest(request -> onSuccess(orders.forRequest(request).ask(Count::new), this::render))
+   * }</pre>
+   */
+  default Route withRequest(Function<MeshRequest, Route> inner) {
+    return Directives.extractRequest(http -> inner.apply(MeshRequest.none()));
+  }
 }

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.entity.Entities;
@@ -14,6 +15,7 @@ import io.actormesh.throttle.Rate;
 import java.time.InstantSource;
 import java.util.function.ToLongFunction;
 import org.apache.pekko.NotUsed;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.stream.javadsl.Flow;
 
 /**
@@ -36,6 +38,30 @@ public interface ServiceClients {
    *     configured there is looked up by this name and uses the default settings
    */
   ExternalClient external(String service);
+
+  /**
+   * Returns clients of all kinds that are bound to a request: for services, external services,
+   * topics, views and entities. They are cheap to create.
+   *
+   * @throws IllegalArgumentException if this process has not received the request
+   * @see ServiceClient#forRequest
+   */
+  default ServiceClients forRequest(MeshRequest request) {
+    throw new UnsupportedOperationException(
+        getClass().getName() + " does not implement forRequest");
+  }
+
+  /**
+   * Returns clients that are bound to the request of a reply reference; see {@link #forRequest}.
+   */
+  default ServiceClients onBehalfOf(ActorRef<?> replyTo) {
+    return forRequest(MeshRequest.of(replyTo));
+  }
+
+  /** Returns clients whose calls belong to no request; see {@link ServiceClient#asService}. */
+  default ServiceClients asService() {
+    return forRequest(MeshRequest.none());
+  }
 
   /**
    * Returns a flow that limits a stream to a mesh-wide quota, in which each element costs one

@@ -10,6 +10,7 @@ import io.actormesh.runtime.config.PekkoOverrides;
 import io.actormesh.runtime.durable.partition.KeyedServices;
 import io.actormesh.runtime.durable.store.HistoryChanges;
 import io.actormesh.runtime.durable.store.StoreVerifier;
+import io.actormesh.runtime.tracing.TracingAgent;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -53,6 +54,11 @@ final class SystemConfig {
     SystemConfig config = new SystemConfig(plan);
     config.configureShutdown(drainTimeout.plus(RestartTurn.TIMEOUT));
     config.configureCluster();
+    if (TracingAgent.isActive()) {
+      // The agent carries a trace only through Pekko's own scheduler, which it knows by name.
+      config.values.put(
+          "pekko.scheduler.implementation", "org.apache.pekko.actor.LightArrayRevolverScheduler");
+    }
     return ConfigFactory.parseMap(config.values, "actormesh node settings")
         .withFallback(plan.state().persistenceConfig(plan.settings()))
         .withFallback(SystemSerializers.overrides(plan))

@@ -8,7 +8,9 @@ import io.actormesh.runtime.node.StartedParts.StopPhase;
 import io.actormesh.runtime.telemetry.CallMetrics;
 import io.actormesh.runtime.tracing.SpanExport;
 import io.actormesh.runtime.tracing.Tracing;
+import io.actormesh.runtime.tracing.TracingAgent;
 import io.actormesh.runtime.tracing.TracingSettings;
+import io.opentelemetry.api.GlobalOpenTelemetry;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.trace.TracerProvider;
 import io.opentelemetry.sdk.trace.samplers.Sampler;
@@ -58,6 +60,9 @@ final class Telemetry {
       started.add("access log", StopPhase.DEFAULT, log, output -> output.close(CLOSE_TIMEOUT));
     }
     OpenTelemetry provided = plan.openTelemetry();
+    if (provided == null && !plan.settings().tracing().enabled() && TracingAgent.isActive()) {
+      provided = GlobalOpenTelemetry.get();
+    }
     if (provided != null) {
       return new Telemetry(tracing(provided.getTracerProvider(), plan, node), null, log, clock);
     }

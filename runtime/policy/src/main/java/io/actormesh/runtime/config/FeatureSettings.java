@@ -4,19 +4,24 @@ import java.util.List;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * The sections that configure the keyed services, the external services and the remote clusters.
+ * The sections that configure the keyed services, the external services, the remote clusters and
+ * the request context.
  *
  * @hidden
  */
 @ApiStatus.Internal
 public record FeatureSettings(
-    KeyedSettings keyed, ExternalServices external, List<RemoteClusterSettings> remoteClusters) {
+    KeyedSettings keyed,
+    ExternalServices external,
+    List<RemoteClusterSettings> remoteClusters,
+    ContextModes contexts) {
 
   static FeatureSettings read(StrictConfig root) {
     ExternalServices external = ExternalServices.read(root.section("external"));
     return new FeatureSettings(
         KeyedSettings.read(root.section("keyed")),
         external,
-        RemoteClusterReader.read(root.section("remote-clusters")));
+        RemoteClusterReader.read(root.section("remote-clusters")),
+        ContextModes.read(root));
   }
 }

@@ -71,6 +71,7 @@ record StartupReport(ConfigurableApplicationContext context, ManagedNode node) {
 
   private Optional<String> reactiveUsers() {
     return hasBean(REACTIVE_SECURITY)
+            && !node.hasExplicitContext()
             && !(context.containsBean("meshReactiveRequests") && ReactiveRequests.isEffective())
         ? Optional.of(
             "The calls of WebFlux controllers are anonymous, because Reactor does not propagate their user. Add the"

@@ -5,7 +5,6 @@ import io.micrometer.context.ContextRegistry;
 import java.security.Principal;
 import java.util.function.Supplier;
 import org.springframework.core.Ordered;
-import org.springframework.http.HttpHeaders;
 import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.server.WebFilter;
 import org.springframework.web.server.WebFilterChain;
@@ -42,13 +41,7 @@ public final class ReactiveRequests implements WebFilter, Ordered {
 
   @Override
   public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
-    HttpHeaders response = exchange.getResponse().getHeaders();
-    String assigned = response.getFirst(WebRequestIds.HEADER);
-    WebRequestIds ids =
-        WebRequestIds.read(exchange.getRequest().getHeaders()::getFirst, assigned, node.get());
-    if (assigned == null) {
-      response.set(WebRequestIds.HEADER, ids.requestId());
-    }
+    WebRequestIds ids = WebRequestIds.of(exchange, node.get());
     return exchange
         .<Principal>getPrincipal()
         .map(principal -> new WebRequest(ids, principal))

@@ -5,13 +5,16 @@ import static java.util.Objects.requireNonNullElse;
 import io.actormesh.runtime.call.Authorities;
 import io.actormesh.runtime.call.InheritedValues;
 import io.actormesh.runtime.call.TraceContext;
+import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.context.Framework;
 import io.actormesh.runtime.context.OutsideRequest;
 import io.actormesh.runtime.context.RequestOrigin;
 import io.actormesh.runtime.node.ManagedNode;
 import io.actormesh.runtime.tracing.Tracing;
 import java.security.Principal;
+import java.util.List;
 import java.util.OptionalInt;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
@@ -28,12 +31,22 @@ public final class SpringFramework extends Framework {
   private static final boolean SERVLET =
       WEB && isPresent("jakarta.servlet.http.HttpServletRequest");
 
+  /** The beans that Spring Security defines for the kinds of method security. */
+  private static final List<String> METHOD_SECURITY =
+      List.of(
+          "preAuthorizeAuthorizationMethodInterceptor",
+          "securedAuthorizationMethodInterceptor",
+          "jsr250AuthorizationMethodInterceptor",
+          "methodSecurityInterceptor");
+
+  private final boolean securesMethods;
   private final SecurityIntegration security;
   private volatile Supplier<@Nullable TraceContext> spans = () -> null;
   private volatile @Nullable ManagedNode node;
 
   /** Creates the integration, before the node starts its services. */
   public SpringFramework(BeanFactory beans) {
+    this.securesMethods = METHOD_SECURITY.stream().anyMatch(beans::containsBean);
     this.security =
         isPresent("org.springframework.security.core.context.SecurityContextHolder")
             ? new SpringSecurity(beans)
@@ -54,8 +67,30 @@ public final class SpringFramework extends Framework {
 
   @Override
   protected @Nullable OutsideRequest currentRequest() {
-    WebRequest web = webRequest();
-    Principal user = security.current();
+    return requestOf(webRequest(), security.current());
+  }
+
+  /** Returns the request of a servlet's thread as a value. */
+  MeshRequest ofCurrentThread() {
+    OutsideRequest request = currentRequest();
+    return MeshRequest.from(() -> request);
+  }
+
+  /**
+   * Returns a request as a value, without reading the user from the thread.
+   *
+   * @param ids reads the request's identifiers, unless a test slice has started no node
+   */
+  MeshRequest of(Function<ManagedNode, WebRequestIds> ids, @Nullable Principal user) {
+    ManagedNode started = node;
+    OutsideRequest request =
+        requestOf(started == null ? null : new WebRequest(ids.apply(started), user), user);
+    return MeshRequest.from(() -> request);
+  }
+
+  private @Nullable OutsideRequest requestOf(
+      @Nullable WebRequest web, @Nullable Principal authenticated) {
+    Principal user = authenticated;
     if (user == null && web != null) {
       user = web.principal();
     }
@@ -92,6 +127,11 @@ public final class SpringFramework extends Framework {
   @Override
   protected Runnable bind(@Nullable RequestOrigin origin) {
     return security.bind(origin);
+  }
+
+  @Override
+  protected boolean securesMethods() {
+    return securesMethods;
   }
 
   @Override

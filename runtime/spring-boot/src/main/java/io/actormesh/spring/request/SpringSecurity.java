@@ -7,6 +7,7 @@ import io.actormesh.runtime.call.Authorities;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.context.OutsideRequest;
 import io.actormesh.runtime.context.RequestOrigin;
+import io.actormesh.runtime.context.WorkScope;
 import java.security.Principal;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -130,6 +131,10 @@ final class SpringSecurity implements SecurityIntegration {
     }
 
     private static boolean isCurrentUser(CallContext own) {
+      WorkScope scope = WorkScope.current();
+      if (scope != null && scope.grantsUser()) {
+        return own.identity() != null;
+      }
       CallContext current = own.identity() == null ? null : AmbientContext.current();
       return current != null
           && Objects.equals(own.identity(), current.identity())

@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpHeaders;
+import org.springframework.web.server.ServerWebExchange;
 
 /**
  * The identifiers of a request to Spring's web server.
@@ -39,5 +41,16 @@ record WebRequestIds(String requestId, @Nullable TraceContext trace) {
                 parent -> TraceContext.parse(parent, state.length() > MAX_TRACE_STATE ? "" : state))
             .map(node::applyClientSampling)
             .orElse(null));
+  }
+
+  /** Reads the identifiers of a WebFlux request, and adds the request ID to its response. */
+  static WebRequestIds of(ServerWebExchange exchange, ManagedNode node) {
+    HttpHeaders response = exchange.getResponse().getHeaders();
+    String assigned = response.getFirst(HEADER);
+    WebRequestIds ids = read(exchange.getRequest().getHeaders()::getFirst, assigned, node);
+    if (assigned == null) {
+      response.set(HEADER, ids.requestId());
+    }
+    return ids;
   }
 }

@@ -127,6 +127,16 @@ public final class Tracing {
     return current.isValid() ? SpanContexts.toTrace(current) : null;
   }
 
+  /** Returns the result of {@link #current} if it belongs to the given trace, or else null. */
+  public static @Nullable TraceContext currentWithin(TraceContext trace) {
+    TraceContext current = current();
+    return current != null
+            && current.traceIdLow() == trace.traceIdLow()
+            && current.traceIdHigh() == trace.traceIdHigh()
+        ? current
+        : null;
+  }
+
   private MeshSpan startSpan(SpanBuilder builder) {
     return new MeshSpan(builder.startSpan().setAttribute(SpanAttributes.NODE, node));
   }

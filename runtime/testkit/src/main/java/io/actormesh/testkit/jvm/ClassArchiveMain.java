@@ -46,6 +46,7 @@ final class ClassArchiveMain {
         for (MeshNode node : mesh.nodes()) {
           var unused =
               node.client(contract)
+                  .asService()
                   .<EchoReply>ask(replyTo -> new Echo("a", replyTo))
                   .get(30, TimeUnit.SECONDS);
         }

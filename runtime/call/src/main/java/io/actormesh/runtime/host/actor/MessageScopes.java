@@ -4,6 +4,7 @@ import io.actormesh.runtime.context.RequestOrigin;
 import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.host.instance.HostedCall;
 import io.actormesh.runtime.host.instance.ReplyRef;
+import io.actormesh.runtime.host.instance.ServiceContext;
 import java.util.Set;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.StashBuffer;
@@ -24,10 +25,10 @@ final class MessageScopes {
   /** The request of the last message, which a pending write belongs to, or null. */
   private @Nullable RequestOrigin last;
 
-  WorkScope ofCall(HostedCall<?> call, ActorPhase phase) {
+  WorkScope ofCall(HostedCall<?> call, Object message, ServiceContext service, ActorPhase phase) {
     // Only a persistent behavior writes, and the store would cost every call a write barrier.
     last = phase == ActorPhase.PLAIN ? null : call;
-    return guardLogs(WorkScope.handling(call, true));
+    return guardLogs(WorkScope.handling(call, message, service.explicit()));
   }
 
   /** Records that the behavior has returned from a call without completing it. */
@@ -39,21 +40,29 @@ final class MessageScopes {
    * Returns the scope of a message that is not a call. A reply reference in the message is the best
    * evidence, because one request's continuation may start the work of the next.
    */
-  WorkScope ofMessage(Object message, String service, ActorPhase phase) {
+  WorkScope ofMessage(Object message, ServiceContext service, ActorPhase phase) {
     mayHaveStashed = true;
     if (phase != ActorPhase.WRITING) {
       last = HeldResults.isFromApplication(message) ? originOf(message, service) : null;
     }
-    return last == null ? WorkScope.unknown(service) : guardLogs(WorkScope.continuing(last));
+    return last == null
+        ? WorkScope.unknown(service.name(), service.explicit())
+        : guardLogs(WorkScope.continuing(last, service.explicit()));
   }
 
-  private static @Nullable RequestOrigin originOf(Object message, String service) {
+  private static @Nullable RequestOrigin originOf(Object message, ServiceContext service) {
     Set<ReplyRef> references = ReplyRefs.in(message);
     if (references.isEmpty()) {
       return message instanceof PipedResult piped ? piped.scope().origin() : null;
     }
     HostedCall<?> call = references.iterator().next().call();
-    return references.size() == 1 && call.serviceHolder().equals(service) ? call : null;
+    if (references.size() > 1 || !call.serviceHolder().equals(service.name())) {
+      return null;
+    }
+    if (message instanceof PipedResult piped) {
+      service.crossedUsers().onResult(piped.scope(), call.context());
+    }
+    return call;
   }
 
   /**

@@ -102,7 +102,7 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
   /** Handles a mailbox message that is not a call. */
   protected Behavior<C> receiveOther(
       TypedActorContext<Object> context, Object message, ReceiveTarget<C> target) {
-    WorkScope scope = scopes.ofMessage(message, instance.service(), phase);
+    WorkScope scope = scopes.ofMessage(message, instance.context(), phase);
     @SuppressWarnings("unchecked") // Behaviors also receive messages outside their protocol.
     C command = (C) (message instanceof PipedResult piped ? piped.message() : message);
     return resume(context, observe(context, scope.call(() -> forward(context, command, target))));
@@ -350,7 +350,10 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
     instance.watchdog().onCallStarted(this, call);
     Behavior<C> result;
     try {
-      result = scopes.ofCall(call, phase).call(() -> target.apply(context, message));
+      result =
+          scopes
+              .ofCall(call, message, instance.context(), phase)
+              .call(() -> target.apply(context, message));
     } catch (RuntimeException thrown) {
       // A user without permission must not be able to restart the actor and erase its state.
       Refusal denied = RefusalMessages.denied(thrown);

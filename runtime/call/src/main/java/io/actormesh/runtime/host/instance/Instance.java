@@ -89,6 +89,10 @@ public final class Instance<C> {
     return service.host().watchdog();
   }
 
+  public ServiceContext context() {
+    return service;
+  }
+
   public OrderGate order() {
     return order;
   }

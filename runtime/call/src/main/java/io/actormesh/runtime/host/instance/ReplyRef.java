@@ -157,6 +157,7 @@ public final class ReplyRef extends InternalActorRef implements MinimalActorRef 
     if (message == null) {
       throw InvalidMessageException.apply("Message is null");
     }
+    call.instance.context().crossedUsers().onReply(call.context());
     if (message instanceof Status.Failure failure) {
       // MeshReplies sends this, and so does a client's ActorRef if a delegated call has failed.
       FailureReplies.send(call, failure.cause());

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.host.instance;
 
+import io.actormesh.runtime.context.CrossedUsers;
 import io.actormesh.runtime.host.refusal.RefusalMessages;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.policy.AutoLimits;
@@ -29,6 +30,8 @@ public final class ServiceContext {
   private final boolean keyed;
   private final PersistenceStats persistence;
   private final ExceptionLog exceptions;
+  private final CrossedUsers crossedUsers = new CrossedUsers();
+  private final boolean explicit;
   private volatile boolean draining;
   private volatile @Nullable Refusal suspension;
 
@@ -38,7 +41,7 @@ public final class ServiceContext {
       PublishedPolicy policy,
       HostEnvironment host,
       ServiceLifecycle lifecycle) {
-    this(name, schema, policy, host, lifecycle, NO_LEASE, false);
+    this(name, schema, policy, host, lifecycle, NO_LEASE, false, false);
   }
 
   /**
@@ -46,6 +49,7 @@ public final class ServiceContext {
    *
    * @param leaseCheck returns whether this node holds the lease and may therefore start calls
    * @param keyed whether each call is delivered to the entity of its key
+   * @param explicit whether the service has {@code context = explicit}
    */
   public ServiceContext(
       String name,
@@ -54,7 +58,9 @@ public final class ServiceContext {
       HostEnvironment host,
       ServiceLifecycle lifecycle,
       BooleanSupplier leaseCheck,
-      boolean keyed) {
+      boolean keyed,
+      boolean explicit) {
+    this.explicit = explicit;
     this.leaseCheck = leaseCheck;
     this.keyed = keyed;
     this.persistence = new PersistenceStats(name, host.ticker());
@@ -104,6 +110,14 @@ public final class ServiceContext {
   /** Returns whether the service is keyed or a singleton, and so runs only under a lease. */
   public boolean leased() {
     return !NO_LEASE.equals(leaseCheck);
+  }
+
+  public boolean explicit() {
+    return explicit;
+  }
+
+  public CrossedUsers crossedUsers() {
+    return crossedUsers;
   }
 
   public boolean keyed() {

@@ -8,6 +8,7 @@ import io.actormesh.runtime.events.MessageHandler;
 import io.actormesh.runtime.events.Subscription;
 import io.actormesh.runtime.events.topic.RelayProtocol.Command;
 import io.actormesh.runtime.events.topic.RelayProtocol.Deliver;
+import io.actormesh.runtime.host.CallContexts;
 import io.actormesh.runtime.replay.DeliveryAttempt;
 import io.actormesh.runtime.replay.DeliveryScope;
 import io.actormesh.runtime.replay.HandlerOutcome;
@@ -57,7 +58,7 @@ public final class Relay<T, C> {
   }
 
   private CompletionStage<Done> handle(Deliver delivery, T value) {
-    CallContext call = CallContext.current().orElseThrow();
+    CallContext call = CallContexts.of(delivery.replyTo()).orElseThrow();
     DeliveryScope topic = DeliveryScope.forCallFrom(call);
     DeliveryScope scope =
         DeliveryScope.of(

@@ -6,6 +6,7 @@ import io.actormesh.runtime.client.DestinationCalls;
 import io.actormesh.runtime.client.ExternalDestination;
 import io.actormesh.runtime.client.MeshFuture;
 import io.actormesh.runtime.client.Outcome;
+import io.actormesh.runtime.client.RequestBinding;
 import io.actormesh.runtime.client.TargetProtocol;
 import io.actormesh.runtime.external.http.UpstreamResponse;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +25,7 @@ public final class ExternalCalls extends DestinationCalls<ExternalExchange, Upst
    * <p>A streamed request body is not canceled if the call fails before the body is subscribed to.
    */
   public MeshFuture<UpstreamResponse> send(ExternalRequest request, CallOptions options) {
-    return send(request, options, null);
+    return send(request, options, null, RequestBinding.INTERNAL);
   }
 
   /**
@@ -33,13 +34,17 @@ public final class ExternalCalls extends DestinationCalls<ExternalExchange, Upst
    * @param owner the caller of a call that has no parent call, or null to use the node's name
    */
   public MeshFuture<UpstreamResponse> send(
-      ExternalRequest request, CallOptions options, @Nullable String owner) {
+      ExternalRequest request,
+      CallOptions options,
+      @Nullable String owner,
+      RequestBinding binding) {
     return start(
         new ExternalExchange(request, false),
         request.operation(),
         request.http().idempotent(),
         options,
-        owner);
+        owner,
+        binding);
   }
 
   @Override

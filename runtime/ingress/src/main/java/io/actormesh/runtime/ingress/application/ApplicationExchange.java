@@ -1,6 +1,7 @@
 package io.actormesh.runtime.ingress.application;
 
 import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.client.RequestScope;
 import io.actormesh.runtime.ingress.HttpCaller;
 import io.actormesh.runtime.ingress.auth.AuthenticatedCaller;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
+import org.apache.pekko.http.javadsl.model.AttributeKey;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +31,10 @@ import org.jspecify.annotations.Nullable;
  * to the {@link RequestExchange}, which is not thread-safe.
  */
 public final class ApplicationExchange {
+
+  /** The attribute through which a route obtains its request as a value. */
+  public static final AttributeKey<MeshRequest> REQUEST =
+      AttributeKey.create("mesh-request", MeshRequest.class);
 
   /** The parts of the ingress that all requests share. */
   record Shared(

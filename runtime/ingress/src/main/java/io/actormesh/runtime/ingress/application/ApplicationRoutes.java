@@ -12,6 +12,7 @@ import static org.apache.pekko.http.javadsl.server.Directives.reject;
 import static org.apache.pekko.http.javadsl.server.Directives.withExecutionContext;
 
 import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.config.ContextModes;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
@@ -77,6 +78,7 @@ public final class ApplicationRoutes {
     this.environment =
         new RouteEnvironment(
             system,
+            ContextModes.of(system.settings().config()).nodeExplicit(),
             HttpThreads.ROUTES.executor(system),
             settings,
             ticker,

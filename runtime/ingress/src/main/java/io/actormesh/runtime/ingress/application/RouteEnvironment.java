@@ -8,10 +8,12 @@ import org.apache.pekko.actor.typed.ActorSystem;
 /**
  * The dependencies that all requests to the application's routes share.
  *
+ * @param explicit whether the node has {@code context = explicit}
  * @param dispatcher the threads that run the routes, which the application may block
  */
 record RouteEnvironment(
     ActorSystem<?> system,
+    boolean explicit,
     Executor dispatcher,
     IngressSettings settings,
     Ticker ticker,

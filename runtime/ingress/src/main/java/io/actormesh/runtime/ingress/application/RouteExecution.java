@@ -1,5 +1,6 @@
 package io.actormesh.runtime.ingress.application;
 
+import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.ingress.connection.RequestClient;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.tracing.MeshSpan;
@@ -77,13 +78,18 @@ final class RouteExecution {
     }
     Runnable updateCallDeadline = () -> request.scope(timeout.deadlineNanos()).replaceCurrent();
     converted = TimeoutDirectiveAccess.addTo(converted, timeout, updateCallDeadline);
-    return request.tryStart() ? converted : null;
+    MeshRequest value = MeshRequest.from(() -> request.scope(timeout.deadlineNanos()));
+    return request.tryStart() ? converted.addAttribute(ApplicationExchange.REQUEST, value) : null;
   }
 
   private void execute(Runnable task) {
     environment
         .dispatcher()
-        .execute(() -> request.scope(timeout.deadlineNanos()).run(() -> runInSpan(task)));
+        .execute(
+            () ->
+                request
+                    .scope(timeout.deadlineNanos())
+                    .run(() -> runInSpan(task), environment.explicit()));
   }
 
   private void runInSpan(Runnable task) {
