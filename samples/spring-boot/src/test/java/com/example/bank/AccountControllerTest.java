@@ -18,9 +18,11 @@ class AccountControllerTest {
 
   @Test
   void returnsTheBalanceOfTheService(@Autowired AccountController controller) {
+    when(accounts.forRequest(any())).thenReturn(accounts);
     when(accounts.askWithStatus(any()))
         .thenReturn(MeshStubs.completedFuture(new Account.Balance(7)));
 
-    assertThat(controller.withdraw("ann", 1)).isCompletedWithValue(new Account.Balance(7));
+    assertThat(controller.withdraw("ann", 1, MeshRequest.none()))
+        .isCompletedWithValue(new Account.Balance(7));
   }
 }

@@ -14,8 +14,9 @@ public final class GreeterApp {
             .host(Greeter.CONTRACT, Greeter::create)
             .expose(Greeter.CONTRACT, http -> http.get("/greet/{name}", Greet.class))
             .start();
+    var greeter = node.client(Greeter.CONTRACT).asService();
     for (String name : args) {
-      var greeting = node.client(Greeter.CONTRACT).<Greeting>ask(r -> new Greet(name, r));
+      var greeting = greeter.<Greeting>ask(r -> new Greet(name, r));
       System.out.println(greeting.join().text());
     }
   }

@@ -89,14 +89,14 @@ public final class OverloadApp {
   public static void main(String[] args) {
     MeshNode town = node("town", "none", "");
     MeshNode theater = node("theatre", "all", "127.0.0.1:" + town.clusterPort());
-    ServiceClient<Command> boxOffice = town.client(BOX_OFFICE);
+    ServiceClient<Command> boxOffice = town.client(BOX_OFFICE).asService();
 
     sendLoad("50 calls/s", boxOffice, 50);
     sendLoad("500 calls/s", boxOffice, 500);
     var others = CompletableFuture.runAsync(() -> sendLoad("500 calls/s", boxOffice, 500));
     sendLoad("20 calls/s with high priority", boxOffice.withPriority(Priority.HIGH), 20);
     others.join();
-    sendLoad("500 calls/s with a rate limit of 50", town.client(KIOSK), 500);
+    sendLoad("500 calls/s with a rate limit of 50", town.client(KIOSK).asService(), 500);
 
     theater.kill().toCompletableFuture().join();
     town.kill().toCompletableFuture().join();

@@ -29,13 +29,15 @@ public final class Greeter {
   private Greeter() {}
 
   public static Behavior<Command> create(ServiceClients clients) {
-    GrpcClient translator = GrpcClient.of(clients.external("translator"));
+
     return Behaviors.receive(Command.class)
-        .onMessage(Greet.class, greet -> onGreet(greet, translator))
+        .onMessage(Greet.class, greet -> onGreet(greet, clients))
         .build();
   }
 
-  private static Behavior<Command> onGreet(Greet greet, GrpcClient translator) {
+  private static Behavior<Command> onGreet(Greet greet, ServiceClients clients) {
+    ServiceClients bound = clients.onBehalfOf(greet.replyTo());
+    GrpcClient translator = GrpcClient.of(bound.external("translator"));
     CompletableFuture<StringValue> text = translator.call(TRANSLATE, StringValue.of(greet.name()));
     MeshReplies.replyWithStatus(
         greet.replyTo(), text.thenApply(reply -> new Greeting(reply.getValue())));

@@ -82,7 +82,7 @@ public final class ResilienceApp {
     MeshNode a = node("a", "all", seeds);
     MeshNode b = node("b", "all", seeds);
     MeshNode c = node("c", "all", seeds);
-    ServiceClient<Command> client = caller.client(CONTRACT);
+    ServiceClient<Command> client = caller.client(CONTRACT).asService();
 
     sendCalls("all nodes healthy", client, 1000, () -> false);
     var drained = a.drain().toCompletableFuture();

@@ -2,9 +2,11 @@ package io.actormesh.samples.storefront;
 
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.host.MeshReplies;
+import io.actormesh.runtime.node.ServiceClients;
 import io.actormesh.samples.storefront.Inventory.Reserved;
 import io.actormesh.samples.storefront.Orders.Step;
 import io.actormesh.samples.storefront.Pricing.Price;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -21,8 +23,11 @@ import org.slf4j.LoggerFactory;
  * The checkout service. It reserves the items of an order, calculates the total price, and cancels
  * the reservation if pricing fails. Each step is recorded in {@link Orders}, which streams the
  * order's progress to clients.
+ *
+ * @param order the order that is being placed
+ * @param clients the clients that are bound to the order's request
  */
-public record Checkout(Stock stock, Prices prices, History history) {
+public record Checkout(PlaceOrder order, ServiceClients clients) {
 
   public static final ServiceContract<Command> CONTRACT =
       ServiceContract.of("checkout", Command.class);
@@ -55,79 +60,64 @@ public record Checkout(Stock stock, Prices prices, History history) {
    */
   public record Receipt(String orderId, String warehouse, long cents) {}
 
-  /** The inventory operations that checkout depends on. */
-  public interface Stock {
-    CompletionStage<Reserved> reserve(String orderId, List<Line> lines);
-
-    /**
-     * Returns the items of an order to stock. The call does not inherit the deadline of the
-     * checkout request.
-     */
-    CompletionStage<Done> putBack(String orderId, List<Line> lines);
-  }
-
-  /** The pricing operation that checkout depends on. */
-  @FunctionalInterface
-  public interface Prices {
-    CompletionStage<Price> quote(List<Line> lines);
-  }
-
-  /** The order history operation that checkout depends on. */
-  @FunctionalInterface
-  public interface History {
-    /**
-     * Records a step of an order. The returned stage never fails, so the order proceeds even if the
-     * step could not be recorded.
-     */
-    CompletionStage<Done> write(PlaceOrder order, Step step, String note);
-  }
-
+  private static final Duration PUT_BACK_DEADLINE = Duration.ofSeconds(10);
   private static final Logger LOG = LoggerFactory.getLogger(Checkout.class);
 
-  public static Behavior<Command> create(Stock stock, Prices prices, History history) {
-    Checkout checkout = new Checkout(stock, prices, history);
-    return Behaviors.receive(Command.class).onMessage(PlaceOrder.class, checkout::onOrder).build();
+  public static Behavior<Command> create(ServiceClients clients) {
+    return Behaviors.receive(Command.class)
+        .onMessage(
+            PlaceOrder.class,
+            order -> new Checkout(order, clients.onBehalfOf(order.replyTo())).start())
+        .build();
   }
 
   /** Replies after the final step is recorded, so that the client finds it in the history. */
-  private Behavior<Command> onOrder(PlaceOrder order) {
+  private Behavior<Command> start() {
     MeshReplies.replyWithStatus(
         order.replyTo(),
-        stock
-            .reserve(order.orderId(), order.lines())
-            .exceptionallyCompose(failure -> reject(order, "Failed to reserve the items", failure))
-            .thenCompose(reserved -> place(order, reserved.warehouse())));
+        clients
+            .client(Inventory.CONTRACT)
+            .<Reserved>askWithStatus(r -> new Inventory.Reserve(order.orderId(), order.lines(), r))
+            .exceptionallyCompose(failure -> reject("Failed to reserve the items", failure))
+            .thenCompose(reserved -> place(reserved.warehouse())));
     return Behaviors.same();
   }
 
-  private CompletionStage<Receipt> place(PlaceOrder order, String warehouse) {
-    CompletionStage<Done> written = history.write(order, Step.RESERVED, warehouse);
-    return prices
-        .quote(order.lines())
+  private CompletionStage<Receipt> place(String warehouse) {
+    CompletionStage<Done> written = write(Step.RESERVED, warehouse);
+    return clients
+        .client(Pricing.CONTRACT)
+        .<Price>askWithStatus(r -> new Pricing.Quote(order.lines(), r))
         .thenCombine(
             written, (price, done) -> new Receipt(order.orderId(), warehouse, price.cents()))
-        .exceptionallyCompose(failure -> cancel(order, failure))
+        .exceptionallyCompose(this::cancel)
         .thenCompose(
-            receipt ->
-                history
-                    .write(order, Step.PLACED, receipt.cents() + " cents")
-                    .thenApply(done -> receipt));
+            receipt -> write(Step.PLACED, receipt.cents() + " cents").thenApply(done -> receipt));
   }
 
-  private CompletionStage<Receipt> cancel(PlaceOrder order, Throwable failure) {
-    // A failed call is not retried, because it may have succeeded and would restock items twice.
-    var unused = stock.putBack(order.orderId(), order.lines()).exceptionally(e -> warn(order, e));
-    return reject(order, "Failed to calculate the price", failure);
+  private CompletionStage<Receipt> cancel(Throwable failure) {
+    // The call is detached, because the deadline of the request may have expired. It is not
+    // retried, because it may have succeeded and would restock items twice.
+    var unused =
+        clients
+            .client(Inventory.CONTRACT)
+            .detached(PUT_BACK_DEADLINE)
+            .tell(new Inventory.PutBack(order.orderId(), order.lines()))
+            .exceptionally(this::warn);
+    return reject("Failed to calculate the price", failure);
   }
 
-  private <T> CompletionStage<T> reject(PlaceOrder order, String problem, Throwable failure) {
+  private <T> CompletionStage<T> reject(String problem, Throwable failure) {
     String reason = problem + ": " + Reasons.of(failure);
-    return history
-        .write(order, Step.REFUSED, reason)
+    return write(Step.REFUSED, reason)
         .thenCompose(done -> CompletableFuture.failedStage(new StatusReply.ErrorMessage(reason)));
   }
 
-  private static Done warn(PlaceOrder order, Throwable failure) {
+  private CompletionStage<Done> write(Step step, String note) {
+    return new RemoteHistory(clients.client(Orders.CONTRACT)).write(order, step, note);
+  }
+
+  private Done warn(Throwable failure) {
     LOG.warn(
         "Failed to confirm that the items of order {} were returned to stock: {}",
         order.orderId(),

@@ -4,6 +4,7 @@ import io.actormesh.runtime.contract.OperationBuilder;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.events.Event;
 import io.actormesh.runtime.host.MeshReplies;
+import io.actormesh.runtime.node.ServiceClients;
 import io.actormesh.runtime.view.View;
 import io.actormesh.runtime.view.ViewClient;
 import io.actormesh.runtime.view.ViewPage;
@@ -65,9 +66,10 @@ public final class CustomerOrders {
         .map(customer -> new OrderRow(event.key(), customer, createdAt, event.value().step()));
   }
 
-  public static Behavior<Command> create(ViewClient<OrderRow> view) {
+  public static Behavior<Command> create(ServiceClients clients) {
     return Behaviors.receive(Command.class)
-        .onMessage(ListOrders.class, list -> onList(view, list))
+        .onMessage(
+            ListOrders.class, list -> onList(clients.onBehalfOf(list.replyTo()).view(VIEW), list))
         .build();
   }
 

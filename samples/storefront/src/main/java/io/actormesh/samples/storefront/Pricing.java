@@ -1,5 +1,6 @@
 package io.actormesh.samples.storefront;
 
+import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.contract.OperationBuilder;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.host.MeshReplies;
@@ -36,7 +37,7 @@ public record Pricing(Products products) {
   /** The catalog operation that pricing depends on. */
   @FunctionalInterface
   public interface Products {
-    CompletionStage<Product> find(String sku);
+    CompletionStage<Product> find(MeshRequest request, String sku);
   }
 
   private static final long MAX_ORDER_CENTS = 1_000_000;
@@ -49,7 +50,7 @@ public record Pricing(Products products) {
   private Behavior<Command> onQuote(Quote quote) {
     CompletionStage<Long> sum = CompletableFuture.completedStage(0L);
     for (Line line : quote.lines()) {
-      CompletionStage<Product> product = products.find(line.sku());
+      CompletionStage<Product> product = products.find(MeshRequest.of(quote.replyTo()), line.sku());
       sum = sum.thenCombine(product, (cents, found) -> cents + found.cents() * line.quantity());
     }
     MeshReplies.replyWithStatus(quote.replyTo(), sum.thenApply(Pricing::toPrice));

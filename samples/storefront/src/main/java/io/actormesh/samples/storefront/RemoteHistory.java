@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param orders the client of the order service
  */
-record RemoteHistory(ServiceClient<Orders.Command> orders) implements Checkout.History {
+record RemoteHistory(ServiceClient<Orders.Command> orders) {
 
   private static final Logger LOG = LoggerFactory.getLogger(RemoteHistory.class);
 
@@ -32,8 +32,8 @@ record RemoteHistory(ServiceClient<Orders.Command> orders) implements Checkout.H
    */
   private static final Duration CONFIRMATION_TIMEOUT = Duration.ofMillis(250);
 
-  @Override
-  public CompletionStage<Done> write(Checkout.PlaceOrder order, Step step, String note) {
+  /** Records a step. The stage never fails, so the order proceeds without the record. */
+  CompletionStage<Done> write(Checkout.PlaceOrder order, Step step, String note) {
     String orderId = order.orderId();
     return orders
         .detached(WRITE_DEADLINE)

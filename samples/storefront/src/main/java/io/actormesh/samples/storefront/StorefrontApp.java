@@ -1,5 +1,6 @@
 package io.actormesh.samples.storefront;
 
+import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
@@ -25,6 +26,7 @@ public final class StorefrontApp {
   /** Creates a node builder with all services and HTTP routes of the shop. */
   static MeshNodeBuilder shop() {
     return MeshNode.builder()
+        .config(ConfigFactory.parseString("actormesh.context = explicit"))
         .host(Catalog.CONTRACT, Catalog::create)
         .host(Inventory.CONTRACT, StorefrontApp::inventory)
         .host(Orders.CONTRACT, Placement.keyed("id").storing(Orders.Reported.class), Orders::create)
@@ -35,16 +37,14 @@ public final class StorefrontApp {
             (clients, customer) ->
                 Carts.create(customer, clients.reminders(Carts.CONTRACT), clients.clock()))
         .hostWith(Pricing.CONTRACT, StorefrontApp::pricing)
-        .hostWith(Checkout.CONTRACT, StorefrontApp::checkout)
+        .hostWith(Checkout.CONTRACT, Checkout::create)
         .host(
             Loyalty.CONTRACT,
             Placement.keyed("customer").storing(Loyalty.Booked.class),
             Loyalty::create)
         .consume(OrderRewards.CONSUMER, OrderRewards::handle)
         .view(CustomerOrders.VIEW)
-        .hostWith(
-            CustomerOrders.CONTRACT,
-            clients -> CustomerOrders.create(clients.view(CustomerOrders.VIEW)))
+        .hostWith(CustomerOrders.CONTRACT, CustomerOrders::create)
         .expose(
             Catalog.CONTRACT,
             http ->
@@ -94,14 +94,8 @@ public final class StorefrontApp {
     ServiceClient<Catalog.Command> catalog = clients.client(Catalog.CONTRACT);
     return Pricing.create(
         NextRelease.of(System.getenv())
-            .decorate(sku -> catalog.askWithStatus(r -> new Catalog.Find(sku, r))));
-  }
-
-  private static Behavior<Checkout.Command> checkout(ServiceClients clients) {
-    ServiceClient<Pricing.Command> pricing = clients.client(Pricing.CONTRACT);
-    return Checkout.create(
-        new RemoteStock(clients.client(Inventory.CONTRACT)),
-        lines -> pricing.askWithStatus(r -> new Pricing.Quote(lines, r)),
-        new RemoteHistory(clients.client(Orders.CONTRACT)));
+            .decorate(
+                (request, sku) ->
+                    catalog.forRequest(request).askWithStatus(r -> new Catalog.Find(sku, r))));
   }
 }

@@ -3,16 +3,18 @@ package io.actormesh.samples.storefront;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.actormesh.runtime.host.MeshReplies;
+import io.actormesh.runtime.node.ServiceClients;
 import io.actormesh.samples.storefront.Checkout.PlaceOrder;
 import io.actormesh.samples.storefront.Checkout.Receipt;
 import io.actormesh.samples.storefront.Inventory.Reserved;
 import io.actormesh.samples.storefront.Pricing.Price;
+import io.actormesh.testkit.MeshStubs;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.apache.pekko.Done;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.pattern.StatusReply;
@@ -69,15 +71,31 @@ class CheckoutTest {
 
   private StatusReply<Receipt> order(
       CompletionStage<Price> price, CompletionStage<Reserved> reservation) {
-    Checkout.Stock stock = new RecordingStock(stockCalls, reservation);
-    KIT.spawn(Checkout.create(stock, lines -> price, this::write))
+    ServiceClients clients =
+        MeshStubs.clients(
+            MeshStubs.client(Inventory.CONTRACT, command -> onStockCall(command, reservation)),
+            MeshStubs.client(
+                Pricing.CONTRACT,
+                quote -> MeshReplies.replyWithStatus(((Pricing.Quote) quote).replyTo(), price)),
+            MeshStubs.client(Orders.CONTRACT, report -> onReport((Orders.Report) report)));
+    KIT.spawn(Checkout.create(clients))
         .tell(new PlaceOrder("order-1", MUGS, Optional.empty(), customer.getRef()));
     return customer.receiveMessage();
   }
 
-  private CompletionStage<Done> write(PlaceOrder order, Orders.Step step, String note) {
-    history.add(order.orderId() + " " + step + " " + note);
-    return CompletableFuture.completedStage(Done.getInstance());
+  private void onStockCall(Inventory.Command command, CompletionStage<Reserved> reservation) {
+    if (command instanceof Inventory.Reserve reserve) {
+      stockCalls.add("reserve " + reserve.orderId());
+      MeshReplies.replyWithStatus(reserve.replyTo(), reservation);
+    } else {
+      stockCalls.add("restock " + ((Inventory.PutBack) command).orderId());
+    }
+  }
+
+  /** Fails each report, which must not affect the order. */
+  private void onReport(Orders.Report report) {
+    history.add(report.id() + " " + report.step() + " " + report.note());
+    report.replyTo().tell(StatusReply.error("The history is unavailable"));
   }
 
   private static CompletionStage<Reserved> reserved() {
@@ -85,21 +103,6 @@ class CheckoutTest {
   }
 
   private static <T> CompletionStage<T> failed(String reason) {
-    return CompletableFuture.failedStage(new IllegalStateException(reason));
-  }
-
-  private record RecordingStock(List<String> stockCalls, CompletionStage<Reserved> reservation)
-      implements Checkout.Stock {
-    @Override
-    public CompletionStage<Reserved> reserve(String orderId, List<Line> lines) {
-      stockCalls.add("reserve " + orderId);
-      return reservation;
-    }
-
-    @Override
-    public CompletionStage<Done> putBack(String orderId, List<Line> lines) {
-      stockCalls.add("restock " + orderId);
-      return CompletableFuture.completedStage(Done.getInstance());
-    }
+    return CompletableFuture.failedStage(new StatusReply.ErrorMessage(reason));
   }
 }

@@ -20,7 +20,8 @@ class PricingTest {
   private static final ActorTestKit KIT = ActorTestKit.create();
 
   private final TestProbe<StatusReply<Price>> customer = KIT.createTestProbe();
-  private final ActorRef<Pricing.Command> pricing = KIT.spawn(Pricing.create(PricingTest::find));
+  private final ActorRef<Pricing.Command> pricing =
+      KIT.spawn(Pricing.create((request, sku) -> find(sku)));
 
   @AfterAll
   static void shutDown() {

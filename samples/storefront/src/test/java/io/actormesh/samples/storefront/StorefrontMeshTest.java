@@ -172,7 +172,7 @@ class StorefrontMeshTest {
 
   private static MeshNode node(String name, String services, String seeds, Config overrides) {
     return StorefrontApp.shop()
-        .config(overrides.withFallback(STATE).withFallback(ConfigFactory.load()))
+        .config(overrides.withFallback(STATE))
         .environment(
             Map.of(
                 "MESH_NODE",

@@ -15,8 +15,11 @@ import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Tests the application on two nodes in this JVM, with real connections on free ports. */
-@MeshTest(nodes = 2)
+/**
+ * Tests the application on two nodes in this JVM, with real connections on free ports. Two actors
+ * of each stateless service take turns, which exposes state that an actor must not keep.
+ */
+@MeshTest(nodes = 2, config = "actormesh-testkit.alternate-actors = on")
 class ApplicationTest {
   @EachNode
   static void node(MeshNodeBuilder node) {

@@ -1,5 +1,6 @@
 package com.example.shop;
 
+import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.spring.MeshNodeCustomizer;
 import java.util.concurrent.CompletionStage;
@@ -26,8 +27,8 @@ public class Shop {
   record Greetings(ServiceClient<Greeter.Command> greeter) {
 
     @GetMapping("/hello/{name}")
-    CompletionStage<Greeter.Greeting> hello(@PathVariable String name) {
-      return greeter.ask(replyTo -> new Greeter.Greet(name, replyTo));
+    CompletionStage<Greeter.Greeting> hello(@PathVariable String name, MeshRequest request) {
+      return greeter.forRequest(request).ask(replyTo -> new Greeter.Greet(name, replyTo));
     }
   }
 }
