@@ -128,7 +128,7 @@ public final class KeyedBenchmark {
     return index < arguments.length ? Double.parseDouble(arguments[index]) : defaultValue;
   }
 
-  private static int freePort() throws IOException {
+  static int freePort() throws IOException {
     try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       return socket.getLocalPort();
     }
