@@ -99,6 +99,13 @@
                   <version>2.1.1</version>
                   <destFileName>jakarta.annotation-api.jar</destFileName>
                 </artifactItem>
+                <artifactItem>
+                  <groupId>io.opentelemetry.javaagent</groupId>
+                  <artifactId>opentelemetry-javaagent</artifactId>
+                  <version>2.34.0</version>
+                  <outputDirectory>${project.build.directory}/agent</outputDirectory>
+                  <destFileName>opentelemetry-javaagent.jar</destFileName>
+                </artifactItem>
               </artifactItems>
             </configuration>
           </execution>

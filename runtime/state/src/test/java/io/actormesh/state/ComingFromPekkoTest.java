@@ -59,7 +59,11 @@ class ComingFromPekkoTest {
     node.routes(
         context -> {
           ServiceClient<Book.Command> books = context.client(BOOK);
-          return new LoanRoutes(context.system(), isbn -> books.forKey(isbn).ref()).route();
+          return context.withRequest(
+              request ->
+                  new LoanRoutes(
+                          context.system(), isbn -> books.forRequest(request).forKey(isbn).ref())
+                      .route());
         });
     node.expose(
         BOOK,

@@ -115,7 +115,10 @@ class IdempotencyKeysPageTest {
     String key = UUID.randomUUID().toString();
     for (int i = 0; i < 2; i++) {
       CompletionStage<Long> balance =
-          accounts.withIdempotencyKey(key).ask(replyTo -> new Deposit("ann", 500, replyTo));
+          accounts
+              .asService()
+              .withIdempotencyKey(key)
+              .ask(replyTo -> new Deposit("ann", 500, replyTo));
       assertThat(get(balance)).isEqualTo(500);
     }
 

@@ -1,5 +1,6 @@
 package io.actormesh.state;
 
+import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.OperationBuilder;
 import io.actormesh.runtime.contract.ServiceContract;
@@ -68,8 +69,11 @@ final class Invoices {
   }
 
   private Behavior<Command> onIssue(Issue issue) {
-    CompletionStage<Long> price = catalog.askWithStatus(r -> new GetPrice(issue.sku(), r));
-    CompletionStage<Integer> discount = customers.ask(r -> new GetDiscount(issue.customer(), r));
+    MeshRequest request = MeshRequest.of(issue.replyTo());
+    CompletionStage<Long> price =
+        catalog.forRequest(request).askWithStatus(r -> new GetPrice(issue.sku(), r));
+    CompletionStage<Integer> discount =
+        customers.forRequest(request).ask(r -> new GetDiscount(issue.customer(), r));
     CompletionStage<Invoice> stored =
         price
             .thenCombine(discount, (cents, percent) -> cents * (100 - percent) / 100)

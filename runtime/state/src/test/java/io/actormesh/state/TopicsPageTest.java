@@ -75,7 +75,7 @@ class TopicsPageTest {
     ServiceClients clients = mesh;
 
     CompletableFuture<Done> stored =
-        clients.publisher(PLACED).publish("ann", new OrderPlaced("o-1", "ann"));
+        clients.asService().publisher(PLACED).publish("ann", new OrderPlaced("o-1", "ann"));
 
     stored.get(30, SECONDS);
     assertThat(CONFIRMED.poll(30, SECONDS)).isEqualTo(new OrderPlaced("o-1", "ann"));

@@ -169,7 +169,7 @@ class ViewsGuideTest {
           mesh.client(Orders.CONTRACT)
               .<Done>ask(to -> new Store("order-17", new Placed("ann"), to)));
 
-      ViewClient<OrderRow> orders = clients.view(ORDERS);
+      ViewClient<OrderRow> orders = clients.asService().view(ORDERS);
       CompletionStage<ViewPage<OrderRow>> own =
           orders.awaiting("order-17", Duration.ofSeconds(2)).where("customer", "ann").page(50);
       // The guide's timeout is too short for a busy test machine.

@@ -40,7 +40,7 @@ final class ConceptsSnippets {
 
   static CompletableFuture<Greeting> call(MeshNode node) {
     CompletableFuture<Greeting> greeting =
-        node.client(Greeter.CONTRACT).ask(replyTo -> new Greet("Ann", replyTo));
+        node.client(Greeter.CONTRACT).asService().ask(replyTo -> new Greet("Ann", replyTo));
     return greeting;
   }
 }

@@ -6,13 +6,14 @@ import io.actormesh.runtime.node.ServiceClients;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
+import org.apache.pekko.actor.typed.ActorRef;
 
 /** The code of docs/how-to/external-services.md. */
 @SuppressWarnings("FutureReturnValueIgnored")
 final class ExternalServicesSnippets {
 
-  void send(ServiceClients clients, String json) {
-    ExternalClient billing = clients.external("billing");
+  void send(ServiceClients clients, ActorRef<?> replyTo, String json) {
+    ExternalClient billing = clients.onBehalfOf(replyTo).external("billing");
     billing.send("/invoices/7", HttpRequest.Builder::GET).thenApply(ExternalReply::text);
     billing.send(
         "/invoices",

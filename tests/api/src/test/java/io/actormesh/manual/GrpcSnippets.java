@@ -12,6 +12,7 @@ import io.actormesh.manual.ExposeAServiceSnippets.Greeter.Greeting;
 import io.actormesh.runtime.contract.ProtoNumber;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.runtime.node.ServiceClients;
 import io.grpc.Channel;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -69,9 +70,11 @@ final class GrpcSnippets {
     ProtoSchema.of(Greeter.CONTRACT).assertCanServe(Path.of("src/test/resources/greeter.proto"));
   }
 
-  List<Channel> stubs(MeshNode node) {
-    var rates = RatesGrpc.newFutureStub(GrpcChannel.of(node.external("rates")));
-    var carts = CartServiceGrpc.newFutureStub(GrpcChannel.of(node.client(CONTRACT), node.system()));
+  List<Channel> stubs(MeshNode node, ActorRef<?> replyTo) {
+    ServiceClients bound = node.onBehalfOf(replyTo);
+    var rates = RatesGrpc.newFutureStub(GrpcChannel.of(bound.external("rates")));
+    var carts =
+        CartServiceGrpc.newFutureStub(GrpcChannel.of(bound.client(CONTRACT), node.system()));
     return List.of(rates, carts);
   }
 }

@@ -1,9 +1,10 @@
 package io.actormesh.manual;
 
-import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.MeshNode;
 import java.util.Optional;
+import org.apache.pekko.actor.typed.ActorRef;
 
 /** The code of docs/reference/http.md. */
 final class HttpSnippets {
@@ -32,10 +33,10 @@ final class HttpSnippets {
         .start();
   }
 
-  Optional<String> baggage() {
+  Optional<String> baggage(ActorRef<?> replyTo) {
     // With actormesh.ingress.baggage = [X-Tenant]. Baggage names are lowercase.
     Optional<String> tenant =
-        CallContext.current().map(context -> context.baggage().get("x-tenant"));
+        MeshRequest.of(replyTo).context().map(context -> context.baggage().get("x-tenant"));
     return tenant;
   }
 }

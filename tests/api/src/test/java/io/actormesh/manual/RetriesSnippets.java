@@ -25,10 +25,14 @@ final class RetriesSnippets {
   }
 
   @SuppressWarnings("FutureReturnValueIgnored")
-  static void calls(ServiceClient<Command> client) {
-    client.withDeadline(Duration.ofMillis(800)).<Product>askWithStatus(r -> new Find("mug", r));
+  static void calls(ServiceClient<Command> client, ActorRef<?> replyTo) {
+    client
+        .onBehalfOf(replyTo)
+        .withDeadline(Duration.ofMillis(800))
+        .<Product>askWithStatus(r -> new Find("mug", r));
 
     client
+        .onBehalfOf(replyTo)
         .<Product>askWithStatus(r -> new Find("mug", r))
         .exceptionally(failure -> lastKnown("mug"));
   }

@@ -40,7 +40,8 @@ final class SingletonsSnippets {
   static CompletionStage<Long> startAndCall() {
     MeshNode node =
         MeshNode.builder().host(Sequence.CONTRACT, Placement.single(), Sequence::create).start();
-    CompletionStage<Long> number = node.client(Sequence.CONTRACT).ask(Sequence.Next::new);
+    CompletionStage<Long> number =
+        node.client(Sequence.CONTRACT).asService().ask(Sequence.Next::new);
     return number;
   }
 }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -78,14 +79,16 @@ class BlockedHandlersTest {
   }
 
   @Test
-  void onlyAStatelessServiceWithoutAnExplicitSingleInstanceGetsAStandIn() {
+  void onlyAStatelessServiceWithoutAnExplicitSingleInstanceGainsAnActor() {
     int stateless = warmUpAndBlock("stateless");
     List<String> exclusive = List.of("pinned", "single", "keyed");
     List<Integer> actors = exclusive.stream().map(this::warmUpAndBlock).toList();
     List<CompletableFuture<Integer>> waiting =
         exclusive.stream().map(service -> query(service, "k", false)).toList();
 
-    assertThat(get(query("stateless", "k", false))).isNotEqualTo(stateless);
+    assertThat(Stream.generate(() -> query("stateless", "k", false)).limit(6).toList())
+        .extracting(BlockedHandlersTest::get)
+        .doesNotContain(stateless);
     await()
         .during(Duration.ofSeconds(1))
         .until(() -> waiting.stream().noneMatch(CompletableFuture::isDone));

@@ -172,7 +172,7 @@ class ClientRefTest {
 
   @Test
   void supportsTellAndAskInOrder() throws Exception {
-    ActorRef<Command> counter = client.forKey("visits").ref();
+    ActorRef<Command> counter = client.asService().forKey("visits").ref();
     counter.tell(new Add(2));
     CompletionStage<Count> count = AskPattern.ask(counter, Increment::new, timeout, scheduler);
     assertThat(get(count).value()).isEqualTo(3);
@@ -328,8 +328,9 @@ class ClientRefTest {
 
   @Test
   void shardingCallersReachEntities() throws Exception {
-    EntityRef<Command> entity = MeshSharding.entityRefFor(client, TYPE_KEY, "station-1");
-    ActorRef<ShardingEnvelope<Command>> region = MeshSharding.shardRegion(client);
+    EntityRef<Command> entity =
+        MeshSharding.entityRefFor(client.asService(), TYPE_KEY, "station-1");
+    ActorRef<ShardingEnvelope<Command>> region = MeshSharding.shardRegion(client.asService());
 
     entity.tell(new Add(1));
     region.tell(new ShardingEnvelope<>("station-1", new Add(1)));

@@ -428,7 +428,7 @@ class ContextPropagationTest {
     }
 
     assertThat(warnings).hasSize(2);
-    assertThat(warnings.get(0)).contains("keyed-front", "backend/hold", "onBehalfOf", "detached");
+    assertThat(warnings.get(0)).contains("keyed-front", "backend/hold", "onBehalfOf", "asService");
   }
 
   /** Makes a call in the callback of a future that is not the mesh's. */

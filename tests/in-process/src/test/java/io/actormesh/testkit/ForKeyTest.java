@@ -130,7 +130,7 @@ class ForKeyTest {
   @Test
   void keyOfClientSelectsEntity(MeshCluster mesh) throws Exception {
     ServiceClient<Counter.Command> client = counters(mesh);
-    CompletionStage<Count> count = client.forKey("visits").ask(Increment::new);
+    CompletionStage<Count> count = client.asService().forKey("visits").ask(Increment::new);
     assertThat(get(count).id()).isEqualTo("visits");
     for (MeshNode node : mesh.nodes()) {
       ServiceClient<Counter.Command> entity = node.client(Counter.CONTRACT).forKey("a/b ü");

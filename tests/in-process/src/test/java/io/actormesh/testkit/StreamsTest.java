@@ -76,6 +76,7 @@ class StreamsTest {
     List<Item> items =
         mesh.node(from)
             .client(Feed.CONTRACT)
+            .asService()
             .<Source<Item, NotUsed>>ask(r -> new Feed.Count(5_000, r))
             .thenCompose(source -> source.runWith(Sink.seq(), reader))
             .get(20, SECONDS);
@@ -111,6 +112,7 @@ class StreamsTest {
     Long sum =
         mesh.node(from)
             .client(Feed.CONTRACT)
+            .asService()
             .<Long>askWithStatus(r -> new Feed.Sum(items, r))
             .get(20, SECONDS);
 

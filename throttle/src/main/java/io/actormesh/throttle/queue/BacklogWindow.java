@@ -18,6 +18,8 @@ final class BacklogWindow {
   private long completions;
   private long nanos;
   private long idleNanos;
+  private int firstQueued;
+  private int lastQueued;
 
   /**
    * Creates a window.
@@ -37,7 +39,9 @@ final class BacklogWindow {
     }
   }
 
-  void onSample(boolean backlog, long intervalNanos) {
+  void onSample(boolean backlog, int queued, long intervalNanos) {
+    firstQueued = nanos == 0 ? queued : firstQueued;
+    lastQueued = queued;
     nanos += intervalNanos;
     idleNanos += backlog ? 0 : intervalNanos;
     if (5 * idleNanos > nanos) {
@@ -49,6 +53,11 @@ final class BacklogWindow {
     completions = 0;
     nanos = 0;
     idleNanos = 0;
+  }
+
+  /** Returns whether the queue will be empty within 4 s at its present rate. */
+  boolean isDraining() {
+    return (firstQueued - lastQueued) * TimeUnit.SECONDS.toNanos(4) > lastQueued * nanos;
   }
 
   long nanos() {

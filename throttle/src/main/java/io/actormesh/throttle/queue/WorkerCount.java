@@ -104,13 +104,15 @@ public final class WorkerCount {
     shrink(sample, intervalNanos);
     boolean waiting = sample.queued() > 0 && blockedShare >= 0.5;
     boolean mayGrow = sample.workers() < sample.max() && !isExhausted();
-    growing = waiting && mayGrow && holdNanos == 0;
+    boolean measuring =
+        isExhausted() ? !sample.urgent() : previous > 0 && stalledNanos < 2 * shortestRunNanos;
+    growing = waiting && (mayGrow || measuring) && holdNanos == 0;
     boolean backlog =
         waiting
             && sample.workers() >= value
             && (value > 1 || holdNanos > 0 || sample.queued() > TOLERATED_QUEUE || sample.urgent());
     stalledNanos = backlog ? stalledNanos + nanos : 0;
-    window.onSample(backlog, nanos);
+    window.onSample(backlog, sample.queued(), nanos);
     if (!backlog || (value == 1 && !sample.urgent() && window.nanos() < FIRST_STEP_NANOS)) {
       return;
     }
@@ -146,7 +148,9 @@ public final class WorkerCount {
       holdNanos = 0;
       previous = 0;
     }
-    if (window.nanos() >= holdNanos && value < max) {
+    if (holdNanos == 0 && window.isDraining()) {
+      window = new BacklogWindow(0);
+    } else if (window.nanos() >= holdNanos && value < max) {
       previous = value;
       previousThroughput = window.throughput();
       int factor = shortestRunNanos >= SLOW_NANOS ? 4 : 2;

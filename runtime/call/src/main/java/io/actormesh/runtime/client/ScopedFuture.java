@@ -24,7 +24,7 @@ abstract class ScopedFuture<T> extends CompletableFuture<T> {
         super.handle(
             (value, failure) -> {
               action.run();
-              return this;
+              return true;
             });
   }
 

@@ -41,6 +41,7 @@ public final class ScopedStages {
                     : invoke(type, client, method, arguments));
   }
 
+  @SuppressWarnings("FutureReturnValueIgnored") // The proxy returns the future to the application.
   private @Nullable Object invoke(Class<?> type, Object client, Method method, Object[] arguments)
       throws Throwable {
     Object result;

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -21,6 +22,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -118,6 +120,33 @@ class MeshFutureTest {
 
     assertThat(waiter.result().get()).isEqualTo("reply");
     all.get();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void waitingThreadRunsNoCallbackOfAnotherRequest(Wait wait) throws Exception {
+    CompletableFuture<Thread> other = future.thenApply(reply -> Thread.currentThread());
+    CompletableFuture<Waiter> started = new CompletableFuture<>();
+    // Callbacks run in reverse order, so this one leaves the first to the woken thread.
+    var unused = future.thenRun(() -> await().until(started.join().result()::isDone));
+    started.complete(wait.start(future));
+
+    future.complete("reply");
+
+    assertThat(other.get()).isSameAs(Thread.currentThread());
+  }
+
+  @Test
+  void timeoutCompletesOnTheExecutor() throws Exception {
+    BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
+    CompletableFuture<String> timed =
+        new MeshFuture<String>(tasks::add).completeOnTimeout("late", 1, MICROSECONDS);
+
+    Runnable completion = tasks.take();
+    assertThat(timed).isNotDone();
+    completion.run();
+
+    assertThat(timed).isCompletedWithValue("late");
   }
 
   @Test

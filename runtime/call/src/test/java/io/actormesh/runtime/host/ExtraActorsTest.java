@@ -4,22 +4,24 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.host.dispatch.RunningHandler;
 import io.actormesh.runtime.link.RefusalReason;
+import io.actormesh.runtime.policy.ConfiguredPolicies;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests the actors that serve a stateless instance while its handler is blocked. */
+/** Tests the actors that a stateless instance gains while its handlers wait. */
 class ExtraActorsTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -27,7 +29,8 @@ class ExtraActorsTest {
 
   private final AtomicLong skippedNanos = new AtomicLong();
   private final HostFixture fixture =
-      new HostFixture(HostFixture.CONFIG, () -> Ticker.system().nowNanos() + skippedNanos.get());
+      new HostFixture(HostFixture.CONFIG, () -> Ticker.system().nowNanos() + skippedNanos.get())
+          .with(new HostFixture.Policy().elastic());
   private final Semaphore database = new Semaphore(0);
   private final AtomicInteger started = new AtomicInteger();
   private final AtomicInteger stopped = new AtomicInteger();
@@ -40,56 +43,53 @@ class ExtraActorsTest {
   }
 
   @Test
-  void aStandInServesUntilTheBlockedHandlerReturns() {
+  void anExtraActorServesABacklogUntilTheBlockedHandlerReturns() {
     serveWarm();
     FakeCall blocked = block();
 
-    assertThat(ask("who").awaitReply()).isEqualTo("actor 2");
+    assertThat(backlog()).extracting(FakeCall::awaitReply).doesNotContain("actor 1");
 
     database.release();
     assertThat(blocked.awaitReply()).isEqualTo("actor 1");
     await().atMost(TIMEOUT).until(() -> ask("who").awaitReply().equals("actor 1"));
-    assertThat(started).hasValue(2);
   }
 
   @Test
-  void blockedStandInsGetStandInsAndAllStopWithTheService() {
+  void eachWaitingHandlerHasItsOwnActorAndAllStopWithTheService() {
     serveWarm();
-    List<FakeCall> blocked = new ArrayList<>();
-    for (int i = 0; i < 5; i++) {
-      blocked.add(block());
-    }
+    List<FakeCall> blocked = Stream.generate(() -> ask("block")).limit(10).toList();
+    awaitBlocked(10);
 
-    assertThat(ask("who").awaitReply()).isEqualTo("actor 6");
-
-    database.release(5);
+    database.release(10);
     assertThat(blocked).extracting(FakeCall::awaitReply).doesNotHaveDuplicates();
     fixture.host.withdraw("probe", TIMEOUT).toCompletableFuture().orTimeout(30, SECONDS).join();
-    assertThat(stopped).hasValue(6);
+    assertThat(stopped).hasValue(started.get());
   }
 
   @Test
-  void aStandInThatThrowsOrStopsFailsOnlyItsOwnCalls() {
+  void anExtraActorThatThrowsOrStopsFailsOnlyItsOwnCalls() {
     serveWarm();
     FakeCall blocked = block();
+    backlog().forEach(FakeCall::awaitReply);
 
     assertThat(ask("throw").awaitRefusal()).isEqualTo(RefusalReason.FAILED);
     assertThat(ask("stop").awaitRefusal()).isEqualTo(RefusalReason.STOPPED);
-    assertThat(ask("who").awaitReply()).isEqualTo("actor 4");
+    assertThat(ask("who").awaitReply()).isNotEqualTo("actor 1");
 
     database.release();
     assertThat(blocked.awaitReply()).isEqualTo("actor 1");
   }
 
   @Test
-  void anInstanceWithoutAHistoryIsReplacedOnlyOnceItIsStuck() {
-    fixture.serve(this::behavior);
+  void aQuietServiceKeepsOneActorUntilACallMayTimeOut() {
+    serveWarm();
     fixture.call(fixture.say("block").withTimeout(Duration.ofSeconds(10)));
     awaitBlocked(1);
     FakeCall waiting = ask("who");
 
     advance(Duration.ofSeconds(4));
-    assertThat(started).hasValue(1);
+    await().during(Duration.ofMillis(600)).until(() -> started.get() == 1);
+    skippedNanos.addAndGet(LONG.toNanos() / 2);
 
     RunningHandler stuck = advanceUntilStuck();
     assertThat(stuck.operation()).isEqualTo("say");
@@ -98,17 +98,41 @@ class ExtraActorsTest {
   }
 
   @Test
-  void aStuckInstanceWhoseStandInCannotStartRejectsCallsUntilItRecovers() {
+  void aStuckInstanceWhoseExtraActorCannotStartRejectsCallsUntilItRecovers() {
     fixture.serve(this::behavior);
     startFails = true;
     fixture.call(fixture.say("block").withTimeout(Duration.ofSeconds(5)));
     awaitBlocked(1);
     var unused = advanceUntilStuck();
 
-    assertThat(ask("who").awaitRefusal()).isEqualTo(RefusalReason.INSTANCE_GONE);
+    assertThat(backlog())
+        .extracting(FakeCall::awaitRefusal)
+        .containsOnly(RefusalReason.INSTANCE_GONE);
 
     database.release();
     await().atMost(TIMEOUT).until(() -> "actor 1".equals(ask("who").await().value()));
+  }
+
+  @Test
+  void anExplicitNumberIsExactEvenIfTheHandlerIsStuck() {
+    var policies =
+        ConfiguredPolicies.load(
+            ConfigFactory.parseString("actormesh.services.probe.instances = 1")
+                .withFallback(HostFixture.CONFIG));
+    fixture.policy("probe").publish(policies.current("probe"));
+    serveWarm();
+    fixture.call(fixture.say("block").withTimeout(Duration.ofSeconds(5)));
+    awaitBlocked(1);
+    List<FakeCall> waiting = backlog();
+
+    var unused = advanceUntilStuck();
+
+    assertThat(waiting)
+        .extracting(FakeCall::awaitRefusal)
+        .containsOnly(RefusalReason.INSTANCE_GONE);
+    database.release();
+    await().atMost(TIMEOUT).until(() -> "actor 1".equals(ask("who").await().value()));
+    assertThat(started).hasValue(1);
   }
 
   @Test
@@ -129,6 +153,10 @@ class ExtraActorsTest {
     database.release();
     assertThat(waiting.awaitReply()).isEqualTo("actor 1");
     assertThat(started).hasValue(1);
+  }
+
+  private List<FakeCall> backlog() {
+    return Stream.generate(() -> ask("who")).limit(6).toList();
   }
 
   private void serveWarm() {

@@ -83,7 +83,7 @@ class MetricsAdaptersTest {
             21);
     HostedServiceStatus service =
         new HostedServiceStatus(
-            "stock", "schema", ExecutionModel.DISPATCHER, false, false, List.of(instance));
+            "stock", "schema", ExecutionModel.DISPATCHER, false, List.of(instance));
     assertThat(HostedServiceStatus.loads(List.of(service)))
         .containsExactly(new InstanceLoad("stock", 3, 5, 2, 7_000_000, 9, limits, hardLimits, 21));
   }

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.ingress.HttpCaller;
 import io.actormesh.runtime.node.Greeter.Greet;
@@ -29,18 +30,27 @@ final class RoutesPage extends AllDirectives {
   }
 
   static final class GreetingRoutes extends AllDirectives {
+    private final RouteContext context;
     private final ServiceClient<Greeter.Command> greeter;
 
     GreetingRoutes(RouteContext context) {
+      this.context = context;
       greeter = context.client(Greeter.CONTRACT);
     }
 
     Route route() {
-      return path("hello", () -> post(() -> formField("name", this::greet)));
+      return path(
+          "hello",
+          () ->
+              post(
+                  () ->
+                      formField(
+                          "name", name -> context.withRequest(request -> greet(request, name)))));
     }
 
-    private Route greet(String name) {
-      CompletionStage<Greeting> greeting = greeter.ask(replyTo -> new Greet(name, replyTo));
+    private Route greet(MeshRequest request, String name) {
+      CompletionStage<Greeting> greeting =
+          greeter.forRequest(request).ask(replyTo -> new Greet(name, replyTo));
       return onSuccess(greeting, reply -> complete(reply.text()));
     }
   }

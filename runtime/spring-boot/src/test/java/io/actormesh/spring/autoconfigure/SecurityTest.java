@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.client.ServiceClient;
+import io.actormesh.runtime.context.Framework;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.node.MeshNode;
@@ -135,6 +137,14 @@ class SecurityTest {
           .thenComposeAsync(first -> vault.<Vault.Seen>ask(Vault.Whoami::new));
     }
 
+    @GetMapping("/bound")
+    CompletionStage<Vault.Seen> bound(MeshRequest request) {
+      return CompletableFuture.completedFuture(vault)
+          .thenComposeAsync(
+              client -> client.forRequest(request).ask(Vault.Whoami::new),
+              task -> new Thread(task).start());
+    }
+
     @GetMapping("/open")
     int open() {
       return vault.<Integer>ask(Vault.Open::new).join();
@@ -172,6 +182,17 @@ class SecurityTest {
             "{\"identity\":\"bob\",\"user\":\"bob\",\"authorities\":[\"ROLE_USER\"],\"requestId\":\"r-1\",\"traceId\":\""
                 + TRACE_ID
                 + "\"}");
+  }
+
+  @Test
+  void requestParameterCarriesTheUserToAnyThread() {
+    assertThat(get("/bound", "bob").body()).contains("\"identity\":\"bob\"", "ROLE_USER");
+    assertThat(get("/bound", "mallory").statusCode()).isEqualTo(403);
+  }
+
+  @Test
+  void methodSecurityIsDetectedForTheWarningAboutAmbientServices() {
+    assertThat(Framework.hasMethodSecurity()).isTrue();
   }
 
   @Test

@@ -49,6 +49,7 @@ record KafkaReader(Consumer<String, String> consumer, ServiceClient<Accounts.Com
     long cents = Long.parseLong(record.value());
     try {
       accounts
+          .asService()
           .withIdempotencyKey(record.topic() + "/" + record.partition() + "/" + record.offset())
           .<Long>ask(replyTo -> new Accounts.Deposit(record.key(), cents, replyTo))
           .toCompletableFuture()

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,6 +38,7 @@ final class MirroredCalls {
   private static final Logger LOG = LoggerFactory.getLogger(MirroredCalls.class);
 
   private final ClientEnvironment environment;
+  private final Executor executor;
   private final CallPath path;
   private final CallJson json = new CallJson();
   private final ConcurrentMap<String, MirrorStats> stats = new ConcurrentHashMap<>();
@@ -45,6 +47,7 @@ final class MirroredCalls {
 
   MirroredCalls(ClientEnvironment environment) {
     this.environment = environment;
+    this.executor = environment.futures().stages().get();
     this.path = CallLayers.forMirroring(environment);
   }
 
@@ -108,7 +111,7 @@ final class MirroredCalls {
    */
   private void executeOrDrop(Runnable task, MirrorStats serviceStats) {
     try {
-      environment.futures().callbacks().execute(task);
+      executor.execute(task);
     } catch (RejectedExecutionException e) {
       serviceStats.recordDropped();
     }
