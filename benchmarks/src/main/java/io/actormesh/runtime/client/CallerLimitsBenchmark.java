@@ -5,6 +5,7 @@ import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.link.CallValues;
 import io.actormesh.runtime.link.OperationKey;
 import io.actormesh.runtime.policy.ConfiguredPolicies;
 import io.actormesh.runtime.policy.ServicePolicy;
@@ -128,7 +129,8 @@ public class CallerLimitsBenchmark {
             null,
             policy,
             policy.operation("pay"));
-    return new Call<>(null, target, new Pay(null), terms, (call, outcome) -> {});
+    return new Call<>(
+        null, target, new Pay(null), terms, CallValues.NONE, 0, (call, outcome) -> {});
   }
 
   /** Admits a call and records its completion. */

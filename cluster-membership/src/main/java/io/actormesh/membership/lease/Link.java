@@ -6,6 +6,8 @@ import static io.actormesh.membership.lease.LeaseClock.NEVER;
 /** This node's own observations of the round trips to one member. */
 final class Link {
 
+  private static final long PROBE_INTERVAL_MILLIS = 2_000;
+
   private final long createdAt;
   private long heardAt;
   private long excusedAt;
@@ -35,7 +37,7 @@ final class Link {
   long extension;
 
   /** The time from which the port may be tested again. */
-  long nextProbeAt = NEVER;
+  private long nextProbeAt = NEVER;
 
   Link(long now) {
     this.createdAt = now;
@@ -48,6 +50,27 @@ final class Link {
     refused = false;
     refusedSinceHeard = false;
     replaced = false;
+  }
+
+  void onUnheard(long now) {
+    unheardAt = now;
+  }
+
+  void setLate(boolean isLate) {
+    late = isLate;
+  }
+
+  void setBroken(boolean broken, long now) {
+    brokenSince = broken ? Math.min(brokenSince, now) : FOREVER;
+  }
+
+  /** Returns whether the port may be tested now, and postpones the next test if so. */
+  boolean tryStartProbe(long now) {
+    boolean due = now >= nextProbeAt;
+    if (due) {
+      nextProbeAt = now + PROBE_INTERVAL_MILLIS;
+    }
+    return due;
   }
 
   void onReplaced() {

@@ -21,8 +21,6 @@ import java.util.Set;
  */
 final class Suspicions {
 
-  private static final long PROBE_INTERVAL_MILLIS = 2_000;
-
   private final Voters voters;
   private final LeaseTerms terms;
   private final EarlierReleases earlier;
@@ -71,8 +69,7 @@ final class Suspicions {
     Set<NodeId> next = new LinkedHashSet<>();
     for (Peer peer : voters.peers()) {
       review(peer, extension, now);
-      peer.link.brokenSince =
-          broken.contains(peer.id) ? Math.min(peer.link.brokenSince, now) : LeaseClock.FOREVER;
+      peer.link.setBroken(broken.contains(peer.id), now);
       probe(peer, probeAfter, now);
       if (isWitness(peer, now)) {
         anyReported |= !peer.opinions.late().isEmpty();
@@ -115,15 +112,17 @@ final class Suspicions {
 
   private void review(Peer peer, long extension, long now) {
     Link link = peer.link;
-    link.unheardAt = isWitness(peer, now) ? link.unheardAt : now;
+    if (!isWitness(peer, now)) {
+      link.onUnheard(now);
+    }
     if (startup.excuses(peer.id)) {
       link.excuse(now);
       return;
     }
     long suspectedFor = link.suspectedFor(now);
-    link.late =
+    link.setLate(
         isCandidate(peer)
-            && (link.age(now) > terms.lateAfter(voters.size()) + extension || suspectedFor >= 0);
+            && (link.age(now) > terms.lateAfter(voters.size()) + extension || suspectedFor >= 0));
     if (link.late) {
       late.add(peer.id);
       boolean overdue =
@@ -143,8 +142,7 @@ final class Suspicions {
     if (link.silence(now) > after
         && isCandidate(peer)
         && voters.isCountBased()
-        && now >= link.nextProbeAt) {
-      link.nextProbeAt = now + PROBE_INTERVAL_MILLIS;
+        && link.tryStartProbe(now)) {
       environment.probePort(peer.id, link::onProbe);
     }
   }

@@ -110,8 +110,8 @@ public final class Call<C> implements LimitedCall, Work, Claimant {
   /** The span of this call, or null if the span is not recorded. */
   public @Nullable CallSpan span;
 
-  /** The values that the caller has set. They are assigned before the call starts. */
-  public CallValues given = CallValues.NONE;
+  /** The values that the caller has set. */
+  public final CallValues given;
 
   /** The idempotency key, or null if the call has none. It is set before the call starts. */
   public @Nullable CallIdempotency idempotency;
@@ -126,7 +126,7 @@ public final class Call<C> implements LimitedCall, Work, Claimant {
   public @Nullable Share permit;
 
   /** The estimated heap size of the message in bytes, or 0 if it is unknown. */
-  int messageBytes;
+  final int messageBytes;
 
   /**
    * The number of layers that have forwarded the call. These layers are notified when it completes.
@@ -165,7 +165,11 @@ public final class Call<C> implements LimitedCall, Work, Claimant {
       OperationTarget<C> target,
       C message,
       CallSettings settings,
+      CallValues given,
+      int messageBytes,
       CallCompletionListener<C> completionListener) {
+    this.given = given;
+    this.messageBytes = messageBytes;
     this.path = path;
     this.target = target;
     this.caller = settings.caller();
@@ -197,7 +201,8 @@ public final class Call<C> implements LimitedCall, Work, Claimant {
    *
    * @param original the message that this call was created from
    */
-  Call<C> copy(C original, long now, long deadline, CallCompletionListener<C> listener) {
+  Call<C> copy(
+      C original, CallValues values, long now, long deadline, CallCompletionListener<C> listener) {
     var settings =
         new CallSettings(
             caller,
@@ -214,9 +219,9 @@ public final class Call<C> implements LimitedCall, Work, Claimant {
             parentContext,
             service,
             policy);
-    Call<C> copy = new Call<>(path, target, original, settings, listener);
+    Call<C> copy = new Call<>(path, target, original, settings, values, messageBytes, listener);
     copy.invalid = invalid;
-    copy.given = given;
+
     copy.delivery = delivery;
     copy.idempotency = idempotency == null ? null : idempotency.copyFor(copy);
     return copy;

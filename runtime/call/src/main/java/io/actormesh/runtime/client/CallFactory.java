@@ -8,6 +8,7 @@ import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.PlaceholderRef;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.link.CallValues;
 import io.actormesh.runtime.policy.PublishedPolicy;
 import io.actormesh.runtime.policy.ServicePolicy;
 import io.actormesh.runtime.replay.DeliveryScope;
@@ -101,9 +102,7 @@ final class CallFactory<C> {
     ServicePolicy service = policy.current();
     CallSettings settings =
         resolver.resolve(service, service.operation(operation.name()), source, options);
-    Call<C> call = new Call<>(path, target, message, settings, completionListener);
-    call.messageBytes = options.messageBytes();
-    call.given =
+    CallValues given =
         options.entityKey() == null
             ? source.values()
             : source.values().withEntityKey(options.entityKey());
@@ -119,7 +118,15 @@ final class CallFactory<C> {
       // The authorities belong to the parent's user.
       inherited = inherited.withAuthorities(Authorities.NONE);
     }
-    call.given = call.given.withInherited(inherited.withRequestId(options.requestId()));
+    Call<C> call =
+        new Call<>(
+            path,
+            target,
+            message,
+            settings,
+            given.withInherited(inherited.withRequestId(options.requestId())),
+            options.messageBytes(),
+            completionListener);
     Priority rulePriority = call.service.traffic().priority(call);
     if (rulePriority != null) {
       call.priority = rulePriority;

@@ -6,6 +6,7 @@ import io.actormesh.runtime.client.diagnostics.CallStats;
 import io.actormesh.runtime.client.limit.CallerBytes;
 import io.actormesh.runtime.client.limit.RemainingQuota;
 import io.actormesh.runtime.context.WorkScope;
+import io.actormesh.runtime.link.CallValues;
 import io.actormesh.runtime.link.InlineLane;
 import io.actormesh.runtime.link.OperationKey;
 import io.actormesh.runtime.policy.OperationPolicy;
@@ -123,6 +124,8 @@ public abstract class DestinationCalls<M, R> {
             target(operation),
             message,
             resolver.resolve(service, policy, defaults, options),
+            CallValues.NONE,
+            0,
             (completed, outcome) -> onCompleted(completed, outcome, options, future, completions));
     Priority rulePriority = service.traffic().priority(call);
     if (rulePriority != null) {

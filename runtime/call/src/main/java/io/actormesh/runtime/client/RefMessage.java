@@ -121,9 +121,11 @@ final class RefMessage<C> implements BufferedMessage {
   @Override
   public void send(Turn turn, long nowNanos, long deadlineNanos) {
     boolean awaitsDelivery = awaitsDelivery();
+    boolean ordered = turn.order().previous() != 0 || (awaitsDelivery && mayBeStateful());
     Call<C> call =
         template.copy(
             message,
+            ordered ? template.given.withOrder(turn.order()) : template.given,
             nowNanos,
             deadlineNanos,
             (completed, outcome) -> {
@@ -133,8 +135,7 @@ final class RefMessage<C> implements BufferedMessage {
                 listener.onCompleted(completed, outcome);
               }
             });
-    if (turn.order().previous() != 0 || (awaitsDelivery && mayBeStateful())) {
-      call.given = call.given.withOrder(turn.order());
+    if (ordered) {
       call.onDelivered = oneWay ? null : () -> turn.end(receiptOf(call));
     }
     try {
@@ -170,7 +171,8 @@ final class RefMessage<C> implements BufferedMessage {
 
   @Override
   public void drop(Drop reason, long nowNanos) {
-    Call<C> call = template.copy(message, template.startedNanos, nowNanos, listener);
+    Call<C> call =
+        template.copy(message, template.given, template.startedNanos, nowNanos, listener);
     // The call path rejects an invalid call, and records the failure in metrics, traces and taps.
     call.invalid =
         switch (reason) {

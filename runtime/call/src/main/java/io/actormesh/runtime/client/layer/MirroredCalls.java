@@ -15,6 +15,7 @@ import io.actormesh.runtime.client.Outcome;
 import io.actormesh.runtime.client.mirror.MirrorStats;
 import io.actormesh.runtime.client.mirror.MirroredCall;
 import io.actormesh.runtime.failure.MeshFailure;
+import io.actormesh.runtime.link.MessageOrder;
 import io.actormesh.runtime.policy.OperationPolicy;
 import java.util.List;
 import java.util.Map;
@@ -126,10 +127,13 @@ final class MirroredCalls {
               call.target,
               call.target.protocol().mirroredMessage(call),
               terms,
+              // The copy must not take the place of the original in its window.
+              call.given.ordered() ? call.given.withOrder(MessageOrder.UNNUMBERED) : call.given,
+              0,
               (mirrored, outcome) ->
                   executeOrDrop(
                       () -> compare(call, mirrored, outcome, rule, serviceStats), serviceStats));
-      copy.given = call.given;
+
       path.start(copy);
     } catch (RuntimeException e) {
       // Sending can fail if the baggage has reached its size limit, or if the message was

@@ -1,7 +1,5 @@
 package io.actormesh.runtime.host.actor;
 
-import static java.util.Objects.requireNonNull;
-
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.context.RequestOrigin;
 import io.actormesh.runtime.context.WorkScope;
@@ -47,7 +45,7 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
 
   private final MessageScopes scopes = new MessageScopes();
   private ActorStage stage = ActorStage.STARTING;
-  private ActorPhase phase = ActorPhase.PLAIN;
+  private final Deferral deferral = new Deferral();
   private long phaseStartNanos;
 
   /** The actor, or null before its start. The watchdog's slot publishes it to other threads. */
@@ -58,15 +56,6 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
 
   /** The exception that a supervisor handled during the current message, or null. */
   private @Nullable SupervisedFailure supervisedFailure;
-
-  /**
-   * The rejection for calls that arrive between a failed recovery and the supervisor's next
-   * restart, or null at other times.
-   */
-  private @Nullable Refusal recoveryRejection;
-
-  /** The results that wait for a recovery or a write, or null if there are none. */
-  private @Nullable HeldResults held;
 
   public ServiceInterceptor(Instance<C> instance) {
     super(Object.class);
@@ -102,7 +91,7 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
   /** Handles a mailbox message that is not a call. */
   protected Behavior<C> receiveOther(
       TypedActorContext<Object> context, Object message, ReceiveTarget<C> target) {
-    WorkScope scope = scopes.ofMessage(message, instance.context(), phase);
+    WorkScope scope = scopes.ofMessage(message, instance.context(), phase());
     @SuppressWarnings("unchecked") // Behaviors also receive messages outside their protocol.
     C command = (C) (message instanceof PipedResult piped ? piped.message() : message);
     return resume(context, observe(context, scope.call(() -> forward(context, command, target))));
@@ -137,7 +126,7 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
   protected void onStopped() {}
 
   protected final ActorPhase phase() {
-    return phase;
+    return deferral.phase();
   }
 
   /** Returns whether the behavior has ever been able to handle a command. */
@@ -210,36 +199,24 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
   private Behavior<C> receive(
       TypedActorContext<Object> context, Object message, ReceiveTarget<C> target) {
     if (!isCall(message)) {
-      return tryHold(message) ? Behaviors.same() : receiveOther(context, message, target);
+      return deferral.tryHold(message) ? Behaviors.same() : receiveOther(context, message, target);
     }
     if (canRunCalls()) {
       return runCall(message, context, target);
     }
     defer(message);
-    if (recoveryRejection != null) {
-      rejectDeferred(recoveryRejection);
+    Refusal rejection = deferral.rejection();
+    if (rejection != null) {
+      rejectDeferred(rejection);
     }
     return Behaviors.same();
   }
 
-  private boolean tryHold(Object message) {
-    if (phase != ActorPhase.RECOVERING && phase != ActorPhase.WRITING) {
-      return false;
-    }
-    if (held == null && HeldResults.isResult(message)) {
-      held = new HeldResults();
-    }
-    return held != null && held.offer(message);
-  }
-
   @SuppressWarnings("unchecked") // The context is this actor's, regardless of its type argument.
-  private Behavior<C> runHeld(
-      HeldResults results, TypedActorContext<?> context, ReceiveTarget<C> target) {
+  private Behavior<C> runHeld(TypedActorContext<?> context, ReceiveTarget<C> target) {
     Behavior<C> next =
-        receiveOther((TypedActorContext<Object>) context, requireNonNull(results.next()), target);
-    if (!results.finishCurrent()) {
-      held = null;
-    }
+        receiveOther((TypedActorContext<Object>) context, deferral.startResult(), target);
+    deferral.finishResult();
     return next;
   }
 
@@ -259,9 +236,7 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
     HandlerSlot thread = instance.watchdog().enter(this, signal);
     try {
       if (signal instanceof PostStop) {
-        if (held != null) {
-          held.returnTo(context.asJava().getSelf());
-        }
+        deferral.returnResultsTo(context.asJava().getSelf());
         onStopped();
       }
       Behavior<C> next = target.apply(context, signal);
@@ -283,7 +258,7 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
    * Returns false if the next actor would probably fail too, so that it needs a backoff.
    */
   private boolean tryContain(Throwable thrown, Object trigger) {
-    Object result = held == null ? null : held.current();
+    Object result = deferral.currentResult();
     SupervisedFailure failure =
         new SupervisedFailure(thrown, result == null ? trigger : result, true);
     Throwable cause = failure.cause();
@@ -352,7 +327,7 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
     try {
       result =
           scopes
-              .ofCall(call, message, instance.context(), phase)
+              .ofCall(call, message, instance.context(), phase())
               .call(() -> target.apply(context, message));
     } catch (RuntimeException thrown) {
       // A user without permission must not be able to restart the actor and erase its state.
@@ -380,16 +355,16 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
    * through the mailbox again, an actor that keeps sending commands to itself would starve them.
    */
   private Behavior<C> resume(TypedActorContext<?> context, Behavior<C> next) {
-    if (held != null && held.current() != null) {
+    if (deferral.currentResult() != null) {
       // An outer invocation is running this loop.
       return next;
     }
     Behavior<C> current = next;
-    while ((held == null ? canRunCalls() && hasDeferred() : phase.acceptsCommands())
+    while ((deferral.hasResults() ? phase().acceptsCommands() : canRunCalls() && hasDeferred())
         && isNew(current)) {
       ReceiveTarget<C> target = new BehaviorTarget<>(current);
       Behavior<C> result =
-          held == null ? runDeferred(context, target) : runHeld(held, context, target);
+          deferral.hasResults() ? runHeld(context, target) : runDeferred(context, target);
       if (isNew(result) || !Behavior.isAlive(result)) {
         current = result;
       }
@@ -409,7 +384,7 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
   }
 
   private boolean canRunCalls() {
-    return phase.acceptsCommands() && !isPaused();
+    return phase().acceptsCommands() && !isPaused();
   }
 
   private static boolean isNew(Behavior<?> result) {
@@ -423,20 +398,20 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
   private Behavior<C> observe(TypedActorContext<?> context, Behavior<C> result) {
     Behavior<C> next =
         isNew(result) ? Behavior.start(result, (TypedActorContext<C>) context) : result;
-    ActorPhase before = phase;
+    ActorPhase before = phase();
     if (isNew(next)) {
       next = ObservedSupervisor.decorate(next, this);
       enter(PekkoInternals.phase(next));
     } else if (!Behavior.isAlive(next)) {
       recordPhaseEnd(!PekkoInternals.isFailed(next));
     }
-    boolean supervised = supervisedFailure != null || before.failsInto(phase);
+    boolean supervised = supervisedFailure != null || before.failsInto(phase());
     if (supervised) {
       failCalls(before);
     }
-    scopes.afterBehavior(isNew(next) ? next : null, phase, supervised);
+    scopes.afterBehavior(isNew(next) ? next : null, phase(), supervised);
     afterBehavior(isNew(next) ? next : null, supervised || PekkoInternals.isFailed(next));
-    if (currentCall != null && (phase != ActorPhase.WRITING || !Behavior.isAlive(next))) {
+    if (currentCall != null && (phase() != ActorPhase.WRITING || !Behavior.isAlive(next))) {
       // If the actor has failed, the call is left open here. The host fails it later, when the
       // exception is known.
       if (currentCall.oneWay() && !PekkoInternals.isFailed(next)) {
@@ -449,23 +424,20 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
 
   private void enter(ActorPhase next) {
     boolean restarted = supervisedFailure != null && supervisedFailure.restarted();
-    if (next != phase || restarted) {
-      recordPhaseEnd(!restarted && !phase.failsInto(next));
-      phase = next;
+    if (next != phase() || restarted) {
+      recordPhaseEnd(!restarted && !phase().failsInto(next));
+      deferral.enter(next);
     }
-    if (phase.acceptsCommands()) {
+    if (phase().acceptsCommands()) {
       stage = stage.onReady();
-    }
-    if (phase != ActorPhase.RESTARTING) {
-      recoveryRejection = null;
     }
   }
 
   private void recordPhaseEnd(boolean succeeded) {
     long now = instance.nowNanos();
-    if (phase == ActorPhase.WRITING) {
+    if (phase() == ActorPhase.WRITING) {
       instance.persistence().written(phaseStartNanos, now, succeeded);
-    } else if (phase == ActorPhase.RECOVERING) {
+    } else if (phase() == ActorPhase.RECOVERING) {
       instance.persistence().recovered(phaseStartNanos, now, succeeded);
     }
     phaseStartNanos = now;
@@ -496,7 +468,7 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
     failure.failEarlierCalls(this, refusal, causedByCall);
     if (failedIn == ActorPhase.RECOVERING && StoreFailures.isStoreFailure(failure.cause())) {
       Refusal unavailable = RefusalMessages.stateUnavailable(describe(), failure.cause());
-      recoveryRejection = phase == ActorPhase.RESTARTING ? unavailable : null;
+      deferral.rejectUntilRestart(unavailable);
       rejectDeferred(unavailable);
     }
   }
