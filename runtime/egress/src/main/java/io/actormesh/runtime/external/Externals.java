@@ -10,6 +10,7 @@ import io.actormesh.runtime.policy.ConfiguredPolicies;
 import io.actormesh.runtime.policy.ExternalDefaults;
 import io.actormesh.runtime.policy.HostOnlySettings;
 import io.actormesh.runtime.policy.PublishedPolicy;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,7 @@ import org.slf4j.LoggerFactory;
  */
 @ApiStatus.Internal
 public final class Externals implements AutoCloseable {
+  private static final Duration REMOVAL_DELAY = Duration.ofSeconds(5);
 
   private static final Logger LOG = LoggerFactory.getLogger(Externals.class);
 
@@ -149,7 +151,19 @@ public final class Externals implements AutoCloseable {
       external = previous;
       throw e;
     }
-    services.values().forEach(this::updateEndpoints);
+    next.names().forEach(name -> updateEndpoints(service(name)));
+    // A request that has matched a former route may not have picked its endpoint yet.
+    environment
+        .timers()
+        .schedule(REMOVAL_DELAY, () -> environment.callbacks().execute(() -> clearRemoved(next)));
+  }
+
+  private synchronized void clearRemoved(ExternalServices reloaded) {
+    if (reloaded.equals(external)) {
+      services.keySet().stream()
+          .filter(this::isRemoved)
+          .forEach(name -> updateEndpoints(service(name)));
+    }
   }
 
   /** Returns whether a {@linkplain #reload reload} has removed a service with static endpoints. */
