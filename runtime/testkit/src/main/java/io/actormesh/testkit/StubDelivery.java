@@ -1,9 +1,9 @@
 package io.actormesh.testkit;
 
-import io.actormesh.runtime.call.AmbientContext;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.client.StubbedCall;
 import io.actormesh.runtime.context.StubbedRequests;
+import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.failure.FailureCode;
@@ -117,10 +117,8 @@ record StubDelivery<C>(StubbedCall<C> call, C message) {
   /** Runs a handler in the context of the call. An exception fails the call. */
   void handle(Consumer<C> handler) {
     CallContext context = call.context();
-    AmbientContext.Frame previous =
-        AmbientContext.swap(new AmbientContext.Frame(context, null, null));
     try {
-      handler.accept(message);
+      WorkScope.handling(() -> context, message, false).run(() -> handler.accept(message));
     } catch (RuntimeException e) {
       // The sender of a one-way message does not learn of its handler's exception.
       if (e instanceof MeshFailure || !call.operation().oneWay()) {
@@ -128,8 +126,6 @@ record StubDelivery<C>(StubbedCall<C> call, C message) {
       } else {
         LOG.error("The stub of {} threw an exception.", context.service(), e);
       }
-    } finally {
-      var unused = AmbientContext.swap(previous);
     }
   }
 }

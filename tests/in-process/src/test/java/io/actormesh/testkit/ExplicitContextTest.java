@@ -8,10 +8,13 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.failure.DeadlineExceeded;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.Placement;
@@ -230,11 +233,63 @@ class ExplicitContextTest {
   void deferredMessageNeverGetsTheRequestOfAnEqualOne() {
     Note ofBob = inHandler("bob", (note, clients) -> note);
 
-    assertThatThrownBy(
-            () ->
-                inHandler(
-                    "ann", (note, clients) -> clients.forRequest(MeshRequest.ofMessage(ofBob))))
+    assertThatThrownBy(() -> inHandler("ann", (note, clients) -> MeshRequest.ofMessage(ofBob)))
         .hasMessageContaining("before you stash or defer");
+  }
+
+  @Test
+  void referencesOfDifferentUsersDiffer() {
+    assertThat(
+            Stream.of("ann", "bob")
+                .map(
+                    user ->
+                        inHandler(
+                            user,
+                            (note, clients) ->
+                                clients
+                                    .client(BACKEND)
+                                    .forRequest(MeshRequest.ofMessage(note))
+                                    .ref())))
+        .doesNotHaveDuplicates();
+  }
+
+  @Test
+  void boundOperationOnStoredDataDoesNotStartAfterTheDeadline() {
+    MeshRequest expired =
+        MeshRequest.ofContext(
+            new CallContext(
+                "notes",
+                "note",
+                "test",
+                Priority.NORMAL,
+                System.nanoTime(),
+                1,
+                null,
+                "ann",
+                Baggage.EMPTY));
+
+    assertThatThrownBy(
+            mesh.forRequest(expired).entities("entity").passivate("k").toCompletableFuture()::join)
+        .hasCauseInstanceOf(DeadlineExceeded.class);
+    assertThat(mesh.forRequest(expired.withoutDeadline()).entities("entity").passivate("k"))
+        .succeedsWithin(Duration.ofSeconds(30));
+  }
+
+  @Test
+  void stubHasTheRequestOfAOneWayMessage() {
+    CompletableFuture<MeshRequest> request = new CompletableFuture<>();
+    mesh.stub(
+        NOTES,
+        Behaviors.receiveMessage(
+            note -> {
+              request.complete(MeshRequest.ofMessage(note));
+              return Behaviors.same();
+            }));
+
+    mesh.as("ann").client(NOTES).tell(new Note("x")).join();
+
+    assertThat(request.orTimeout(30, SECONDS).join().context().map(CallContext::identity))
+        .contains("ann");
   }
 
   @Test

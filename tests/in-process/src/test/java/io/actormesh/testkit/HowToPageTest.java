@@ -52,7 +52,7 @@ class HowToPageTest {
     String page = Files.readString(Path.of("../../docs/how-to/actor-ref-clients.md"));
 
     assertThat(blocks(page).stream().flatMap(String::lines))
-        .hasSize(6)
+        .hasSize(7)
         .allSatisfy(compiledIn("ClientRefTest"));
   }
 

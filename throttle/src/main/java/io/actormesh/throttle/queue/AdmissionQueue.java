@@ -163,18 +163,22 @@ public final class AdmissionQueue<E extends QueuedWork> {
   }
 
   /**
-   * Discards the limits that are in effect, because the server's capacity is growing.
+   * Discards the limits that are in effect, because the server's capacity is growing. Returns
+   * whether there was one.
    *
    * @hidden
    */
   @ApiStatus.Internal
-  public void liftLimits() {
+  public boolean liftLimits() {
+    boolean lifted = false;
     for (String operation : List.copyOf(levels.keySet())) {
       if (classQueues.stream().anyMatch(queue -> queue.isLimited(operation))) {
         levels.put(operation, new AdmissionLevel());
         classQueues.forEach(queue -> queue.replaceLimit(operation));
+        lifted = true;
       }
     }
+    return lifted;
   }
 
   /** Adds an admitted request to the queue. */

@@ -57,7 +57,7 @@ final class NodeWarnings {
                       ? "The entity or singleton is unavailable until its handler returns. End what the handler waits for, or restart "
                           + node
                           + "."
-                      : "Other actors or instances serve the calls, but the thread stays occupied. Give the blocking call a timeout."));
+                      : "The actor and its thread stay occupied, so its calls need another actor or instance. Give the blocking call a timeout."));
       case "handoff" ->
           about(
               MOVING_SERVICE,

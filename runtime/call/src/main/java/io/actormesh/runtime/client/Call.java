@@ -248,6 +248,11 @@ public final class Call<C> implements LimitedCall, Work, Claimant {
     return entity == null ? Integer.valueOf(flow()) : entity.toString();
   }
 
+  /** Returns whether a failure only returns this message of a window to its buffer. */
+  public boolean returnsToBuffer(Started started) {
+    return started == Started.NO && given.followsAnother();
+  }
+
   public boolean isCompleted() {
     return outcome != null;
   }

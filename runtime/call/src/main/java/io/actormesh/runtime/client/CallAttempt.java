@@ -435,7 +435,11 @@ public sealed class CallAttempt<C> extends OutboundCall permits FaultyAttempt {
       recordCanceledLoser();
       return;
     }
-    edge.recordEnd(code, latencyNanos, requestBytes, replyBytes);
+    if (failure != null && call.returnsToBuffer(failure.started())) {
+      edge.recordWithdrawn();
+    } else {
+      edge.recordEnd(code, latencyNanos, requestBytes, replyBytes);
+    }
     if (span != null) {
       endSpan(span, failure);
     }

@@ -79,7 +79,9 @@ final class ClientRefs {
     }
     String defaults = DefaultsText.format(client.defaults());
     // Pekko uses the UID after the '#' as the hash code of a typed reference. It must not be 0.
-    int uid = (31 * id.hashCode() + defaults.hashCode()) | Integer.MIN_VALUE;
+    int uid =
+        (31 * id.hashCode() + defaults.hashCode() + client.defaults().binding().userHash())
+            | Integer.MIN_VALUE;
     return root().child(id).child(defaults).child(client.contract().name() + "#" + uid);
   }
 

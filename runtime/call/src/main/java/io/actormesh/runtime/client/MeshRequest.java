@@ -8,6 +8,7 @@ import io.actormesh.runtime.context.StubbedRequests;
 import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.contract.PlaceholderRef;
 import io.actormesh.runtime.host.instance.ReplyRef;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -54,16 +55,26 @@ public final class MeshRequest {
 
   /**
    * Returns the request of a one-way message. Call this method when the handler first receives the
-   * message, and keep the result with any work that you defer. For any other object, including a
-   * message that has been stashed, only the test kit's stubbed clients accept the result.
+   * message, and keep the result with any work that you defer. Outside of a service, only the test
+   * kit's stubbed clients accept the result.
+   *
+   * @throws IllegalArgumentException if a service passes any other object, such as a message that
+   *     it has stashed
    */
   public static MeshRequest ofMessage(Object message) {
     requireNonNull(message, "message");
     WorkScope scope = WorkScope.current();
     RequestOrigin handled = scope == null ? null : scope.originOf(message);
     // No caller waits for a one-way message.
-    return new MeshRequest(
-        () -> handled, handled != null && handled.isAwaited(), handled == null ? message : null);
+    MeshRequest request =
+        new MeshRequest(
+            () -> handled,
+            handled != null && handled.isAwaited(),
+            handled == null ? message : null);
+    if (scope != null && !Objects.requireNonNullElse(scope.service(), "").isEmpty()) {
+      request.requireKnown();
+    }
+    return request;
   }
 
   /** Returns the value for work that belongs to no request; see {@link ServiceClient#asService}. */

@@ -6,6 +6,7 @@ import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.context.BindingRules;
 import io.actormesh.runtime.context.Continuation;
 import io.actormesh.runtime.context.Framework;
+import java.util.Objects;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +47,14 @@ public record RequestBinding(@Nullable BindingRules rules, @Nullable MeshRequest
   /** Returns the binding of a reference that has left this node, which a request cannot do. */
   RequestBinding forOtherNodes() {
     return new RequestBinding(rules, isNone() ? MeshRequest.none() : null);
+  }
+
+  /** Returns a value that keeps a set of references from merging those of different users. */
+  int userHash() {
+    CallContext bound = request == null ? null : parent();
+    return bound == null || bound.identity() == null
+        ? 0
+        : Objects.hash(bound.identity(), bound.requestId());
   }
 
   Continuation continuation(@Nullable String owner) {

@@ -1,9 +1,17 @@
 package io.actormesh.runtime.client;
 
+import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.context.WorkScope;
+import io.actormesh.runtime.failure.DeadlineExceeded;
+import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.failure.FailureDetail;
+import io.actormesh.runtime.failure.Phase;
+import io.actormesh.runtime.failure.Started;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -27,7 +35,8 @@ public final class ScopedStages {
 
   /**
    * Returns a client whose stages complete on the caller's callback threads, instead of on those of
-   * the database or of Pekko. The same applies to the clients that are derived from it.
+   * the database or of Pekko. The same applies to the clients that are derived from it. A bound
+   * client starts no operation after its deadline.
    */
   @SuppressWarnings("unchecked") // T is the interface with its type arguments.
   <T> T wrap(Class<?> type, T client) {
@@ -44,6 +53,24 @@ public final class ScopedStages {
   @SuppressWarnings("FutureReturnValueIgnored") // The proxy returns the future to the application.
   private @Nullable Object invoke(Class<?> type, Object client, Method method, Object[] arguments)
       throws Throwable {
+    CallContext parent = defaults.binding().request() == null ? null : defaults.binding().parent();
+    if (parent != null
+        && CompletionStage.class.isAssignableFrom(method.getReturnType())
+        && parent.deadlineNanos() - Ticker.system().nowNanos() <= 0) {
+      return CompletableFuture.failedFuture(
+          new DeadlineExceeded(
+              new FailureDetail(
+                  FailureCode.DEADLINE,
+                  type.getSimpleName(),
+                  method.getName(),
+                  "The deadline expired before the operation was started.",
+                  List.of(),
+                  Started.NO,
+                  null,
+                  null,
+                  null),
+              Phase.UNSENT));
+    }
     Object result;
     try {
       result = method.invoke(client, arguments);

@@ -113,6 +113,7 @@ final class CallerClients implements ServiceClients {
               + service
               + ", the service that this ServiceClients instance belongs to)");
     }
-    return scoped(Reminders.class, node.reminders().of(contract));
+    return node.clients()
+        .scoped(Reminders.class, node.reminders().of(contract), service, node.unbound());
   }
 }

@@ -296,7 +296,7 @@ class HttpRoutesTest {
             ModuleFiles.path("src/test/java/io/actormesh/runtime/node/RoutesPage.java"));
 
     assertThat(Pattern.compile("```java\n(.*?);?\n```", Pattern.DOTALL).matcher(page).results())
-        .hasSize(5)
+        .hasSize(4)
         .allSatisfy(
             block ->
                 assertThat(source)

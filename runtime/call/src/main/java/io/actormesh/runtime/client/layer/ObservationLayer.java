@@ -78,7 +78,7 @@ final class ObservationLayer implements CallLayer {
     if (call.history.attempts() > 1) {
       countRetried(call);
     }
-    if (failure == null) {
+    if (failure == null || call.returnsToBuffer(failure.started())) {
       return;
     }
     call.target.stats().recordFailure(call.caller, failure.code());

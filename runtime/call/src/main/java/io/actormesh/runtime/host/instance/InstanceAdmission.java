@@ -39,6 +39,9 @@ final class InstanceAdmission<C> {
   /** The length at which a queue with the default limit is treated as a sign of overload. */
   private static final int LONG_QUEUE = 1024;
 
+  /** The length at which a backlog has ended. */
+  private static final int SHORT_QUEUE = 8;
+
   private static final int SMALL_MESSAGE_BYTES = 32 * 1024;
 
   private final ServiceContext service;
@@ -51,6 +54,12 @@ final class InstanceAdmission<C> {
    * queue, and will be skipped when they are dequeued.
    */
   private final AtomicInteger staleEntries = new AtomicInteger();
+
+  /**
+   * Whether the current backlog has been an overload while the instance gained actors. It is then
+   * too long for a new limit to notice its growth.
+   */
+  private volatile boolean limitLifted;
 
   InstanceAdmission(
       ServiceContext service,
@@ -94,7 +103,12 @@ final class InstanceAdmission<C> {
       queue.admitAnyway(call, nowNanos);
     }
     Refusal rejection = tryReserveQueueCapacity(call, throttle, nowNanos);
-    if (rejection != null || (load.queued() > LONG_QUEUE && load.queue().isDefault())) {
+    if (limitLifted && load.queued() <= SHORT_QUEUE) {
+      limitLifted = false;
+    }
+    if (rejection != null
+        || (limitLifted && load.sheds())
+        || (load.queued() > LONG_QUEUE && load.queue().isDefault())) {
       queue.markSaturated(call);
     }
     if (rejection == null) {
@@ -132,6 +146,10 @@ final class InstanceAdmission<C> {
         ? queueFull(
             RefusalReason.BYTES_FULL, throttle.queueBytes(), bytes.reportRejection(nowNanos))
         : null;
+  }
+
+  void onLimitLifted() {
+    limitLifted = true;
   }
 
   /** Charges a call to the node's memory budget. Returns null on success, or the rejection. */

@@ -212,8 +212,8 @@ public final class InstanceScheduler<C> {
     openCalls.forEach(sweep);
     load.updateOldestArrival(sweep.oldestArrivalNanos());
     boolean hasExtraActors = actors.update(sweep.hasUrgentCall(), now);
-    if (!load.sheds() && !service.policy().throttle().shadow()) {
-      queue.liftLimits();
+    if (!load.sheds() && !service.policy().throttle().shadow() && queue.liftLimits()) {
+      admission.onLimitLifted();
     }
     Refusal stuck = actors.checkStuck();
     if (stuck != null) {
