@@ -159,7 +159,7 @@ class ExplicitContextTest {
     return outcomes;
   }
 
-  /** Returns what a function computes in the handler of a user's one-way message. */
+  /** Runs a function in the handler of a user's one-way message. */
   private <T> T inHandler(String user, BiFunction<Note, ServiceClients, T> function) {
     CompletableFuture<T> result = new CompletableFuture<>();
     noteHandler =

@@ -76,7 +76,7 @@ public final class WorkerCount {
   }
 
   /**
-   * Returns whether further workers are expected to serve the backlog, so that it is no overload.
+   * Returns whether further workers are expected to serve the backlog, so that it must not be shed.
    */
   public boolean isGrowing() {
     return growing;

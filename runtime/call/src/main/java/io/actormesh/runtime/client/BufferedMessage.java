@@ -27,13 +27,13 @@ interface BufferedMessage {
     STOPPED
   }
 
-  /** How many messages may be in flight together with a message. */
+  /** The number of messages that may be in flight together with a message. */
   enum Mode {
     /** A fixed number, because a stateless service has no order. */
     UNORDERED,
-    /** None. */
+    /** No other message. */
     ALONE,
-    /** Those of a {@link TellWindow}. */
+    /** The size of the {@link TellWindow}. */
     WINDOWED
   }
 

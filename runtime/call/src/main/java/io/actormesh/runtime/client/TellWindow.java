@@ -15,6 +15,9 @@ final class TellWindow {
   /** The delivery time above which the window shrinks, so that few messages wait on the host. */
   private static final long PROMPT_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
+  /** The growth after a very fast delivery, which opens the window in two round trips. */
+  private static final int FAST_GROWTH = 15;
+
   private final long sequence;
   private final LongSupplier numbers;
   private int size = 1;
@@ -49,7 +52,9 @@ final class TellWindow {
   /** Records a delivery by a host that accepts a window. */
   void onDelivered(long elapsedNanos) {
     if (last != 0) {
-      size = elapsedNanos < PROMPT_NANOS ? Math.min(MAX_SIZE, size + 1) : Math.max(1, size - 1);
+      int growth = elapsedNanos < PROMPT_NANOS / 16 ? FAST_GROWTH : 1;
+      size =
+          elapsedNanos < PROMPT_NANOS ? Math.min(MAX_SIZE, size + growth) : Math.max(1, size - 1);
     }
   }
 

@@ -25,7 +25,7 @@ public final class WorkScope implements AmbientContext.Guard {
   /** The distance of a deadline that no longer applies, about 70 years. */
   static final long NO_DEADLINE_NANOS = Long.MAX_VALUE / 4;
 
-  /** What the code in a scope inherits, besides the MDC and the span. */
+  /** The values that the code in a scope inherits, besides the MDC and the span. */
   private enum Inheritance {
     /** The context, unless the stack shows work that may belong to another request. */
     VERIFIED,

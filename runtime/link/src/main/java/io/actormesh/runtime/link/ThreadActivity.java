@@ -10,7 +10,7 @@ import java.lang.management.ThreadMXBean;
  * for a lock, a timer or I/O. A sample does not stop the thread. Not thread-safe.
  */
 public final class ThreadActivity {
-  /** What a thread has been doing. */
+  /** The result of a sample. */
   public enum State {
     BLOCKED,
     COMPUTING,

@@ -26,7 +26,11 @@ class OrderedCallTest {
   }
 
   private TestCall send(ServerSocket socket) {
-    TestCall call = TestCall.echo("x").ordered();
+    return send(socket, MessageOrder.UNNUMBERED);
+  }
+
+  private TestCall send(ServerSocket socket, MessageOrder order) {
+    TestCall call = TestCall.echo("x").ordered(order);
     client.transport().to(server.peerAt(socket.getLocalPort())).send(call);
     return call;
   }
@@ -72,6 +76,22 @@ class OrderedCallTest {
 
         await().until(call::isDelivered);
         assertThat(call.outcomes()).isEmpty();
+        assertThat(call.isKeptInOrder()).isFalse();
+      }
+    }
+  }
+
+  @Test
+  void messageOfAWindowIsNotSentToAnEarlierRelease() throws IOException {
+    try (ServerSocket socket = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+      TestCall call = send(socket, new MessageOrder(1, 3, 2));
+      try (RawPeer peer = RawPeer.accept(socket)) {
+        peer.expect(FrameType.HELLO);
+        peer.send(
+            (writer, out) ->
+                writer.welcome(out, new Welcome(1, 100, 1000, 1000, true, true, false)));
+
+        awaitOutcome(call, "refused RECALLED");
       }
     }
   }

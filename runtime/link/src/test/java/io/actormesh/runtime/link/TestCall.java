@@ -30,7 +30,7 @@ public final class TestCall extends OutboundCall {
   private Baggage baggage = Baggage.EMPTY;
   private int client;
   private boolean canFailOver;
-  private boolean ordered;
+  private @Nullable MessageOrder order;
   private volatile boolean delivered;
   private @Nullable String entityKey;
   private Flow.@Nullable Publisher<ByteBuf> argument;
@@ -93,8 +93,8 @@ public final class TestCall extends OutboundCall {
     return canFailOver;
   }
 
-  TestCall ordered() {
-    ordered = true;
+  TestCall ordered(MessageOrder place) {
+    order = place;
     return this;
   }
 
@@ -212,14 +212,7 @@ public final class TestCall extends OutboundCall {
 
   @Override
   public CallValues values() {
-    return CallValues.of(
-        client,
-        baggage,
-        entityKey,
-        null,
-        null,
-        InheritedValues.NONE,
-        ordered ? MessageOrder.UNNUMBERED : null);
+    return CallValues.of(client, baggage, entityKey, null, null, InheritedValues.NONE, order);
   }
 
   @Override

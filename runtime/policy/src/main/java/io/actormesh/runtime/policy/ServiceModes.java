@@ -4,8 +4,8 @@ import io.actormesh.runtime.policy.AutoLimits.Setting;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * How a service is run and called. Unlike the components of {@link ServicePolicy}, these values
- * distinguish {@code auto} from the value that stands for it there.
+ * The encoding, threading and scaling modes of a service. Unlike the components of {@link
+ * ServicePolicy}, these values distinguish {@code auto} from the value that stands for it there.
  *
  * @hidden
  */

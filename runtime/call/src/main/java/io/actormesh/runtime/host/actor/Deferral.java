@@ -7,8 +7,8 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what an actor may handle in its {@link ActorPhase}, and holds the results that must wait.
- * Held results go before deferred calls. Used only on the actor's thread.
+ * Decides which messages an actor may handle in its {@link ActorPhase}, and holds the results that
+ * must wait. Held results go before deferred calls. Used only on the actor's thread.
  */
 final class Deferral {
   private ActorPhase phase = ActorPhase.PLAIN;

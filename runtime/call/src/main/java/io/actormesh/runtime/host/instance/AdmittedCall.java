@@ -52,7 +52,7 @@ abstract class AdmittedCall<C> extends QueuedWork implements Claimant {
     this.inbound = inbound;
     this.binding = binding;
     this.instance = instance;
-    // The wait behind the sender's own messages is no sign of overload.
+    // The wait behind the sender's own messages does not indicate overload.
     this.arrivedNanos =
         inbound.values().followsAnother() ? instance.nowNanos() : inbound.arrivedNanos();
     this.payloadBytes = inbound.payloadBytes();
