@@ -245,8 +245,7 @@ final class RoutedClient<C> implements ServiceClient<C>, ConfiguredDeadlines {
           if (report != null) {
             call.report(report);
           }
-          complete(
-              call, future, outcome, completions, options.inline() || completesInline(), asStatus);
+          complete(call, future, outcome, completions, inline || options.inline(), asStatus);
         };
     // The ingress checks each element as it decodes it.
     C checked =
@@ -282,11 +281,6 @@ final class RoutedClient<C> implements ServiceClient<C>, ConfiguredDeadlines {
     return call;
   }
 
-  /** Keeps the application's callbacks off the thread that would have to notice if they block. */
-  private boolean completesInline() {
-    return inline && !Sampler.isCurrentThread();
-  }
-
   private void complete(
       Call<C> call,
       MeshFuture<Object> future,
@@ -295,7 +289,8 @@ final class RoutedClient<C> implements ServiceClient<C>, ConfiguredDeadlines {
       boolean completeInline,
       boolean asStatus) {
     Runnable completion = () -> completeWithoutContext(call, future, outcome, asStatus);
-    if (completeInline) {
+    // A callback may log or block, and the sampler is the thread that would have to notice that.
+    if (completeInline && !Sampler.isCurrentThread()) {
       completion.run();
       return;
     }
