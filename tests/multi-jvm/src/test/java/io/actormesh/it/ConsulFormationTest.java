@@ -108,10 +108,15 @@ class ConsulFormationTest {
   private void assertHttpsNodeResponds(Path caCertificate) {
     MeshNode node = nodes.stream().filter(each -> each.name().equals("n1")).findAny().orElseThrow();
     String address = "https://127.0.0.1:" + node.adminPort();
-    assertThat(CommandRun.of(address, "nodes", "--ca", caCertificate.toString()).out())
-        .contains("n0", "n1", "n2", "n3", "n4");
-    assertThat(CommandRun.of(address, "nodes").err())
-        .contains("Failed to establish a TLS connection", "--ca");
+    // A GC pause of this JVM's five nodes can outlast the command's timeout for its handshake.
+    eventually()
+        .untilAsserted(
+            () -> {
+              assertThat(CommandRun.of(address, "nodes", "--ca", caCertificate.toString()).out())
+                  .contains("n0", "n1", "n2", "n3", "n4");
+              assertThat(CommandRun.of(address, "nodes").err())
+                  .contains("Failed to establish a TLS connection", "--ca");
+            });
   }
 
   private void assertLateNodeJoinsAndLeaves(List<ConsulAgent> others) throws Exception {

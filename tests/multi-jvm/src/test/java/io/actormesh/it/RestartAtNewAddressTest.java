@@ -185,6 +185,10 @@ class RestartAtNewAddressTest {
         () -> {
           MeshNode node = ProbeNode.builder(name).config(config).environment(environment).start();
           running.add(node);
+          if (executor.isShutdown()) {
+            // The test has timed out, and the node would slow down the later tests of this JVM.
+            var unused = node.kill();
+          }
           return node;
         },
         executor);
