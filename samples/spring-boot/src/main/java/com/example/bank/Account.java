@@ -1,5 +1,6 @@
 package com.example.bank;
 
+import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.contract.ServiceContract;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -87,7 +88,8 @@ public final class Account
 
   private Effect<Event, State> withdraw(State state, Withdraw withdraw) {
     // Spring Security checks this call against the user who sent the HTTP request.
-    long limit = MeshRequest.of(withdraw.replyTo()).runAs(() -> limits.dailyLimit(withdraw.owner()));
+    long limit =
+        MeshRequest.of(withdraw.replyTo()).runAs(() -> limits.dailyLimit(withdraw.owner()));
     LocalDate today = LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC);
     if (withdraw.cents() > Math.min(state.cents(), limit - state.withdrawnOn(today))) {
       return Effect()

@@ -1,5 +1,6 @@
 package com.example.bank;
 
+import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.client.ServiceClient;
 import java.util.concurrent.CompletionStage;
 import org.springframework.http.HttpStatus;
@@ -19,15 +20,22 @@ record AccountController(ServiceClient<Account.Command> accounts) {
   CompletionStage<Account.Balance> deposit(
       @PathVariable String owner,
       @RequestParam long cents,
-      @RequestHeader("Idempotency-Key") String key, MeshRequest request) {
+      @RequestHeader("Idempotency-Key") String key,
+      MeshRequest request) {
     requireValid(cents);
     return accounts
-        .forRequest(request).withIdempotencyKey(key)
+        .forRequest(request)
+        .withIdempotencyKey(key)
         .ask(replyTo -> new Account.Deposit(owner, cents, replyTo));
   }
 
   @PostMapping("/accounts/{owner}/withdrawals")
-  CompletionStage<Account.Balance> withdraw(@PathVariable String owner, @RequestParam long cents, MeshRequest request) { requireValid(cents); return accounts.forRequest(request).askWithStatus(replyTo -> new Account.Withdraw(owner, cents, replyTo));
+  CompletionStage<Account.Balance> withdraw(
+      @PathVariable String owner, @RequestParam long cents, MeshRequest request) {
+    requireValid(cents);
+    return accounts
+        .forRequest(request)
+        .askWithStatus(replyTo -> new Account.Withdraw(owner, cents, replyTo));
   }
 
   private static void requireValid(long cents) {
