@@ -38,14 +38,7 @@ class StarvedNodeTest {
 
   @BeforeAll
   static void start(JvmMesh mesh) {
-    busy =
-        Driver.start(
-                mesh,
-                mesh.node("busy")
-                    .jvm(
-                        "-Dactormesh.services.tight.execution=event-loop",
-                        "-Dactormesh.services.tight.instances=32"))
-            .get(0);
+    busy = Driver.start(mesh, mesh.node("busy")).get(0);
     driver = Driver.start(mesh, MeshNode.builder(), "none", ConfigFactory.load("it"));
   }
 

@@ -2,7 +2,10 @@ package io.actormesh.it;
 
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.link.LinkLoops;
 import io.actormesh.runtime.node.MeshNode;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
@@ -18,9 +21,6 @@ public final class ThreadBlockingService {
 
   static final ServiceContract<Command> CONTRACT = ServiceContract.of("occupier", Command.class);
 
-  /** A service that runs on the event loops. */
-  static final ServiceContract<Tight> TIGHT = ServiceContract.of("tight", Tight.class);
-
   /** The number of blocking tasks per pool, which exceeds the size of every pool. */
   private static final int TASKS_PER_POOL = 300;
 
@@ -29,8 +29,6 @@ public final class ThreadBlockingService {
           DispatcherSelector.defaultDispatcher(),
           DispatcherSelector.blocking(),
           DispatcherSelector.fromConfig("actormesh.dispatchers.service"));
-
-  private static volatile CountDownLatch currentRelease = new CountDownLatch(0);
 
   sealed interface Command {}
 
@@ -43,20 +41,11 @@ public final class ThreadBlockingService {
 
   record Seen(String by) {}
 
-  sealed interface Tight {}
-
-  record Hold() implements Tight {}
-
   private ThreadBlockingService() {}
 
   public static void main(String[] args) {
     MeshNode[] self = new MeshNode[1];
-    self[0] =
-        MeshNode.builder()
-            .host(CONTRACT, () -> create(self))
-            .host(TIGHT, ThreadBlockingService::tight)
-            .expose(CONTRACT)
-            .start();
+    self[0] = MeshNode.builder().host(CONTRACT, () -> create(self)).expose(CONTRACT).start();
   }
 
   private static Behavior<Command> create(MeshNode[] node) {
@@ -76,28 +65,30 @@ public final class ThreadBlockingService {
         .build();
   }
 
-  private static Behavior<Tight> tight() {
-    return Behaviors.receive(Tight.class)
-        .onMessage(
-            Hold.class,
-            hold -> {
-              block(currentRelease);
-              return Behaviors.same();
-            })
-        .build();
+  /**
+   * Returns the event loops, which only the callbacks of an inline client could otherwise block.
+   */
+  private static LinkLoops loopsOf(MeshNode node) {
+    try {
+      Field parts = MeshNode.class.getDeclaredField("parts");
+      Method loops = parts.getType().getDeclaredMethod("loops");
+      parts.setAccessible(true);
+      loops.setAccessible(true);
+      return (LinkLoops) loops.invoke(parts.get(node));
+    } catch (ReflectiveOperationException e) {
+      throw new LinkageError("Failed to find the node's event loops", e);
+    }
   }
 
   private static void occupy(MeshNode node, Occupy occupy) {
     // Each run has a separate latch, so that leftover tasks of one run do not block until the next
     // run ends.
     CountDownLatch release = new CountDownLatch(1);
-    currentRelease = release;
+
     try {
       blockCallbacks(node.client(CONTRACT), release);
       if (occupy.loops()) {
-        for (int i = 0; i < TASKS_PER_POOL; i++) {
-          var unused = node.client(TIGHT).tell(new Hold());
-        }
+        loopsOf(node).all().forEach(loop -> loop.execute(() -> block(release)));
       }
       for (DispatcherSelector dispatcher : DISPATCHERS) {
         Executor executor = node.system().dispatchers().lookup(dispatcher);

@@ -3,6 +3,7 @@ package io.actormesh.runtime.client;
 import io.actormesh.runtime.context.BindingRules;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -42,9 +43,18 @@ final class CallbackLanes {
         environment.node().timers());
   }
 
-  /** Runs a task in the lane that is most likely to be starved. */
+  /** Runs a task after the busiest lane and the stage executor of each lane have had a thread. */
   void probe(Runnable task) {
-    Collections.max(byCaller.values(), Comparator.comparingInt(Completions::workers)).add(task);
+    Collections.max(byCaller.values(), Comparator.comparingInt(Completions::workers))
+        .add(() -> probeStages(byCaller.values().iterator(), task));
+  }
+
+  private static void probeStages(Iterator<Completions> lanes, Runnable task) {
+    if (lanes.hasNext()) {
+      lanes.next().executor().execute(() -> probeStages(lanes, task));
+    } else {
+      task.run();
+    }
   }
 
   void endBursts() {
