@@ -70,7 +70,7 @@ class SpringBootTest {
     assertThat(PAGE.blocks())
         .filteredOn(block -> !block.contains(NEWER_LIBRARIES) && !block.contains(GRACEFUL))
         .filteredOn(block -> !block.startsWith("meshctl"))
-        .hasSize(9)
+        .hasSize(10)
         .allSatisfy(block -> assertThat(text).contains(block));
   }
 
