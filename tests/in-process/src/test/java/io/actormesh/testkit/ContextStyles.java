@@ -5,11 +5,15 @@ import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.host.MeshReplies;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -26,11 +30,23 @@ final class ContextStyles {
     SHARED_FUTURE,
     LIST,
     QUEUE,
-    LIBRARY_CACHE,
+    REACTOR_CACHE,
+    RXJAVA_CACHE,
+    GUAVA_FUTURE,
+    GUAVA_SEQUENCER,
+    KOTLIN_MUTEX,
+    CAFFEINE,
+    CAFFEINE_GET_ALL,
+    DATA_LOADER,
     BOUND_FIRST_CALL,
     STASH,
     ALL_OF,
-    RETRY,
+    PEKKO_RETRY,
+    RESILIENCE4J_RETRY,
+    JDK_HTTP,
+    REACTOR_NETTY,
+    LETTUCE,
+    SUPPLY_ASYNC,
     OWN_THREAD,
     ACTOR_REF
   }
@@ -50,18 +66,23 @@ final class ContextStyles {
   private final ActorContext<Object> context;
   private final StashBuffer<Object> stash;
   private final ServiceClient<Whoami> backend;
+  private final AsyncClients others;
   private final boolean binds;
   private final Queue<Run> waiting = new ArrayDeque<>();
   private @Nullable CompletionStage<String> shared;
+  private SharedValue sharedValue = Runnable::run;
+  private CompletableFuture<String> batchComplete = new CompletableFuture<>();
 
   private ContextStyles(
       ActorContext<Object> context,
       StashBuffer<Object> stash,
       ServiceClient<Whoami> backend,
+      AsyncClients others,
       boolean binds) {
     this.context = context;
     this.stash = stash;
     this.backend = backend;
+    this.others = others;
     this.binds = binds;
   }
 
@@ -74,14 +95,15 @@ final class ContextStyles {
         });
   }
 
-  static Behavior<Command> front(ServiceClient<Whoami> backend, boolean binds) {
+  static Behavior<Command> front(
+      ServiceClient<Whoami> backend, AsyncClients others, boolean binds) {
     return Behaviors.<Object>setup(
             context ->
                 Behaviors.withStash(
                     BATCH,
                     stash ->
                         Behaviors.receiveMessage(
-                            new ContextStyles(context, stash, backend, binds)::receive)))
+                            new ContextStyles(context, stash, backend, others, binds)::receive)))
         .narrow();
   }
 
@@ -107,11 +129,25 @@ final class ContextStyles {
         answerAfter(CompletableFuture.allOf(call(run), gate), run);
         gate.complete("");
       }
-      case RETRY ->
+      case REACTOR_CACHE -> share(run, SharedValue::reactor);
+      case RXJAVA_CACHE -> share(run, SharedValue::rxJava);
+      case GUAVA_FUTURE -> share(run, SharedValue::guavaFuture);
+      case GUAVA_SEQUENCER -> share(run, SharedValue::guavaSequencer);
+      case KOTLIN_MUTEX -> share(run, SharedValue::kotlinMutex);
+      case CAFFEINE -> share(run, SharedValue::caffeine);
+      case CAFFEINE_GET_ALL -> share(run, SharedValue::caffeineGetAll);
+      case DATA_LOADER -> share(run, SharedValue::dataLoader);
+      case PEKKO_RETRY ->
           MeshReplies.reply(
               run.replyTo(),
-              Patterns.after(Duration.ofMillis(1), context.getSystem(), () -> call(run)));
-      case OWN_THREAD -> new Thread(() -> answer(run)).start();
+              Patterns.retry(failingOnce(run)::get, 1, Duration.ofMillis(1), context.getSystem()));
+      case RESILIENCE4J_RETRY ->
+          MeshReplies.reply(run.replyTo(), others.resilience4jRetry(failingOnce(run)));
+      case JDK_HTTP -> answerAfter(others.jdkHttp(), run);
+      case REACTOR_NETTY -> answerAfter(others.reactorNetty(), run);
+      case LETTUCE -> answerAfter(others.lettuce(), run);
+      case SUPPLY_ASYNC -> answerAfter(CompletableFuture.supplyAsync(() -> ""), run);
+      case OWN_THREAD -> startThread(() -> answer(run));
       case ACTOR_REF -> clientFor(run).ref().tell(new Whoami(run.replyTo()));
       default -> {
         waiting.add(run);
@@ -119,6 +155,37 @@ final class ContextStyles {
           release(run.style());
         }
       }
+    }
+  }
+
+  /** Lets the first request of a batch start a load, which ends once all requests wait for it. */
+  private void share(Run run, Function<CompletableFuture<String>, SharedValue> library) {
+    if (waiting.isEmpty()) {
+      batchComplete = new CompletableFuture<>();
+      sharedValue = library.apply(load().thenCombineAsync(batchComplete, String::concat));
+    }
+    sharedValue.whenLoaded(() -> answer(run));
+    waiting.add(run);
+    if (waiting.size() == BATCH) {
+      waiting.clear();
+      batchComplete.complete("");
+    }
+  }
+
+  private Supplier<CompletionStage<String>> failingOnce(Run run) {
+    AtomicBoolean failed = new AtomicBoolean();
+    return () ->
+        failed.getAndSet(true)
+            ? call(run)
+            : CompletableFuture.failedFuture(new IOException("first attempt"));
+  }
+
+  /** Starts a virtual thread, or a platform thread before Java 21. */
+  private static void startThread(Runnable task) {
+    try {
+      Thread.class.getMethod("startVirtualThread", Runnable.class).invoke(null, task);
+    } catch (ReflectiveOperationException e) {
+      new Thread(task).start();
     }
   }
 
@@ -130,10 +197,7 @@ final class ContextStyles {
           context.pipeToSelf(
               load(), (value, failure) -> (Runnable) () -> batch.forEach(this::answer));
       case QUEUE -> startNext(batch);
-      // Reactor, RxJava and Guava run all waiters of a value in the callback that delivers it.
-      case LIBRARY_CACHE -> {
-        var unused = load().thenRun(() -> batch.forEach(this::answer));
-      }
+
       case BOUND_FIRST_CALL ->
           batch.forEach(
               run -> answerAfter(backend.onBehalfOf(run.replyTo()).ask(Whoami::new), run));

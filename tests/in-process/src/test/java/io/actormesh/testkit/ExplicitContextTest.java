@@ -49,6 +49,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.http.javadsl.server.Directives;
 import org.apache.pekko.http.javadsl.server.Route;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -78,6 +79,8 @@ class ExplicitContextTest {
       ServiceContract.of("counter", Whoami.class);
   private static volatile BiConsumer<Note, ServiceClients> noteHandler = (note, clients) -> {};
 
+  @AutoClose private static final AsyncClients OTHERS = new AsyncClients();
+
   private final MeshCluster mesh;
 
   ExplicitContextTest(MeshCluster mesh) {
@@ -89,14 +92,14 @@ class ExplicitContextTest {
     for (String name : List.of("ambient", "ambient-bound", "explicit", "explicit-bound")) {
       node.hostWith(
           front(name),
-          clients -> ContextStyles.front(clients.client(BACKEND), name.endsWith("-bound")));
+          clients -> ContextStyles.front(clients.client(BACKEND), OTHERS, name.endsWith("-bound")));
     }
     node.host(BACKEND, ContextStyles::backend)
         .host(COUNTER, ExplicitContextTest::counter)
         .hostWith(
             front("entity"),
             Placement.keyed(),
-            (clients, key) -> ContextStyles.front(clients.client(BACKEND), true))
+            (clients, key) -> ContextStyles.front(clients.client(BACKEND), OTHERS, true))
         .hostWith(
             NOTES,
             clients ->
@@ -184,20 +187,37 @@ class ExplicitContextTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(
+      mode = EnumSource.Mode.EXCLUDE,
+      names = {"JDK_HTTP", "REACTOR_NETTY", "LETTUCE", "SUPPLY_ASYNC"})
   void unboundAmbientCallsInheritAsTheManualSays(Style style) {
     List<String> expected =
         switch (style) {
-          case DIRECT, CHAIN, SHARED_FUTURE, BOUND_FIRST_CALL, ACTOR_REF -> List.of("own");
-          case LIST, QUEUE, LIBRARY_CACHE -> List.of("own", "other");
-          case STASH, ALL_OF, RETRY, OWN_THREAD -> List.of("none");
+          case DIRECT, CHAIN, CAFFEINE, SHARED_FUTURE, BOUND_FIRST_CALL, ACTOR_REF ->
+              List.of("own");
+          case LIST,
+              QUEUE,
+              REACTOR_CACHE,
+              RXJAVA_CACHE,
+              GUAVA_FUTURE,
+              GUAVA_SEQUENCER,
+              KOTLIN_MUTEX ->
+              List.of("own", "other");
+          default -> List.of("none");
         };
 
     assertThat(outcomes("ambient", style, new Random(2))).hasSameElementsAs(expected);
   }
 
+  /** The call keeps its user only if the other library's stage has already completed. */
   @ParameterizedTest
-  @EnumSource(names = {"DIRECT", "SHARED_FUTURE", "RETRY", "ACTOR_REF"})
+  @EnumSource(names = {"JDK_HTTP", "REACTOR_NETTY", "LETTUCE", "SUPPLY_ASYNC"})
+  void unboundAmbientCallAfterAnotherClientNeverHasAnotherUser(Style style) {
+    assertThat(outcomes("ambient", style, new Random(2))).doesNotContain("other");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"DIRECT", "SHARED_FUTURE", "PEKKO_RETRY", "ACTOR_REF"})
   void unboundExplicitCallFailsWithTheLineToWrite(Style style) {
     assertThatThrownBy(run("explicit", "ann", style)::join)
         .hasMessageContainingAll("from explicit to backend", "client.onBehalfOf(replyTo)");
@@ -347,7 +367,7 @@ class ExplicitContextTest {
 
     TestInbox<String> inbox = TestInbox.create();
     ServiceClient<Whoami> backend = MeshStubs.client(BACKEND, call -> call.replyTo().tell("stub"));
-    BehaviorTestKit.create(ContextStyles.front(backend, true))
+    BehaviorTestKit.create(ContextStyles.front(backend, OTHERS, true))
         .run(new Run(Style.CHAIN, inbox.getRef()));
     inbox.expectMessage("stub");
   }
