@@ -1,5 +1,6 @@
 package io.actormesh.samples.feed;
 
+import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 
@@ -19,6 +20,7 @@ public final class FeedApp {
 
   static MeshNodeBuilder feed() {
     return MeshNode.builder()
+        .config(ConfigFactory.parseString("actormesh.context = explicit"))
         .host(Feed.CONTRACT, () -> Feed.create(1_000 * System.currentTimeMillis()))
         .expose(
             Feed.CONTRACT,

@@ -1,5 +1,6 @@
 package io.actormesh.samples.greeter;
 
+import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.samples.greeter.Greeter.Greet;
 import io.actormesh.samples.greeter.Greeter.Greeting;
@@ -11,6 +12,7 @@ public final class GreeterApp {
   public static void main(String[] args) {
     MeshNode node =
         MeshNode.builder()
+            .config(ConfigFactory.parseString("actormesh.context = explicit"))
             .host(Greeter.CONTRACT, Greeter::create)
             .expose(Greeter.CONTRACT, http -> http.get("/greet/{name}", Greet.class))
             .start();

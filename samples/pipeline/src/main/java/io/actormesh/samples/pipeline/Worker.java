@@ -1,5 +1,6 @@
 package io.actormesh.samples.pipeline;
 
+import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.throttle.Rate;
 import java.net.URI;
@@ -26,7 +27,10 @@ final class Worker {
 
   /** Starts a node, and sends jobs until the node stops or a call fails. */
   static void run(URI partner) {
-    try (MeshNode node = MeshNode.builder().start()) {
+    try (MeshNode node =
+        MeshNode.builder()
+            .config(ConfigFactory.parseString("actormesh.context = explicit"))
+            .start()) {
       new Worker(node, partner).sendJobs().toCompletableFuture().join();
     }
   }
