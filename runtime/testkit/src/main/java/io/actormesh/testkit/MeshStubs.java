@@ -72,8 +72,8 @@ public final class MeshStubs {
   }
 
   /**
-   * Returns the given service clients as one object, for an actor that binds all its clients at
-   * once. It has no external services, views or entities.
+   * Returns the given service clients as one object, for an actor that takes a {@link
+   * ServiceClients}. The result provides no external services, views or entities.
    */
   public static ServiceClients clients(ServiceClient<?>... clients) {
     return new StubbedClients(List.of(clients));

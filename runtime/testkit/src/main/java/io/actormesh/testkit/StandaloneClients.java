@@ -56,7 +56,8 @@ final class StandaloneClients {
   static <C> ServiceClient<C> create(
       ServiceContract<C> contract, Consumer<StubDelivery<C>> receiver) {
     Consumer<StubbedCall<?>> stub = StubDelivery.to(contract, receiver);
-    // A unit test does not say which service it runs, so a mixed application is not checked.
+    // The service under test is unknown, so bindings are required only if all services are
+    // explicit.
     var modes = new ContextModes(ContextModes.of(ConfigFactory.load()).areAllExplicit(), Map.of());
     return CallLayers.clients(environment(), Optional.of(new CallStubs(service -> stub)), null)
         .client(contract, null, new RequestBinding(new BindingRules(modes, NAME), null))

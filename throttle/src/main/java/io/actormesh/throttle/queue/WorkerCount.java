@@ -13,7 +13,7 @@ import org.jetbrains.annotations.ApiStatus;
  *       then tried after 1 to 16 s.
  *   <li>If no request completes, there is no throughput to compare, so workers are added one at a
  *       time. That ends after 32 additions without a completion.
- *   <li>Every 15 s, the number falls to the most workers that were in use while one was blocked.
+ *   <li>Every 15 s, the number falls to the peak of busy workers in samples with a blocked worker.
  * </ul>
  *
  * <p>The constants were tuned with {@code WorkerCountTest}. Not thread-safe.
@@ -82,7 +82,7 @@ public final class WorkerCount {
     return growing;
   }
 
-  /** Returns whether workers have been added in vain, because no request has completed since. */
+  /** Returns whether workers have been added up to the limit without any request completing. */
   public boolean isExhausted() {
     return unmeasured >= MAX_UNMEASURED_WORKERS;
   }

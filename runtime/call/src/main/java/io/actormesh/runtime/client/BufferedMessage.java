@@ -48,7 +48,7 @@ interface BufferedMessage {
   /** The turn of a message, which holds back the later messages until it ends. */
   interface Turn {
 
-    /** Returns the place of the message among those to its target. */
+    /** Returns the message's position in the sequence of messages to its target. */
     MessageOrder order();
 
     /** Ends the turn. Further invocations have no effect. */

@@ -9,8 +9,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The threads for the callbacks of each calling service. A service gets a share of them, so its
- * blocked callbacks do not delay those of another. This class is thread-safe.
+ * The threads for the callbacks of each calling service. Each service has a separate share, so its
+ * blocked callbacks do not delay other services. This class is thread-safe.
  */
 final class CallbackLanes {
   private final ClientEnvironment environment;

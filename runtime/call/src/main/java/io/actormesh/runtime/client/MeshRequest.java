@@ -103,7 +103,7 @@ public final class MeshRequest {
     return from(() -> fixed);
   }
 
-  /** Returns the context, which has the identity, or empty if there is no known request. */
+  /** Returns the identity, deadline and baggage, or an empty value if the request is unknown. */
   public Optional<CallContext> context() {
     return Optional.ofNullable(contextOf(origin()));
   }

@@ -11,7 +11,7 @@ import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way in which a client of any kind finds the request of a call.
+ * The source of the parent request for a client's calls.
  *
  * @param rules the node's rules, or null for a client of the runtime, which needs no binding
  * @param request the request, or null if the client is unbound
@@ -44,12 +44,12 @@ public record RequestBinding(@Nullable BindingRules rules, @Nullable MeshRequest
     return request != null && request.origin() == null;
   }
 
-  /** Returns the binding of a reference that has left this node, which a request cannot do. */
+  /** Returns the binding for a serialized reference. A request is valid only in its own JVM. */
   RequestBinding forOtherNodes() {
     return new RequestBinding(rules, isNone() ? MeshRequest.none() : null);
   }
 
-  /** Returns a value that keeps a set of references from merging those of different users. */
+  /** Returns a hash of the user and the request ID, which makes their actor references unequal. */
   int userHash() {
     CallContext bound = request == null ? null : parent();
     return bound == null || bound.identity() == null

@@ -34,9 +34,9 @@ public final class ScopedStages {
   }
 
   /**
-   * Returns a client whose stages complete on the caller's callback threads, instead of on those of
-   * the database or of Pekko. The same applies to the clients that are derived from it. A bound
-   * client starts no operation after its deadline.
+   * Returns a client whose stages complete on the caller's callback threads, not on database or
+   * Pekko threads. Derived clients behave the same way. A bound client starts no operation after
+   * its deadline.
    */
   @SuppressWarnings("unchecked") // T is the interface with its type arguments.
   <T> T wrap(Class<?> type, T client) {

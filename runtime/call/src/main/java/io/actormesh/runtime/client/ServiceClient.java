@@ -170,9 +170,9 @@ public interface ServiceClient<C> {
   }
 
   /**
-   * Returns a client whose calls belong to no request, such as those of a timer or a shared cache.
-   * They have no identity or baggage, and their own deadline and priority. They continue the
-   * current trace.
+   * Returns a client whose calls belong to no request, for use in a timer or a shared cache. They
+   * have no identity or baggage, and their own deadline and priority. They continue the current
+   * trace.
    */
   default ServiceClient<C> asService() {
     return forRequest(MeshRequest.none());

@@ -31,7 +31,7 @@ final class TellQueue {
   /** The maximum number of unacknowledged one-way messages to a stateless service. */
   static final int STATELESS_WINDOW = 64;
 
-  /** The timeout that outlasts the time for which a host holds a message of a window. */
+  /** The minimum timeout in a window, which exceeds the 1 s for which a host holds a message. */
   private static final long MIN_WINDOW_TIMEOUT_NANOS = Duration.ofMillis(1500).toNanos();
 
   private final TellBuffer buffer;

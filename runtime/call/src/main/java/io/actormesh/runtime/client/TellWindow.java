@@ -35,10 +35,10 @@ final class TellWindow {
   }
 
   /**
-   * Returns the place of the next message.
+   * Returns the position of the next message.
    *
    * @param shares whether the message may be in flight together with others
-   * @param othersWait whether a window is worth the state that the host would keep for it
+   * @param othersWait whether further messages wait. Otherwise the host needs no state for a window
    */
   MessageOrder next(boolean shares, boolean othersWait) {
     if (!shares || size == 1) {

@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects that ambient work for one user answers the call of another, which shows that a service
+ * Detects a reply to one user from code that runs as another user, which shows that a service
  * defers or shares work. There is one detector for each service. Thread-safe.
  */
 public final class CrossedUsers {

@@ -371,7 +371,7 @@ public final class Host implements InboundHandler, AutoCloseable {
     return served != null && served.instances().stream().anyMatch(Instance::hasRunningCalls);
   }
 
-  /** Returns a warning for each service in which work for one user has answered another. */
+  /** Returns a warning for each service that has replied to one user while running as another. */
   public List<String> crossedUsers() {
     return services.values().stream()
         .flatMap(served -> served.context().crossedUsers().warning().stream())

@@ -1,7 +1,7 @@
 package io.actormesh.runtime.link;
 
 /**
- * The place of a message among those from one sender to one entity or singleton. The host
+ * The position of a message in the sequence from one sender to one entity or singleton. The host
  * acknowledges such a message when its actor receives it.
  *
  * @param sequence identifies the sender and the target. A collision only causes resends

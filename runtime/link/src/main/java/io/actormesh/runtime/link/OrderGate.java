@@ -44,7 +44,7 @@ public final class OrderGate {
   private final Map<Long, Sequence> sequences = new HashMap<>();
   private long sweptNanos;
 
-  /** Runs one of the two actions, now or when the fate of the previous message is known. */
+  /** Runs one of the two actions, now or when the outcome of the previous message is known. */
   public void offer(MessageOrder order, long nowNanos, Runnable admit, Runnable refuse) {
     Sequence replaced = null;
     Runnable action = admit;

@@ -5,7 +5,8 @@ import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The encoding, threading and scaling modes of a service. Unlike the components of {@link
- * ServicePolicy}, these values distinguish {@code auto} from the value that stands for it there.
+ * ServicePolicy}, these values distinguish {@code auto} from the explicit value to which it
+ * resolves.
  *
  * @hidden
  */

@@ -12,8 +12,8 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
- * Runs calls in an extra actor; see {@link InstanceActors}. Such an actor affects only its own
- * calls when it stops. It stops by itself once it is no longer needed and has had no call for 15 s.
+ * Runs calls in an extra actor; see {@link InstanceActors}. If the actor stops, only its own calls
+ * fail. A surplus actor stops after an idle timeout of 15 s.
  */
 final class ExtraActorInterceptor<C> extends CallInterceptor<C> {
   private enum Idle implements DeadLetterSuppression {

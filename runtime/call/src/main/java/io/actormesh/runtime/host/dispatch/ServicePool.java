@@ -36,7 +36,9 @@ public final class ServicePool extends AbstractExecutorService {
   /** The time after which a thread that is not blocked is replaced. */
   private static final long MAX_COMPUTING_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  /** The most that one sample counts. A longer interval means that the JVM was paused or idle. */
+  /**
+   * The maximum duration of one sample. A longer interval means that the JVM was paused or idle.
+   */
   private static final long MAX_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   private static final long KEEP_ALIVE_NANOS = TimeUnit.MINUTES.toNanos(1);
