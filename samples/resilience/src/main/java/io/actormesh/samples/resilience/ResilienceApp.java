@@ -1,6 +1,6 @@
 package io.actormesh.samples.resilience;
 
-import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.failure.MeshFailure;
@@ -39,7 +39,7 @@ public final class ResilienceApp {
               if (node.equals(failingNode)) {
                 throw new IllegalStateException(node + " is simulating a failure");
               }
-              int attempt = CallContext.current().orElseThrow().attempt();
+              int attempt = MeshRequest.of(ask.replyTo()).context().orElseThrow().attempt();
               ask.replyTo().tell(new Answer(node, attempt));
               return Behaviors.same();
             })
