@@ -163,16 +163,17 @@ public final class ClientConnections {
       return false;
     }
     sweep();
-    if (open.size() >= capacity.max()) {
-      List<ClientConnection> idle = longestIdle();
-      idle.forEach(this::abort);
-      logLimitReached(now, idle.size());
-    }
     if (open.size() < capacity.max()) {
       return true;
     }
-    fullUntilNanos = now + FULL_BACKOFF_NANOS;
-    return false;
+    List<ClientConnection> idle = longestIdle();
+    idle.forEach(this::abort);
+    logLimitReached(now, idle.size());
+    // The size is not checked again, because other event loops may already have used the room.
+    if (idle.isEmpty()) {
+      fullUntilNanos = now + FULL_BACKOFF_NANOS;
+    }
+    return !idle.isEmpty();
   }
 
   private List<ClientConnection> longestIdle() {
