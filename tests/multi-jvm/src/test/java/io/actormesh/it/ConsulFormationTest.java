@@ -55,7 +55,8 @@ class ConsulFormationTest {
     ConsulAgent leader = leader();
     List<ConsulAgent> others = agents.stream().filter(each -> each != leader).toList();
     formMesh(others);
-    eventually().until(() -> passing(others.get(0), "probe") == NODES);
+    // Lookups read a follower's own state, which cannot catch up while there is no leader.
+    eventually().until(() -> resolvedPorts(nodes.get(0)).equals(ingressPorts()));
     String oldLeader = leader.leader();
 
     long killedNanos = System.nanoTime();
