@@ -91,10 +91,11 @@ class ExtraActorsTest {
     await().during(Duration.ofMillis(600)).until(() -> started.get() == 1);
     skippedNanos.addAndGet(LONG.toNanos() / 2);
 
+    // Advancing the clock before this reply could time out the start of the extra actor.
+    assertThat(waiting.awaitReply()).isEqualTo("actor 2");
     RunningHandler stuck = advanceUntilStuck();
     assertThat(stuck.operation()).isEqualTo("say");
     assertThat(stuck.stack().toString()).contains("ExtraActorsTest");
-    assertThat(waiting.awaitReply()).isEqualTo("actor 2");
   }
 
   @Test

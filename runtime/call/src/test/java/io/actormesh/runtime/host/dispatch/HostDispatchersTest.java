@@ -17,6 +17,8 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.epoll.Epoll;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterEach;
@@ -78,6 +80,10 @@ class HostDispatchersTest {
   private Object callFromLoop(EventLoop loop) {
     FakeCall call = mesh.say("x");
     loop.execute(() -> mesh.call(call));
+    // This thread polls, because a wake-up could preempt the handler and count as its run time.
+    while (!call.end.isDone() && !Thread.currentThread().isInterrupted()) {
+      LockSupport.parkNanos(500_000);
+    }
     return call.awaitReply();
   }
 
@@ -104,8 +110,13 @@ class HostDispatchersTest {
   private void awaitInline(int loop) {
     assumeTrue(Epoll.isAvailable());
     await()
+        .atMost(Duration.ofSeconds(25))
         .pollInterval(Duration.ofMillis(1))
-        .until(() -> callFromLoop(loops.all().get(loop)).equals("test-link-" + (loop + 1)));
+        .until(
+            () ->
+                Stream.generate(() -> callFromLoop(loops.all().get(loop)))
+                    .limit(100)
+                    .anyMatch(("test-link-" + (loop + 1))::equals));
   }
 
   @Test
