@@ -6,7 +6,7 @@ import io.actormesh.membership.registry.PeerActors;
 import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.config.StartRejectedException;
 import io.actormesh.runtime.durable.DurableNode;
-import io.actormesh.runtime.durable.partition.ShardingReplicator;
+import io.actormesh.runtime.durable.partition.ShardingInternals;
 import io.actormesh.runtime.durable.store.StoreRequest.Reply;
 import io.actormesh.runtime.durable.store.StoreRequest.Status;
 import io.actormesh.runtime.durable.store.Verdict.Kind;
@@ -148,7 +148,7 @@ public final class StoreVerifier implements AutoCloseable {
     }
     if (initial && !verdict.message().isEmpty() && !replicating) {
       replicating = true;
-      node.services().forEach(service -> ShardingReplicator.start(node, service.name()));
+      node.services().forEach(service -> ShardingInternals.start(node, service.name()));
     }
     node.timers().schedule(RETRY_INTERVAL, () -> node.blocking().execute(this::attempt));
   }

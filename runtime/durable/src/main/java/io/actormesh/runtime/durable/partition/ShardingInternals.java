@@ -18,9 +18,9 @@ import org.apache.pekko.cluster.sharding.ClusterShardingSettings;
  * type and stops its other actors. The path of the coordinator's singleton manager is internal to
  * Pekko.
  */
-public final class ShardingReplicator {
+public final class ShardingInternals {
 
-  private ShardingReplicator() {}
+  private ShardingInternals() {}
 
   /** Starts the replicator of a service, which its shard region can use later. Blocks. */
   public static void start(DurableNode node, String service) {
