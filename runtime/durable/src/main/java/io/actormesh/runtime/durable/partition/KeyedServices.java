@@ -395,8 +395,10 @@ public final class KeyedServices {
    */
   private void restartAfterCrashes(String service) {
     if (lease.expiresBeforeRemoval()) {
-      ShardCoordinatorRestart restart = new ShardCoordinatorRestart(node.system(), role(service));
-      var detector = new PartitionOwnerCrashDetector(service, membership::view, restart::run);
+
+      var detector =
+          new PartitionOwnerCrashDetector(
+              service, membership::view, () -> ShardingInternals.restartCoordinator(node, service));
       Registry registry = membership.registry();
       var unusedRegistrySubscription = registry.subscribe(detector::update);
       var unusedViewSubscription =

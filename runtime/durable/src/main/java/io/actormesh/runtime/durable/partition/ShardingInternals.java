@@ -2,6 +2,7 @@ package io.actormesh.runtime.durable.partition;
 
 import io.actormesh.membership.pekko.PekkoDefaults;
 import io.actormesh.runtime.durable.DurableNode;
+import java.time.Duration;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.PoisonPill;
@@ -10,20 +11,42 @@ import org.apache.pekko.cluster.sharding.ClusterSharding;
 import org.apache.pekko.cluster.sharding.ClusterShardingSettings;
 
 /**
- * Replicates the shard coordinator's state on a node that does not host the service yet. The
- * coordinator writes to a majority of the members with the service's role, so members without a
- * replicator can block all partition moves.
- *
- * <p>Pekko starts the replicator of a role only with an entity type, so this class starts an unused
- * type and stops its other actors. The path of the coordinator's singleton manager is internal to
- * Pekko.
+ * The operations on Cluster Sharding that need its internal actor paths, because Pekko has no API
+ * or setting for them.
  */
 public final class ShardingInternals {
 
+  private static final Duration RESOLVE_TIMEOUT = Duration.ofSeconds(1);
+
   private ShardingInternals() {}
 
-  /** Starts the replicator of a service, which its shard region can use later. Blocks. */
-  public static void start(DurableNode node, String service) {
+  /**
+   * Restarts a service's shard coordinator if it runs on this node. A running coordinator waits for
+   * {@code pekko.cluster.down-removal-margin} before it reallocates a removed node's shards,
+   * whereas a restarted one reallocates them immediately. {@code KeyedFailoverTest} fails if the
+   * path changes.
+   */
+  static void restartCoordinator(DurableNode node, String service) {
+    ActorSystem system = node.system().classicSystem();
+    String guardian = system.settings().config().getString("pekko.cluster.sharding.guardian-name");
+    String manager = "/system/" + guardian + "/" + KeyedServices.role(service) + "Coordinator";
+    var unused =
+        system
+            .actorSelection(manager + "/singleton/coordinator")
+            .resolveOne(RESOLVE_TIMEOUT)
+            .thenAccept(ref -> ref.tell(PoisonPill.getInstance(), ActorRef.noSender()));
+  }
+
+  /**
+   * Replicates the shard coordinator's state on a node that does not host the service yet. The
+   * coordinator writes to a majority of the members with the service's role, so members without a
+   * replicator can block all partition moves. This method blocks.
+   *
+   * <p>Pekko starts the replicator of a role only with an entity type, so this method starts an
+   * unused type and stops its other actors. The service's shard region can use the replicator
+   * later.
+   */
+  public static void startReplicator(DurableNode node, String service) {
     ActorSystem system = node.system().classicSystem();
     var config = PekkoDefaults.section(node.application(), "pekko.cluster.sharding");
     String type = "actormesh-replica-" + service;

@@ -148,7 +148,7 @@ public final class StoreVerifier implements AutoCloseable {
     }
     if (initial && !verdict.message().isEmpty() && !replicating) {
       replicating = true;
-      node.services().forEach(service -> ShardingInternals.start(node, service.name()));
+      node.services().forEach(service -> ShardingInternals.startReplicator(node, service.name()));
     }
     node.timers().schedule(RETRY_INTERVAL, () -> node.blocking().execute(this::attempt));
   }
