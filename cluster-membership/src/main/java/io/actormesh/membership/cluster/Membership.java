@@ -131,6 +131,10 @@ public final class Membership {
         ViewTracker.create(view, settings.clock()),
         "actormesh-members",
         DispatcherSelector.fromConfig("pekko.actor.internal-dispatcher"));
+    system.systemActorOf(
+        SystemMessagePadding.create(),
+        "actormesh-padding",
+        DispatcherSelector.fromConfig("pekko.actor.internal-dispatcher"));
     lostConnectionLog = new LostConnectionLog(meshKeeper::names, lease::isStarved);
     view.subscribe(lostConnectionLog);
     view.subscribe(meshKeeper::onChange);
