@@ -4,6 +4,7 @@ import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
@@ -24,6 +25,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import com.tngtech.archunit.library.dependencies.SliceRule;
+import io.actormesh.runtime.SuppressForbidden;
 import io.actormesh.test.ModuleJvm;
 import java.util.Map;
 import java.util.Random;
@@ -62,6 +64,8 @@ class ArchitectureTest {
           .layer("throttle")
           .definedBy(THROTTLE)
           .ignoreDependency(alwaysTrue(), resideInAPackage(TIME))
+          // The linter checks all modules, and its marker does not exist at run time.
+          .ignoreDependency(alwaysTrue(), equivalentTo(SuppressForbidden.class))
           .whereLayer("runtime")
           .mayNotBeAccessedByAnyLayer()
           .whereLayer("router")
