@@ -6,6 +6,7 @@ import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.host.MeshReplies;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.ServiceClients;
+import io.actormesh.test.StartsJvms;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmNode;
 import io.opentelemetry.api.trace.Span;
@@ -20,18 +21,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.pattern.Patterns;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.MDC;
 
 /** Runs a node under the OpenTelemetry Java agent, without tracing settings. */
 @Tag("extended")
+@StartsJvms
 class TracingAgentTest {
   /**
    * Replies with the trace IDs of the handler, the MDC, a nested call, its callback and a timer.
@@ -88,21 +92,21 @@ class TracingAgentTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"ambient", "explicit"})
+  @Timeout(value = 5, unit = TimeUnit.MINUTES)
   void concurrentRequestsKeepTheirSampledAndUnsampledTraces(String mode) {
     try (JvmMesh mesh = JvmMesh.of(Application.class, 1)) {
       JvmNode node =
-          mesh.start(
-                  List.of(
-                      mesh.node("a")
-                          .jvm(
-                              "-javaagent:"
-                                  + Path.of("target/agent/opentelemetry-javaagent.jar")
-                                      .toAbsolutePath(),
-                              "-Dactormesh.context=" + mode,
-                              "-Dotel.traces.exporter=none",
-                              "-Dotel.metrics.exporter=none",
-                              "-Dotel.logs.exporter=none")))
-              .get(0);
+          mesh.node("a")
+              .jvm(
+                  "-javaagent:"
+                      + Path.of("target/agent/opentelemetry-javaagent.jar").toAbsolutePath(),
+                  "-Dactormesh.context=" + mode,
+                  "-Dotel.traces.exporter=none",
+                  "-Dotel.metrics.exporter=none",
+                  "-Dotel.logs.exporter=none")
+              .launch();
+      // The agent inspects every class, which multiplies the time of a start.
+      node.awaitReady(JvmMesh.START_LIMIT.multipliedBy(2));
       HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
       for (int round = 1; round <= 10; round++) {
         Map<String, CompletableFuture<HttpResponse<String>>> responses = new HashMap<>();
