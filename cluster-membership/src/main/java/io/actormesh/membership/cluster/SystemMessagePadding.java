@@ -4,11 +4,13 @@ import io.actormesh.runtime.SuppressForbidden;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.ClusterEvent.MemberEvent;
@@ -44,10 +46,12 @@ final class SystemMessagePadding {
   private static final Duration RESOLVE_TIMEOUT = Duration.ofMinutes(1);
 
   private final ActorSystem<?> system;
+  private final Executor dispatcher;
   private final Set<Address> downed = new LinkedHashSet<>();
 
-  private SystemMessagePadding(ActorSystem<?> system) {
-    this.system = system;
+  private SystemMessagePadding(ActorContext<?> context) {
+    this.system = context.getSystem();
+    this.dispatcher = context.getExecutionContext();
   }
 
   static Behavior<MemberEvent> create() {
@@ -56,7 +60,7 @@ final class SystemMessagePadding {
           Cluster.get(context.getSystem())
               .subscriptions()
               .tell(new Subscribe<>(context.getSelf(), MemberEvent.class));
-          return Behaviors.receiveMessage(new SystemMessagePadding(context.getSystem())::onEvent);
+          return Behaviors.receiveMessage(new SystemMessagePadding(context)::onEvent);
         });
   }
 
@@ -76,7 +80,7 @@ final class SystemMessagePadding {
               .classicSystem()
               .actorSelection("/system/remote-watcher")
               .resolveOne(RESOLVE_TIMEOUT)
-              .thenRun(() -> pad(address));
+              .thenRunAsync(() -> pad(address), dispatcher);
     }
     return Behaviors.same();
   }

@@ -63,7 +63,7 @@ public final class KeyedServices {
    * The dispatcher of the partition actors. It is separate from the application's dispatchers, so
    * that partitions can move even when those are saturated.
    */
-  private static final String DISPATCHER = "pekko.actor.internal-dispatcher";
+  static final String DISPATCHER = "pekko.actor.internal-dispatcher";
 
   /** The maximum time that a starting node waits for all partitions to be allocated. */
   private static final Duration ALLOCATION_TIMEOUT = Duration.ofSeconds(10);
@@ -395,7 +395,6 @@ public final class KeyedServices {
    */
   private void restartAfterCrashes(String service) {
     if (lease.expiresBeforeRemoval()) {
-
       var detector =
           new PartitionOwnerCrashDetector(
               service, membership::view, () -> ShardingInternals.restartCoordinator(node, service));

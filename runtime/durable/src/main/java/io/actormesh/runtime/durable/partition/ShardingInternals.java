@@ -34,7 +34,9 @@ public final class ShardingInternals {
         system
             .actorSelection(manager + "/singleton/coordinator")
             .resolveOne(RESOLVE_TIMEOUT)
-            .thenAccept(ref -> ref.tell(PoisonPill.getInstance(), ActorRef.noSender()));
+            .thenAcceptAsync(
+                ref -> ref.tell(PoisonPill.getInstance(), ActorRef.noSender()),
+                system.dispatchers().lookup(KeyedServices.DISPATCHER));
   }
 
   /**
