@@ -9,11 +9,11 @@ import java.util.concurrent.TimeUnit;
  */
 final class InlineEligibility {
 
-  /**
-   * The time that a loop expects to spend on inline tasks between two polls. Longer work gains
-   * little by saving a handoff, and could run in parallel instead.
-   */
-  static final long BUDGET_NANOS = 200_000;
+  /** The mean run time above which a task gains little by saving a handoff. */
+  static final long MAX_TASK_NANOS = 400_000;
+
+  /** The expected run time of a loop's queue. Further tasks can run in parallel instead. */
+  static final long MAX_QUEUE_NANOS = 1_000_000;
 
   /** The time after a stall for which a source is ineligible. Stalls so take under 1% of a loop. */
   static final long PENALTY_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -35,7 +35,8 @@ final class InlineEligibility {
 
   /** Returns whether a task may run inline after others that are expected to take some time. */
   boolean permits(long earlierNanos) {
-    return !penalized && earlierNanos + meanNanos <= BUDGET_NANOS;
+    long mean = meanNanos;
+    return !penalized && mean <= MAX_TASK_NANOS && earlierNanos + mean <= MAX_QUEUE_NANOS;
   }
 
   long meanNanos() {

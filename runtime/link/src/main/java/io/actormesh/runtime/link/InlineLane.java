@@ -1,6 +1,7 @@
 package io.actormesh.runtime.link;
 
 import io.actormesh.runtime.call.Ticker;
+import java.time.Duration;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +12,9 @@ import org.jspecify.annotations.Nullable;
  * continues on another thread. This class is thread-safe.
  */
 public final class InlineLane {
+
+  /** The time after which a task that handles a batch should end, so that it stays eligible. */
+  public static final Duration TIME_SLICE = Duration.ofNanos(InlineEligibility.MAX_TASK_NANOS / 2);
 
   private final InlineEligibility eligibility = new InlineEligibility();
 
@@ -45,9 +49,12 @@ public final class InlineLane {
 
     long startNanos;
 
+    /** The run time with which this task counts in the queue of a loop. */
+    long expectedNanos;
+
     // Only the StallWatch uses these two fields.
     @Nullable ThreadActivity activity;
-    int samples;
+    @Nullable StallEvidence evidence;
 
     private Task(InlineEligibility source, Runnable action, Executor pool) {
       this.source = source;

@@ -14,8 +14,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class InlineTasks {
 
-  /** The time after which the remaining tasks of a round go to their pools. */
-  private static final long MAX_ROUND_NANOS = 2 * InlineEligibility.BUDGET_NANOS;
+  /** The time after which the loop polls before it continues with the remaining tasks. */
+  private static final long MAX_ROUND_NANOS = InlineEligibility.MAX_TASK_NANOS;
+
+  /** The number of rounds without an empty queue after which the tasks go to their pools. */
+  private static final int MAX_BUSY_ROUNDS = 8;
 
   private static final Ticker TICKER = Ticker.system();
 
@@ -36,8 +39,10 @@ final class InlineTasks {
   private final AtomicReference<InlineLane.@Nullable Task> running = new AtomicReference<>();
   private volatile @Nullable Thread owner;
 
-  /** The expected run time of this round's tasks. A race during a handover only distorts it. */
+  /** The expected run time of the queued tasks. A race during a handover only distorts it. */
   private long expectedNanos;
+
+  private int busyRounds;
 
   /**
    * Creates the tasks of a loop.
@@ -56,10 +61,15 @@ final class InlineTasks {
   /** Makes the current thread the owner, and moves the queued tasks to their pools. */
   void takeOwnership() {
     owner = Thread.currentThread();
+    moveToPools();
+  }
+
+  private void moveToPools() {
     for (InlineLane.Task task; (task = queue.poll()) != null; ) {
       task.pool.execute(task);
     }
     expectedNanos = 0;
+    busyRounds = 0;
   }
 
   InlineLane.@Nullable Task running() {
@@ -70,12 +80,13 @@ final class InlineTasks {
     return queue.isEmpty();
   }
 
-  /** Queues a task if it fits into this round. Only a thread of this loop may call this method. */
+  /** Queues a task if it would run soon. Only a thread of this loop may call this method. */
   boolean offer(InlineLane.Task task) {
     if (!task.source.permits(expectedNanos) || !isDriving() || loop.isShuttingDown()) {
       return false;
     }
-    expectedNanos += task.source.meanNanos();
+    task.expectedNanos = task.source.meanNanos();
+    expectedNanos += task.expectedNanos;
     queue.add(task);
     if (!isDriving()) {
       // The successor may have emptied the queue before the task was added.
@@ -91,7 +102,8 @@ final class InlineTasks {
   }
 
   /**
-   * Runs the queued tasks on the current thread, which must own the loop.
+   * Runs the queued tasks on the current thread, which must own the loop. The tasks that they cause
+   * run there too, so a chain of local calls needs no other thread.
    *
    * @param loopTasks runs the loop's own tasks, which write the replies and calls of the inline
    *     tasks
@@ -99,12 +111,10 @@ final class InlineTasks {
    */
   boolean runRound(Runnable loopTasks) {
     long start = TICKER.nowNanos();
-    for (long now = start; ; now = TICKER.nowNanos()) {
-      for (InlineLane.Task task; (task = queue.poll()) != null; ) {
-        if (now - start > MAX_ROUND_NANOS) {
-          task.pool.execute(task);
-          continue;
-        }
+    for (long now = start; now - start <= MAX_ROUND_NANOS; now = TICKER.nowNanos()) {
+      for (InlineLane.Task task;
+          now - start <= MAX_ROUND_NANOS && (task = queue.poll()) != null; ) {
+        expectedNanos -= task.expectedNanos;
         now = run(task, now);
         if (!reclaim(task, now)) {
           return false;
@@ -113,9 +123,16 @@ final class InlineTasks {
       loopTasks.run();
       if (queue.isEmpty()) {
         expectedNanos = 0;
+        busyRounds = 0;
         return true;
       }
     }
+    if (++busyRounds == MAX_BUSY_ROUNDS || loop.isShuttingDown()) {
+      moveToPools();
+    } else {
+      loop.wakeUp();
+    }
+    return true;
   }
 
   /** Releases the loop, runs a task and returns its end time. */

@@ -6,6 +6,7 @@ import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.link.Sampler.Next;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
@@ -16,9 +17,6 @@ import java.util.concurrent.TimeUnit;
 final class StallWatch {
   /** The run time from which a task is examined. */
   private static final long MIN_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
-
-  /** The number of samples, about 20 ms, after which a task stalls without an evident cause. */
-  private static final int MAX_SAMPLES = 40;
 
   private static final NonBlockingLogger LOG = NonBlockingLogger.of(StallWatch.class);
 
@@ -43,21 +41,23 @@ final class StallWatch {
     for (InlineTasks loop : loops) {
       InlineLane.Task task = loop.running();
       if (task != null) {
-        next = needsAnotherSample(loop, task) || next == Next.SOON ? Next.SOON : Next.TICK;
+        next = needsSampleSoon(loop, task) || next == Next.SOON ? Next.SOON : Next.TICK;
       }
     }
     return next;
   }
 
-  private static boolean needsAnotherSample(InlineTasks loop, InlineLane.Task task) {
+  private static boolean needsSampleSoon(InlineTasks loop, InlineLane.Task task) {
     if (Ticker.system().nowNanos() - task.startNanos < MIN_NANOS) {
       return false;
     }
-    if (task.activity == null) {
+    if (task.activity == null || task.evidence == null) {
       task.activity = new ThreadActivity(requireNonNull(task.thread));
+      task.evidence = new StallEvidence();
     }
-    if (task.activity.sample() == ThreadActivity.State.RUNNABLE && ++task.samples < MAX_SAMPLES) {
-      return true;
+    Optional<Next> next = task.evidence.add(task.activity.sample());
+    if (next.isPresent()) {
+      return next.get() == Next.SOON;
     }
     try {
       loop.handOver(task);

@@ -144,6 +144,21 @@ class HandoverLoopTest {
   }
 
   @Test
+  void endlessChainOfTasksMovesToThePool() {
+    startInline(lane, this::resubmitWhileInline);
+
+    assertThat(released.join()).isTrue();
+  }
+
+  private void resubmitWhileInline() {
+    if (isInline()) {
+      lane.execute(this::resubmitWhileInline, pool);
+    } else {
+      released.complete(true);
+    }
+  }
+
+  @Test
   void loopShutsDownBesideABlockedTask() throws Exception {
     startInline(lane, released::join);
 

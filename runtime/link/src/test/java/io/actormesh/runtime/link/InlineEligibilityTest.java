@@ -1,6 +1,7 @@
 package io.actormesh.runtime.link;
 
-import static io.actormesh.runtime.link.InlineEligibility.BUDGET_NANOS;
+import static io.actormesh.runtime.link.InlineEligibility.MAX_QUEUE_NANOS;
+import static io.actormesh.runtime.link.InlineEligibility.MAX_TASK_NANOS;
 import static io.actormesh.runtime.link.InlineEligibility.PENALTY_NANOS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -22,7 +23,7 @@ class InlineEligibilityTest {
 
   @Test
   void sourceQualifiesOnlyAfterManyShortTasks() {
-    run(50, SHORT_NANOS);
+    run(40, SHORT_NANOS);
     assertThat(source.permits(0)).isFalse();
 
     run(200, SHORT_NANOS);
@@ -31,11 +32,11 @@ class InlineEligibilityTest {
 
   @Test
   void tasksThatExceedTheBudgetAloneOrTogetherGoToThePool() {
-    run(500, BUDGET_NANOS / 3);
-    assertThat(source.permits(BUDGET_NANOS / 2)).isTrue();
-    assertThat(source.permits(BUDGET_NANOS * 3 / 4)).isFalse();
+    run(500, MAX_TASK_NANOS / 2);
+    assertThat(source.permits(MAX_QUEUE_NANOS - MAX_TASK_NANOS)).isTrue();
+    assertThat(source.permits(MAX_QUEUE_NANOS - MAX_TASK_NANOS / 4)).isFalse();
 
-    run(100, 2 * BUDGET_NANOS);
+    run(100, 2 * MAX_TASK_NANOS);
     assertThat(source.permits(0)).isFalse();
   }
 

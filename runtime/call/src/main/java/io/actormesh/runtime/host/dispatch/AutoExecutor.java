@@ -1,6 +1,7 @@
 package io.actormesh.runtime.host.dispatch;
 
 import io.actormesh.runtime.link.InlineLane;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.ThreadFactory;
 
@@ -26,6 +27,11 @@ final class AutoExecutor extends BorrowedExecutor {
     this.pool = pool;
     this.classLoader = unstarted.getContextClassLoader();
     this.onFatalError = unstarted.getUncaughtExceptionHandler();
+  }
+
+  @Override
+  Duration timeSlice() {
+    return InlineLane.TIME_SLICE;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.host.dispatch;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -9,6 +10,13 @@ import java.util.concurrent.TimeUnit;
  * effect, because Pekko shuts down idle executors and must not stop those threads.
  */
 abstract class BorrowedExecutor extends AbstractExecutorService {
+
+  /**
+   * Returns the default for the dispatcher's {@code throughput-deadline-time}, or zero for none.
+   */
+  Duration timeSlice() {
+    return Duration.ZERO;
+  }
 
   @Override
   public final void shutdown() {}

@@ -23,12 +23,13 @@ final class ExecutorDispatcherConfigurator extends MessageDispatcherConfigurator
       Config config, DispatcherPrerequisites prerequisites, String id, BorrowedExecutor executor) {
     super(config, prerequisites);
     ExecutorServiceFactoryProvider provider = (name, threads) -> () -> executor;
+    Duration deadline = config.getDuration("throughput-deadline-time");
     this.dispatcher =
         new Dispatcher(
             this,
             id,
             config.getInt("throughput"),
-            finite(config.getDuration("throughput-deadline-time")),
+            finite(deadline.isZero() ? executor.timeSlice() : deadline),
             provider,
             finite(config.getDuration("shutdown-timeout")));
   }

@@ -4,6 +4,7 @@ import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.policy.ExecutionModel;
 import io.actormesh.runtime.policy.ServiceModes;
 import io.actormesh.runtime.policy.ServicePolicy;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -100,6 +101,11 @@ public final class HostDispatchers implements AutoCloseable {
       return executor;
     }
     return new BorrowedExecutor() {
+      @Override
+      Duration timeSlice() {
+        return executor.timeSlice();
+      }
+
       @Override
       public void execute(Runnable task) {
         gate.execute(task, executor);
