@@ -66,8 +66,9 @@ spec:
             - name: MESH_HOST
               valueFrom: { fieldRef: { fieldPath: status.podIP } }
             - { name: MESH_POLICIES_DIR, value: /var/lib/mesh/policies }
+            # Without the thread counts, the JVM would size its own threads for all cores of the host.
             - name: JAVA_TOOL_OPTIONS
-              value: -Dconfig.file=/etc/mesh/application.conf -XX:MaxDirectMemorySize=128m
+              value: -Dconfig.file=/etc/mesh/application.conf -XX:ParallelGCThreads=4 -XX:CICompilerCount=3 -XX:MaxDirectMemorySize=128m
           # The startup probe must allow more time than discovery.join-timeout (10 minutes).
           startupProbe:
             httpGet: { path: /health/startup, port: admin, scheme: HTTPS }

@@ -71,8 +71,11 @@ spec:
             - name: MESH_HOST
               valueFrom: { fieldRef: { fieldPath: status.podIP } }
             - { name: MESH_POLICIES_DIR, value: /var/lib/mesh/policies }
+            {{- /* Without a CPU limit, the JVM sizes its own threads for the host, which a small pod cannot afford. */}}
+            {{- $limits := (.Values.resources | default dict).limits | default dict }}
+            {{- $small := and (not $limits.cpu) (regexMatch "^([0-9]{3}Mi?|1024Mi?|1Gi?)$" (toString $limits.memory)) }}
             - name: JAVA_TOOL_OPTIONS
-              value: -Dconfig.file=/etc/mesh/application.conf {{ .Values.javaOptions }}
+              value: -Dconfig.file=/etc/mesh/application.conf{{ if $small }} -XX:ParallelGCThreads=4 -XX:CICompilerCount=3{{ end }} {{ .Values.javaOptions }}
             {{- with .Values.env }}
             {{- toYaml . | nindent 12 }}
             {{- end }}

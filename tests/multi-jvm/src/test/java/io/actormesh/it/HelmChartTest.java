@@ -28,6 +28,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Renders the Helm chart and compares the result with the Kustomize manifests. */
 @Tag("extended")
@@ -49,6 +51,15 @@ class HelmChartTest {
     actual.remove("ConfigMap greeter");
     template(rendered).getMetadata().getAnnotations().remove(CHECKSUM);
     actual.forEach((key, object) -> assertThat(object).as(key).isEqualTo(expected.get(key)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"resources.limits.memory=2Gi", "resources.limits.cpu=2", "resources=null"})
+  void onlyASmallPodWithoutACpuLimitRestrictsTheThreadsOfTheJvm(String value) throws Exception {
+    assertThat(template(render("greeter", List.of("--set", value))).toString())
+        .contains("MaxDirectMemorySize")
+        .doesNotContain("ParallelGCThreads");
   }
 
   @Test

@@ -5,6 +5,7 @@ import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.host.dispatch.HostDispatchers;
 import io.actormesh.runtime.host.dispatch.RunningHandler;
 import io.actormesh.runtime.link.Sampler;
+import io.actormesh.runtime.memory.ResourceLimits;
 import io.actormesh.runtime.telemetry.MetricWriter;
 import io.actormesh.runtime.telemetry.StuckHandlerCount;
 import java.lang.management.GarbageCollectorMXBean;
@@ -146,6 +147,14 @@ public final class NodeVitals implements AutoCloseable {
         "mesh_node_heap_retained_ratio",
         "Part of the old generation that remained in use after the last collection.",
         heap.retainedRatio());
+    out.gauge(
+        "mesh_node_direct_memory_bytes",
+        "Direct memory that Netty's buffer pool has allocated, in bytes.",
+        (double) ResourceLimits.usedDirectMemory());
+    out.gauge(
+        "mesh_node_direct_memory_limit_bytes",
+        "Maximum direct memory, in bytes.",
+        (double) ResourceLimits.ofJvm().direct());
     Map<String, Double> waits = new TreeMap<>();
     poolDetectors.forEach(detector -> waits.put(detector.name(), detector.waitedNanos() / 1e9));
     out.gauges(

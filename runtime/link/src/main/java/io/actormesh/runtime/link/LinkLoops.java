@@ -1,5 +1,6 @@
 package io.actormesh.runtime.link;
 
+import io.actormesh.runtime.memory.ResourceLimits;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
@@ -59,14 +60,14 @@ public final class LinkLoops {
    * Starts the event loops of a node.
    *
    * @param name the prefix of the thread names
-   * @param count the number of event loops, or 0 for one per CPU core
+   * @param count the number of event loops, or 0 for one per usable CPU core
    */
   public static LinkLoops start(String name, int count) {
     if (count < 0) {
       throw new IllegalArgumentException("count: " + count + " (expected: >= 0)");
     }
     LeakDetection.disableUnlessConfigured();
-    int threads = count == 0 ? Runtime.getRuntime().availableProcessors() : count;
+    int threads = count == 0 ? ResourceLimits.usableCores() : count;
     boolean epoll = Epoll.isAvailable();
     String prefix = name + "-link-";
     EventLoopGroup group = epoll && canChangeThreads() ? HandoverLoop.group(threads, prefix) : null;

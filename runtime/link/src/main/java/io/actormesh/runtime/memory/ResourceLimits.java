@@ -2,6 +2,7 @@ package io.actormesh.runtime.memory;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.actormesh.runtime.SuppressForbidden;
+import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.util.internal.PlatformDependent;
 import java.lang.management.ManagementFactory;
 
@@ -35,6 +36,11 @@ public record ResourceLimits(long heap, long direct, long descriptors) {
 
   private static final int MIN_CONNECTIONS = 16;
 
+  /** The heap that justifies one more thread in each pool, with its stack, buffers and caches. */
+  private static final long HEAP_PER_CORE = 64L << 20;
+
+  private static final int MIN_CORES = 4;
+
   private static final class Jvm {
     static final ResourceLimits LIMITS =
         new ResourceLimits(
@@ -54,6 +60,24 @@ public record ResourceLimits(long heap, long direct, long descriptors) {
             && unix.getMaxFileDescriptorCount() > 0
         ? unix.getMaxFileDescriptorCount()
         : Integer.MAX_VALUE;
+  }
+
+  /** Returns the bytes of direct memory that Netty's buffer pool has allocated. */
+  public static long usedDirectMemory() {
+    return PooledByteBufAllocator.DEFAULT.metric().usedDirectMemory();
+  }
+
+  /** Returns the number of cores for which this JVM sizes its thread pools. */
+  public static int usableCores() {
+    return usableCores(
+        Runtime.getRuntime().availableProcessors(), Runtime.getRuntime().maxMemory());
+  }
+
+  /**
+   * Limits the cores by the heap, because a container without a CPU limit sees all of its host's.
+   */
+  static int usableCores(int cores, long heap) {
+    return (int) Math.min(cores, Math.max(MIN_CORES, heap / HEAP_PER_CORE));
   }
 
   /** Returns the budget for request bodies and the messages decoded from them. */

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.node;
 
 import io.actormesh.runtime.host.dispatch.ServicePool;
+import io.actormesh.runtime.memory.ResourceLimits;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.SynchronousQueue;
@@ -37,7 +38,7 @@ final class CallbackExecutor {
   private final ExecutorService completions;
 
   CallbackExecutor(String node) {
-    int threads = Math.max(MIN_THREADS, Runtime.getRuntime().availableProcessors());
+    int threads = Math.max(MIN_THREADS, ResourceLimits.usableCores());
     AtomicInteger threadNumber = new AtomicInteger();
     asyncPool =
         new ServicePool(

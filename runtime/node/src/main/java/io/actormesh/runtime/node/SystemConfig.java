@@ -10,6 +10,7 @@ import io.actormesh.runtime.config.PekkoOverrides;
 import io.actormesh.runtime.durable.partition.KeyedServices;
 import io.actormesh.runtime.durable.store.HistoryChanges;
 import io.actormesh.runtime.durable.store.StoreVerifier;
+import io.actormesh.runtime.memory.ResourceLimits;
 import io.actormesh.runtime.tracing.TracingAgent;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,6 +55,11 @@ final class SystemConfig {
     SystemConfig config = new SystemConfig(plan);
     config.configureShutdown(drainTimeout.plus(RestartTurn.TIMEOUT));
     config.configureCluster();
+    config.values.putAll(
+        PoolSizes.limits(
+            plan.application(),
+            Runtime.getRuntime().availableProcessors(),
+            ResourceLimits.usableCores()));
     if (TracingAgent.isActive()) {
       // The agent carries a trace only through Pekko's own scheduler, which it knows by name.
       config.values.put(

@@ -66,6 +66,9 @@ final class PekkoRules {
     honored(DEFAULT, "pekko.", "fail-mixed-versions", "log-dead-letters-during-shutdown");
     honored(DEFAULT, "pekko.", "logger-startup-timeout", "java-flight-recorder.enabled");
     honored(DEFAULT, "pekko.scheduler.", "implementation");
+    for (String pool : List.of("actor.default", "actor.internal", "remote.default-remote")) {
+      honored(DEFAULT, "pekko." + pool + "-dispatcher.", "fork-join-executor.parallelism-max");
+    }
     honored(MERGED, "pekko.", "daemonic");
     riskyIf(
         true,
