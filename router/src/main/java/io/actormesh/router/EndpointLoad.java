@@ -3,6 +3,7 @@ package io.actormesh.router;
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import java.util.concurrent.atomic.AtomicLongFieldUpdater;
 import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The load of an endpoint, combined from two sources: this node's calls in flight to the endpoint,
@@ -46,7 +47,17 @@ public final class EndpointLoad {
   private volatile long otherCallersCalls;
   private volatile long busy;
   private volatile int inFlight;
+  private volatile @Nullable LocalInstance localInstance;
   private final LoadForecast forecast = new LoadForecast();
+
+  /** Returns the instance itself if it runs in this JVM, or else null. */
+  public @Nullable LocalInstance localInstance() {
+    return localInstance;
+  }
+
+  public void setLocalInstance(@Nullable LocalInstance instance) {
+    localInstance = instance;
+  }
 
   public LoadForecast forecast() {
     return forecast;

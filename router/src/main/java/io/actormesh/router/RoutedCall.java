@@ -107,6 +107,14 @@ public interface RoutedCall {
     return false;
   }
 
+  /** Returns whether the request or the reply is a stream. */
+  default boolean hasStreams() {
+    return false;
+  }
+
+  /** Receives the reason for which the call does or does not stay on its node. */
+  default void onNodeDecision(NodeDecision decision) {}
+
   /** Returns whether the call may be sent to another cluster. */
   default boolean mayLeaveCluster() {
     return false;

@@ -92,6 +92,11 @@ public final class Adaptive implements Balancer {
     }
   }
 
+  /** Returns whether an endpoint is slow or failing. Slow start does not excuse its latency. */
+  boolean isPenalized(Endpoint endpoint, long nowNanos) {
+    return endpoint.trackRecord().handicap(baselineNanos, recoveredAtNanos, nowNanos) > 1;
+  }
+
   private void onReply(Endpoint endpoint, long latencyNanos, long nowNanos) {
     double previous = failureRate;
     if (previous > 0) {

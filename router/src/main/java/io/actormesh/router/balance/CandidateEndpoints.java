@@ -83,6 +83,11 @@ public final class CandidateEndpoints {
     return slowStart.share(endpoint, call.nowNanos()) < 1;
   }
 
+  /** Returns the fraction of its full share that slow start allows an endpoint. */
+  double slowStartShare(Endpoint endpoint, long nowNanos) {
+    return slowStart.share(endpoint, nowNanos);
+  }
+
   /**
    * Returns the load of the endpoint: {@code (outstandingCalls / weight + utilization) /
    * slowStartShare}. The outstanding calls include calls from other nodes, according to the

@@ -18,7 +18,10 @@ public record LocalitySettings(Mode mode, List<String> order, int minEndpoints) 
   public enum Mode {
     /** Ignores locality. */
     OFF,
-    /** Keeps as many calls in the caller's zone as possible while loading all endpoints evenly. */
+    /**
+     * Keeps as many calls on the caller's node and in its zone as possible while loading all
+     * endpoints evenly.
+     */
     EVEN,
     /**
      * Sends all calls to the nearest endpoints, unless their load is much higher than the load of

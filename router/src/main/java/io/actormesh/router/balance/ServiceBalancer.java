@@ -52,7 +52,36 @@ public final class ServiceBalancer {
     }
     Picker globalPicker = subsetting.newPicker(endpoints);
     List<EndpointSet> localities = localities(endpoints);
-    return localities.size() < 2 ? globalPicker : newLocalityPicker(localities, globalPicker);
+    Picker picker =
+        localities.size() < 2 ? globalPicker : newLocalityPicker(localities, globalPicker);
+    return switch (settings.locality().mode()) {
+      case OFF -> picker;
+      case EVEN -> withNodeLevel(endpoints, picker);
+      case NEAREST -> withNodeLevel(localities.get(0), picker);
+    };
+  }
+
+  /**
+   * Adds this node as the innermost locality, if it is among the preferred endpoints. Other
+   * algorithms and unequal weights prescribe a distribution, so they disable this level.
+   */
+  private Picker withNodeLevel(EndpointSet preferred, Picker outer) {
+    EndpointSet local = preferred.filter(endpoint -> endpoint.info().local());
+    return algorithm instanceof Adaptive adaptive
+            && !local.endpoints().isEmpty()
+            && local.endpoints().size() < preferred.endpoints().size()
+            && hasEqualWeights(preferred)
+        ? new NodeLocalityPicker(candidates(local), candidates(preferred), adaptive, outer)
+        : outer;
+  }
+
+  private static boolean hasEqualWeights(EndpointSet endpoints) {
+    return endpoints.endpoints().stream()
+            .mapToInt(Endpoint::weight)
+            .filter(weight -> weight > 0)
+            .distinct()
+            .count()
+        == 1;
   }
 
   /** Returns a human-readable description of the algorithm and its score. */

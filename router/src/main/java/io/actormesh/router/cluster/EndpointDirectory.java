@@ -15,6 +15,7 @@ import io.actormesh.router.Endpoint.EndpointInfo;
 import io.actormesh.router.EndpointId;
 import io.actormesh.router.EndpointSet;
 import io.actormesh.router.EndpointState;
+import io.actormesh.router.LocalInstance;
 import io.actormesh.router.NodeHealth;
 import io.actormesh.router.TrackRecord;
 import io.actormesh.router.balance.Balancers;
@@ -25,6 +26,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -55,12 +57,13 @@ public final class EndpointDirectory {
   private final ConcurrentMap<NodeId, NodeHealth> health = new ConcurrentHashMap<>();
   private final ConcurrentMap<String, ExternalRoute> externalRoutes = new ConcurrentHashMap<>();
 
-  /** The endpoints that are offered in addition to the registry's, by service name. */
   private volatile RegistrySnapshot latest;
 
   private volatile RemoteEndpoints remote = RemoteEndpoints.NONE;
   private BiFunction<NodeId, String, String> exclusions = (node, service) -> "";
   private CallerLocality callerLocality = CallerLocality.UNKNOWN;
+  private BiFunction<String, Integer, Optional<LocalInstance>> localInstances =
+      (service, id) -> Optional.empty();
   private boolean usesStartingNodes;
   private Set<String> statefulServices = Set.of();
 
@@ -195,6 +198,12 @@ public final class EndpointDirectory {
     statefulServices = Set.copyOf(services);
   }
 
+  /** Sets the source of this node's instances, by service and ID, before any route is requested. */
+  public synchronized void setLocalInstances(
+      BiFunction<String, Integer, Optional<LocalInstance>> instances) {
+    localInstances = instances;
+  }
+
   /** Sets the source of the endpoints in other clusters. */
   public void setRemoteEndpoints(RemoteEndpoints endpoints) {
     remote = endpoints;
@@ -240,6 +249,12 @@ public final class EndpointDirectory {
       Endpoint endpoint = endpoint(instance, previous);
       if (endpoint.info().state() == EndpointState.READY) {
         endpoint.trackRecord().readySince(readySinceNanos);
+      }
+      if (endpoint.info().local()) {
+        endpoint
+            .load()
+            .setLocalInstance(
+                localInstances.apply(route.service(), endpoint.id().instance()).orElse(null));
       }
       endpoints.add(endpoint);
     }

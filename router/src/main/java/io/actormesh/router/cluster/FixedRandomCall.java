@@ -1,6 +1,7 @@
 package io.actormesh.router.cluster;
 
 import io.actormesh.router.Endpoint;
+import io.actormesh.router.NodeDecision;
 import io.actormesh.router.RoutedCall;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +13,7 @@ final class FixedRandomCall implements RoutedCall {
 
   private final RoutedCall call;
   private final long randomValue;
+  private String locality = "";
 
   FixedRandomCall(RoutedCall call, long randomValue) {
     this.call = call;
@@ -91,5 +93,20 @@ final class FixedRandomCall implements RoutedCall {
   @Override
   public boolean mayLeaveCluster() {
     return call.mayLeaveCluster();
+  }
+
+  @Override
+  public boolean hasStreams() {
+    return call.hasStreams();
+  }
+
+  @Override
+  public void onNodeDecision(NodeDecision decision) {
+    locality = " (locality: " + decision.description() + ")";
+  }
+
+  /** Returns a clause with the last pick's {@link NodeDecision}, or an empty string. */
+  String locality() {
+    return locality;
   }
 }

@@ -238,7 +238,7 @@ public final class ServiceRoute {
    */
   public Explanation explain(RoutedCall originalCall) {
     Snapshot current = snapshot;
-    RoutedCall call = new FixedRandomCall(originalCall, balancers.random().nextLong() | 1);
+    FixedRandomCall call = new FixedRandomCall(originalCall, balancers.random().nextLong() | 1);
     if (current.partitionPicker() == null && validateKey(call).isPresent()) {
       return new Explanation("", notKeyed(), "", false, List.of());
     }
@@ -250,6 +250,7 @@ public final class ServiceRoute {
     Optional<Endpoint> picked = bound.isPresent() ? bound : withFailover(current, local, call);
     String rule = current.picker().rule(call);
     String decidingFactor = rule.isEmpty() ? current.balancing().description() : rule;
+    decidingFactor += call.locality();
     decidingFactor +=
         ExplanationParts.describeSubset(
             current.endpoints(), current.picker(), current.balancing(), call);

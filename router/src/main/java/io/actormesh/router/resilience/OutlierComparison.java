@@ -197,14 +197,15 @@ final class OutlierComparison {
 
   /**
    * Returns whether the endpoint has warmed up and has sent enough replies for its latency to be
-   * compared with that of other endpoints.
+   * compared with that of other endpoints. A local call has no network, codec or handoff between
+   * processes, so its latency is never comparable.
    */
   private boolean hasComparableLatency(Endpoint endpoint) {
     AttemptTally tally = endpoint.ejection().tally();
     boolean warm =
         endpoint.trackRecord().readyNanos() == TrackRecord.WARM
             || tally.answersSince(WARMUP_NANOS, nowNanos);
-    return warm && tally.answered() >= MIN_ATTEMPTS;
+    return warm && !endpoint.info().local() && tally.answered() >= MIN_ATTEMPTS;
   }
 
   private long latencyThreshold(double medianNanos) {

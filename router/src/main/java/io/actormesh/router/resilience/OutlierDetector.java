@@ -190,9 +190,11 @@ public final class OutlierDetector {
     int failing = 0;
     for (Endpoint peer : current.endpoints().endpoints()) {
       // Peers without recent calls, such as those outside this node's subset, are not counted.
-      if (!peer.equals(endpoint) && peer.ejection().tally().answering(nowNanos)) {
+      boolean failed = peer.ejection().streak().hasFailedRecently(nowNanos);
+      if (!peer.equals(endpoint)
+          && (peer.ejection().tally().answering(nowNanos) || (failed && peer.selectable()))) {
         peers++;
-        failing += peer.ejection().streak().hasFailedRecently(nowNanos) ? 1 : 0;
+        failing += failed ? 1 : 0;
       }
     }
     return 2 * failing > peers || current.endpoints().endpoints().size() == 1;
@@ -292,7 +294,11 @@ public final class OutlierDetector {
   private void compare(List<Endpoint> active, EndpointSet peers, Config current, long nowNanos) {
     OutlierComparison comparison = new OutlierComparison(active, current.settings(), nowNanos);
     long slow = comparison.slowThresholdNanos();
-    peers.endpoints().forEach(endpoint -> endpoint.ejection().slowFrom(slow));
+    peers
+        .endpoints()
+        .forEach(
+            endpoint ->
+                endpoint.ejection().slowFrom(endpoint.info().local() ? Long.MAX_VALUE : slow));
     comparison
         .worst()
         .filter(outlier -> !shedsLikeItsPeers(outlier.endpoint(), active, nowNanos))

@@ -5,6 +5,7 @@ import io.actormesh.router.Endpoint.EndpointInfo;
 import io.actormesh.router.EndpointId;
 import io.actormesh.router.EndpointSet;
 import io.actormesh.router.EndpointState;
+import io.actormesh.router.LocalInstance;
 import io.actormesh.router.NodeHealth;
 import io.actormesh.router.RoutedCall;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Creates endpoints and calls for balancer tests. Each endpoint is on a separate node. */
 public final class TestEndpoints {
@@ -29,6 +31,17 @@ public final class TestEndpoints {
         new EndpointId("127.0.0.1:" + number, 1, number),
         new EndpointInfo("n/" + number, EndpointState.READY, "", false, zone, "", Map.of(), weight),
         new NodeHealth());
+  }
+
+  /** Returns an endpoint like the given one, but in the caller's JVM. */
+  public static Endpoint local(Endpoint endpoint, @Nullable LocalInstance instance) {
+    EndpointInfo info = endpoint.info();
+    Endpoint local =
+        endpoint.with(
+            new EndpointInfo(
+                info.label(), info.state(), "", true, info.zone(), "", Map.of(), info.weight()));
+    local.load().setLocalInstance(instance);
+    return local;
   }
 
   /** Returns candidates that use a random generator with the given seed. */

@@ -15,8 +15,10 @@ import io.actormesh.router.RoutedCall;
 import io.actormesh.router.balance.BalanceSettings;
 import io.actormesh.router.balance.Balancers;
 import io.actormesh.router.balance.RoundRobin;
+import io.actormesh.router.balance.TestEndpoints;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
@@ -28,6 +30,7 @@ import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class OutlierDetectorTest {
@@ -243,6 +246,21 @@ class OutlierDetectorTest {
     assertThat(traffic.events).isEmpty();
     traffic.run(Duration.ofSeconds(5), OutlierDetectorTest::healthy, latency);
     assertThat(traffic.causes).containsExactly(EjectionCause.LATENCY);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 1, 300", "3, 1, 300", "3, 300, 1"})
+  void localAndRemoteLatenciesAreNotCompared(int nodes, int localMillis, int remoteMillis) {
+    List<Endpoint> endpoints = new ArrayList<>(TestEndpoints.ready(nodes));
+    endpoints.set(0, TestEndpoints.local(endpoints.get(0), null));
+    Traffic replicas = new Traffic(endpoints, 100, ROUND_ROBIN);
+
+    replicas.run(
+        Duration.ofSeconds(30),
+        OutlierDetectorTest::healthy,
+        endpoint -> Duration.ofMillis(endpoint.info().local() ? localMillis : remoteMillis));
+
+    assertThat(replicas.events).isEmpty();
   }
 
   @Test

@@ -30,7 +30,11 @@ final class Traffic implements EjectionListener {
   private final long intervalNanos;
 
   Traffic(int endpoints, int callsPerSecond, BalanceSettings balance) {
-    this.endpoints = TestEndpoints.ready(endpoints);
+    this(TestEndpoints.ready(endpoints), callsPerSecond, balance);
+  }
+
+  Traffic(List<Endpoint> endpoints, int callsPerSecond, BalanceSettings balance) {
+    this.endpoints = endpoints;
     this.intervalNanos = 1_000_000_000L / callsPerSecond;
     EndpointSet set = new EndpointSet(1, this.endpoints);
     SplittableRandom random = new SplittableRandom(42);

@@ -29,4 +29,8 @@ public final class Latencies {
     Arrays.sort(sorted);
     return sorted[Math.min(size - 1, (int) (quantile * size))] / (double) SeededTime.MILLI;
   }
+
+  int count() {
+    return size;
+  }
 }

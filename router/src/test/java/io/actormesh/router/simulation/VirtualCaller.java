@@ -29,6 +29,7 @@ final class VirtualCaller {
   private double perSecond;
   private long attempts;
   private long crossZoneAttempts;
+  private long localAttempts;
 
   VirtualCaller(
       SeededTime time,
@@ -67,6 +68,18 @@ final class VirtualCaller {
   /** Returns the number of attempts that were sent to servers in other zones. */
   long crossZoneAttempts() {
     return crossZoneAttempts;
+  }
+
+  long localAttempts() {
+    return localAttempts;
+  }
+
+  /** Sends a batch of concurrent calls at regular intervals. */
+  void startFanOuts(int calls, long intervalNanos) {
+    for (int i = 0; i < calls; i++) {
+      new Call(() -> {}).attempt();
+    }
+    time.after(intervalNanos, () -> startFanOuts(calls, intervalNanos));
   }
 
   /** Starts open-loop traffic: calls are sent at the given mean rate, regardless of replies. */
@@ -115,9 +128,15 @@ final class VirtualCaller {
       attempts++;
       calledServers.set(endpoint.id().instance());
       crossZoneAttempts += endpoint.info().zone().equals(zone) ? 0 : 1;
-      servers
-          .get(endpoint.id().instance())
-          .send((result, report) -> onAttemptCompleted(endpoint, result, report, sentNanos));
+      VirtualServer server = servers.get(endpoint.id().instance());
+      VirtualServer.ReplyListener listener =
+          (result, report) -> onAttemptCompleted(endpoint, result, report, sentNanos);
+      if (endpoint.info().local()) {
+        localAttempts++;
+        server.sendLocally(listener);
+      } else {
+        server.send(listener);
+      }
     }
 
     private void onAttemptCompleted(

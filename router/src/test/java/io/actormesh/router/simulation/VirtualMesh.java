@@ -170,11 +170,31 @@ public final class VirtualMesh {
     return Optional.of(endpoint -> name.equals("zone:" + endpoint.info().zone()));
   }
 
+  /** Adds a caller in the JVM of a server. */
+  VirtualCaller addCallerOn(int server) {
+    return addCaller(CallerLocality.UNKNOWN, server);
+  }
+
+  /** Returns the percentage of all attempts so far that stayed in their JVM. */
+  double localPercent() {
+    double all = callers.stream().mapToLong(VirtualCaller::attempts).sum();
+    return 100 * callers.stream().mapToLong(VirtualCaller::localAttempts).sum() / all;
+  }
+
   VirtualCaller addCaller(CallerLocality locality) {
+    return addCaller(locality, -1);
+  }
+
+  private VirtualCaller addCaller(CallerLocality locality, int server) {
     List<Endpoint> endpoints =
         IntStream.range(0, servers.size())
             .mapToObj(
                 number -> TestEndpoints.endpoint(number, zones.get(number), weights.get(number)))
+            .map(
+                each ->
+                    each.id().instance() == server
+                        ? TestEndpoints.local(each, servers.get(server))
+                        : each)
             .toList();
     if (joining >= 0) {
       Endpoint late = endpoints.get(joining);

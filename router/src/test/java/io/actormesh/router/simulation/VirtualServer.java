@@ -1,6 +1,7 @@
 package io.actormesh.router.simulation;
 
 import io.actormesh.router.AttemptResult;
+import io.actormesh.router.LocalInstance;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.function.DoubleSupplier;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * A simulated server that processes a fixed number of calls concurrently, one per slot, and queues
  * the rest. Its latency and failure rate can be changed during a run.
  */
-public final class VirtualServer {
+public final class VirtualServer implements LocalInstance {
 
   /** A callback that receives the result of an attempt. */
   interface ReplyListener {
@@ -54,6 +55,7 @@ public final class VirtualServer {
   private double coldSlowdown = 1;
   private int coldCalls;
   private int finished;
+  private long typicalNanos = 2 * SeededTime.MILLI;
   private long attempts;
   private long windowStart;
   private double busyNanos;
@@ -124,9 +126,24 @@ public final class VirtualServer {
     return withAsynchronousWork();
   }
 
-  /** Returns the number of calls that are running or queued. */
-  int calls() {
+  @Override
+  public int calls() {
     return busySlots + queue.size();
+  }
+
+  @Override
+  public long queueingNanos(long nowNanos) {
+    return busySlots < slots ? 0 : (queue.size() + 1) * runNanos();
+  }
+
+  @Override
+  public long runNanos() {
+    return asynchronous ? 0 : serviceNanos() / slots;
+  }
+
+  @Override
+  public long serviceNanos() {
+    return typicalNanos;
   }
 
   PrequalLatencies prequalLatencies() {
@@ -160,17 +177,28 @@ public final class VirtualServer {
 
   void send(ReplyListener listener) {
     callsOnNetwork++;
-    time.after(NETWORK_DELAY_NANOS, () -> arrive(listener));
+    time.after(
+        NETWORK_DELAY_NANOS,
+        () -> {
+          callsOnNetwork--;
+          arrive(
+              (result, report) ->
+                  time.after(NETWORK_DELAY_NANOS, () -> listener.onReply(result, report)));
+        });
+  }
+
+  void sendLocally(ReplyListener listener) {
+    arrive((result, report) -> time.after(0, () -> listener.onReply(result, report)));
   }
 
   private void arrive(ReplyListener listener) {
     attempts++;
-    callsOnNetwork--;
     int callsAtArrival = calls();
     long arrivedNanos = time.nowNanos();
     accept(
         (result, report) -> {
-          prequalLatencies.add(callsAtArrival, time.nowNanos() - arrivedNanos);
+          prequalLatencies.add(
+              callsAtArrival, time.nowNanos() - arrivedNanos + NETWORK_DELAY_NANOS);
           listener.onReply(result, report);
         });
   }
@@ -211,6 +239,7 @@ public final class VirtualServer {
     }
     busySlots--;
     finished++;
+    typicalNanos += (Math.min(serviceNanos, 3 * typicalNanos) - typicalNanos) / 8;
     updateUtilization(serviceNanos);
     reply(listener, AttemptResult.ANSWERED);
     while (!queue.isEmpty() && time.nowNanos() - queue.element().sinceNanos() > deadlineNanos) {
@@ -236,6 +265,6 @@ public final class VirtualServer {
     long age = queue.isEmpty() ? 0 : time.nowNanos() - queue.element().sinceNanos();
     int permille = asynchronous ? 0 : (int) (1000 * utilization);
     Report report = new Report(calls(), (int) (age / SeededTime.MICRO), permille);
-    time.after(NETWORK_DELAY_NANOS, () -> listener.onReply(result, report));
+    listener.onReply(result, report);
   }
 }

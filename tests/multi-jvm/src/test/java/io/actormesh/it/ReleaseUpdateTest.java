@@ -238,6 +238,9 @@ class ReleaseUpdateTest {
     return mesh.node("node-" + number)
         .env("MESH_PORT", address.substring(address.indexOf(':') + 1))
         .env("MESH_POLICIES_DIR", dataDirectory.resolve("node-" + number).toString())
-        .jvm("-Dactormesh.cluster.failure-detector.acceptable-pause=15s");
+        // Local calls would never cross the release boundary.
+        .jvm(
+            "-Dactormesh.services.ledger.balance.locality.mode=off",
+            "-Dactormesh.cluster.failure-detector.acceptable-pause=15s");
   }
 }

@@ -419,6 +419,11 @@ public final class Call<C> implements LimitedCall, Work, Claimant {
   }
 
   @Override
+  public boolean hasStreams() {
+    return argument != null || target.operation().streamsReply();
+  }
+
+  @Override
   public boolean mayLeaveCluster() {
     return !given.followsAnother() && target.protocol().mayLeaveCluster(this);
   }

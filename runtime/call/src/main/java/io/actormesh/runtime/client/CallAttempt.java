@@ -200,7 +200,7 @@ public sealed class CallAttempt<C> extends OutboundCall permits FaultyAttempt {
 
   @Override
   public boolean hasStreams() {
-    return call.argument != null || call.target.operation().streamsReply();
+    return call.hasStreams();
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.host;
 
 import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.router.LocalInstance;
 import io.actormesh.runtime.access.AccessGate;
 import io.actormesh.runtime.call.OverloadPropagation;
 import io.actormesh.runtime.call.Ticker;
@@ -369,6 +370,13 @@ public final class Host implements InboundHandler, AutoCloseable {
   public boolean isServing(String service) {
     ServedService<?> served = services.get(service);
     return served != null && served.instances().stream().anyMatch(Instance::hasRunningCalls);
+  }
+
+  /** Returns the current load of an instance, or empty if it is not hosted. */
+  public Optional<LocalInstance> localInstance(String service, int id) {
+    return Optional.ofNullable(services.get(service))
+        .map(served -> served.byId(id))
+        .map(Instance::backlog);
   }
 
   /** Returns a warning for each service that has replied to one user while running as another. */

@@ -114,6 +114,7 @@ final class NodeNetwork {
             outliers::newDetector,
             service -> plan.policies().of(service).current().route(plan.policies().groups()),
             node.timers::nowNanos);
+    endpoints.setLocalInstances(host::localInstance);
     endpoints.declareStateful(statefulServices(plan));
     plan.policies().onChange(endpoints::reconfigure);
     this.remoteClusters = new NodeRemoteClusters(plan, node, endpoints, accessGate, started);

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.host.instance;
 
+import io.actormesh.router.LocalInstance;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.host.dispatch.BlockingPool;
 import io.actormesh.runtime.host.dispatch.HandlerWatchdog;
@@ -52,6 +53,7 @@ public final class Instance<C> {
   private final InstanceScheduler<C> scheduler;
   private final InstanceLifecycle<C> lifecycle;
   private final InstanceActors actors;
+  private final InstanceBacklog backlog;
   private final OrderGate order = new OrderGate();
 
   /**
@@ -66,15 +68,16 @@ public final class Instance<C> {
   public Instance(int id, ServiceContext service) {
     this.id = id;
     this.service = service;
-    ServicePolicy.Throttle throttle = service.policy().throttle();
+
     observer = service.host().observer().instance(service.name(), id);
     queue =
         new AdmissionQueue<>(
             RefusalMessages.OVERLOAD, () -> service.policy().throttle().algorithm());
-    openCalls = new InstanceCalls<>(throttle.queue() + throttle.instanceInFlight());
+    openCalls = new InstanceCalls<>();
     streams = new InstanceStreams(service, observer);
     load = new InstanceLoad(service);
     tokens = new TokenIssuer(service, load);
+    backlog = new InstanceBacklog(load, tokens);
     actors = new InstanceActors(id, service, load, tokens);
     admission = new InstanceAdmission<>(service, load, observer, queue);
     running = new RunningCalls<>(service, load, queue, admission);
@@ -194,11 +197,8 @@ public final class Instance<C> {
     return lifecycle.state() == Lifecycle.READY;
   }
 
-  /**
-   * Returns the number of queued and running calls, which is used to pick the less busy instance.
-   */
-  public int backlog() {
-    return load.queued() + load.running();
+  public LocalInstance backlog() {
+    return backlog;
   }
 
   LoadReport loadReport(AdmittedCall<C> call) {
@@ -260,6 +260,7 @@ public final class Instance<C> {
 
   private void enqueue(HostedCall<C> call, long now) {
     load.onQueued(call.arrivedNanos());
+    backlog.onQueued(call.binding);
     openCalls.add(call);
     queue.add(call);
     observer.onQueued(call.payloadBytes());

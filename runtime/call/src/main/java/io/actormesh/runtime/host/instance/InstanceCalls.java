@@ -11,21 +11,16 @@ import org.jspecify.annotations.Nullable;
  * The queued and running calls of an instance, tracked in order to enforce their deadlines and to
  * fail them when the instance stops. Any thread may add, remove and iterate over calls.
  *
- * <p>The table has twice the expected size, so that a free slot is usually found within one or two
- * probes. The initial table has at most 4,096 slots; overflow tables are chained to it when it
- * fills up.
+ * <p>The deadline sweep scans the calls every 5 ms, so the first table is small. A larger table is
+ * chained to one that fills up, and is skipped while it is empty.
  */
 final class InstanceCalls<C> {
+  private static final int FIRST_CAPACITY = 64;
+  private static final int GROWTH_FACTOR = 4;
+  private static final int MAX_PROBES = 16;
 
-  private static final int MAX_INITIAL_CAPACITY = 4096;
-  private static final int MAX_PROBES = 32;
-
-  private final Table<C> first;
+  private final Table<C> first = new Table<>(FIRST_CAPACITY);
   private final AtomicInteger nextSlot = new AtomicInteger();
-
-  InstanceCalls(int expected) {
-    first = new Table<>(Math.min(MAX_INITIAL_CAPACITY, 2 * expected));
-  }
 
   void add(HostedCall<C> call) {
     int start = nextSlot.getAndIncrement();
@@ -77,9 +72,10 @@ final class InstanceCalls<C> {
     private final int mask;
     private final AtomicReference<@Nullable Table<C>> next = new AtomicReference<>();
 
-    Table(int minCapacity) {
-      int size =
-          Integer.highestOneBit(Math.max(MAX_PROBES, Math.min(minCapacity, 1 << 24)) * 2 - 1);
+    /** An upper bound on the calls in an overflow table. The first table saves the updates. */
+    private final AtomicInteger calls = new AtomicInteger();
+
+    Table(int size) {
       slots = new AtomicReferenceArray<>(size);
       mask = size - 1;
     }
@@ -88,10 +84,12 @@ final class InstanceCalls<C> {
       for (int i = 0; i < MAX_PROBES; i++) {
         int slot = (start + i) & mask;
         if (slots.getPlain(slot) == null) {
+          count(1);
           call.setSlot(this, slot);
           if (slots.compareAndSet(slot, null, call)) {
             return true;
           }
+          count(-1);
         }
       }
       return false;
@@ -99,9 +97,23 @@ final class InstanceCalls<C> {
 
     void free(int slot) {
       slots.setRelease(slot, null);
+      count(-1);
+    }
+
+    private boolean isOverflow() {
+      return slots.length() > FIRST_CAPACITY;
+    }
+
+    private void count(int change) {
+      if (isOverflow()) {
+        calls.addAndGet(change);
+      }
     }
 
     void forEach(Consumer<HostedCall<C>> action) {
+      if (isOverflow() && calls.get() == 0) {
+        return;
+      }
       for (int slot = 0; slot <= mask; slot++) {
         HostedCall<C> call = slots.get(slot);
         if (call != null) {
@@ -125,7 +137,7 @@ final class InstanceCalls<C> {
       if (existing != null) {
         return existing;
       }
-      Table<C> created = new Table<>(2 * (mask + 1));
+      Table<C> created = new Table<>(GROWTH_FACTOR * (mask + 1));
       return next.compareAndSet(null, created) ? created : overflow();
     }
   }

@@ -20,6 +20,7 @@ final class InstanceLoad {
   private final UtilizationMeter utilization;
   private volatile long lastQueueTimeNanos;
   private volatile long oldestArrivedNanos;
+  private volatile long lastStartNanos;
   private volatile boolean growing;
 
   InstanceLoad(ServiceContext service) {
@@ -78,8 +79,13 @@ final class InstanceLoad {
   }
 
   /** Records the queue time of a call that has just started. */
-  void recordQueueTime(long nanos) {
-    lastQueueTimeNanos = nanos;
+  void onStarted(long queueTimeNanos, long nowNanos) {
+    lastQueueTimeNanos = queueTimeNanos;
+    lastStartNanos = nowNanos;
+  }
+
+  long lastStartNanos() {
+    return lastStartNanos;
   }
 
   /** Records that one of the actors has just finished handling a call. */

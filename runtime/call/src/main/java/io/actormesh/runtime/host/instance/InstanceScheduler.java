@@ -143,7 +143,7 @@ public final class InstanceScheduler<C> {
   private void onStarted(HostedCall<C> call, long now) {
     call.releaseQueueCapacity();
     long queueTimeNanos = now - call.arrivedNanos();
-    load.recordQueueTime(queueTimeNanos);
+    load.onStarted(queueTimeNanos, now);
     observer.onStarted(queueTimeNanos);
   }
 
@@ -193,6 +193,7 @@ public final class InstanceScheduler<C> {
 
   private long recordRunTime(HostedCall<C> call, long nanos, int actorCount) {
     load.recordRunTime(call.startedNanos(), nanos, actorCount);
+    call.binding.runTime.record(nanos);
     // The queue charges the caller that it has served last, which may be that of another actor.
     queue.recordRunTime(call, actorCount == 1 ? nanos : 0);
     return nanos;

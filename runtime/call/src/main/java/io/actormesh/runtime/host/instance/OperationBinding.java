@@ -38,6 +38,12 @@ public final class OperationBinding<C> {
   private final LateCallDetector lateCallDetector = new LateCallDetector();
   private final HangDetector hangDetector = new HangDetector();
 
+  /** The time for which a call occupies its actor. */
+  final TypicalDuration runTime = new TypicalDuration();
+
+  /** The time from the start of a call until its reply. */
+  final TypicalDuration serviceTime = new TypicalDuration();
+
   public OperationBinding(
       Operation<C> operation,
       OperationCodec<C> codec,

@@ -162,7 +162,7 @@ public final class ServedService<C> {
     RefusalMessages.reject(call, refusal, LoadReport.NONE);
   }
 
-  private @Nullable Instance<C> byId(int id) {
+  public @Nullable Instance<C> byId(int id) {
     return id >= 0 && id < instances.size() ? instances.get(id) : null;
   }
 
@@ -178,7 +178,7 @@ public final class ServedService<C> {
       Instance<C> candidate = instances.get(Math.floorMod(start + i, size));
       if (candidate.isReady()) {
         if (first != null) {
-          return candidate.backlog() < first.backlog() ? candidate : first;
+          return candidate.backlog().calls() < first.backlog().calls() ? candidate : first;
         }
         first = candidate;
       }

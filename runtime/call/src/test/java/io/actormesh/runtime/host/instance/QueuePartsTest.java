@@ -21,7 +21,7 @@ class QueuePartsTest {
 
   @Test
   void instanceCallsGrowBeyondInitialCapacityAndSupportRemoval() {
-    InstanceCalls<Probe.Command> live = new InstanceCalls<>(4);
+    InstanceCalls<Probe.Command> live = new InstanceCalls<>();
     List<HostedCall<Probe.Command>> calls = new ArrayList<>();
     for (int i = 0; i < 500; i++) {
       HostedCall<Probe.Command> call = call();
