@@ -6,9 +6,11 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
@@ -28,17 +30,20 @@ public final class HttpLoad implements AutoCloseable {
   /** The time after the end of a run at which its unanswered requests count as failed. */
   private static final long GRACE_PERIOD_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-  private final int port;
+  private final List<Integer> ports;
   private final byte[] request;
   private final Selector selector = Selector.open();
-  private final Deque<KeepAliveConnection> idle = new ArrayDeque<>();
-  private final Set<KeepAliveConnection> busy = new HashSet<>();
+  private final List<Deque<KeepAliveConnection>> idle = new ArrayList<>();
+
+  /** The connections that await a response, with the idle connections of the same server. */
+  private final Map<KeepAliveConnection, Deque<KeepAliveConnection>> busy = new HashMap<>();
 
   /** The due times of the requests that wait for a connection. */
   private final Deque<Long> backlog = new ArrayDeque<>();
 
   private final Histogram latency = new Histogram(3);
   private long failures;
+  private int turn;
 
   /**
    * The outcome of a run.
@@ -49,12 +54,13 @@ public final class HttpLoad implements AutoCloseable {
   public record Result(Histogram latencyNanos, long failures, double seconds) {}
 
   /**
-   * Creates a generator for a server on the loopback interface.
+   * Creates a generator for servers on the loopback interface, which receive the requests in turn.
    *
    * @param target the path and query of the request
    */
-  public HttpLoad(int port, String target) throws IOException {
-    this.port = port;
+  public HttpLoad(List<Integer> ports, String target) throws IOException {
+    this.ports = ports;
+    ports.forEach(port -> idle.add(new ArrayDeque<>()));
     this.request =
         ("GET " + target + " HTTP/1.1\r\nHost: localhost\r\n\r\n")
             .getBytes(StandardCharsets.US_ASCII);
@@ -108,7 +114,7 @@ public final class HttpLoad implements AutoCloseable {
       sendAndReceive(System.nanoTime() + 10 * MILLI);
     }
     failures += busy.size() + backlog.size();
-    busy.forEach(KeepAliveConnection::close);
+    busy.keySet().forEach(KeepAliveConnection::close);
     busy.clear();
     backlog.clear();
     return new Result(latency.copy(), failures, (System.nanoTime() - startNanos) / 1e9);
@@ -129,9 +135,11 @@ public final class HttpLoad implements AutoCloseable {
   }
 
   private void send(long dueNanos) throws IOException {
+    turn = (turn + 1) % ports.size();
+    Deque<KeepAliveConnection> pool = idle.get(turn);
     KeepAliveConnection connection =
-        idle.isEmpty() ? new KeepAliveConnection(port, selector) : idle.pop();
-    busy.add(connection);
+        pool.isEmpty() ? new KeepAliveConnection(ports.get(turn), selector) : pool.pop();
+    busy.put(connection, pool);
     try {
       connection.send(request, dueNanos);
     } catch (IOException closed) {
@@ -143,8 +151,9 @@ public final class HttpLoad implements AutoCloseable {
     KeepAliveConnection connection = (KeepAliveConnection) key.attachment();
     try {
       int status = connection.onSelected();
-      if (status > 0 && busy.remove(connection)) {
-        idle.push(connection);
+      Deque<KeepAliveConnection> pool = status > 0 ? busy.remove(connection) : null;
+      if (pool != null) {
+        pool.push(connection);
         if (status == 200) {
           latency.recordValue(System.nanoTime() - connection.dueNanos());
         } else {
@@ -157,16 +166,16 @@ public final class HttpLoad implements AutoCloseable {
   }
 
   private void discard(KeepAliveConnection connection) {
-    if (busy.remove(connection)) {
+    if (busy.remove(connection) != null) {
       failures++;
     }
-    idle.remove(connection);
+    idle.forEach(pool -> pool.remove(connection));
     connection.close();
   }
 
   @Override
   public void close() throws IOException {
-    idle.forEach(KeepAliveConnection::close);
+    idle.forEach(pool -> pool.forEach(KeepAliveConnection::close));
     selector.close();
   }
 }

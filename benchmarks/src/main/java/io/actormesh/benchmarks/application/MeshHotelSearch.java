@@ -18,8 +18,8 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
- * The hotel search on Actormesh, with the default settings. Arguments: the {@link Tier}, the HTTP
- * port of the front tier, and its cluster port.
+ * The hotel search on Actormesh, with the default settings. Arguments: the cluster port of the
+ * seed, the cluster port and the HTTP port of this node, and the {@link Tier}s that it hosts.
  */
 public final class MeshHotelSearch {
 
@@ -75,21 +75,22 @@ public final class MeshHotelSearch {
   private MeshHotelSearch() {}
 
   public static void main(String[] arguments) throws IOException {
-    Tier tier = Tier.valueOf(arguments[0]);
-    boolean front = tier == Tier.FRONT;
     MeshNodeBuilder node =
         MeshNode.builder()
             .environment(
                 Map.of(
-                    "MESH_HTTP_PORT",
-                    front ? arguments[1] : "",
-                    "MESH_PORT",
-                    front ? arguments[2] : "0",
-                    "MESH_ADMIN_PORT",
-                    "0",
                     "MESH_SEEDS",
-                    "127.0.0.1:" + arguments[2]));
-    host(tier, node).start();
+                    "127.0.0.1:" + arguments[0],
+                    "MESH_PORT",
+                    arguments[1],
+                    "MESH_HTTP_PORT",
+                    arguments[2],
+                    "MESH_ADMIN_PORT",
+                    "0"));
+    for (String tier : List.of(arguments).subList(3, arguments.length)) {
+      node = host(Tier.valueOf(tier), node);
+    }
+    node.start();
     Backend.awaitParent();
     Runtime.getRuntime().halt(0);
   }

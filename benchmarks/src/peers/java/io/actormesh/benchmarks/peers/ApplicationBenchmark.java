@@ -2,7 +2,6 @@ package io.actormesh.benchmarks.peers;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.actormesh.benchmarks.application.HttpLoad;
-import io.actormesh.benchmarks.application.MeshHotelSearch;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,8 +12,8 @@ import org.HdrHistogram.Histogram;
 
 /**
  * Compares a hotel search on Actormesh with its twin on grpc-java, and prints two Markdown tables.
- * One HTTP request makes five remote calls across three JVMs. Rounds alternate between the
- * contenders. CPU time covers the three JVMs, including their JIT compilers and idle work.
+ * One HTTP request makes five calls, in each {@link Topology}. Rounds alternate between the
+ * contenders. CPU time covers all JVMs of a contender, including their JIT compilers and idle work.
  *
  * <p>Arguments: warm-up seconds per contender (default 75), seconds per measurement (default 10),
  * number of rounds (default 3), loads in requests per second (default {@code max 1000 200 20}).
@@ -39,7 +38,7 @@ public final class ApplicationBenchmark {
       this.deployment = deployment;
     }
 
-    /** Runs one round. Its number seeds the arrival times, which both contenders thus share. */
+    /** Runs one round. Its number seeds the arrival times, which all contenders thus share. */
     void run(String load, double seconds, int round) throws IOException {
       double cpuBefore = deployment.cpuSeconds();
       HttpLoad.Result result =
@@ -59,12 +58,12 @@ public final class ApplicationBenchmark {
       return cpuMicros.stream().sorted().toList().get(cpuMicros.size() / 2);
     }
 
-    void print(String load, String contender, Rounds baseline) {
+    void print(String load, Rounds baseline) {
       System.out.printf(
           Locale.ROOT,
           "| %s | %s | %,.0f | %.2f | %,.0f | %.1f | %.1f | %,d |%n",
           load,
-          contender,
+          deployment.topology().label,
           medianCpuMicros(),
           medianCpuMicros() / baseline.medianCpuMicros(),
           latencyNanos.getTotalCount() / totalSeconds,
@@ -88,31 +87,48 @@ public final class ApplicationBenchmark {
       throw new IllegalArgumentException(
           "loads: " + loads + " (expected: max, or requests per second)");
     }
-    // gRPC starts first, because its idle JVMs take less CPU time from the other's startup.
-    Deployment grpc = Deployment.start(GrpcHotelSearch.class);
-    Deployment mesh = Deployment.start(MeshHotelSearch.class);
-    requireEqualResponses(mesh, grpc);
-    grpc.load().closedLoop(MAX_SPEED_IN_FLIGHT, warmUp);
-    mesh.load().closedLoop(MAX_SPEED_IN_FLIGHT, warmUp);
+    PeerCertificate.create();
     System.out.println(
         "| Load | Contender | CPU µs per request | Ratio | Responses/s | p50 ms | p99 ms | Failed |");
     System.out.println("|---|---|---|---|---|---|---|---|");
-    for (String load : loads) {
-      measure(load, new Rounds(mesh), new Rounds(grpc), seconds, rounds);
+    StringBuilder starts =
+        new StringBuilder(
+            "\n| Contender | Seconds until the first response | CPU seconds | Resident MiB after the last round |\n|---|---|---|---|\n");
+    for (boolean tls : List.of(false, true)) {
+      List<Deployment> deployments = start(tls, warmUp);
+      for (String load : tls ? loads.subList(0, 1) : loads) {
+        measure(load, deployments.stream().map(Rounds::new).toList(), seconds, rounds);
+      }
+      for (Deployment each : deployments) {
+        starts.append(
+            String.format(
+                Locale.ROOT,
+                "| %s | %.1f | %.1f | %,.0f |%n",
+                each.topology().label,
+                each.startSeconds(),
+                each.startCpuSeconds(),
+                each.residentMebibytes()));
+        each.stop();
+      }
     }
-    System.out.println("\n| Measurement | Actormesh | gRPC | Ratio |\n|---|---|---|---|");
-    print(
-        "CPU seconds until the first response",
-        "%.1f",
-        mesh.startCpuSeconds(),
-        grpc.startCpuSeconds());
-    print("Seconds until the first response", "%.1f", mesh.startSeconds(), grpc.startSeconds());
-    print(
-        "Resident MiB after the last round",
-        "%,.0f",
-        mesh.residentMebibytes(),
-        grpc.residentMebibytes());
+    System.out.print(starts);
     System.exit(0);
+  }
+
+  /** Starts the contenders with or without TLS, and warms them up. The first is the gRPC twin. */
+  private static List<Deployment> start(boolean tls, double warmUp)
+      throws IOException, InterruptedException {
+    List<Deployment> deployments = new ArrayList<>();
+    for (Topology topology : Topology.values()) {
+      if (topology.tls == tls) {
+        deployments.add(Deployment.start(topology));
+      }
+    }
+    for (Deployment deployment : deployments) {
+      requireEqualResponses(deployment, deployments.get(0));
+      deployment.load().closedLoop(MAX_SPEED_IN_FLIGHT, warmUp);
+    }
+    return deployments;
   }
 
   private static void requireEqualResponses(Deployment mesh, Deployment grpc) throws IOException {
@@ -126,29 +142,18 @@ public final class ApplicationBenchmark {
     }
   }
 
-  private static void measure(String load, Rounds mesh, Rounds grpc, double seconds, int rounds)
+  private static void measure(String load, List<Rounds> contenders, double seconds, int rounds)
       throws IOException {
     for (int round = 0; round < rounds; round++) {
       // The order is reversed in every other round so that no contender always runs first.
-      for (Rounds next : round % 2 == 0 ? List.of(mesh, grpc) : List.of(grpc, mesh)) {
-        next.run(load, seconds, round);
+      for (int i = 0; i < contenders.size(); i++) {
+        contenders.get(round % 2 == 0 ? i : contenders.size() - 1 - i).run(load, seconds, round);
       }
     }
     String label =
         load.equals(MAX_SPEED)
             ? "Full speed"
             : String.format(Locale.ROOT, "%,d/s", Integer.parseInt(load));
-    mesh.print(label, "Actormesh", grpc);
-    grpc.print("", "gRPC", grpc);
-  }
-
-  private static void print(String measurement, String format, double mesh, double grpc) {
-    System.out.printf(
-        Locale.ROOT,
-        "| %s | " + format + " | " + format + " | %.2f |%n",
-        measurement,
-        mesh,
-        grpc,
-        mesh / grpc);
+    contenders.forEach(contender -> contender.print(label, contenders.get(0)));
   }
 }

@@ -2,7 +2,6 @@ package io.actormesh.benchmarks.peers;
 
 import io.actormesh.benchmarks.application.HotelData;
 import io.actormesh.benchmarks.application.HttpLoad;
-import io.actormesh.benchmarks.application.Tier;
 import io.actormesh.benchmarks.calls.ProcessMeter;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,13 +15,14 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The three JVMs of one implementation of the hotel search, which are killed when this JVM exits.
+ * The JVMs of one implementation of the hotel search, which are killed when this JVM exits.
  *
  * @param firstResponse the body of the first successful response
  * @param startSeconds the time from the start of the processes until that response
  * @param startCpuSeconds the CPU time of all processes until that response
  */
 record Deployment(
+    Topology topology,
     List<Process> processes,
     HttpLoad load,
     String firstResponse,
@@ -32,19 +32,12 @@ record Deployment(
   private static final int START_TIMEOUT_SECONDS = 120;
   private static final int POLL_MILLIS = 100;
 
-  /**
-   * Starts all tiers concurrently and waits for the first successful response.
-   *
-   * @param main a main class whose arguments are the tier, the HTTP port and two more free ports
-   */
-  static Deployment start(Class<?> main) throws IOException, InterruptedException {
+  /** Starts all JVMs concurrently, and waits for a successful response from each ingress. */
+  static Deployment start(Topology topology) throws IOException, InterruptedException {
     List<Integer> ports = freePorts();
     long startNanos = System.nanoTime();
     List<Process> processes = new ArrayList<>();
-    for (Tier tier : Tier.values()) {
-      List<String> command = PeerProcess.javaCommand(main);
-      command.add(tier.name());
-      ports.forEach(port -> command.add(port.toString()));
+    for (List<String> command : topology.commands(ports.stream().map(String::valueOf).toList())) {
       Process process =
           new ProcessBuilder(command)
               .redirectOutput(ProcessBuilder.Redirect.DISCARD)
@@ -53,15 +46,24 @@ record Deployment(
       Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
       processes.add(process);
     }
-    String response = awaitResponse(ports.get(0), processes);
+    List<Integer> ingresses = ports.subList(0, topology.ingresses());
+    String response = "";
+    for (int port : ingresses) {
+      response = awaitResponse(port, processes);
+    }
     double seconds = (System.nanoTime() - startNanos) / 1e9;
     double cpuSeconds = processes.stream().mapToDouble(ProcessMeter::cpuSeconds).sum();
     return new Deployment(
+        topology,
         processes,
-        new HttpLoad(ports.get(0), HotelData.REQUEST_TARGET),
+        new HttpLoad(ingresses, HotelData.REQUEST_TARGET),
         response,
         seconds,
         cpuSeconds);
+  }
+
+  void stop() {
+    processes.forEach(Process::destroyForcibly);
   }
 
   double cpuSeconds() {
@@ -97,13 +99,15 @@ record Deployment(
     }
   }
 
-  /** Returns three ports. The tiers start concurrently, so they cannot report their ports. */
+  /** Returns free ports. The JVMs start concurrently, so they cannot report their ports. */
   private static List<Integer> freePorts() throws IOException {
     InetAddress loopback = InetAddress.getLoopbackAddress();
     try (ServerSocket first = new ServerSocket(0, 1, loopback);
         ServerSocket second = new ServerSocket(0, 1, loopback);
-        ServerSocket third = new ServerSocket(0, 1, loopback)) {
-      return List.of(first.getLocalPort(), second.getLocalPort(), third.getLocalPort());
+        ServerSocket third = new ServerSocket(0, 1, loopback);
+        ServerSocket fourth = new ServerSocket(0, 1, loopback)) {
+      return List.of(
+          first.getLocalPort(), second.getLocalPort(), third.getLocalPort(), fourth.getLocalPort());
     }
   }
 }

@@ -45,6 +45,8 @@ import java.util.function.Function;
 public final class GrpcHotelSearch {
 
   private static final int TIMEOUT_SECONDS = 15;
+  private static final GrpcPeer PEER =
+      new GrpcPeer(System.getProperty(PeerCertificate.FOLDER_PROPERTY) != null);
 
   /** The body of the HTTP response. */
   record Hotels(List<Hotel> hotels) {}
@@ -70,15 +72,15 @@ public final class GrpcHotelSearch {
     System.exit(0);
   }
 
-  private static Channel channel(int port) {
-    return NettyChannelBuilder.forAddress("127.0.0.1", port)
-        .usePlaintext()
+  private static Channel channel(int port) throws IOException {
+    return NettyChannelBuilder.forAddress("127.0.0.1", port, PEER.channelCredentials())
         .directExecutor()
         .build();
   }
 
   private static void serve(int port, BindableService service) throws IOException {
-    NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
+    NettyServerBuilder.forAddress(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), port), PEER.serverCredentials())
         .directExecutor()
         .addService(service)
         .build()

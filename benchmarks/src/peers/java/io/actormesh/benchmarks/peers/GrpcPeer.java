@@ -71,7 +71,7 @@ record GrpcPeer(boolean tls) implements Peer.Transport {
         number -> servers.get(Math.floorMod(number, servers.size())).call(shape, number);
   }
 
-  private ServerCredentials serverCredentials() throws IOException {
+  ServerCredentials serverCredentials() throws IOException {
     return tls
         ? TlsServerCredentials.newBuilder()
             .keyManager(PeerCertificate.certificate(), PeerCertificate.key())
@@ -81,7 +81,7 @@ record GrpcPeer(boolean tls) implements Peer.Transport {
         : InsecureServerCredentials.create();
   }
 
-  private ChannelCredentials channelCredentials() throws IOException {
+  ChannelCredentials channelCredentials() throws IOException {
     return tls
         ? TlsChannelCredentials.newBuilder()
             .keyManager(PeerCertificate.certificate(), PeerCertificate.key())

@@ -80,7 +80,7 @@ record MeshPeer(ServiceContract<Echo.Command> contract, boolean inline, boolean 
     return MeshNode.builder().config(config).environment(environment);
   }
 
-  private static Config mutualTls() {
+  static Config mutualTls() {
     return ConfigFactory.parseMap(
             Map.of(
                 "enabled", true,

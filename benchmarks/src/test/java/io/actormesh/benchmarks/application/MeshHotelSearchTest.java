@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.AfterAll;
@@ -81,6 +82,6 @@ class MeshHotelSearchTest {
   }
 
   private static HttpLoad load(String target) throws IOException {
-    return new HttpLoad(node.httpPort().orElseThrow(), target);
+    return new HttpLoad(List.of(node.httpPort().orElseThrow()), target);
   }
 }
