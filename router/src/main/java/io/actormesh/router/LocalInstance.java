@@ -21,4 +21,7 @@ public interface LocalInstance {
 
   /** Returns the typical time from the start of the latest call's handler until its reply. */
   long serviceNanos();
+
+  /** Returns whether an open call has already taken far longer than is typical of its operation. */
+  boolean hasStraggler();
 }

@@ -14,6 +14,7 @@ public enum NodeDecision {
   PENALIZED("this node's instance is slow or failing"),
   QUEUEING("calls are queuing at this node's instance"),
   BURST("this node's instance has many more open calls than the others"),
+  STRAGGLER("this node's instance has an unusually slow call"),
   COLD("this node's instance is in slow start"),
   UNEVEN("this node makes more calls than the other nodes"),
   PROBE("this call samples the load of the other nodes"),

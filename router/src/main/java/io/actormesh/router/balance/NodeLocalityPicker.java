@@ -62,6 +62,10 @@ final class NodeLocalityPicker implements Picker {
     if (algorithm.isPenalized(endpoint, now)) {
       return NodeDecision.PENALIZED;
     }
+    // A penalty requires replies from other nodes, and the estimates below require local replies.
+    if (instance.hasStraggler()) {
+      return NodeDecision.STRAGGLER;
+    }
     if (instance.queueingNanos(now) > MAX_QUEUEING_NANOS + REMOTE_CALL_NANOS * instance.calls()) {
       return NodeDecision.QUEUEING;
     }

@@ -146,6 +146,12 @@ public final class VirtualServer implements LocalInstance {
     return typicalNanos;
   }
 
+  /** Returns false, because the simulation does not track the age of open calls. */
+  @Override
+  public boolean hasStraggler() {
+    return false;
+  }
+
   PrequalLatencies prequalLatencies() {
     return prequalLatencies;
   }

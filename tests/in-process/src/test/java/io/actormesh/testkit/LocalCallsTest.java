@@ -62,7 +62,8 @@ class LocalCallsTest {
 
   @EachNode
   static void node(MeshNodeBuilder node) {
-    for (String name : List.of("idle", "spread", "blocking", "deferring", "failing", "withdrawn")) {
+    for (String name :
+        List.of("idle", "spread", "blocking", "deferring", "failing", "hanging", "withdrawn")) {
       node.host(contract(name), () -> Behaviors.receive(LocalCallsTest::onCommand));
     }
   }
@@ -103,21 +104,26 @@ class LocalCallsTest {
         .toList();
   }
 
-  private void awaitOnlyLocalCalls(String service) {
+  /** Waits until the calls stay local, except for those that sample the other nodes. */
+  private void awaitLocalCalls(String service) {
     await()
         .atMost(Duration.ofSeconds(45))
-        .untilAsserted(() -> assertThat(sequentialCalls(service)).containsOnly(self()));
+        .untilAsserted(
+            () ->
+                assertThat(sequentialCalls(service))
+                    .filteredOn(self()::equals)
+                    .hasSizeGreaterThanOrEqualTo(180));
   }
 
   @Test
   void callsStayOnTheirNodeUnlessLocalityIsOff() {
-    awaitOnlyLocalCalls("idle");
+    awaitLocalCalls("idle");
     await().untilAsserted(() -> assertThat(Set.copyOf(sequentialCalls("spread"))).hasSize(3));
   }
 
   @Test
   void explanationNamesTheReason() {
-    awaitOnlyLocalCalls("idle");
+    awaitLocalCalls("idle");
     ServiceClient<Command> client = node.client(contract("idle"));
     Command message = new Where(node.system().ignoreRef());
 
@@ -138,7 +144,7 @@ class LocalCallsTest {
   @ParameterizedTest
   @ValueSource(strings = {"blocking", "deferring"})
   void firstFanOutOfAnExpensiveOperationUsesAllNodes(String service) {
-    awaitOnlyLocalCalls(service);
+    awaitLocalCalls(service);
 
     var calls =
         Stream.generate(
@@ -154,7 +160,7 @@ class LocalCallsTest {
 
   @Test
   void callsLeaveAFailingLocalInstance() {
-    awaitOnlyLocalCalls("failing");
+    awaitLocalCalls("failing");
 
     failing = self();
 
@@ -162,8 +168,27 @@ class LocalCallsTest {
   }
 
   @Test
+  void unansweredCallsSuspendThePreferenceBeforeTheirDeadline() {
+    awaitLocalCalls("hanging");
+    ServiceClient<Command> client = node.client(contract("hanging"));
+    // A call may sample another node, but not twice in a row.
+    var calls = List.of(client.<String>ask(Defer::new), client.<String>ask(Defer::new));
+
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(sequentialCalls("hanging"))
+                    .filteredOn(self()::equals)
+                    .hasSizeLessThan(100));
+    assertThat(calls).noneMatch(CompletableFuture::isDone);
+
+    released.complete(true);
+    awaitLocalCalls("hanging");
+  }
+
+  @Test
   void callsLeaveALocalInstanceWithoutWeight() {
-    awaitOnlyLocalCalls("withdrawn");
+    awaitLocalCalls("withdrawn");
 
     node.weight("withdrawn", 0).toCompletableFuture().join();
 

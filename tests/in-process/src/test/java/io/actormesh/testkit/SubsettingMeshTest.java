@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
     config =
         """
         actormesh.services.default.balance { subset-size = 2, slow-start.window = 0 s }
+        actormesh.services.default.balance.locality.mode = off
         """)
 @Tag("extended")
 class SubsettingMeshTest {

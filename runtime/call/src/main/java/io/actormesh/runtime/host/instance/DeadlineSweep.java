@@ -41,6 +41,7 @@ final class DeadlineSweep<C> implements Consumer<HostedCall<C>> {
   private long oldestArrivalNanos;
   private boolean callsRemain;
   private boolean urgent;
+  private boolean straggler;
 
   /**
    * Creates a sweep for the given time.
@@ -59,6 +60,7 @@ final class DeadlineSweep<C> implements Consumer<HostedCall<C>> {
   @Override
   public void accept(HostedCall<C> call) {
     call.failIfGracePeriodElapsed(now);
+    straggler |= call.binding.serviceTime.isFarExceededBy(now - call.arrivedNanos());
     if (call.isExpired(now)) {
       onDeadlinePassed(call);
       return;
@@ -148,6 +150,11 @@ final class DeadlineSweep<C> implements Consumer<HostedCall<C>> {
   /** Returns whether any call is still queued or running after this sweep. */
   boolean callsRemain() {
     return callsRemain;
+  }
+
+  /** Returns whether a call that is still open has taken far longer than is typical. */
+  boolean hasStraggler() {
+    return straggler && callsRemain;
   }
 
   /** Returns whether a queued call has waited for a third of its timeout. */

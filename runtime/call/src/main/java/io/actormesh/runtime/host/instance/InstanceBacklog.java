@@ -49,6 +49,11 @@ final class InstanceBacklog implements LocalInstance {
   }
 
   @Override
+  public boolean hasStraggler() {
+    return load.hasStraggler();
+  }
+
+  @Override
   public long runNanos() {
     OperationBinding<?> operation = latest;
     return operation == null ? 0 : operation.runTime.nanos() / Math.max(1, tokens.targets().size());

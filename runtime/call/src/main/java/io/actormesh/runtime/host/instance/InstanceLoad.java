@@ -22,6 +22,7 @@ final class InstanceLoad {
   private volatile long oldestArrivedNanos;
   private volatile long lastStartNanos;
   private volatile boolean growing;
+  private volatile boolean straggler;
 
   InstanceLoad(ServiceContext service) {
     this.service = service;
@@ -82,6 +83,15 @@ final class InstanceLoad {
   void onStarted(long queueTimeNanos, long nowNanos) {
     lastQueueTimeNanos = queueTimeNanos;
     lastStartNanos = nowNanos;
+  }
+
+  /** Records whether the latest sweep has found an unusually slow call. */
+  void setStraggler(boolean found) {
+    straggler = found;
+  }
+
+  boolean hasStraggler() {
+    return straggler;
   }
 
   long lastStartNanos() {

@@ -206,12 +206,14 @@ public final class InstanceScheduler<C> {
   public boolean sweep(long now) {
 
     if (load.queued() == 0 && load.running() == 0) {
+      load.setStraggler(false);
       window().close();
       return actors.update(false, now);
     }
     DeadlineSweep<C> sweep = new DeadlineSweep<>(now, unanswered, call -> rejectIfLate(call, now));
     openCalls.forEach(sweep);
     load.updateOldestArrival(sweep.oldestArrivalNanos());
+    load.setStraggler(sweep.hasStraggler());
     boolean hasExtraActors = actors.update(sweep.hasUrgentCall(), now);
     if (!load.sheds() && !service.policy().throttle().shadow() && queue.liftLimits()) {
       admission.onLimitLifted();

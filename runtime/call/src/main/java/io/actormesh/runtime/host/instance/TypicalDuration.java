@@ -11,12 +11,18 @@ final class TypicalDuration {
   private static final int MAX_SAMPLE_RATIO = 3;
   private static final int WINDOW_SIZE = 8;
   private static final int MIN_NANOS = 1_000;
+  private static final int OUTLIER_RATIO = 10;
+  private static final int MIN_OUTLIER_NANOS = 5_000_000;
 
   // An int is written atomically without the cost of a volatile field. It saturates at 2 s.
   private int nanos = INITIAL_NANOS;
 
   long nanos() {
     return nanos;
+  }
+
+  boolean isFarExceededBy(long sampleNanos) {
+    return sampleNanos > Math.max(MIN_OUTLIER_NANOS, OUTLIER_RATIO * nanos());
   }
 
   void record(long sampleNanos) {
