@@ -101,10 +101,12 @@ final class Acknowledgements {
       var unused =
           Connections.inTransaction(
               connection,
-              transaction -> {
-                run(transaction, checkedDelete, consumer, sorted(all));
-                return run(transaction, checkedTrim, consumer, all);
-              });
+              transaction ->
+                  run(
+                      transaction,
+                      checkedTrim,
+                      consumer,
+                      deleteRows(transaction, checkedDelete, consumer, sorted(all))));
       return;
     }
     EventSource source = consumer.source();
@@ -132,8 +134,7 @@ final class Acknowledgements {
     int[] locked = run(transaction, lock, consumer, sorted);
     List<Acknowledgement> accepted =
         IntStream.range(0, locked.length).filter(i -> locked[i] > 0).mapToObj(sorted::get).toList();
-    run(transaction, delete, consumer, accepted);
-    run(transaction, trim, consumer, accepted);
+    run(transaction, trim, consumer, deleteRows(transaction, delete, consumer, accepted));
     return Set.copyOf(accepted.stream().map(Acknowledgement::key).toList());
   }
 
@@ -148,6 +149,23 @@ final class Acknowledgements {
     run(transaction, delete, consumer, List.of(range));
     run(transaction, trim, consumer, List.of(range));
     return skipped;
+  }
+
+  /**
+   * Runs a deletion, and returns the acknowledgements that may still need {@link #TRIM}. Usually
+   * each event has had its own row, so that no range continues after the last event.
+   */
+  private static List<Acknowledgement> deleteRows(
+      Connection connection,
+      NumberedSql sql,
+      RegisteredConsumer consumer,
+      List<Acknowledgement> all)
+      throws SQLException {
+    int[] deleted = run(connection, sql, consumer, all);
+    return IntStream.range(0, deleted.length)
+        .filter(i -> deleted[i] <= all.get(i).last().sequenceNumber() - all.get(i).first())
+        .mapToObj(all::get)
+        .toList();
   }
 
   /** Sorts by key, so that concurrent transactions lock rows in the same order. */

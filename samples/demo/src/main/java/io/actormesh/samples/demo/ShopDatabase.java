@@ -50,6 +50,9 @@ final class ShopDatabase {
 
   /** Returns the JDBC URL for {@code MESH_STATE_URL}. */
   String url() {
-    return "jdbc:h2:tcp://127.0.0.1:" + server.getPort() + "/mem:shop;DB_CLOSE_DELAY=-1";
+    // By default, H2 caches only 8 statements per connection, and the nodes use more.
+    return "jdbc:h2:tcp://127.0.0.1:"
+        + server.getPort()
+        + "/mem:shop;DB_CLOSE_DELAY=-1;QUERY_CACHE_SIZE=64";
   }
 }
