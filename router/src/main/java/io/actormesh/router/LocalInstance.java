@@ -22,6 +22,8 @@ public interface LocalInstance {
   /** Returns the typical time from the start of the latest call's handler until its reply. */
   long serviceNanos();
 
-  /** Returns whether an open call has already taken far longer than is typical of its operation. */
+  /**
+   * Returns whether an open call, or the latest completed calls, took far longer than is typical.
+   */
   boolean hasStraggler();
 }

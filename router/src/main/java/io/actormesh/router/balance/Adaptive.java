@@ -92,9 +92,13 @@ public final class Adaptive implements Balancer {
     }
   }
 
-  /** Returns whether an endpoint is slow or failing. Slow start does not excuse its latency. */
+  /**
+   * Returns whether an endpoint is slow or has failed recently. Slow start does not excuse its
+   * latency, and no failure rate is tolerated, because a preference would multiply the failures.
+   */
   boolean isPenalized(Endpoint endpoint, long nowNanos) {
-    return endpoint.trackRecord().handicap(baselineNanos, recoveredAtNanos, nowNanos) > 1;
+    return endpoint.trackRecord().failing() > 0
+        || endpoint.trackRecord().handicap(baselineNanos, recoveredAtNanos, nowNanos) > 1;
   }
 
   private void onReply(Endpoint endpoint, long latencyNanos, long nowNanos) {

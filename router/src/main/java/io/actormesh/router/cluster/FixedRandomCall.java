@@ -13,7 +13,7 @@ final class FixedRandomCall implements RoutedCall {
 
   private final RoutedCall call;
   private final long randomValue;
-  private String locality = "";
+  private @Nullable NodeDecision decision;
 
   FixedRandomCall(RoutedCall call, long randomValue) {
     this.call = call;
@@ -102,11 +102,18 @@ final class FixedRandomCall implements RoutedCall {
 
   @Override
   public void onNodeDecision(NodeDecision decision) {
-    locality = " (locality: " + decision.description() + ")";
+    this.decision = decision;
   }
 
-  /** Returns a clause with the last pick's {@link NodeDecision}, or an empty string. */
-  String locality() {
-    return locality;
+  /** Describes what has decided the last pick, in the order in which the parts apply. */
+  String withLocality(String rule, String balancer) {
+    if (decision == null) {
+      return rule.isEmpty() ? balancer : rule;
+    }
+    return rule.isEmpty()
+        ? decision.description()
+            + (decision == NodeDecision.LOCAL ? "; otherwise " : "; therefore ")
+            + balancer
+        : rule + "; " + decision.description();
   }
 }

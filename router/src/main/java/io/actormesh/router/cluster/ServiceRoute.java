@@ -249,8 +249,7 @@ public final class ServiceRoute {
     Optional<Endpoint> local = bound.isPresent() ? bound : current.picker().pick(call);
     Optional<Endpoint> picked = bound.isPresent() ? bound : withFailover(current, local, call);
     String rule = current.picker().rule(call);
-    String decidingFactor = rule.isEmpty() ? current.balancing().description() : rule;
-    decidingFactor += call.locality();
+    String decidingFactor = call.withLocality(rule, current.balancing().description());
     decidingFactor +=
         ExplanationParts.describeSubset(
             current.endpoints(), current.picker(), current.balancing(), call);

@@ -72,6 +72,7 @@ class ReplicasTest {
     FAN_OUT,
     SLOW,
     FAILING,
+    FLAKY,
     COLD,
     UNAVAILABLE
   }
@@ -81,6 +82,7 @@ class ReplicasTest {
     switch (scenario) {
       case SLOW -> mesh.server(0).withMeanLatency(10 * work.millis * MILLI);
       case FAILING -> mesh.server(0).withFailureRate(1);
+      case FLAKY -> mesh.server(0).withFailureRate(0.15);
       case COLD -> mesh.joinAt(0, 3 * SECOND).withColdStart(10, (int) work.capacity());
       case UNAVAILABLE -> mesh.joinAt(0, 1000 * SECOND);
       default -> {}

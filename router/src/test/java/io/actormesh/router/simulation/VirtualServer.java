@@ -55,6 +55,7 @@ public final class VirtualServer implements LocalInstance {
   private double coldSlowdown = 1;
   private int coldCalls;
   private int finished;
+  private final ArrayDeque<Long> openArrivals = new ArrayDeque<>();
   private long typicalNanos = 2 * SeededTime.MILLI;
   private long attempts;
   private long windowStart;
@@ -146,10 +147,11 @@ public final class VirtualServer implements LocalInstance {
     return typicalNanos;
   }
 
-  /** Returns false, because the simulation does not track the age of open calls. */
   @Override
   public boolean hasStraggler() {
-    return false;
+    return !openArrivals.isEmpty()
+        && time.nowNanos() - openArrivals.element()
+            > Math.max(5 * SeededTime.MILLI, 10 * typicalNanos);
   }
 
   PrequalLatencies prequalLatencies() {
@@ -201,8 +203,10 @@ public final class VirtualServer implements LocalInstance {
     attempts++;
     int callsAtArrival = calls();
     long arrivedNanos = time.nowNanos();
+    openArrivals.add(arrivedNanos);
     accept(
         (result, report) -> {
+          openArrivals.remove(arrivedNanos);
           prequalLatencies.add(
               callsAtArrival, time.nowNanos() - arrivedNanos + NETWORK_DELAY_NANOS);
           listener.onReply(result, report);

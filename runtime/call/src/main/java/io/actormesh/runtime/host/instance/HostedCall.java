@@ -508,7 +508,7 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable, Re
   private long recordServiceTime() {
     long nanos = instance.nowNanos() - startedNanos;
     inbound.recordTimes(startedNanos - arrivedNanos(), nanos);
-    binding.serviceTime.record(nanos);
+    instance.onServed(binding, startedNanos, nanos);
     return nanos;
   }
 

@@ -201,6 +201,10 @@ public final class Instance<C> {
     return backlog;
   }
 
+  void onServed(OperationBinding<?> operation, long startNanos, long nanos) {
+    backlog.onServed(operation, startNanos, nanos);
+  }
+
   LoadReport loadReport(AdmittedCall<C> call) {
     return load.report(load.sheds() ? queue.cut(call) : 0);
   }

@@ -14,6 +14,7 @@ final class InstanceBacklog implements LocalInstance {
 
   private final InstanceLoad load;
   private final TokenIssuer tokens;
+  private final Slowdown slowdown = new Slowdown();
   private volatile @Nullable OperationBinding<?> latest;
 
   InstanceBacklog(InstanceLoad load, TokenIssuer tokens) {
@@ -25,6 +26,11 @@ final class InstanceBacklog implements LocalInstance {
     if (latest != operation) {
       latest = operation;
     }
+  }
+
+  void onServed(OperationBinding<?> operation, long startNanos, long nanos) {
+    slowdown.record(operation.serviceTime.isFarExceededBy(nanos), startNanos, startNanos + nanos);
+    operation.serviceTime.record(nanos);
   }
 
   @Override
@@ -50,7 +56,7 @@ final class InstanceBacklog implements LocalInstance {
 
   @Override
   public boolean hasStraggler() {
-    return load.hasStraggler();
+    return load.hasStraggler() || slowdown.isConfirmed();
   }
 
   @Override
