@@ -105,7 +105,7 @@ final class FixedRandomCall implements RoutedCall {
     this.decision = decision;
   }
 
-  /** Describes what has decided the last pick, in the order in which the parts apply. */
+  /** Returns the reasons for the last pick, in the order in which they apply. */
   String withLocality(String rule, String balancer) {
     if (decision == null) {
       return rule.isEmpty() ? balancer : rule;
