@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import com.typesafe.config.ConfigFactory;
 import io.actormesh.it.Numbers.Counted;
 import io.actormesh.it.Numbers.Weight;
 import io.actormesh.runtime.failure.Draining;
@@ -61,7 +62,14 @@ class StreamFaultsTest {
   @BeforeAll
   static void start(JvmMesh mesh) {
     nodes = Driver.start(mesh, mesh.node("first"), mesh.node("second"));
-    driver = Driver.join(mesh);
+    // The tests need streams from both nodes, but the default avoids one whose first reply is slow.
+    driver =
+        Driver.start(
+            mesh,
+            ProbeNode.builder(Driver.NAME),
+            "none",
+            ConfigFactory.parseString("actormesh.services.numbers.balance.algorithm = round-robin")
+                .withFallback(ConfigFactory.load("it")));
     kit = ActorTestKit.create();
   }
 
