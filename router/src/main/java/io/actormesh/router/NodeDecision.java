@@ -15,6 +15,7 @@ public enum NodeDecision {
   QUEUEING("calls are queuing at this node's instance"),
   BURST("this node's instance has many more open calls than the others"),
   STRAGGLER("this node's instance has an unusually slow call"),
+  NEW_ENDPOINT("another node's instance has not replied to this node yet"),
   COLD("this node's instance is in slow start"),
   UNEVEN("this node makes more calls than the other nodes"),
   PROBE("this call samples the load of the other nodes"),

@@ -31,6 +31,9 @@ final class NodeShare {
 
   private static final int MIN_CALLS_PER_PROBE = 10;
 
+  /** The limit on the calls for new endpoints, some of which a zone or a subset may exclude. */
+  private static final int MAX_NEW_ENDPOINT_CALLS = 32;
+
   /** The lead in slow start from which another endpoint counts as warmer. */
   private static final double WARMTH_TOLERANCE = 0.25;
 
@@ -52,6 +55,8 @@ final class NodeShare {
   private int callsSinceProbe;
   private boolean probeDue;
   private boolean cold;
+  private boolean hasNewEndpoint;
+  private int newEndpointCalls;
   private double evenShare = 1;
 
   NodeShare(CandidateEndpoints local, CandidateEndpoints all) {
@@ -75,6 +80,11 @@ final class NodeShare {
   NodeDecision decide() {
     if (cold) {
       return NodeDecision.COLD;
+    }
+    // The first call opens the link, so that a broken one is reported before this node needs it.
+    if (hasNewEndpoint && newEndpointCalls < MAX_NEW_ENDPOINT_CALLS) {
+      newEndpointCalls++;
+      return NodeDecision.NEW_ENDPOINT;
     }
     if (evenShare < 1 && !all.nextBoolean(evenShare)) {
       return NodeDecision.UNEVEN;
@@ -131,10 +141,12 @@ final class NodeShare {
     double utilization = 0;
     double calls = 0;
     double warmest = 0;
+    boolean anyNew = false;
     for (int i = 0; i < size; i++) {
       Endpoint endpoint = all.get((start + i) % all.size());
       if (!endpoint.info().local() && endpoint.selectable()) {
         usable++;
+        anyNew |= endpoint.trackRecord().latencyNanos() == 0;
         warmest = Math.max(warmest, all.slowStartShare(endpoint, nowNanos));
         if (endpoint.load().known(nowNanos)) {
           reports++;
@@ -145,6 +157,7 @@ final class NodeShare {
     }
     remoteUtilization += weight * (utilization / Math.max(1, reports) - remoteUtilization);
     remoteCalls += weight * (calls / Math.max(1, reports) - remoteCalls);
+    hasNewEndpoint = anyNew;
     // Nodes that have started together are equally cold, and gain nothing from calling each other.
     cold = all.slowStartShare(local.get(0), nowNanos) < warmest - WARMTH_TOLERANCE;
     return local.size() / (local.size() + (double) usable * all.size() / size);

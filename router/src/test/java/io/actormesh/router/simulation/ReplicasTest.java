@@ -154,7 +154,8 @@ class ReplicasTest {
     VirtualMesh mesh = work.mesh(DEFAULTS);
     startCallers(mesh, ingresses, perSecondEach);
 
-    mesh.time().runUntil(20 * SECOND);
+    // The first calls reach all endpoints, so a low rate needs a longer run.
+    mesh.time().runUntil((20 + 1000 / perSecondEach) * SECOND);
 
     assertThat(mesh.localPercent()).isGreaterThan(percent);
   }
@@ -166,6 +167,15 @@ class ReplicasTest {
     startCallers(mesh, 1, 1000);
 
     assertThat(mesh.measureShares(5 * SECOND)[0]).isBetween(30.0, 40.0);
+  }
+
+  @Test
+  void firstCallsReachEveryEndpoint() {
+    VirtualMesh mesh = Work.CHEAP.mesh(DEFAULTS);
+    startCallers(mesh, 1, 10);
+
+    assertThat(mesh.measureShares(3 * SECOND)).doesNotContain(0.0);
+    assertThat(mesh.measureShares(10 * SECOND)[0]).isEqualTo(100.0);
   }
 
   @Test

@@ -155,7 +155,7 @@ class IncidentsTest {
                         .host(PAYMENTS, () -> replying(Duration.ZERO))
                         .config(ConfigFactory.parseString(index == 0 ? current : outdated)))
             .start()) {
-      callEvery(40, mesh.client(SHOP), call -> "any");
+      mesh.nodes().forEach(node -> callEvery(80, node.client(SHOP), call -> "any"));
 
       awaitOnlyProblem(
           mesh.node(0),
