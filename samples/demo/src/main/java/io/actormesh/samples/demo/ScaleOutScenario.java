@@ -49,7 +49,8 @@ final class ScaleOutScenario implements Scenario {
         window.failed(),
         List.of(
             added.name() + " was ready after " + took + "; " + window.failed() + ".",
-            "Distribution of the calls to " + SERVICE + " since then: " + shares + "."),
+            "Distribution of the calls to " + SERVICE + " since then: " + shares + ".",
+            "The customers keep their connections, and a call leaves its node only if that node is busy."),
         violations);
   }
 }

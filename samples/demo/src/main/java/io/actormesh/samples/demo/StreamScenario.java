@@ -5,13 +5,11 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 
 /**
  * Kills a node that streams an order's status updates to customers as server-sent events. The
@@ -21,8 +19,12 @@ import java.util.stream.IntStream;
 final class StreamScenario implements Scenario {
 
   private static final String LOST = "MESH-ENDPOINT-LOST";
+
+  /** The error of a stream whose entity moves, as in the rebalancing after a node's restart. */
+  private static final String MOVED = "MESH-DRAINING";
+
   private static final int FOLLOWERS = 9;
-  private static final int ROUNDS = 5;
+
   private static final Duration STEADY = Duration.ofSeconds(2);
 
   private final HttpClient http =
@@ -58,8 +60,17 @@ final class StreamScenario implements Scenario {
     if (!place(mesh)) {
       return Result.aborted("Failed to place the order for the streaming test.");
     }
-    return followElsewhere(mesh, ingress, address)
-        .map(victim -> follow(mesh, victim, address))
+    for (int i = 0; i < FOLLOWERS; i++) {
+      followers.add(new Follower(http, address));
+    }
+    followers.forEach(Follower::start);
+    var unused = awaitHost(mesh);
+    Carrier carrier = new Carrier(http, address);
+    carrier.start();
+    mesh.pause(STEADY);
+    // The order may have moved meanwhile.
+    return awaitHost(mesh)
+        .map(victim -> kill(mesh, victim, carrier, address))
         .orElseGet(
             () -> Result.aborted("No stream was served by a node other than the ingress node."));
   }
@@ -73,37 +84,19 @@ final class StreamScenario implements Scenario {
         .anyMatch(outcome -> outcome.order() != null && outcome.order().id().equals(order));
   }
 
-  /**
-   * Opens streams through the ingress node until another node serves some of them, and returns that
-   * other node.
-   */
-  private Optional<Node> followElsewhere(DemoMesh mesh, Node ingress, URI address) {
-    Optional<Node> busiest = Optional.empty();
-    for (int round = 0; round < ROUNDS && busiest.isEmpty(); round++) {
-      List<Follower> more =
-          IntStream.range(0, FOLLOWERS).mapToObj(i -> new Follower(http, address)).toList();
-      more.forEach(Follower::start);
-      followers.addAll(more);
-      mesh.await(
-          () -> open(mesh, ingress).values().stream().mapToLong(n -> n).sum() >= followers.size());
-      Map<String, Long> open = open(mesh, ingress);
-      busiest =
-          mesh.nodes().stream()
-              .filter(node -> node != ingress && open.getOrDefault(node.name(), 0L) > 0)
-              .max(Comparator.comparing(node -> open.get(node.name())));
-    }
-    return busiest;
+  /** Waits until a node other than the ingress node serves all streams, and returns it. */
+  private static Optional<Node> awaitHost(DemoMesh mesh) {
+    return mesh.awaitResult(
+        () -> {
+          Map<String, Long> open = mesh.admin().openStreams(mesh.nodes().get(0), "orders");
+          return mesh.nodes().stream()
+              .skip(1)
+              .filter(node -> open.getOrDefault(node.name(), 0L) == FOLLOWERS)
+              .findFirst();
+        });
   }
 
-  private static Map<String, Long> open(DemoMesh mesh, Node ingress) {
-    return mesh.admin().openStreams(ingress, "orders");
-  }
-
-  private Result follow(DemoMesh mesh, Node victim, URI address) {
-    Carrier carrier = new Carrier(http, address);
-    carrier.start();
-    mesh.pause(STEADY);
-    long served = open(mesh, mesh.nodes().get(0)).getOrDefault(victim.name(), 0L);
+  private Result kill(DemoMesh mesh, Node victim, Carrier carrier, URI address) {
     long killed = System.nanoTime();
     victim.kill();
     mesh.pause(STEADY);
@@ -113,16 +106,16 @@ final class StreamScenario implements Scenario {
     List<String> violations = new ArrayList<>();
     mesh.awaitReady().ifPresent(violations::add);
     List<Status> stored = mesh.admin().statuses(address);
-    checkErrors(served, violations);
+    checkErrors(violations);
     checkEvents(carrier, stored, violations);
     return result(victim, killed, stored, violations);
   }
 
-  private void checkErrors(long served, List<String> violations) {
+  private void checkErrors(List<String> violations) {
     List<Failure> failures = failures();
-    if (failures.size() != served || failures.stream().anyMatch(f -> !f.code().equals(LOST))) {
+    if (failures.size() != FOLLOWERS || failures.stream().anyMatch(f -> !f.code().equals(LOST))) {
       violations.add(
-          served
+          FOLLOWERS
               + " streams were lost, but the clients received these errors: "
               + codes(failures)
               + ".");
@@ -176,7 +169,10 @@ final class StreamScenario implements Scenario {
   }
 
   private List<Failure> failures() {
-    return followers.stream().flatMap(follower -> follower.failures().stream()).toList();
+    return followers.stream()
+        .flatMap(follower -> follower.failures().stream())
+        .filter(failure -> !failure.code().equals(MOVED))
+        .toList();
   }
 
   private static List<String> codes(List<Failure> failures) {
