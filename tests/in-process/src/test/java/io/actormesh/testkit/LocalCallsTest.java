@@ -104,7 +104,7 @@ class LocalCallsTest {
         .toList();
   }
 
-  /** Waits until the calls stay local, except for those that sample the other nodes. */
+  /** Waits until 90% of the calls are local. Up to 10% may probe the other nodes. */
   private void awaitLocalCalls(String service) {
     await()
         .atMost(Duration.ofSeconds(45))
