@@ -15,6 +15,9 @@ final class IdempotencySql {
   /** The earliest format whose readers can use a row; see {@link KeyRows}. */
   static final int FORMAT = 1;
 
+  /** The format of a stored failure, which earlier releases treat as an unknown outcome. */
+  static final int FAILURE_FORMAT = 3;
+
   private static final String SCHEMA =
       """
       CREATE TABLE actormesh_idempotency_key (
@@ -70,11 +73,11 @@ final class IdempotencySql {
   static final ExtraRow.Statement WRITE =
       new ExtraRow.Statement(
           POSTGRESQL_INSERT
-              + " DO UPDATE SET status = excluded.status, reply = excluded.reply,"
+              + " DO UPDATE SET format = excluded.format, status = excluded.status, reply = excluded.reply,"
               + " owner = CASE WHEN t.owner ="
               + " excluded.owner THEN t.owner END",
           H2_MERGE
-              + " WHEN MATCHED THEN UPDATE SET status = e.status, reply = e.reply,"
+              + " WHEN MATCHED THEN UPDATE SET format = e.format, status = e.status, reply = e.reply,"
               + " owner = CASE WHEN t.owner ="
               + " e.owner THEN t.owner END");
 
@@ -174,18 +177,23 @@ final class IdempotencySql {
         : H2_MERGE;
   }
 
-  /** Returns the statement that sets the status and the reply, given the owner and the ID. */
+  /**
+   * Returns the statement that sets the format, the status and the reply, given the owner and the
+   * ID.
+   */
   String update() {
     return postgresql
         ? SqlTemplate.expandArrays(
             """
-            UPDATE actormesh_idempotency_key t SET status = e.status, reply = e.reply
-              FROM unnest([int], [bytea], [bigint], [varchar], [bytea]) AS e(status, reply, owner, id, hash)
+            UPDATE actormesh_idempotency_key t SET format = e.format, status = e.status, reply = e.reply
+              FROM unnest([int], [int], [bytea], [bigint], [varchar], [bytea])
+                AS e(format, status, reply, owner, id, hash)
               WHERE t.owner = e.owner AND t.persistence_id = e.id AND t.key_hash = e.hash
             """)
         : "UPDATE "
             + TABLE
-            + " SET status = ?, reply = ? WHERE owner = ? AND persistence_id = ? AND key_hash = ?";
+            + " SET format = ?, status = ?, reply = ?"
+            + " WHERE owner = ? AND persistence_id = ? AND key_hash = ?";
   }
 
   String renew() {

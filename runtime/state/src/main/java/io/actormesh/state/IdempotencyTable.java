@@ -24,7 +24,8 @@ final class IdempotencyTable {
 
   /** The statuses in the order of their stored codes. */
   private static final List<Status> STATUSES =
-      List.of(Status.POSSIBLY_APPLIED, Status.APPLIED, Status.REPLIED, Status.REJECTED);
+      List.of(
+          Status.POSSIBLY_APPLIED, Status.APPLIED, Status.REPLIED, Status.REJECTED, Status.FAILED);
 
   private final ApplicationClock clock;
   private final boolean batches;
@@ -46,12 +47,16 @@ final class IdempotencyTable {
     return List.of(
         entry.id().persistenceId(),
         hash,
-        IdempotencySql.FORMAT,
+        format(entry),
         entry.owner(),
         KeyRows.fingerprint(entry),
         STATUSES.indexOf(entry.status()),
         KeyRows.reply(entry),
         retention.toMillis() + clock.offsetMillis());
+  }
+
+  private static int format(KeyEntry entry) {
+    return entry.status() == Status.FAILED ? IdempotencySql.FAILURE_FORMAT : IdempotencySql.FORMAT;
   }
 
   List<List<Found>> find(Connection connection, List<List<KeyId>> groups) throws SQLException {
@@ -82,7 +87,7 @@ final class IdempotencyTable {
     ByteString empty = ByteString.emptyByteString();
     // A row of a later release still prevents a second execution.
     KeyEntry entry =
-        row.getInt(3) == IdempotencySql.FORMAT
+        row.getInt(3) == IdempotencySql.FORMAT || row.getInt(3) == IdempotencySql.FAILURE_FORMAT
             ? new KeyEntry(
                 id,
                 row.getLong(4),
@@ -129,6 +134,7 @@ final class IdempotencyTable {
             .map(
                 entry ->
                     List.<Object>of(
+                        format(entry),
                         STATUSES.indexOf(entry.status()),
                         KeyRows.reply(entry),
                         entry.owner(),

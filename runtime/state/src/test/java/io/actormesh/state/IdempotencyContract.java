@@ -33,6 +33,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.pekko.Done;
 import org.junit.jupiter.api.AfterAll;
@@ -483,6 +484,22 @@ abstract class IdempotencyContract {
     assertThat(get(delivery().<Done>ask(replyTo -> new Purse.Tip(id, replyTo))))
         .isEqualTo(Done.done());
     assertThat(balance()).isEqualTo(6);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void failureOfACallWithEventsNeverBecomesASuccess(Purse.Fault fault) {
+    Supplier<MeshFailure> charge =
+        () -> failure(delivery().<Done>ask(replyTo -> new Purse.Charge(id, fault, replyTo)));
+
+    assertThat(charge.get()).hasMessageContaining("The bank is down");
+    assertThat(charge.get())
+        .hasMessageContainingAll("MESH-SERVICE-FAILED", "not run again", "The bank is down");
+    assertThat(balance()).isOne();
+
+    get(mesh.entities("purse").erase(id));
+    assertThat(charge.get()).hasMessageContaining("not run again").hasMessageNotContaining("bank");
+    assertThat(balance()).isZero();
   }
 
   @Test

@@ -1,8 +1,10 @@
 package io.actormesh.state;
 
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.host.MeshReplies;
 import io.actormesh.runtime.node.KeyedPlacement;
 import io.actormesh.runtime.node.Placement;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -30,6 +32,7 @@ final class Purse extends EventSourcedBehavior<Purse.Command, Purse.Added, Long>
   static final ServiceContract<Command> CONTRACT =
       ServiceContract.builder("purse", Command.class)
           .operation(Add.class, op -> op.deduplicated(Duration.ofHours(1)))
+          .operation(Charge.class, op -> op.deduplicated(Duration.ofHours(1)))
           .operation(Tip.class, op -> op.deduplicated(Duration.ofSeconds(1)))
           .build();
 
@@ -47,6 +50,17 @@ final class Purse extends EventSourcedBehavior<Purse.Command, Purse.Added, Long>
       implements Command {}
 
   record Tip(String id, ActorRef<Done> replyTo) implements Command {}
+
+  /** Persists one cent, and fails. */
+  record Charge(String id, Fault fault, ActorRef<Done> replyTo) implements Command {}
+
+  enum Fault {
+    THROW,
+    THROW_BEFORE_REPLY,
+    FAIL_BEFORE_WRITE,
+    FAIL_CONCURRENTLY,
+    FAIL_AFTER_WRITE
+  }
 
   record Get(String id, ActorRef<Long> replyTo) implements Command {}
 
@@ -124,6 +138,7 @@ final class Purse extends EventSourcedBehavior<Purse.Command, Purse.Added, Long>
         .onCommand(Add.class, this::onAdd)
         .onCommand(Continue.class, next -> onContinue(next.add()))
         .onCommand(Tick.class, this::onTick)
+        .onCommand(Charge.class, this::onCharge)
         .onCommand(
             Tip.class,
             tip -> Effect().persist(new Added(1)).thenReply(tip.replyTo(), any -> Done.done()))
@@ -176,6 +191,34 @@ final class Purse extends EventSourcedBehavior<Purse.Command, Purse.Added, Long>
         context.getSelf().tell(new Tick(50));
         yield persistAndReply(add);
       }
+    };
+  }
+
+  private Effect<Added, Long> onCharge(Charge charge) {
+    var persist = Effect().persist(new Added(1));
+    Runnable fail = () -> MeshReplies.fail(charge.replyTo(), new IOException("The bank is down"));
+    return switch (charge.fault()) {
+      case THROW ->
+          persist.thenRun(
+              () -> {
+                throw new IllegalStateException("The bank is down");
+              });
+      case THROW_BEFORE_REPLY ->
+          persist
+              .thenRun(
+                  () -> {
+                    throw new ArithmeticException("The bank is down");
+                  })
+              .thenReply(charge.replyTo(), any -> Done.done());
+      case FAIL_BEFORE_WRITE -> {
+        fail.run();
+        yield persist;
+      }
+      case FAIL_CONCURRENTLY -> {
+        context.getExecutionContext().execute(fail);
+        yield persist;
+      }
+      case FAIL_AFTER_WRITE -> persist.thenRun(fail::run);
     };
   }
 

@@ -30,7 +30,12 @@ public interface IdempotencyStore {
     /** The entry contains the encoded reply. */
     REPLIED,
     /** The entry contains the UTF-8 text of an application error. */
-    REJECTED
+    REJECTED,
+
+    /**
+     * A delivery's call has persisted events and then failed. The entry contains the UTF-8 cause.
+     */
+    FAILED
   }
 
   /**

@@ -151,7 +151,7 @@ final class DeduplicatedOperation {
           yield statusReply && value != null ? StatusReply.success(value) : value;
         }
         case REJECTED -> DeclaredErrors.toReply(errors, entry.reply().utf8String());
-        case APPLIED, POSSIBLY_APPLIED -> null;
+        case APPLIED, POSSIBLY_APPLIED, FAILED -> null;
       };
     } catch (CodecException incompatible) {
       return null;

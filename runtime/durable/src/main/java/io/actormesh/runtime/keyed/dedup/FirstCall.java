@@ -13,6 +13,7 @@ import io.actormesh.throttle.Limiter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.pekko.actor.typed.Behavior;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,15 @@ final class FirstCall implements ReplyGuard {
   private static final Refusal WRITE_FAILED =
       Refusal.of(RefusalReason.STATE_FAILED, "the events of the call could not be stored");
 
+  /** The failures that are the outcome of the service's code, unlike a timeout or a stop. */
+  private static final Set<RefusalReason> SERVICE_FAILURES =
+      Set.of(
+          RefusalReason.FAILED,
+          RefusalReason.DENIED,
+          RefusalReason.BAD_QUERY,
+          RefusalReason.VIEW_BEHIND,
+          RefusalReason.VIEW_UNAVAILABLE);
+
   private final Deduplication service;
   private final EntityCalls entity;
   private final KeyedRequest request;
@@ -37,6 +47,12 @@ final class FirstCall implements ReplyGuard {
 
   /** Whether the key is part of a write in flight. */
   private boolean writing;
+
+  /** Whether a redelivery could succeed with the entry that has committed or is being written. */
+  private boolean impliesSuccess;
+
+  /** The entry with a failure that the behavior has sent before its write, or null. */
+  private @Nullable KeyEntry earlyFailure;
 
   /** The entry that has committed with events, or null if there is none. */
   private @Nullable KeyEntry committed;
@@ -118,11 +134,14 @@ final class FirstCall implements ReplyGuard {
     }
     handling = false;
     writing = true;
-    KeyEntry replied = reply == null ? announced : reply.entry();
+
+    KeyEntry replied =
+        earlyFailure != null ? earlyFailure : reply == null ? announced : reply.entry();
     KeyEntry entry =
         status == Status.APPLIED && replied != null
             ? replied
             : request.entry().with(status, request.entry().reply());
+    impliesSuccess = entry.status() == Status.APPLIED || entry.status() == Status.REPLIED;
     return Optional.of(new Write(entry, request.retention(), success -> onWritten(entry, success)));
   }
 
@@ -139,6 +158,7 @@ final class FirstCall implements ReplyGuard {
       if (success) {
         committed = entry;
       } else {
+        impliesSuccess = false;
         failed |= entry.status() != Status.POSSIBLY_APPLIED;
         reply = null;
       }
@@ -194,9 +214,13 @@ final class FirstCall implements ReplyGuard {
 
   @Override
   public boolean onFailure(Refusal refusal) {
+    if (commitsReply() && SERVICE_FAILURES.contains(refusal.reason()) && holdFailure(refusal)) {
+      storeIfReady();
+      return true;
+    }
     synchronized (this) {
       if (storing) {
-        return !requireNonNull(reply).isSuperseded();
+        return !requireNonNull(reply).permitsFailure();
       }
       if (mayResume() && refusal.reason() != RefusalReason.UNHANDLED) {
         return false;
@@ -206,6 +230,21 @@ final class FirstCall implements ReplyGuard {
     }
     release().forEach(repeat -> repeat.call().fail(refusal, Limiter.Outcome.IGNORED));
     return false;
+  }
+
+  /**
+   * Records a failure, which a redelivery would otherwise mistake for a lost reply. Returns whether
+   * the caller has to wait until it is stored.
+   */
+  private synchronized boolean holdFailure(Refusal refusal) {
+    if (handling) {
+      earlyFailure = request.failedEntry(refusal);
+    }
+    if (!impliesSuccess || storing) {
+      return false;
+    }
+    reply = new HeldReply(service, request, refusal);
+    return true;
   }
 
   /**

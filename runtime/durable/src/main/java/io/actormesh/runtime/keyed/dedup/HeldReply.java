@@ -1,11 +1,13 @@
 package io.actormesh.runtime.keyed.dedup;
 
 import io.actormesh.runtime.call.IdempotencyKeys;
+import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.replay.DeliveryTag;
 import io.actormesh.runtime.state.IdempotencyStore;
 import io.actormesh.runtime.state.IdempotencyStore.Found;
 import io.actormesh.runtime.state.IdempotencyStore.KeyEntry;
 import io.actormesh.runtime.state.IdempotencyStore.Status;
+import io.actormesh.throttle.Limiter;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -13,7 +15,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The reply of a first call, which is sent after it has been stored. This class is thread-safe. */
+/**
+ * The reply of a first call, or its {@link Refusal}, which is sent after it has been stored. This
+ * class is thread-safe.
+ */
 final class HeldReply {
 
   private final Deduplication service;
@@ -25,13 +30,16 @@ final class HeldReply {
 
   private @Nullable Object duplicate;
   private boolean sent;
-  private volatile boolean superseded;
+  private volatile boolean permitsFailure;
 
   HeldReply(Deduplication service, KeyedRequest request, Object message) {
     this.service = service;
     this.request = request;
     this.message = message;
-    this.entry = encode(service, request, message);
+    this.entry =
+        message instanceof Refusal refusal
+            ? request.failedEntry(refusal)
+            : encode(service, request, message);
   }
 
   private static @Nullable KeyEntry encode(
@@ -55,9 +63,12 @@ final class HeldReply {
     return !sent;
   }
 
-  /** Returns whether the call gets the outcome of another execution instead of this reply. */
-  boolean isSuperseded() {
-    return superseded;
+  /**
+   * Returns whether the call may fail, because the stored outcome is a failure or that of another
+   * execution.
+   */
+  boolean permitsFailure() {
+    return permitsFailure;
   }
 
   /**
@@ -77,7 +88,7 @@ final class HeldReply {
                     request.operation().counters().recordUnstoredReply();
                     service.warn("store a reply to a deduplicated call", failure);
                   } else if (other.isPresent()) {
-                    superseded = true;
+                    permitsFailure = true;
                     onStored.accept(other.get());
                     request.answerFrom(other.get());
                     return;
@@ -129,8 +140,13 @@ final class HeldReply {
   }
 
   private void send() {
-    Object copy = entry == null ? null : request.operation().reply(entry);
-    request.call().complete(copy == null ? message : copy);
+    if (message instanceof Refusal refusal) {
+      permitsFailure = true;
+      request.call().fail(refusal, Limiter.Outcome.IGNORED);
+    } else {
+      Object copy = entry == null ? null : request.operation().reply(entry);
+      request.call().complete(copy == null ? message : copy);
+    }
     Object second;
     synchronized (this) {
       sent = true;

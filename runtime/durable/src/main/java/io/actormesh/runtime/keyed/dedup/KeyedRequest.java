@@ -24,6 +24,8 @@ record KeyedRequest(
     KeyEntry entry,
     Duration retention) {
 
+  private static final int MAX_FAILURE_BYTES = 1024;
+
   /** Returns the ID of another key of the same operation and entity. */
   KeyId idOf(String scope, String otherKey) {
     return operation.id(entry.id().persistenceId(), scope, otherKey);
@@ -68,6 +70,12 @@ record KeyedRequest(
     return true;
   }
 
+  /** Returns the entry of this call if it fails although its events commit. */
+  KeyEntry failedEntry(Refusal refusal) {
+    return entry.with(
+        Status.FAILED, ByteString.fromString(refusal.detail()).take(MAX_FAILURE_BYTES));
+  }
+
   /** Completes the call with the outcome of the first call. */
   void answerFrom(KeyEntry first) {
     if (rejectIfDifferent(first)) {
@@ -77,6 +85,12 @@ record KeyedRequest(
     if (reply != null) {
       operation.counters().record(Result.REPLAYED);
       call.replay(reply);
+    } else if (first.status() == Status.FAILED) {
+      fail(
+          Result.REPLAYED,
+          RefusalReason.FAILED,
+          "an earlier delivery of this call persisted its events and then failed; it was not run again. The failure was: "
+              + (first.reply().isEmpty() ? "(erased)" : first.reply().utf8String()));
     } else if (first.isErased()) {
       fail(
           Result.REPLY_LOST,
