@@ -116,6 +116,11 @@ final class IdempotencySql {
   static final String RELEASE_POSSIBLY_APPLIED =
       "DELETE FROM " + TABLE + " WHERE persistence_id = ? AND status = 0 AND format = " + FORMAT;
 
+  static final String REPLACE =
+      "UPDATE "
+          + TABLE
+          + " SET owner = ?, reply = ? WHERE persistence_id = ? AND key_hash = ? AND owner = ?";
+
   static final String DELETE = "DELETE FROM " + TABLE + BY_ID + " AND owner = ?";
 
   private static final String SELECT =

@@ -141,6 +141,18 @@ final class JdbcIdempotencyStore implements IdempotencyStore {
   }
 
   @Override
+  public CompletionStage<Boolean> replace(long owner, KeyEntry next) {
+    return run(
+            IdempotencySql.REPLACE,
+            next.owner(),
+            KeyRows.reply(next),
+            next.id().persistenceId(),
+            next.id().digest().toArray(),
+            owner)
+        .thenApply(rows -> rows > 0);
+  }
+
+  @Override
   public CompletionStage<?> renew(KeyId id, Duration retention) {
     return run(
         sql.renew(),

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -28,6 +29,7 @@ final class ClockSteps {
   private final ApplicationClock clock;
   private final Supplier<List<ScheduledTask>> poll;
   private final ConditionWait waiter;
+  private final BooleanSupplier outage;
 
   /** The lowest failure count of each task, which excludes the failures before this advance. */
   private final Map<String, Integer> lowestFailures = new HashMap<>();
@@ -38,8 +40,14 @@ final class ClockSteps {
    * Creates an advance without starting it.
    *
    * @param poll returns the pending tasks, and starts the due ones
+   * @param outage returns whether handlers are meant to keep failing
    */
-  ClockSteps(ApplicationClock clock, Supplier<List<ScheduledTask>> poll, ConditionWait waiter) {
+  ClockSteps(
+      ApplicationClock clock,
+      Supplier<List<ScheduledTask>> poll,
+      ConditionWait waiter,
+      BooleanSupplier outage) {
+    this.outage = outage;
     this.clock = clock;
     this.poll = poll;
     this.waiter = waiter;
@@ -60,7 +68,7 @@ final class ClockSteps {
       Optional<ScheduledTask> next =
           tasks.stream()
               .filter(task -> !task.due().isAfter(target) || task.delay().compareTo(remaining) <= 0)
-              .min(Comparator.comparing(ScheduledTask::delay));
+              .min(Comparator.comparing(task -> delay(task, duration, remaining)));
       if (next.isEmpty()) {
         clock.advance(remaining);
         return;
@@ -68,9 +76,24 @@ final class ClockSteps {
       if (steps == MAX_STEPS) {
         throw tooManySteps(duration, remaining, next.get());
       }
-      clock.advance(next.get().delay());
+      clock.advance(delay(next.get(), duration, remaining));
       awaitIdle();
     }
+  }
+
+  /**
+   * Returns the time until a task runs. An outage spaces out the retries, which would otherwise
+   * take one step each.
+   */
+  private Duration delay(ScheduledTask task, Duration duration, Duration remaining) {
+    if (task.failures() == 0 || !outage.getAsBoolean()) {
+      return task.delay();
+    }
+    Duration spacing =
+        Duration.ofMillis(
+            Math.min(
+                remaining.toMillis(), Math.max(1000, duration.minus(remaining).toMillis() / 10)));
+    return spacing.compareTo(task.delay()) > 0 ? spacing : task.delay();
   }
 
   private void awaitIdle() {
@@ -85,11 +108,11 @@ final class ClockSteps {
 
   private void requireProgress(ScheduledTask task) {
     int lowest = lowestFailures.merge(task.name(), task.failures(), Math::min);
-    if (task.failures() - lowest >= MAX_FAILURES) {
+    if (task.failures() - lowest >= MAX_FAILURES && !outage.getAsBoolean()) {
       throw new AssertionError(
           "Failed to advance the clock, because a handler keeps failing: "
               + describe(task)
-              + ". Fix the handler, or advance by a shorter duration if the failure is intended");
+              + ". Fix the handler, or use advanceThroughOutage if the failure is intended");
     }
   }
 

@@ -32,5 +32,12 @@ public enum FaultKind {
    * The passivation of an idle persistent entity before a call, so that the call runs in a new
    * actor that has recovered the stored state.
    */
-  RECOVERY
+  RECOVERY,
+
+  /**
+   * A lasting failure of the calls that handlers make to one operation and entity. Either all
+   * attempts are refused, or all replies are lost. Only {@link MeshCluster#advance} shortens it, so
+   * a plan has to request this kind, as with {@link FaultPlan#withOutages}.
+   */
+  OUTAGE
 }

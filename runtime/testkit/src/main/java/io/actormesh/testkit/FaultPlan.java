@@ -1,6 +1,7 @@
 package io.actormesh.testkit;
 
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -8,8 +9,8 @@ import java.util.TreeSet;
 
 /**
  * The seed, the kinds and the services of the faults that {@link
- * MeshCluster#injectFaults(FaultPlan)} injects. A new plan includes all kinds and all services.
- * Immutable.
+ * MeshCluster#injectFaults(FaultPlan)} injects. A new plan includes all services, and all kinds
+ * except outages. Immutable.
  *
  * <p>A seed repeats the faults, but not the thread schedule. A failure that also depends on a race
  * may therefore need several runs with its seed.
@@ -24,7 +25,10 @@ public final class FaultPlan {
   /** The selected services, or an empty set for all services. */
   private final Set<String> services;
 
-  private FaultPlan(long seed, Set<FaultKind> kinds, Set<String> services) {
+  private final Duration outage;
+
+  private FaultPlan(long seed, Set<FaultKind> kinds, Set<String> services, Duration outage) {
+    this.outage = outage;
     this.seed = seed;
     this.kinds = kinds;
     this.services = services;
@@ -53,12 +57,13 @@ public final class FaultPlan {
 
   /** Returns a plan with the given seed, which the system property does not override. */
   public static FaultPlan seeded(long seed) {
-    return new FaultPlan(seed, EnumSet.allOf(FaultKind.class), Set.of());
+    return new FaultPlan(
+        seed, EnumSet.complementOf(EnumSet.of(FaultKind.OUTAGE)), Set.of(), Duration.ofMinutes(20));
   }
 
   /** Returns a copy that injects only the given kinds of faults. */
   public FaultPlan withKinds(FaultKind first, FaultKind... others) {
-    return new FaultPlan(seed, EnumSet.of(first, others), services);
+    return new FaultPlan(seed, EnumSet.of(first, others), services, outage);
   }
 
   /**
@@ -68,7 +73,25 @@ public final class FaultPlan {
   public FaultPlan withServices(String first, String... others) {
     Set<String> names = new TreeSet<>(List.of(others));
     names.add(first);
-    return new FaultPlan(seed, kinds, names);
+    return new FaultPlan(seed, kinds, names, outage);
+  }
+
+  /**
+   * Returns a copy that also injects {@linkplain FaultKind#OUTAGE outages}.
+   *
+   * @param duration the length of each outage on the application clock. If {@link #withKinds}
+   *     selects outages, the default is 20 minutes
+   */
+  public FaultPlan withOutages(Duration duration) {
+    if (duration.isNegative() || duration.isZero()) {
+      throw new IllegalArgumentException("duration: " + duration + " (expected: > 0)");
+    }
+    return new FaultPlan(
+        seed, EnumSet.of(FaultKind.OUTAGE, kinds.toArray(FaultKind[]::new)), services, duration);
+  }
+
+  Duration outage() {
+    return outage;
   }
 
   long seed() {

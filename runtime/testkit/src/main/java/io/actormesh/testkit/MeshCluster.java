@@ -299,8 +299,8 @@ public final class MeshCluster implements ServiceClients, AutoCloseable {
   }
 
   /**
-   * Starts injecting all {@linkplain FaultKind kinds of faults} into all services, with a random
-   * seed or the seed in the system property {@code mesh-test.seed}.
+   * Starts injecting all {@linkplain FaultKind kinds of faults} except outages into all services,
+   * with a random seed or the seed in the system property {@code mesh-test.seed}.
    *
    * @see #injectFaults(FaultPlan)
    */
@@ -320,7 +320,7 @@ public final class MeshCluster implements ServiceClients, AutoCloseable {
    */
   @CanIgnoreReturnValue
   public SeededFaults injectFaults(FaultPlan plan) {
-    return faults().start(plan, nodes());
+    return faults().start(plan, nodes(), clock);
   }
 
   MeshFaults faults() {
@@ -398,7 +398,16 @@ public final class MeshCluster implements ServiceClients, AutoCloseable {
    *     reminder or consumer, and the clock keeps the time that it has reached
    */
   public void advance(Duration duration) {
-    time.advance(duration);
+    time.advance(duration, () -> faults().latest().filter(SeededFaults::hasHadOutage).isPresent());
+  }
+
+  /**
+   * Advances the clock like {@link #advance} while handlers are meant to keep failing. To bound the
+   * number of steps, a redelivery may be late by one second, or by a tenth of the time advanced so
+   * far.
+   */
+  public void advanceThroughOutage(Duration duration) {
+    time.advance(duration, () -> true);
   }
 
   /** Kills all nodes concurrently, without draining them, and waits until they have terminated. */

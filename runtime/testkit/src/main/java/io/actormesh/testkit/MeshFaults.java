@@ -2,6 +2,7 @@ package io.actormesh.testkit;
 
 import io.actormesh.runtime.fault.FaultSource;
 import io.actormesh.runtime.node.MeshNode;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -14,7 +15,7 @@ final class MeshFaults implements FaultSource {
   private volatile @Nullable SeededFaults latest;
 
   /** Starts an injection, and ends the previous one. */
-  synchronized SeededFaults start(FaultPlan plan, List<MeshNode> nodes) {
+  synchronized SeededFaults start(FaultPlan plan, List<MeshNode> nodes, InstantSource clock) {
     Set<String> hosted = new TreeSet<>();
     nodes.forEach(node -> hosted.addAll(node.services().names()));
     for (String service : plan.services()) {
@@ -24,7 +25,7 @@ final class MeshFaults implements FaultSource {
       }
     }
     latest().ifPresent(SeededFaults::close);
-    SeededFaults started = new SeededFaults(plan);
+    SeededFaults started = new SeededFaults(plan, clock);
     latest = started;
     return started;
   }
@@ -43,6 +44,11 @@ final class MeshFaults implements FaultSource {
   public Optional<Fault> next(Point point, String service, String operation, String key) {
     SeededFaults faults = latest;
     return faults == null ? Optional.empty() : faults.next(kindAt(point), service, operation, key);
+  }
+
+  @Override
+  public Optional<Point> outage(String service, String operation, String key, boolean first) {
+    return latest().flatMap(faults -> faults.outage(service, operation, key, first));
   }
 
   private static FaultKind kindAt(Point point) {

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** The implementation of {@link MeshCluster#advance}. All methods block. Thread-safe. */
@@ -26,8 +27,8 @@ final class MeshTime {
     this.waiter = new ConditionWait(timeout, POLL_INTERVAL);
   }
 
-  synchronized void advance(Duration duration) {
-    new ClockSteps(clock, this::pollTasks, waiter).advance(duration);
+  synchronized void advance(Duration duration, BooleanSupplier outage) {
+    new ClockSteps(clock, this::pollTasks, waiter, outage).advance(duration);
     for (MeshNode node : nodes.get()) {
       node.schedule().expireTopics(topic -> passivateAll(node.entities(topic)));
     }

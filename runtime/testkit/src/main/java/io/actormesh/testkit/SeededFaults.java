@@ -2,6 +2,10 @@ package io.actormesh.testkit;
 
 import io.actormesh.router.KeyHash;
 import io.actormesh.runtime.fault.FaultSource.Fault;
+import io.actormesh.runtime.fault.FaultSource.Point;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,8 +23,12 @@ public final class SeededFaults implements AutoCloseable {
   private final FaultPlan plan;
   private final Map<Site, Long> occurrences = new HashMap<>();
   private final List<String> listed = new ArrayList<>();
+  private final Map<Site, Outage> outages = new HashMap<>();
+  private final InstantSource clock;
   private long applied;
   private boolean closed;
+
+  private record Outage(Point point, Instant start) {}
 
   /** The place of a fault. Each site counts its own occurrences, independently of other threads. */
   private record Site(FaultKind kind, String service, String operation, String key) {
@@ -43,7 +51,8 @@ public final class SeededFaults implements AutoCloseable {
     }
   }
 
-  SeededFaults(FaultPlan plan) {
+  SeededFaults(FaultPlan plan, InstantSource clock) {
+    this.clock = clock;
     this.plan = plan;
   }
 
@@ -70,6 +79,7 @@ public final class SeededFaults implements AutoCloseable {
   public synchronized void close() {
     closed = true;
     occurrences.clear();
+    outages.clear();
   }
 
   synchronized String summary() {
@@ -98,6 +108,29 @@ public final class SeededFaults implements AutoCloseable {
     return site.hasFault(seed(), occurrence)
         ? Optional.of(() -> tryRecord(site, occurrence))
         : Optional.empty();
+  }
+
+  /**
+   * Implements {@link io.actormesh.runtime.fault.FaultSource#outage}. Each site has at most one
+   * outage.
+   */
+  synchronized Optional<Point> outage(String service, String operation, String key, boolean first) {
+    Site site = new Site(FaultKind.OUTAGE, service, operation, key);
+    if (first
+        && !outages.containsKey(site)
+        && next(FaultKind.OUTAGE, service, operation, key).map(Fault::tryApply).orElse(false)) {
+      boolean refuses = KeyHash.mix(seed() + KeyHash.of(site.describe(0))) < 0;
+      outages.put(site, new Outage(refuses ? Point.ATTEMPT : Point.REPLY, clock.instant()));
+    }
+    return Optional.ofNullable(outages.get(site))
+        .filter(
+            outage ->
+                Duration.between(outage.start(), clock.instant()).compareTo(plan.outage()) < 0)
+        .map(Outage::point);
+  }
+
+  synchronized boolean hasHadOutage() {
+    return !outages.isEmpty();
   }
 
   private synchronized boolean tryRecord(Site site, long occurrence) {

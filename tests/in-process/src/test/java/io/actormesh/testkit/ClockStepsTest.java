@@ -45,7 +45,7 @@ class ClockStepsTest {
   }
 
   private void advance(Duration duration, Supplier<List<ScheduledTask>> tasks) {
-    new ClockSteps(clock, tasks, new ConditionWait(Duration.ZERO)).advance(duration);
+    new ClockSteps(clock, tasks, new ConditionWait(Duration.ZERO), () -> false).advance(duration);
   }
 
   @Test

@@ -11,12 +11,15 @@ import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.link.CallValues;
 import io.actormesh.runtime.policy.PublishedPolicy;
 import io.actormesh.runtime.policy.ServicePolicy;
+import io.actormesh.runtime.replay.DeliveryAttempt;
 import io.actormesh.runtime.replay.DeliveryScope;
 import io.actormesh.runtime.replay.MessageFingerprint;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -37,12 +40,16 @@ final class CallFactory<C> {
   private final ClientEnvironment environment;
   private final CallSettingsResolver resolver;
   final CallValidation<C> validation;
+  final StoredSteps steps;
+  private final Map<Operation<C>, StepReplies> stepReplies = new ConcurrentHashMap<>();
 
   CallFactory(
       ServiceContract<C> contract,
       Map<Operation<C>, OperationTarget<C>> targets,
       PublishedPolicy policy,
-      ClientEnvironment environment) {
+      ClientEnvironment environment,
+      StoredSteps steps) {
+    this.steps = steps;
     this.contract = contract;
     this.targets = targets;
     this.validation = new CallValidation<>(contract, environment.encoding().validator());
@@ -142,10 +149,21 @@ final class CallFactory<C> {
     Operation<C> operation = call.target.operation();
     DeliveryScope scope =
         source.binding().isNone() ? null : DeliveryScope.forCallFrom(call.parentContext);
+    if (explicitKey != null && operation.forwardsIdempotencyKey()) {
+      scope =
+          DeliveryScope.of(
+              DeliveryAttempt.ofRequest(environment.node().random().nextLong()),
+              Objects.toString(call.identity, ""),
+              explicitKey,
+              HexFormat.of()
+                  .formatHex(fingerprint(operation).of(call.message, explicitKey).toArray()));
+      explicitKey = null;
+    } else if (explicitKey != null && scope != null && scope.attempt().isRequest()) {
+      // Within a delivery, all users would share this key.
+      scope = null;
+    }
     if (scope != null && !operation.streamsArgument()) {
-      MessageFingerprint type =
-          fingerprints.computeIfAbsent(
-              operation, any -> new MessageFingerprint(operation.message()));
+      MessageFingerprint type = fingerprint(operation);
       try {
         call.delivery =
             DeliveryCall.join(
@@ -171,5 +189,22 @@ final class CallFactory<C> {
               + " calls, use onBehalfOf(replyTo) where the context is lost.",
           call.target.path());
     }
+  }
+
+  private MessageFingerprint fingerprint(Operation<C> operation) {
+    return fingerprints.computeIfAbsent(
+        operation, any -> new MessageFingerprint(operation.message()));
+  }
+
+  /** Starts a step whose outcome this node stores. */
+  void startStep(Call<C> call, DeliveryStep step, Executor executor) {
+    Operation<C> operation = call.target.operation();
+    steps.start(
+        call,
+        step,
+        OperationReplies.canStore(operation)
+            ? stepReplies.computeIfAbsent(operation, OperationReplies::new)
+            : null,
+        executor);
   }
 }

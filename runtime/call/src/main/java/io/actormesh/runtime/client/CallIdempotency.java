@@ -66,7 +66,7 @@ public final class CallIdempotency {
         FailureCode.BAD_REQUEST,
         Started.NO,
         "The call has an idempotency key, but the operation is not deduplicated (expected: an"
-            + " operation that the contract declares with deduplicated(retention), or a call"
+            + " operation that the contract declares with deduplicated(retention) or, in a stateless service, forwardIdempotencyKey(); or a call"
             + " without a key).",
         null);
     return true;

@@ -17,6 +17,7 @@ import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.policy.PublishedPolicy;
 import io.actormesh.runtime.policy.ServicePolicy;
 import io.actormesh.runtime.policy.ServicePolicy.Throttle;
+import io.actormesh.runtime.replay.StepRow;
 import io.actormesh.runtime.telemetry.CallerLimitsSnapshot;
 import io.actormesh.runtime.telemetry.MetricWriter;
 import io.actormesh.runtime.telemetry.QuotaSnapshot;
@@ -30,6 +31,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
@@ -48,6 +50,7 @@ public final class Clients implements AutoCloseable {
   private final Map<String, MirrorStats> mirrored;
   private final RecentFailures failures;
   final CallbackLanes lanes;
+  final StoredSteps steps;
   private final TellBuffer tells;
   private final ClientRefs refs;
   private final ConcurrentMap<ServiceContract<?>, RoutedClient<?>> clients =
@@ -65,6 +68,7 @@ public final class Clients implements AutoCloseable {
     this.mirrored = mirrored;
     this.failures = failures;
     this.path = path;
+    this.steps = new StoredSteps(environment.node());
     this.lanes = new CallbackLanes(environment);
     this.tells =
         new TellBuffer(
@@ -112,6 +116,11 @@ public final class Clients implements AutoCloseable {
     return client.with(client.defaults().withIdentity(identity));
   }
 
+  /** Sets the function that returns the row for a persistence ID and the ID of a step. */
+  public void storeStepsIn(BiFunction<String, String, StepRow> rows) {
+    steps.rows = rows;
+  }
+
   /** Registers the sender of an external service. Must be called at most once per service. */
   public void addExternal(DestinationCalls<?, ?> calls) {
     externals.put(calls.service(), calls);
@@ -146,7 +155,7 @@ public final class Clients implements AutoCloseable {
     for (Operation<C> operation : contract.operations()) {
       targets.put(operation, newTarget(contract, operation, initial));
     }
-    CallFactory<C> factory = new CallFactory<>(contract, targets, policy, environment);
+    CallFactory<C> factory = new CallFactory<>(contract, targets, policy, environment, steps);
     return new RoutedClient<>(factory, path, lanes, refs, CallDefaults.DEFAULT, false);
   }
 

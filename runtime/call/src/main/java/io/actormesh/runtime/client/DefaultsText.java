@@ -66,7 +66,7 @@ final class DefaultsText {
           switch (name) {
             case "key" -> defaults.withValues(defaults.values().withEntityKey(value));
             case "idempotency-key" -> defaults.withIdempotencyKey(value);
-            case "step" -> defaults.withStep(new DeliveryStep(value, null, null));
+            case "step" -> defaults.withStep(new DeliveryStep(value, null, null, null));
             case "deadline" -> defaults.withDeadline(duration(value));
             case "detached" -> defaults.detachedFor(duration(value));
             case "priority" -> defaults.withPriority(Priority.valueOf(value));

@@ -8,6 +8,7 @@ import io.actormesh.runtime.replay.CallContent;
 import io.actormesh.runtime.replay.DeliveryScope;
 import io.actormesh.runtime.replay.MessageFingerprint;
 import io.actormesh.runtime.replay.ScopedCall;
+import java.util.List;
 import java.util.Objects;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -15,10 +16,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The membership of a call in the delivery of an event.
  *
+ * @param entity the entity key under which the step has been looked up, or null if its ID has no
+ *     key
  * @hidden
  */
 @ApiStatus.Internal
-public record DeliveryCall(DeliveryScope scope, ScopedCall scoped) {
+public record DeliveryCall(DeliveryScope scope, ScopedCall scoped, @Nullable String entity) {
 
   /** Adds a call to a scope. */
   static DeliveryCall join(
@@ -48,11 +51,29 @@ public record DeliveryCall(DeliveryScope scope, ScopedCall scoped) {
                         ? call.entityKey()
                         : call.argument(field)));
     scope.add(scoped);
-    return new DeliveryCall(scope, scoped);
+    return new DeliveryCall(scope, scoped, null);
+  }
+
+  /** Adds a step that calls an external service to a scope. */
+  static DeliveryCall joinExternal(DeliveryScope scope, Call<?> call, DeliveryStep step) {
+    CallContent content =
+        new CallContent(MessageFingerprint.ofText(String.valueOf(step.content())), 0, List.of());
+    ScopedCall scoped =
+        new ScopedCall(call.target.path(), false, step.name(), null, content, field -> "");
+    scope.add(scoped);
+    return new DeliveryCall(scope, scoped, null);
   }
 
   /** Identifies the call. Returns whether it may be sent, and fails it otherwise. */
   public boolean admit(Call<?> call, Endpoint endpoint) {
+    if (entity != null && entity.isEmpty() && call.resolveEntityKey() != null) {
+      call.fail(
+          FailureCode.NO_ROUTE,
+          Started.NO,
+          "The step could not be looked up, because its keyed service had no endpoints.",
+          null);
+      return false;
+    }
     String partitions = endpoint.info().labels().getOrDefault(HeldPartitions.LABEL, "");
     String problem =
         scope.identify(scoped, partitions.substring(0, Math.max(0, partitions.indexOf(';'))));

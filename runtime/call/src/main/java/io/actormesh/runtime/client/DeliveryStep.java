@@ -10,14 +10,28 @@ import org.jspecify.annotations.Nullable;
  * The identity that a client gives its calls within a delivery.
  *
  * @param name the step name, or null
+ * @param limit the limit of the step, or null
  * @param type the fingerprint of {@code content}, or null to compare the call's own message
  * @param content the value to compare instead of a message with an encoded payload
  * @hidden
  */
 @ApiStatus.Internal
 public record DeliveryStep(
-    @Nullable String name, @Nullable MessageFingerprint type, @Nullable Object content) {
-  static final DeliveryStep UNNAMED = new DeliveryStep(null, null, null);
+    @Nullable String name,
+    @Nullable StepLimit limit,
+    @Nullable MessageFingerprint type,
+    @Nullable Object content) {
+  public static final DeliveryStep UNNAMED = new DeliveryStep(null, null, null, null);
+
+  /** Checks a step name and returns its step. */
+  public static DeliveryStep named(String name, @Nullable StepLimit limit) {
+    return new DeliveryStep(DeliveryScope.requireStep(name), limit, null, null);
+  }
+
+  /** Returns a copy that compares the given value instead of the call's message. */
+  public DeliveryStep comparing(@Nullable MessageFingerprint valueType, Object value) {
+    return new DeliveryStep(name, limit, valueType, value);
+  }
 
   /** Returns a client whose calls have this identity. */
   public <C> ServiceClient<C> applyTo(ServiceClient<C> client) {

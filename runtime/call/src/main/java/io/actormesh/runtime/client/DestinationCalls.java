@@ -11,6 +11,7 @@ import io.actormesh.runtime.link.InlineLane;
 import io.actormesh.runtime.link.OperationKey;
 import io.actormesh.runtime.policy.OperationPolicy;
 import io.actormesh.runtime.policy.ServicePolicy;
+import io.actormesh.runtime.replay.DeliveryScope;
 import io.actormesh.throttle.RemoteAdmissionLevel;
 import io.actormesh.throttle.share.LimitHolder;
 import java.time.Duration;
@@ -45,6 +46,7 @@ public abstract class DestinationCalls<M, R> {
   private final ClientEnvironment environment;
   private final CallPath path;
   private final CallbackLanes lanes;
+  private final StoredSteps steps;
   private final CallSettingsResolver resolver;
   private final ServiceBulkhead bulkhead;
   private final RemoteAdmissionLevel overload = new RemoteAdmissionLevel();
@@ -55,6 +57,7 @@ public abstract class DestinationCalls<M, R> {
     this.environment = clients.environment;
     this.path = clients.path;
     this.lanes = clients.lanes;
+    this.steps = clients.steps;
     this.resolver = new CallSettingsResolver(environment);
     ClientEnvironment.Node node = environment.node();
     Supplier<ServicePolicy.Throttle> throttle = () -> destination.policy().current().throttle();
@@ -96,6 +99,9 @@ public abstract class DestinationCalls<M, R> {
   /** Returns the response to deliver for a completed call, or null to deliver its failure. */
   protected abstract @Nullable R responseOf(M message, Outcome outcome);
 
+  /** Returns the stored form of the responses to a message, or null if they have none. */
+  protected abstract @Nullable StepReplies stepReplies(M message);
+
   /** Releases a response that nobody will read. */
   protected abstract void discard(R response);
 
@@ -110,7 +116,8 @@ public abstract class DestinationCalls<M, R> {
       boolean idempotent,
       CallOptions options,
       @Nullable String owner,
-      RequestBinding binding) {
+      RequestBinding binding,
+      DeliveryStep step) {
     binding.require(owner, service());
     destination.discovery().markUsed();
     ServicePolicy service = policy();
@@ -132,7 +139,13 @@ public abstract class DestinationCalls<M, R> {
       call.priority = rulePriority;
     }
     future.onCancel(() -> RoutedClient.cancel(call));
-    path.start(call);
+    if (step.name() == null) {
+      path.start(call);
+    } else {
+      DeliveryScope scope = binding.isNone() ? null : DeliveryScope.forCallFrom(call.parentContext);
+      call.delivery = scope == null ? null : DeliveryCall.joinExternal(scope, call, step);
+      steps.start(call, step, stepReplies(message), completions.others);
+    }
     return future;
   }
 
@@ -166,7 +179,14 @@ public abstract class DestinationCalls<M, R> {
       call.report(report);
     }
     R response = responseOf(call.message, outcome);
-    if (options.inline()) {
+    DeliveryCall delivery = call.delivery;
+    if (delivery != null) {
+      completions.add(
+          () -> {
+            delivery.scope().onCompleted(delivery.scoped(), outcome.failure(), outcome.failure());
+            DeliveryScope.runCallbacks(delivery.scope(), () -> complete(future, response, outcome));
+          });
+    } else if (options.inline()) {
       WorkScope.NONE.run(() -> complete(future, response, outcome));
     } else {
       completions.add(() -> complete(future, response, outcome));

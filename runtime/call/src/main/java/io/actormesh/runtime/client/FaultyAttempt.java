@@ -40,11 +40,23 @@ public final class FaultyAttempt<C> extends CallAttempt<C> {
   /** Creates an attempt with the next fault of its operation and key, if there is one. */
   public static <C> CallAttempt<C> of(
       FaultSource faults, Call<C> call, Endpoint endpoint, Link link, Ticker ticker) {
-    if (call.target.protocol() != ActorProtocol.INSTANCE || isRetry(call)) {
+    if (call.target.protocol() != ActorProtocol.INSTANCE
+        || (call.delivery == null && isRetry(call))) {
       return new CallAttempt<>(call, endpoint, link, ticker);
     }
     String service = call.target.key().service();
     String key = Objects.toString(call.resolveEntityKey(), "");
+    if (call.delivery != null
+        && !call.delivery.scope().attempt().isRequest()
+        && hasSingleReply(call)) {
+      Optional<Point> outage = faults.outage(service, call.operation(), key, !isRetry(call));
+      if (outage.isPresent()) {
+        return new FaultyAttempt<>(call, endpoint, link, ticker, outage.get(), () -> true);
+      }
+    }
+    if (isRetry(call)) {
+      return new CallAttempt<>(call, endpoint, link, ticker);
+    }
     // Both points are counted, so that excluding one kind does not move the faults of the other.
     Optional<Fault> refusal = faults.next(Point.ATTEMPT, service, call.operation(), key);
     Optional<Fault> loss = faults.next(Point.REPLY, service, call.operation(), key);

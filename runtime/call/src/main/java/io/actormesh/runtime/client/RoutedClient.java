@@ -133,7 +133,12 @@ final class RoutedClient<C> implements ServiceClient<C>, ConfiguredDeadlines {
 
   @Override
   public ServiceClient<C> step(String name) {
-    return with(defaults.withStep(new DeliveryStep(DeliveryScope.requireStep(name), null, null)));
+    return with(defaults.withStep(DeliveryStep.named(name, null)));
+  }
+
+  @Override
+  public ServiceClient<C> step(String name, StepLimit limit) {
+    return with(defaults.withStep(DeliveryStep.named(name, requireNonNull(limit, "limit"))));
   }
 
   @Override
@@ -203,6 +208,10 @@ final class RoutedClient<C> implements ServiceClient<C>, ConfiguredDeadlines {
 
   /** Returns a reference that converts each message; see {@link ClientRefs#create}. */
   <T> ActorRef<T> ref(UnaryOperator<Object> unwrap) {
+    if (defaults.step().limit() != null) {
+      throw new IllegalStateException(
+          "A step with a limit has no actor reference. Use the client's ask or tell.");
+    }
     return refs.create(this, unwrap);
   }
 
@@ -254,8 +263,20 @@ final class RoutedClient<C> implements ServiceClient<C>, ConfiguredDeadlines {
             : message;
     Call<C> call = prepare(operation, checked, options, listener);
     future.onCancel(() -> cancel(call));
-    path.start(call);
+    if (isStoredStep(call)) {
+      callFactory.startStep(call, defaults.step(), completions.others);
+    } else {
+      path.start(call);
+    }
     return future;
+  }
+
+  private boolean isStoredStep(Call<C> call) {
+    DeliveryStep step = defaults.step();
+    return step.limit() != null
+        || (step.name() != null
+            && !call.target.operation().deduplicated()
+            && (call.delivery != null || call.hasStreams()));
   }
 
   /** Captures the current call context, and sends a message when its turn in the buffer comes. */
@@ -266,6 +287,10 @@ final class RoutedClient<C> implements ServiceClient<C>, ConfiguredDeadlines {
         (call, outcome) -> complete(call, future, outcome, completions, true, false);
     C checked = callFactory.validation.withCheckedElements(operation, message);
     Call<C> call = prepare(operation, checked, CallOptions.DEFAULT, listener);
+    if (isStoredStep(call)) {
+      callFactory.steps.warn(
+          contract().name(), "it uses an actor reference. Use the client's ask or tell");
+    }
     new RefMessage<>(call, checked, defaults, listener).submit(buffer);
     return future;
   }
@@ -275,7 +300,8 @@ final class RoutedClient<C> implements ServiceClient<C>, ConfiguredDeadlines {
     defaults.binding().require(defaults.owner(), contract().name());
     Call<C> call = callFactory.call(path, operation, message, defaults, options, listener);
     call.invalid = callFactory.validation.validate(call);
-    if (call.invalid == null) {
+    // An invalid message must also use up the attempts of its step.
+    if (call.invalid == null || defaults.step().limit() != null) {
       callFactory.identify(call, defaults, options);
     }
     return call;

@@ -105,14 +105,28 @@ public interface ServiceClient<C> {
   /**
    * Returns a client whose call is the named step of an event handler or a message handler. A step
    * takes effect once per event, operation and entity, and each redelivery receives its first
-   * outcome, even if the message, the order of the calls or the handler has changed. The operation,
-   * or the operations that its stateless service calls, must be deduplicated.
+   * outcome, even if the message, the order of the calls or the handler has changed. Unless the
+   * operation is deduplicated, the calling node stores the outcome after the call, which is
+   * repeated if it fails or if the node crashes first. The deadline does not limit that database
+   * access.
    *
    * @param name 1 to 255 characters, such as {@code refund}. The name {@code #n} stands for the
    *     n-th unnamed call to the operation and entity
    * @throws IllegalArgumentException if the name is invalid
    */
   default ServiceClient<C> step(String name) {
+    throw new UnsupportedOperationException(getClass().getName() + " does not implement step");
+  }
+
+  /**
+   * Returns a client whose call is a {@linkplain #step(String) step} that is abandoned at a limit.
+   * From then on, every delivery of the event receives {@code MESH-STEP-ABANDONED}. Pass the call
+   * to {@link StepOutcome#of}.
+   *
+   * @param name a name that no other call of the handler to this operation has, even for another
+   *     entity
+   */
+  default ServiceClient<C> step(String name, StepLimit limit) {
     throw new UnsupportedOperationException(getClass().getName() + " does not implement step");
   }
 

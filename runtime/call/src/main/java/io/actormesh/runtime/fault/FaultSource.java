@@ -35,6 +35,15 @@ public interface FaultSource {
    */
   Optional<Fault> next(Point point, String service, String operation, String key);
 
+  /**
+   * Returns the point at which a handler's call fails because of a lasting outage, if there is one.
+   *
+   * @param first whether the attempt is no retry, and may therefore start an outage
+   */
+  default Optional<Point> outage(String service, String operation, String key, boolean first) {
+    return Optional.empty();
+  }
+
   /** Counts an occurrence of a point, and returns whether the caller must apply a fault now. */
   default boolean tryApplyNext(Point point, String service, String operation, String key) {
     return next(point, service, operation, key).map(Fault::tryApply).orElse(false);

@@ -64,6 +64,12 @@ public final class DeclaredErrors {
         : rejected;
   }
 
+  /** Returns the result of {@link #textOf} without the type and the fields. */
+  public static String messageOf(String text) {
+    Matcher head = HEAD.matcher(text);
+    return head.lookingAt() ? text.substring(head.end()) : text;
+  }
+
   /** Restores the error reply of a decoded rejection. */
   public static <T> StatusReply<T> toReply(MeshFailure rejected) {
     Throwable error = rejected.getCause();

@@ -13,6 +13,12 @@ final class DeduplicationRules {
   static void check(Operation<?> operation, ContractFindings findings) {
     Duration retention = operation.idempotencyKeyRetention().orElse(null);
     String where = operation.messageType().getSimpleName();
+    if (operation.forwardsIdempotencyKey() && (retention != null || operation.streamsArgument())) {
+      findings.add(
+          where,
+          "an operation that is deduplicated or has a streamed argument cannot forward its idempotency key",
+          "remove forwardIdempotencyKey()");
+    }
     if (retention == null) {
       if (operation.requiresIdempotencyKey()) {
         findings.add(

@@ -156,6 +156,16 @@ public final class Operation<C> {
     return settings.retention() != null;
   }
 
+  /**
+   * Returns whether nested calls derive their keys from the call's idempotency key.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public boolean forwardsIdempotencyKey() {
+    return settings.keyForwarded();
+  }
+
   /** Returns whether calls without an idempotency key are rejected. */
   public boolean requiresIdempotencyKey() {
     return settings.keyRequired();

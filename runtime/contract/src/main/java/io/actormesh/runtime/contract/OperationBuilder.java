@@ -17,6 +17,7 @@ public final class OperationBuilder {
   private boolean internal;
   private boolean oneWay;
   private boolean keyRequired;
+  private boolean keyForwarded;
   private @Nullable String replyField;
   private @Nullable Duration deadline;
   private @Nullable Priority priority;
@@ -71,6 +72,20 @@ public final class OperationBuilder {
   @CanIgnoreReturnValue
   public OperationBuilder requireIdempotencyKey() {
     keyRequired = true;
+    return this;
+  }
+
+  /**
+   * Passes a call's idempotency key on to the {@linkplain #deduplicated deduplicated} calls and the
+   * steps that a stateless or singleton service makes for it. If the same user repeats the key and
+   * the message, the handler runs again, and those calls receive their first outcomes.
+   *
+   * <p>Declare this only if the handler's other effects are idempotent, and if it never undoes one
+   * of those calls.
+   */
+  @CanIgnoreReturnValue
+  public OperationBuilder forwardIdempotencyKey() {
+    keyForwarded = true;
     return this;
   }
 
@@ -161,6 +176,13 @@ public final class OperationBuilder {
           "use a deadline greater than zero");
     }
     return new OperationSettings(
-        effectiveName, idempotent, internal, deadline, priority, retention, keyRequired);
+        effectiveName,
+        idempotent,
+        internal,
+        deadline,
+        priority,
+        retention,
+        keyRequired,
+        keyForwarded);
   }
 }

@@ -15,4 +15,5 @@ record OperationSettings(
     @Nullable Duration deadline,
     @Nullable Priority priority,
     @Nullable Duration retention,
-    boolean keyRequired) {}
+    boolean keyRequired,
+    boolean keyForwarded) {}

@@ -365,7 +365,13 @@ public enum FailureCode {
       500,
       MAYBE,
       "Internal error in the mesh.",
-      "Report this error as a bug, and include the log lines for the request ID.");
+      "Report this error as a bug, and include the log lines for the request ID."),
+  STEP_ABANDONED(
+      "MESH-STEP-ABANDONED",
+      500,
+      MAYBE,
+      "The step has reached its limit and will not start again.",
+      "Pass the call to StepOutcome.of, and compensate for its outcome.");
 
   private final String code;
   private final int httpStatus;

@@ -102,6 +102,7 @@ public abstract sealed class MeshFailure extends RuntimeException
           UNHANDLED,
           STATE_UNAVAILABLE,
           IDEMPOTENCY_KEY_IN_USE,
+          STEP_ABANDONED,
           REPLY_LOST ->
           new ServiceFailed(detail);
       case ENDPOINT_LOST, CALLER_LOST -> new EndpointLost(detail);

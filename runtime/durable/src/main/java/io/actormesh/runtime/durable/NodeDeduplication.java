@@ -5,8 +5,10 @@ import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.keyed.PersistenceIds;
 import io.actormesh.runtime.keyed.dedup.Deduplication;
+import io.actormesh.runtime.replay.StepRow;
 import io.actormesh.runtime.state.ApplicationClock;
 import io.actormesh.runtime.state.IdempotencyStore;
 import io.actormesh.runtime.state.StateStore;
@@ -27,7 +29,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Checks and prepares the deduplicated operations that a node hosts, and deletes expired keys. It
- * does nothing on a node without such operations. This class is thread-safe.
+ * does nothing on a node without such operations or stored steps. This class is thread-safe.
  */
 public final class NodeDeduplication {
 
@@ -72,7 +74,7 @@ public final class NodeDeduplication {
                     : " require a keyed, event-sourced service"),
             (stores
                     ? "Add that module and remove pekko.persistence.journal.plugin"
-                    : "Host the service with Placement.keyed(...).storing(...)")
+                    : "Host the service with Placement.keyed(...).storing(...), use forwardIdempotencyKey() in a stateless service")
                 + ", or remove deduplicated(...) from the contract"));
   }
 
@@ -117,6 +119,18 @@ public final class NodeDeduplication {
                           }
                           return Optional.of(deduplication);
                         }));
+  }
+
+  /** Returns the row of a step whose outcome this node stores. */
+  public StepRow stepRow(String persistenceId, String step) {
+    CompletionStage<IdempotencyStore> store =
+        environment()
+            .thenApply(Deduplication.Environment::store)
+            .exceptionallyCompose(
+                failure ->
+                    CompletableFuture.failedFuture(
+                        new StepRow.Unsupported(StageFailures.unwrap(failure))));
+    return new StepEntry(store, persistenceId, step, random);
   }
 
   private synchronized CompletionStage<Deduplication.Environment> environment() {

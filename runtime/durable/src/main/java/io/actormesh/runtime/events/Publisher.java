@@ -1,5 +1,6 @@
 package io.actormesh.runtime.events;
 
+import io.actormesh.runtime.client.StepLimit;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.Done;
 
@@ -46,6 +47,14 @@ public interface Publisher<T> {
    * and ordering key; see {@link io.actormesh.runtime.client.ServiceClient#step}.
    */
   default Publisher<T> step(String name) {
+    throw new UnsupportedOperationException(getClass().getName() + " does not implement step");
+  }
+
+  /**
+   * Returns a publisher whose message is a {@linkplain #step(String) step} that is abandoned at a
+   * limit.
+   */
+  default Publisher<T> step(String name, StepLimit limit) {
     throw new UnsupportedOperationException(getClass().getName() + " does not implement step");
   }
 }

@@ -112,6 +112,12 @@ public interface IdempotencyStore {
   /** Sets the status and the reply of an entry, if it still exists with the same owner. */
   CompletionStage<?> update(KeyEntry entry);
 
+  /**
+   * Sets the owner and the reply of an entry. The result is false unless it still had the given
+   * owner.
+   */
+  CompletionStage<Boolean> replace(long owner, KeyEntry next);
+
   /** Restarts the retention time of an entry. */
   CompletionStage<?> renew(KeyId id, Duration retention);
 

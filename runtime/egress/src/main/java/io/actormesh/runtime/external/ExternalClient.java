@@ -1,9 +1,13 @@
 package io.actormesh.runtime.external;
 
+import static java.util.Objects.requireNonNull;
+
 import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.client.CallOptions;
+import io.actormesh.runtime.client.DeliveryStep;
 import io.actormesh.runtime.client.DisabledClients;
 import io.actormesh.runtime.client.RequestBinding;
+import io.actormesh.runtime.client.StepLimit;
 import io.actormesh.runtime.config.ExternalSettings;
 import io.actormesh.runtime.external.call.ExternalCalls;
 import io.actormesh.runtime.external.call.ExternalRequest;
@@ -57,6 +61,7 @@ public final class ExternalClient {
   private final @Nullable String owner;
   private final RequestBinding binding;
   private final boolean disabled;
+  private final DeliveryStep step;
   private final Executor callbacks;
   private final ActorSystem<?> system;
 
@@ -66,7 +71,15 @@ public final class ExternalClient {
       @Nullable String owner,
       Executor callbacks,
       ActorSystem<?> system) {
-    this(settings, calls, owner, RequestBinding.INTERNAL, false, callbacks, system);
+    this(
+        settings,
+        calls,
+        owner,
+        RequestBinding.INTERNAL,
+        false,
+        DeliveryStep.UNNAMED,
+        callbacks,
+        system);
   }
 
   private ExternalClient(
@@ -75,10 +88,12 @@ public final class ExternalClient {
       @Nullable String owner,
       RequestBinding binding,
       boolean disabled,
+      DeliveryStep step,
       Executor callbacks,
       ActorSystem<?> system) {
     this.binding = binding;
     this.disabled = disabled;
+    this.step = step;
     this.system = system;
     this.settings = settings;
     this.calls = calls;
@@ -89,6 +104,30 @@ public final class ExternalClient {
   /** Returns the name under which the service is configured on this node. */
   public String service() {
     return settings.service();
+  }
+
+  /**
+   * Returns a client whose request is the named step of an event handler. A redelivery receives the
+   * stored response. Only a 2xx, 303 or 304 response completes the future normally. A 4xx response
+   * other than 408, 425 and 429 fails it with {@link io.actormesh.runtime.failure.Rejected}, and
+   * after any other response a redelivery sends the request again.
+   *
+   * @see io.actormesh.runtime.client.ServiceClient#step(String)
+   */
+  public ExternalClient step(String name) {
+    return with(DeliveryStep.named(name, null));
+  }
+
+  /**
+   * Returns a client whose request is a {@linkplain #step(String) step} that is abandoned at a
+   * limit.
+   */
+  public ExternalClient step(String name, StepLimit limit) {
+    return with(DeliveryStep.named(name, requireNonNull(limit, "limit")));
+  }
+
+  private ExternalClient with(DeliveryStep named) {
+    return new ExternalClient(settings, calls, owner, binding, disabled, named, callbacks, system);
   }
 
   /**
@@ -128,7 +167,7 @@ public final class ExternalClient {
     if (disabled) {
       return DisabledClients.failedCall();
     }
-    return calls.send(request, options, owner, binding);
+    return calls.send(request, options, owner, binding, step);
   }
 
   /**
@@ -138,7 +177,8 @@ public final class ExternalClient {
    */
   @ApiStatus.Internal
   public ExternalClient withBinding(RequestBinding newBinding) {
-    return new ExternalClient(settings, calls, owner, newBinding, disabled, callbacks, system);
+    return new ExternalClient(
+        settings, calls, owner, newBinding, disabled, step, callbacks, system);
   }
 
   /**
@@ -148,7 +188,7 @@ public final class ExternalClient {
    */
   @ApiStatus.Internal
   public ExternalClient disabled() {
-    return new ExternalClient(settings, calls, owner, binding, true, callbacks, system);
+    return new ExternalClient(settings, calls, owner, binding, true, step, callbacks, system);
   }
 
   /**

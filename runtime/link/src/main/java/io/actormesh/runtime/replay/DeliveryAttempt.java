@@ -20,6 +20,22 @@ public record DeliveryAttempt(
 
   private static final int MAX_COMPARED_CHARS = 100;
 
+  /** The mark of a request. The first attempt to deliver an event has no last error. */
+  private static final String REQUEST = "request";
+
+  /** Returns the attempt of a request whose idempotency key a stateless service forwards. */
+  public static DeliveryAttempt ofRequest(long token) {
+    return new DeliveryAttempt(token, 0, REQUEST, false, false);
+  }
+
+  /**
+   * Returns whether the attempt comes from {@link #ofRequest}, so that a client receives its
+   * failures.
+   */
+  public boolean isRequest() {
+    return failures == 0 && lastError.equals(REQUEST);
+  }
+
   static String causedBy(int call) {
     return " [caused by call " + HexFormat.of().toHexDigits(call) + "]";
   }

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.replay;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.DeliveryContext;
 import io.actormesh.runtime.failure.FailureCode;
@@ -8,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +20,11 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class DeliveryScope implements DeliveryContext {
+  public static final String ALREADY_USED =
+      " was already used for a different message in this delivery. Use a different one for each call.";
+  public static final String AFTER_CONFLICT =
+      "The call was not sent, because an earlier call of this delivery was not recognized.";
+
   private static final Pattern STEP = Pattern.compile("#[1-9][0-9]{0,5}|(?!#)\\P{Cc}{1,255}");
 
   /** The scope of the call whose callbacks this thread is running. */
@@ -30,6 +37,9 @@ public final class DeliveryScope implements DeliveryContext {
   private final Map<String, TargetCalls> targets = new HashMap<>();
   private final List<ScopedCall> failed = new ArrayList<>();
   private final List<CompletionStage<?>> applied = new ArrayList<>();
+  private final Map<String, ScopedCall> steps = new HashMap<>();
+  private volatile @Nullable String source;
+  private volatile boolean alwaysLimited;
   private int calls;
   private @Nullable String id;
   private @Nullable ScopedCall last;
@@ -118,7 +128,51 @@ public final class DeliveryScope implements DeliveryContext {
     return attempt;
   }
 
-  @Nullable DeliveryTag parent() {
+  /**
+   * Stores the steps with the entity that has persisted the event, so that its erasure deletes
+   * them.
+   */
+  @CanIgnoreReturnValue
+  public DeliveryScope from(String persistenceId) {
+    source = persistenceId;
+    return this;
+  }
+
+  /** Returns the persistence ID under which the steps are stored. */
+  public String source() {
+    return Objects.requireNonNullElse(source, "$step|" + id());
+  }
+
+  /**
+   * Returns whether the handler has had step limits since the first delivery. Otherwise, an earlier
+   * version of it may have made a call of which there is no record.
+   */
+  public boolean isAlwaysLimited() {
+    return alwaysLimited || attempt.failures() == 0;
+  }
+
+  public void markAlwaysLimited() {
+    alwaysLimited = true;
+  }
+
+  /**
+   * Reserves the ID of a stored step. Returns false if it belongs to a different call of this
+   * attempt.
+   *
+   * @param comparable whether the content covers the whole request. Otherwise, only a retry may
+   *     reuse the ID
+   */
+  public synchronized boolean tryClaimStep(String stepId, ScopedCall call, boolean comparable) {
+    ScopedCall earlier = steps.get(stepId);
+    if (earlier != null
+        && !(TargetCalls.isSame(call, earlier) && (comparable || earlier.error != null))) {
+      return false;
+    }
+    steps.put(stepId, call);
+    return true;
+  }
+
+  public @Nullable DeliveryTag parent() {
     return parent;
   }
 
@@ -145,12 +199,9 @@ public final class DeliveryScope implements DeliveryContext {
     unidentified.remove(call.operation);
     if (call.reusesName) {
       return (call.explicitKey == null ? "The step '" + call.step + "'" : "The idempotency key")
-          + " was already used for a different message in this delivery. Use a different one for"
-          + " each call.";
+          + ALREADY_USED;
     }
-    return conflict == null
-        ? null
-        : "The call was not sent, because an earlier call of this delivery was not recognized.";
+    return conflict == null ? null : AFTER_CONFLICT;
   }
 
   /**
@@ -201,7 +252,7 @@ public final class DeliveryScope implements DeliveryContext {
   }
 
   /** Returns the failure of a call that could not be matched with an earlier attempt, or null. */
-  synchronized @Nullable MeshFailure conflict() {
+  public synchronized @Nullable MeshFailure conflict() {
     return conflict;
   }
 }

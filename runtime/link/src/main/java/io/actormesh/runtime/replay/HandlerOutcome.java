@@ -110,31 +110,31 @@ public final class HandlerOutcome {
     List<Throwable> causes =
         Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES).toList();
     for (ScopedCall call : scope.failed()) {
-      DeliveryTag tag = call.tag;
-      if (tag != null && causes.contains(call.error) && !isInconclusive(call)) {
-        return scope.hasActedOn(call) ? replayed(tag) : DeliveryAttempt.causedBy(tag.call());
+      Integer id = call.id();
+      if (id != null && causes.contains(call.error) && !isInconclusive(call)) {
+        return scope.hasActedOn(call) ? replayed(id) : DeliveryAttempt.causedBy(id);
       }
     }
     ScopedCall last = scope.last();
-    DeliveryTag tag = last == null ? null : last.tag;
+    Integer id = last == null ? null : last.id();
     if (last == null
-        || tag == null
+        || id == null
         || isInconclusive(last)
         || (last.deduplicated && last.error == null)) {
       return "";
     }
     if (last.error == null) {
-      return DeliveryAttempt.after(tag.call());
+      return DeliveryAttempt.after(id);
     }
     String text =
         last.error instanceof MeshFailure mesh ? mesh.detail().message() : last.error.getMessage();
     return text != null && !text.isBlank() && thrown.toString().contains(text)
-        ? DeliveryAttempt.causedBy(tag.call())
-        : replayed(tag);
+        ? DeliveryAttempt.causedBy(id)
+        : replayed(id);
   }
 
-  private static String replayed(DeliveryTag tag) {
-    return DeliveryAttempt.after(tag.call())
+  private static String replayed(int id) {
+    return DeliveryAttempt.after(id)
         + " A rejection of that call is replayed, because the handler may have acted on it. To run"
         + " the call again, use 'meshctl consumers reevaluate'.";
   }
@@ -144,6 +144,6 @@ public final class HandlerOutcome {
    * failure must not discard a rejection from which an earlier attempt has recovered.
    */
   private static boolean isInconclusive(ScopedCall call) {
-    return call.deduplicated && call.unanswered;
+    return call.recordFailed || (call.deduplicated && call.unanswered);
   }
 }

@@ -15,6 +15,14 @@ public final class ScopedCall {
   volatile @Nullable String key;
   volatile @Nullable DeliveryTag tag;
 
+  /** The value of {@link #id} for a step that has reached no endpoint, or null. */
+  volatile @Nullable Integer storedId;
+
+  /**
+   * Whether the step's record is unavailable, so that its failure says nothing about the target.
+   */
+  volatile boolean recordFailed;
+
   /** Whether an earlier call of this attempt has the same name and a different message. */
   boolean reusesName;
 
@@ -56,5 +64,25 @@ public final class ScopedCall {
   /** Returns the tag, or null until {@link DeliveryScope#identify} has run. */
   public @Nullable DeliveryTag tag() {
     return tag;
+  }
+
+  /**
+   * Returns the hash that identifies this call in the error of a delivery, or null if it has none.
+   */
+  public @Nullable Integer id() {
+    DeliveryTag identified = tag;
+    return storedId != null || identified == null ? storedId : Integer.valueOf(identified.call());
+  }
+
+  public void setStoredId(int id) {
+    storedId = id;
+  }
+
+  public void onRecordFailed() {
+    recordFailed = true;
+  }
+
+  public CallContent content() {
+    return content;
   }
 }

@@ -87,7 +87,7 @@ final class TargetCalls {
   /**
    * Returns whether a call has the message of an earlier one, or retries it with the current time.
    */
-  private static boolean isSame(ScopedCall call, ScopedCall earlier) {
+  static boolean isSame(ScopedCall call, ScopedCall earlier) {
     return call.content.repeats(earlier.content)
         && (earlier.error != null
             || call.content.timestamps().equals(earlier.content.timestamps()));

@@ -106,6 +106,9 @@ final class DurableParts {
                 system.callbacks.executor(),
                 Math.max(1, plan.settings().state().connections() / CONNECTIONS_PER_QUERY_THREAD)));
     var deduplication = new NodeDeduplication(node, system.metrics.idempotency(), system.random);
+    if (plan.state().store().isPresent()) {
+      clients.storeStepsIn(deduplication::stepRow);
+    }
     keyed =
         new KeyedServices(
             node, network.host, network.membership, clients, persistence, deduplication, consumers);

@@ -66,6 +66,7 @@ final class HandlerProcessor<E> implements EventProcessor {
     String service = consumer.settings().service();
     CallContext context =
         DeliveryScope.of(batch.attempt(), service, batch.deliveryId(index))
+            .from(batch.persistenceId())
             .bind(batch.context(), service);
     return HandlerOutcome.of(
         context,

@@ -269,4 +269,10 @@ abstract class AdmittedCall<C> extends QueuedWork implements Claimant {
         ? load
         : load.withLevel(downstreamOverload.level(instance.nowNanos()));
   }
+
+  /** Returns whether the call is made for the handler of an event. */
+  final boolean handlesEvent() {
+    DeliveryTag tag = delivery();
+    return tag != null && !tag.attempt().isRequest();
+  }
 }

@@ -20,6 +20,6 @@ final class FailureReplies {
       String target = call.context().service() + "/" + call.operation();
       call.instance.exceptions().log("A call to " + target + " failed", cause);
     }
-    call.relay(RelayedFailures.ofException(cause, call.delivery() != null));
+    call.relay(RelayedFailures.ofException(cause, call.handlesEvent()));
   }
 }

@@ -375,7 +375,7 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable, Re
 
   /** Handles a message sent to the reply reference. */
   public void reply(Object message) {
-    Refusal relayed = RelayedFailures.toRefusal(message, inbound.values().delivery() != null);
+    Refusal relayed = RelayedFailures.toRefusal(message, handlesEvent());
     if (relayed != null) {
       relay(relayed);
     } else if (guard == null || !guard.onReply(message)) {

@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 import io.actormesh.router.keyed.HeldPartitions;
 import io.actormesh.runtime.client.DeliveryStep;
 import io.actormesh.runtime.client.ServiceClient;
+import io.actormesh.runtime.client.StepLimit;
 import io.actormesh.runtime.codec.CodecException;
 import io.actormesh.runtime.events.Publisher;
 import io.actormesh.runtime.events.Topic;
@@ -27,17 +28,17 @@ public final class TopicPublisher<T> implements Publisher<T> {
   private final Topic<T> topic;
   private final ServiceClient<Command> client;
   private final @Nullable String idempotencyKey;
-  private final @Nullable String step;
+  private final DeliveryStep step;
 
   public TopicPublisher(Topic<T> topic, ServiceClient<Command> client) {
-    this(topic, client, null, null);
+    this(topic, client, null, DeliveryStep.UNNAMED);
   }
 
   private TopicPublisher(
       Topic<T> topic,
       ServiceClient<Command> client,
       @Nullable String idempotencyKey,
-      @Nullable String step) {
+      DeliveryStep step) {
     this.step = step;
     this.idempotencyKey = idempotencyKey;
     this.topic = topic;
@@ -73,7 +74,13 @@ public final class TopicPublisher<T> implements Publisher<T> {
 
   @Override
   public Publisher<T> step(String name) {
-    return new TopicPublisher<>(topic, client, idempotencyKey, DeliveryScope.requireStep(name));
+    return new TopicPublisher<>(topic, client, idempotencyKey, DeliveryStep.named(name, null));
+  }
+
+  @Override
+  public Publisher<T> step(String name, StepLimit limit) {
+    return new TopicPublisher<>(
+        topic, client, idempotencyKey, DeliveryStep.named(name, requireNonNull(limit, "limit")));
   }
 
   private CompletableFuture<Done> send(@Nullable String orderingKey, T message) {
@@ -88,7 +95,7 @@ public final class TopicPublisher<T> implements Publisher<T> {
     }
     String key = orderingKey == null ? unorderedKey(payload) : orderingKey;
     CompletableFuture<Done> call =
-        new DeliveryStep(step, topic.type().fingerprint(), message)
+        step.comparing(topic.type().fingerprint(), message)
             .applyTo(client)
             .askWithStatus(replyTo -> new Publish(key, topic.type().signature(), payload, replyTo));
     CompletableFuture<Done> result = call.newIncompleteFuture();
@@ -99,7 +106,11 @@ public final class TopicPublisher<T> implements Publisher<T> {
               if (failure == null || TopicFailures.isReplyLost(failure)) {
                 result.complete(Done.getInstance());
               } else {
-                result.completeExceptionally(TopicFailures.ofPublish(failure));
+                // StepOutcome must recognize the rejection of a step with a limit.
+                result.completeExceptionally(
+                    step.limit() == null
+                        ? TopicFailures.ofPublish(failure)
+                        : TopicFailures.explain(failure));
               }
             });
     var unusedCancellation =
@@ -119,7 +130,9 @@ public final class TopicPublisher<T> implements Publisher<T> {
   private String unorderedKey(byte[] payload) {
     DeliveryScope scope = DeliveryStep.scopeOf(client);
     // The release that wrote a legacy event may have published its message by the bytes.
-    if (idempotencyKey == null && scope != null && (step != null || !scope.attempt().legacy())) {
+    if (idempotencyKey == null
+        && scope != null
+        && (step.name() != null || !scope.attempt().legacy())) {
       return "#" + scope.id();
     }
     return "#"

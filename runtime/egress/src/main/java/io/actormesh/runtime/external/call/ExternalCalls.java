@@ -2,12 +2,15 @@ package io.actormesh.runtime.external.call;
 
 import io.actormesh.runtime.client.CallOptions;
 import io.actormesh.runtime.client.Clients;
+import io.actormesh.runtime.client.DeliveryStep;
 import io.actormesh.runtime.client.DestinationCalls;
 import io.actormesh.runtime.client.ExternalDestination;
 import io.actormesh.runtime.client.MeshFuture;
 import io.actormesh.runtime.client.Outcome;
 import io.actormesh.runtime.client.RequestBinding;
+import io.actormesh.runtime.client.StepReplies;
 import io.actormesh.runtime.client.TargetProtocol;
+import io.actormesh.runtime.external.http.UpstreamRequest;
 import io.actormesh.runtime.external.http.UpstreamResponse;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +28,7 @@ public final class ExternalCalls extends DestinationCalls<ExternalExchange, Upst
    * <p>A streamed request body is not canceled if the call fails before the body is subscribed to.
    */
   public MeshFuture<UpstreamResponse> send(ExternalRequest request, CallOptions options) {
-    return send(request, options, null, RequestBinding.INTERNAL);
+    return send(request, options, null, RequestBinding.INTERNAL, DeliveryStep.UNNAMED);
   }
 
   /**
@@ -37,14 +40,23 @@ public final class ExternalCalls extends DestinationCalls<ExternalExchange, Upst
       ExternalRequest request,
       CallOptions options,
       @Nullable String owner,
-      RequestBinding binding) {
+      RequestBinding binding,
+      DeliveryStep step) {
     return start(
         new ExternalExchange(request, false),
         request.operation(),
         request.http().idempotent(),
         options,
         owner,
-        binding);
+        binding,
+        step.name() == null ? step : step.comparing(null, request.http().target()));
+  }
+
+  @Override
+  protected @Nullable StepReplies stepReplies(ExternalExchange message) {
+    return message.request().http().aggregateLimit() == UpstreamRequest.STREAM_RESPONSE
+        ? null
+        : new StoredResponses(message);
   }
 
   @Override

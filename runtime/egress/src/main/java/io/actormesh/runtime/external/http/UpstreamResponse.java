@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param body the complete body; empty if {@code stream} is set
  * @param trailers the trailers of a complete body; empty if {@code stream} is set
  * @param stream the whole body as a stream, or null if the body is complete
- * @param server the server that has responded
+ * @param server the server that has responded, or null for the stored response of a step
  */
 public record UpstreamResponse(
     int status,
@@ -20,4 +20,4 @@ public record UpstreamResponse(
     ByteString body,
     HttpHeaders trailers,
     @Nullable ResponseStream stream,
-    UpstreamSettings server) {}
+    @Nullable UpstreamSettings server) {}

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.ingress.proxy;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import io.actormesh.runtime.external.http.UpstreamRequest;
@@ -30,7 +31,7 @@ final class PublicUrls {
     for (AsciiString name : HEADERS) {
       String value = response.headers().get(name);
       if (value != null) {
-        response.headers().set(name, map(value, request, response.server()));
+        response.headers().set(name, map(value, request, requireNonNull(response.server())));
       }
     }
   }

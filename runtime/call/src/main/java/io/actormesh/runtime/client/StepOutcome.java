@@ -1,0 +1,48 @@
+package io.actormesh.runtime.client;
+
+import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.failure.MeshFailure;
+import io.actormesh.runtime.failure.Rejected;
+import io.actormesh.runtime.failure.StageFailures;
+import io.actormesh.runtime.failure.Started;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.pattern.StatusReply;
+import org.jspecify.annotations.Nullable;
+
+/** The final result of a step with a {@link StepLimit}, on which a saga can act. */
+public enum StepOutcome {
+  /** The step has taken effect. The future of its call contains the reply. */
+  SUCCEEDED,
+
+  /** The target has replied with an error. */
+  REJECTED,
+
+  /** The step was abandoned, and none of its calls has started or will start. */
+  NOT_STARTED,
+
+  /** The step was abandoned, but one of its calls may have taken effect, or may still do so. */
+  UNKNOWN;
+
+  /**
+   * Returns the outcome of a step's call. The stage fails while the step has attempts left. Let
+   * that failure end the handler, so that the event is delivered again.
+   */
+  public static CompletionStage<StepOutcome> of(CompletionStage<?> call) {
+    return call.handle(StepOutcome::classify);
+  }
+
+  private static StepOutcome classify(@Nullable Object reply, @Nullable Throwable thrown) {
+    if (thrown == null) {
+      return reply instanceof StatusReply<?> status && status.isError() ? REJECTED : SUCCEEDED;
+    }
+    Throwable cause = StageFailures.unwrap(thrown);
+    if (cause instanceof Rejected) {
+      return REJECTED;
+    }
+    if (cause instanceof MeshFailure failure && failure.code() == FailureCode.STEP_ABANDONED) {
+      return failure.started() == Started.NO ? NOT_STARTED : UNKNOWN;
+    }
+    throw new CompletionException(cause);
+  }
+}

@@ -1,0 +1,117 @@
+package io.actormesh.runtime.client;
+
+import static java.util.Objects.requireNonNull;
+
+import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.failure.Started;
+import io.actormesh.runtime.replay.DeliveryScope;
+import io.actormesh.runtime.replay.DerivedIds;
+import io.actormesh.runtime.replay.StepRow;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Starts the named steps whose outcomes the calling node stores, because their targets do not or
+ * because they have a limit. Thread-safe.
+ */
+final class StoredSteps {
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(StoredSteps.class);
+
+  final ClientEnvironment.Node node;
+  private final Set<String> warned = ConcurrentHashMap.newKeySet();
+
+  /**
+   * Returns the row for a persistence ID and a step's ID. It is null if the node has no database.
+   */
+  volatile @Nullable BiFunction<String, String, StepRow> rows;
+
+  StoredSteps(ClientEnvironment.Node node) {
+    this.node = node;
+  }
+
+  /**
+   * Starts the call of a step, or completes it with the stored outcome.
+   *
+   * @param replies the stored form of the replies, or null if they have none
+   * @param executor the executor for the work that follows a database operation
+   */
+  <C> void start(
+      Call<C> call, DeliveryStep step, @Nullable StepReplies replies, Executor executor) {
+    DeliveryCall delivery = call.delivery;
+    var table = rows;
+    if (replies == null) {
+      startUnstored(
+          call, step, "it has a stream or an actor reference. Use a call that has neither");
+    } else if (delivery == null) {
+      startUnstored(
+          call, step, "it is not part of a delivery. Use the clients parameter of a handler");
+    } else if (table == null) {
+      startUnstored(
+          call,
+          step,
+          "this node has no state database. Make the call in an event consumer, or call a deduplicated operation without a limit");
+    } else {
+      String id = claim(call, delivery, step);
+      if (id != null) {
+        StepRow row = table.apply(delivery.scope().source(), delivery.scope().id() + " " + id);
+        new StoredStep<>(this, call, step, replies, row, executor).start();
+      }
+    }
+  }
+
+  /** Returns the ID of a step within its delivery, or fails the call and returns null. */
+  private static @Nullable String claim(Call<?> call, DeliveryCall delivery, DeliveryStep step) {
+    boolean actor = call.target.protocol() == ActorProtocol.INSTANCE;
+    // The key field is unknown while a service has no endpoints, which is when a limit matters.
+    boolean perEntity = actor && step.limit() == null;
+    String entity = Objects.toString(perEntity ? call.resolveEntityKey() : call.entityKey(), "");
+    if (perEntity) {
+      call.delivery = new DeliveryCall(delivery.scope(), delivery.scoped(), entity);
+    }
+    String id = DerivedIds.of(call.target.path(), entity, requireNonNull(step.name())).toString();
+    if (delivery.scope().conflict() != null) {
+      call.fail(FailureCode.IDEMPOTENCY_KEY_REUSED, Started.NO, DeliveryScope.AFTER_CONFLICT, null);
+    } else if (delivery.scope().tryClaimStep(id, delivery.scoped(), actor)) {
+      return id;
+    } else if (perEntity && call.target.route().endpoints().endpoints().isEmpty()) {
+      // The message may be for another entity. DeliveryCall.admit decides once there is an
+      // endpoint.
+      return id + delivery.scoped().content().hashText();
+    } else {
+      call.fail(
+          FailureCode.IDEMPOTENCY_KEY_REUSED,
+          Started.NO,
+          "The step '" + step.name() + "'" + DeliveryScope.ALREADY_USED,
+          null);
+    }
+    return null;
+  }
+
+  /** Runs a step as an ordinary call, unless that would ignore a limit. */
+  void startUnstored(Call<?> call, DeliveryStep step, String reason) {
+    if (step.limit() == null) {
+      warn(call.target.key().service(), reason);
+      call.start();
+    } else {
+      call.fail(
+          FailureCode.BAD_REQUEST,
+          Started.NO,
+          "The step '" + step.name() + "' cannot have a limit, because " + reason,
+          null);
+    }
+  }
+
+  void warn(String service, String reason) {
+    if (warned.add(service + reason)) {
+      LOG.warn(
+          "The outcome of a step that calls {} is not stored, so a redelivery repeats the call: {}.",
+          service,
+          reason);
+    }
+  }
+}
