@@ -3,19 +3,28 @@ package io.actormesh.state;
 import io.actormesh.runtime.config.StateSettings;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.StoreUnavailableException;
+import io.actormesh.runtime.state.view.ColumnType;
 import io.actormesh.runtime.state.view.RowChange;
 import io.actormesh.runtime.state.view.RowContent;
 import io.actormesh.runtime.state.view.RowQuery;
 import io.actormesh.runtime.state.view.ViewRow;
 import io.actormesh.runtime.state.view.ViewStore;
 import io.actormesh.runtime.state.view.ViewTable;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import javax.sql.DataSource;
 import org.apache.pekko.actor.ActorSystem;
@@ -78,7 +87,8 @@ final class JdbcViewStore implements ViewStore {
 
   @Override
   public void create(ViewTable table) {
-    warnings.require(PostgresWarnings.WRITE, ViewSchema.REGISTRY, table.name());
+    ViewSchema.names(table)
+        .forEach(name -> warnings.require(PostgresWarnings.WRITE, ViewSchema.REGISTRY, name));
     var unused =
         run(
             connection -> {
@@ -89,7 +99,8 @@ final class JdbcViewStore implements ViewStore {
 
   @Override
   public Optional<Entry> find(ViewTable table) {
-    warnings.require(PostgresWarnings.READ, ViewSchema.REGISTRY, table.name());
+    ViewSchema.names(table)
+        .forEach(name -> warnings.require(PostgresWarnings.READ, ViewSchema.REGISTRY, name));
     return run(connection -> registry.find(connection, table));
   }
 
@@ -130,8 +141,52 @@ final class JdbcViewStore implements ViewStore {
 
   @Override
   public List<ViewRow> scan(ViewTable table, RowQuery query) {
-    ViewScan scan = new ViewScan(schema, table, query);
+    ViewScan scan = ViewScan.page(schema, table, query);
     return run(connection -> scan.run(connection, "", JdbcViewStore::toRow));
+  }
+
+  @Override
+  public long count(ViewTable table, RowQuery query) {
+    ViewScan scan = ViewScan.count(schema, table, query);
+    return run(connection -> scan.run(connection, "", row -> row.getLong(1))).get(0);
+  }
+
+  /**
+   * Seeks from one value to the next, because SELECT DISTINCT would read every entry of the index.
+   */
+  @Override
+  public Map<Object, ViewRow> distinct(ViewTable table, RowQuery query) {
+    ColumnType type = query.sortColumns().get(0).type();
+    return run(
+        connection -> {
+          Map<Object, ViewRow> found = new LinkedHashMap<>();
+          Object last = null;
+          for (int i = 0; i < query.limit(); i++) {
+            var next =
+                ViewScan.page(schema, table, query.nextValue(last))
+                    .run(connection, "", row -> Map.entry(sortValue(row, type), toRow(row)));
+            if (next.isEmpty()) {
+              break;
+            }
+            last = next.get(0).getKey();
+            found.put(last, next.get(0).getValue());
+          }
+          return found;
+        });
+  }
+
+  private static Object sortValue(ResultSet row, ColumnType type) throws SQLException {
+    String label = ViewScan.SORT + 0;
+    return switch (type) {
+      case TEXT -> new String(row.getBytes(label), StandardCharsets.UTF_8);
+      case NUMERIC -> row.getBigDecimal(label).stripTrailingZeros();
+      case INSTANT ->
+          row.getObject(label, OffsetDateTime.class).withOffsetSameInstant(ZoneOffset.UTC);
+      case DATE -> row.getObject(label, LocalDate.class);
+      case TIME -> row.getObject(label, LocalTime.class);
+      case DATE_TIME -> row.getObject(label, LocalDateTime.class);
+      default -> row.getObject(label);
+    };
   }
 
   private static ViewRow toRow(ResultSet row) throws SQLException {
@@ -158,6 +213,7 @@ final class JdbcViewStore implements ViewStore {
       // The primary key rejects a row that another node has inserted in the meantime.
       var unused = execute(transaction, schema.insert(table), table, inserts);
     }
+    ViewLists.write(transaction, table, sorted);
   }
 
   private static int[] execute(

@@ -35,17 +35,21 @@ final class ViewRegistry {
   void create(Connection connection, ViewTable table) throws SQLException {
     createTable(connection, ViewSchema.REGISTRY, table, schema.registry());
     if (find(connection, table).isPresent()) {
-      if (!Tables.exists(connection, table.name())) {
-        throw new IllegalArgumentException(
-            String.format(
-                Locale.ROOT,
-                "The table %s of %s has been dropped. Increase the version to build the view again",
-                table.name(),
-                table));
+      for (String name : ViewSchema.names(table)) {
+        if (!Tables.exists(connection, name)) {
+          throw new IllegalArgumentException(
+              String.format(
+                  Locale.ROOT,
+                  "The table %s of %s has been dropped. Increase the version to build the view again",
+                  name,
+                  table));
+        }
       }
       return;
     }
-    createTable(connection, table.name(), table, schema.table(table));
+    for (String name : ViewSchema.names(table)) {
+      createTable(connection, name, table, schema.table(table));
+    }
     // Another node may have created the entry and written the first rows in the meantime.
     if (hasRows(connection, table) && find(connection, table).isEmpty()) {
       throw new IllegalArgumentException(
@@ -63,7 +67,7 @@ final class ViewRegistry {
               + " VALUES (?, ?, ?, ?, FALSE)",
           table.consumer(),
           table.name(),
-          ViewSchema.FORMAT,
+          ViewSchema.format(table),
           table.definition());
     } catch (SQLException e) {
       if (!SqlErrors.violatesConstraint(e) || find(connection, table).isEmpty()) {
@@ -139,7 +143,7 @@ final class ViewRegistry {
   }
 
   private static Entry verify(ViewTable table, StoredEntry entry) {
-    if (entry.format() != ViewSchema.FORMAT) {
+    if (entry.format() != ViewSchema.format(table)) {
       throw new IllegalArgumentException(
           String.format(
               Locale.ROOT,
@@ -147,7 +151,7 @@ final class ViewRegistry {
                   + " it, or increase the version of the view",
               table.name(),
               entry.format(),
-              ViewSchema.FORMAT));
+              ViewSchema.format(table)));
     }
     if (!entry.definition().equals(table.definition())) {
       throw new IllegalArgumentException(
@@ -191,7 +195,12 @@ final class ViewRegistry {
               Jdbc.update(transaction, "DELETE FROM actormesh_view WHERE consumer = ?", consumer);
               return retireConsumer.execute(transaction);
             });
-    viewTables.forEach(table -> dropTable(connection, settings, table));
+    for (String table : viewTables) {
+      for (int list = 0; Tables.exists(connection, ViewTable.listTable(table, list)); list++) {
+        dropTable(connection, settings, ViewTable.listTable(table, list));
+      }
+      dropTable(connection, settings, table);
+    }
     return retired;
   }
 

@@ -10,10 +10,12 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The SELECT statement for a page of a view. Every value is a parameter.
+ * The SELECT statement for a page or the count of a view. Every value is a parameter.
  *
  * <p>The rows after a position are not a single range for the query planner, because comparisons
  * with null are unknown. The statement is therefore a union of simple ranges, each of which reads
@@ -30,48 +32,68 @@ final class ViewScan {
    * because the cost penalty of a remaining sort would trigger it.
    */
   private static final String PREFER_INDEX_ORDER =
-      "SELECT set_config('enable_sort', 'off', true), set_config('jit', 'off', true); ";
+      "SELECT set_config('enable_sort', 'off', true), set_config('jit', 'off', true), set_config('statement_timeout', '10s', true); ";
+
+  /** The prefix of the numbered labels of the sort columns. */
+  static final String SORT = "mesh_sort";
 
   private final ViewSchema schema;
-  private final ViewTable table;
   private final RowQuery query;
-  private final List<Column> columns;
-  private final List<@Nullable Object> values;
-  private final List<String> ranges = new ArrayList<>();
-  private final List<Object> parameters = new ArrayList<>();
+  private final ViewFilters filters;
 
-  ViewScan(ViewSchema schema, ViewTable table, RowQuery query) {
+  /** The sort columns and the key. */
+  private final List<Column> columns;
+
+  private final List<@Nullable Object> position = new ArrayList<>();
+  private final List<String> ranges = new ArrayList<>();
+  private String sql = "";
+
+  private ViewScan(ViewSchema schema, ViewTable table, RowQuery query) {
     this.schema = schema;
-    this.table = table;
     this.query = query;
-    this.columns = ViewSchema.withKey(query.index());
-    this.values = new ArrayList<>(query.filters());
-    RowQuery.Position after = query.after();
-    if (after == null) {
-      addRange(values.size(), "", null);
-      return;
-    }
-    values.addAll(after.values());
-    values.add(after.key());
-    for (int i = query.filters().size(); i < columns.size(); i++) {
-      addRangesAfter(i);
-    }
+    this.filters = new ViewFilters(schema, table, query);
+    this.columns = ViewSchema.withKey(query.sortColumns());
   }
 
   /**
-   * Runs the statement, whose first columns are the key, the sequence number and the row.
+   * Returns the statement for a page, whose first columns are the key, a placeholder for the
+   * sequence number, and the row.
+   */
+  static ViewScan page(ViewSchema schema, ViewTable table, RowQuery query) {
+    ViewScan scan = new ViewScan(schema, table, query);
+    scan.addRanges();
+    scan.sql = scan.merge(table);
+    return scan;
+  }
+
+  /** Returns the statement that counts the rows. */
+  static ViewScan count(ViewSchema schema, ViewTable table, RowQuery query) {
+    ViewScan scan = new ViewScan(schema, table, query);
+    ViewFilters filters = scan.filters;
+    scan.sql =
+        "SELECT COUNT("
+            + (scan.repeatsRows() ? "DISTINCT mesh_key" : "*")
+            + ") FROM "
+            + filters.prefixes()
+            + filters.source()
+            + filters.where();
+    return scan;
+  }
+
+  /**
+   * Runs the statement.
    *
    * @param prefix an empty string, or the EXPLAIN keywords
    */
   <T> List<T> run(Connection connection, String prefix, Jdbc.RowReader<T> reader)
       throws SQLException {
     if (!schema.isPostgres()) {
-      return Jdbc.query(connection, prefix + sql(), reader, parameters.toArray());
+      return Jdbc.query(connection, prefix + sql, reader, filters.parameters.toArray());
     }
     try (PreparedStatement statement =
-        connection.prepareStatement(PREFER_INDEX_ORDER + prefix + sql())) {
-      for (int i = 0; i < parameters.size(); i++) {
-        statement.setObject(i + 1, parameters.get(i));
+        connection.prepareStatement(PREFER_INDEX_ORDER + prefix + sql)) {
+      for (int i = 0; i < filters.parameters.size(); i++) {
+        statement.setObject(i + 1, filters.parameters.get(i));
       }
       statement.execute();
       statement.getMoreResults();
@@ -85,71 +107,115 @@ final class ViewScan {
     }
   }
 
-  private String sql() {
-    if (ranges.size() == 1) {
-      return ranges.get(0);
-    }
-    return "SELECT * FROM (("
-        + String.join(") UNION ALL (", ranges)
-        + ")) AS ranges"
-        + orderAndLimit();
+  /** Returns whether a row can be in the ranges of several elements. */
+  private boolean repeatsRows() {
+    return filters.scansList() && filters.hasSeveralPrefixes();
   }
 
   /**
-   * Adds the rows that equal the position before the given column, and follow it in that column.
+   * Returns whether the ranges contain the rows. Otherwise, only the rows of the final page are
+   * read.
    */
-  private void addRangesAfter(int position) {
-    Column column = columns.get(position);
-    String name = schema.sortName(column);
-    Object value = values.get(position);
-    if (value == null) {
-      if (query.descending()) {
-        addRange(position, name + " IS NOT NULL", null);
-      }
+  private boolean readsRows() {
+    return !filters.scansList() && !filters.hasSeveralPrefixes() && query.offset() == 0;
+  }
+
+  private String merge(ViewTable table) {
+    if (ranges.size() == 1 && readsRows()) {
+      return ranges.get(0);
+    }
+    String page =
+        select()
+            + "* FROM (("
+            + String.join(") UNION ALL (", ranges)
+            + ")) AS ranges"
+            + orderByLabels()
+            + " LIMIT "
+            + query.limit()
+            + " OFFSET "
+            + query.offset();
+    return readsRows()
+        ? page
+        : "SELECT mesh_id, 0, (SELECT mesh_row FROM "
+            + ViewSchema.quote(table.name())
+            + " WHERE mesh_key = page.mesh_id), "
+            + SORT
+            + "0 FROM ("
+            + page
+            + ") AS page"
+            + orderByLabels();
+  }
+
+  private String select() {
+    return repeatsRows() ? "SELECT DISTINCT " : "SELECT ";
+  }
+
+  private String orderByLabels() {
+    return " ORDER BY "
+        + schema.orderOf(
+            IntStream.range(0, columns.size()).mapToObj(i -> SORT + i).toList(),
+            query.descending());
+  }
+
+  private void addRanges() {
+    RowQuery.Position after = query.after();
+    if (after == null) {
+      addRange(0, () -> "TRUE");
       return;
     }
-    String operator = query.descending() ? " < " : " > ";
-    addRange(position, name + operator + schema.sortParameter(column), value);
-    if (!query.descending() && !ViewSchema.isKey(column)) {
-      addRange(position, name + " IS NULL", null);
-    }
-  }
-
-  private void addRange(int equalColumns, String bound, @Nullable Object boundValue) {
-    StringJoiner where = new StringJoiner(" AND ").add("mesh_deleted = FALSE");
-    for (int i = 0; i < equalColumns; i++) {
+    position.addAll(after.values());
+    position.add(after.key());
+    for (int i = 0; i < columns.size(); i++) {
+      // These rows equal the position before this column, and follow it in this column.
       Column column = columns.get(i);
-      Object value = values.get(i);
-      if (value == null) {
-        where.add(schema.sortName(column) + " IS NULL");
-      } else {
-        where.add(schema.sortName(column) + " = " + schema.sortParameter(column));
-        parameters.add(value);
+      Object value = position.get(i);
+      if (value != null || query.descending()) {
+        addRange(i, () -> filters.compare(column, query.descending() ? "<" : ">", value));
+      }
+      if (value != null && !query.descending() && !ViewSchema.isKey(column)) {
+        addRange(i, () -> filters.equal(column, null));
       }
     }
-    if (!bound.isEmpty()) {
-      where.add(bound);
-    }
-    if (boundValue != null) {
-      parameters.add(boundValue);
-    }
-    StringJoiner select = new StringJoiner(", ");
-    select.add("mesh_key AS mesh_id, mesh_sequence_number, mesh_row, mesh_deleted");
-    columns.forEach(column -> select.add(schema.sortName(column)));
-    ranges.add(
-        "SELECT "
-            + select
-            + " FROM "
-            + ViewSchema.quote(table.name())
-            + " WHERE "
-            + where
-            + orderAndLimit());
   }
 
-  private String orderAndLimit() {
-    return " ORDER BY "
-        + schema.order(query.index(), query.descending())
-        + " LIMIT "
-        + query.limit();
+  private void addRange(int equalColumns, Supplier<String> bound) {
+    StringJoiner fields =
+        new StringJoiner(", ")
+            .add("mesh_key AS mesh_id" + (readsRows() ? ", 0 AS mesh_number, mesh_row" : ""));
+    for (int i = 0; i < columns.size(); i++) {
+      fields.add(schema.sortName(columns.get(i)) + " AS " + SORT + i);
+    }
+    String prefixes = filters.prefixes();
+    StringJoiner where = filters.where();
+    for (int i = 0; i < equalColumns; i++) {
+      where.add(filters.equal(columns.get(i), position.get(i)));
+    }
+    where.add(bound.get());
+    String limit = " LIMIT " + (query.offset() + query.limit());
+    String range =
+        "SELECT "
+            + fields
+            + " FROM "
+            + filters.source()
+            + where
+            + " ORDER BY "
+            + schema.order(query.index(), query.descending())
+            + limit;
+    if (prefixes.isEmpty()) {
+      ranges.add(range);
+    } else if (schema.isPostgres()) {
+      ranges.add("SELECT part.* FROM " + prefixes + "LATERAL (" + range + ") AS part");
+    } else {
+      // H2 has no lateral joins, so it sorts all entries that have one of the prefixes.
+      ranges.add(
+          select()
+              + fields
+              + " FROM "
+              + prefixes
+              + filters.source()
+              + where
+              + orderByLabels()
+              + limit);
+    }
   }
 }

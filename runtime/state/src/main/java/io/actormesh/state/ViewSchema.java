@@ -6,6 +6,8 @@ import io.actormesh.runtime.state.view.ViewTable.Column;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The SQL that creates and writes the tables of views, on PostgreSQL and H2.
@@ -19,15 +21,23 @@ final class ViewSchema {
   /** The table that lists the versions of all views. */
   static final String REGISTRY = "actormesh_view";
 
-  /** The format of the registry row and of the table of a view. */
-  static final int FORMAT = 1;
-
-  static final Column KEY = new Column("key", "key", ColumnType.TEXT);
+  static final Column KEY = new Column("key", "key", ColumnType.TEXT, false);
 
   private final boolean postgres;
 
   ViewSchema(Database database) {
     this.postgres = database == Database.POSTGRESQL;
+  }
+
+  /** Returns the format of the registry row and of the tables of a view. */
+  static int format(ViewTable table) {
+    return table.lists().isEmpty() ? 1 : 2;
+  }
+
+  /** Returns the names of the table of a view and of the tables of its lists. */
+  static List<String> names(ViewTable table) {
+    return Stream.concat(Stream.of(table.name()), table.lists().stream().map(table::nameOf))
+        .toList();
   }
 
   boolean isPostgres() {
@@ -56,7 +66,35 @@ final class ViewSchema {
     columns.add("mesh_sequence_number BIGINT NOT NULL");
     columns.add("mesh_row " + type(ColumnType.BYTES));
     List<List<Column>> indexes = new ArrayList<>(List.of(List.of()));
-    indexes.addAll(table.indexes());
+    table.indexes().stream()
+        .filter(index -> index.stream().noneMatch(Column::element))
+        .forEach(indexes::add);
+    return script(table.name(), columns, indexes)
+        + table.lists().stream().map(list -> listTable(table, list)).collect(Collectors.joining());
+  }
+
+  /**
+   * Returns the script for a table with one row per element. The foreign key extends each deletion
+   * to it, whichever release deletes.
+   */
+  private String listTable(ViewTable table, Column list) {
+    List<String> columns = new ArrayList<>();
+    columns.add(
+        "mesh_key "
+            + type(ColumnType.TEXT)
+            + " NOT NULL REFERENCES "
+            + quote(table.name())
+            + " ON DELETE CASCADE");
+    table.columnsOf(list).forEach(column -> columns.add(name(column) + " " + type(column.type())));
+    columns.add("mesh_deleted BOOLEAN DEFAULT FALSE NOT NULL");
+    columns.add("PRIMARY KEY (mesh_key, " + name(list) + ")");
+    return script(
+        table.nameOf(list),
+        columns,
+        table.indexes().stream().filter(index -> index.contains(list)).toList());
+  }
+
+  private String script(String table, List<String> columns, List<List<Column>> indexes) {
     indexes.stream()
         .flatMap(index -> withKey(index).stream())
         .filter(this::hasSortColumn)
@@ -70,15 +108,15 @@ final class ViewSchema {
         .distinct()
         .forEach(columns::add);
     StringBuilder script = new StringBuilder("CREATE TABLE IF NOT EXISTS ");
-    script.append(quote(table.name())).append(" (\n  ").append(String.join(",\n  ", columns));
+    script.append(quote(table)).append(" (\n  ").append(String.join(",\n  ", columns));
     script.append("\n);\n");
     for (int i = 0; i < indexes.size(); i++) {
       script.append(
           String.format(
               Locale.ROOT,
               "CREATE INDEX IF NOT EXISTS %s ON %s (%s)%s;\n",
-              quote(table.name() + "_i" + i),
-              quote(table.name()),
+              quote(table + "_i" + i),
+              quote(table),
               order(indexes.get(i), false),
               postgres ? " WHERE NOT mesh_deleted" : ""));
     }
@@ -92,6 +130,10 @@ final class ViewSchema {
   String order(List<Column> index, boolean descending) {
     List<String> names = new ArrayList<>(postgres ? List.of() : List.of("mesh_deleted"));
     withKey(index).forEach(column -> names.add(sortName(column)));
+    return orderOf(names, descending);
+  }
+
+  String orderOf(List<String> names, boolean descending) {
     String direction = descending ? " DESC NULLS FIRST" : postgres ? "" : " NULLS LAST";
     return String.join(direction + ", ", names) + direction;
   }
@@ -105,7 +147,19 @@ final class ViewSchema {
 
   /** Returns the placeholder for a value that is compared with {@link #sortName}. */
   String sortParameter(Column column) {
-    return hasSortColumn(column) ? "STRINGTOUTF8(?)" : "?";
+    return sortValue(column, "?");
+  }
+
+  /** Converts an expression of a column's type to the form of {@link #sortName}. */
+  String sortValue(Column column, String expression) {
+    return hasSortColumn(column) ? "STRINGTOUTF8(" + expression + ")" : expression;
+  }
+
+  /** Returns a placeholder for a position in which the database cannot infer the type. */
+  String typedParameter(Column column) {
+    return "CAST(? AS "
+        + (column.type() == ColumnType.TEXT ? "VARCHAR" : type(column.type()))
+        + ")";
   }
 
   /** Returns the statement whose parameters are the {@link #writtenColumns} and the key. */

@@ -68,7 +68,7 @@ class ViewScanCostTest {
         Jdbc.update(connection, "ANALYZE");
       }
       for (RowQuery query : queries()) {
-        ViewScan scan = new ViewScan(schema, TABLE, query);
+        ViewScan scan = ViewScan.page(schema, TABLE, query);
         String plan =
             String.join("\n", scan.run(connection, "EXPLAIN ANALYZE ", row -> row.getString(1)));
         assertThat(Pattern.compile(countPrefix + "(\\d+)").matcher(plan).results())
@@ -87,12 +87,20 @@ class ViewScanCostTest {
         queries.add(byLabel(descending, new Position(Arrays.asList((Object) label), "k15000")));
       }
       queries.add(
-          new RowQuery(List.of(), List.of(), descending, new Position(List.of(), "k15000"), 11));
+          new RowQuery(
+              List.of(),
+              List.of(List.of()),
+              List.of(),
+              descending,
+              new Position(List.of(), "k15000"),
+              0,
+              11));
     }
     return queries;
   }
 
   private static RowQuery byLabel(boolean descending, @Nullable Position after) {
-    return new RowQuery(TABLE.indexes().get(1), List.of("g"), descending, after, 11);
+    return new RowQuery(
+        TABLE.indexes().get(1), List.of(List.of("g")), List.of(), descending, after, 0, 11);
   }
 }

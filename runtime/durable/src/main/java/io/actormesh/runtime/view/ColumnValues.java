@@ -145,4 +145,11 @@ final class ColumnValues {
         && (time.get(ChronoField.YEAR) == MIN_TIME.getYear()
             || time.get(ChronoField.YEAR) == MAX_TIME.getYear());
   }
+
+  /**
+   * Returns a column value in a form that equals another exactly if a database finds them equal.
+   */
+  static Object canonical(Object value) {
+    return value instanceof BigDecimal number ? number.stripTrailingZeros() : value;
+  }
 }

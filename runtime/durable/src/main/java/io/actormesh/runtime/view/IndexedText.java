@@ -25,6 +25,9 @@ final class IndexedText {
   private static final int HASH_BYTES = 37;
   private static final int MIN_BYTES = 64;
 
+  /** The size of an element of a list, which does not count toward {@link #MAX_BYTES}. */
+  static final int ELEMENT_BYTES = 300;
+
   private IndexedText() {}
 
   /**
@@ -34,7 +37,7 @@ final class IndexedText {
   static @Nullable Object fit(
       ViewTable table, Column column, Function<Column, @Nullable Object> values) {
     Object value = values.apply(column);
-    if (!(value instanceof String text) || ColumnValues.indexBytes(text) <= MIN_BYTES) {
+    if (column.element() || !(value instanceof String text) || !mayShorten(text)) {
       return value;
     }
     List<List<Column>> prefixes =
@@ -47,12 +50,26 @@ final class IndexedText {
     }
     int used =
         prefixes.get(0).stream()
-            .filter(other -> prefixes.stream().allMatch(prefix -> prefix.contains(other)))
+            .filter(
+                other ->
+                    !other.element()
+                        && prefixes.stream().allMatch(prefix -> prefix.contains(other)))
             .map(values)
             .filter(Objects::nonNull)
             .mapToInt(ColumnValues::indexBytes)
             .sum();
-    int limit = Math.max(MIN_BYTES, MAX_BYTES - used);
+    return shorten(text, Math.max(MIN_BYTES, MAX_BYTES - used));
+  }
+
+  static boolean mayShorten(String text) {
+    return ColumnValues.indexBytes(text) > MIN_BYTES;
+  }
+
+  static Object fitElement(Object value) {
+    return value instanceof String text ? shorten(text, ELEMENT_BYTES) : value;
+  }
+
+  private static String shorten(String text, int limit) {
     if (ColumnValues.indexBytes(text) <= limit) {
       return text;
     }

@@ -2,12 +2,18 @@ package io.actormesh.runtime.view;
 
 import static java.util.Objects.requireNonNull;
 
+import io.actormesh.runtime.failure.MeshFailure;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -26,6 +32,7 @@ record LocalViewClient<R>(
     List<AwaitedKey.Request> awaited,
     Selection selection)
     implements ViewClient<R> {
+  private static final int MAX_OFFSET = 100_000;
 
   @Override
   public ViewClient<R> awaiting(String key, Duration timeout) {
@@ -40,17 +47,63 @@ record LocalViewClient<R>(
 
   @Override
   public ViewQuery<R> where(String field, @Nullable Object value) {
-    return new LocalViewClient<>(reads, denial, sources, awaited, selection.where(field, value));
+    return with(selection.where(field, value));
+  }
+
+  @Override
+  public ViewQuery<R> whereIn(String field, Collection<?> values) {
+    return with(selection.where(field, Selection.Operator.IN, values));
+  }
+
+  @Override
+  public ViewQuery<R> whereContains(String field, Object element) {
+    return with(
+        selection.where(field, Selection.Operator.CONTAINS, Collections.singleton(element)));
+  }
+
+  @Override
+  public ViewQuery<R> whereStartsWith(String field, String prefix) {
+    return with(
+        selection.where(field, Selection.Operator.STARTS_WITH, Collections.singleton(prefix)));
+  }
+
+  @Override
+  public ViewQuery<R> whereAtLeast(String field, Object value) {
+    return with(selection.where(field, Selection.Operator.AT_LEAST, Collections.singleton(value)));
+  }
+
+  @Override
+  public ViewQuery<R> whereAbove(String field, Object value) {
+    return with(selection.where(field, Selection.Operator.ABOVE, Collections.singleton(value)));
+  }
+
+  @Override
+  public ViewQuery<R> whereAtMost(String field, Object value) {
+    return with(selection.where(field, Selection.Operator.AT_MOST, Collections.singleton(value)));
+  }
+
+  @Override
+  public ViewQuery<R> whereBelow(String field, Object value) {
+    return with(selection.where(field, Selection.Operator.BELOW, Collections.singleton(value)));
+  }
+
+  @Override
+  public ViewQuery<R> offset(int rows) {
+    return with(selection.withOffset(rows));
+  }
+
+  private ViewQuery<R> with(Selection next) {
+    return new LocalViewClient<>(reads, denial, sources, awaited, next);
   }
 
   @Override
   public ViewQuery<R> orderBy(String field) {
-    return new LocalViewClient<>(reads, denial, sources, awaited, selection.orderBy(field, false));
+    return with(selection.orderBy(field, false));
   }
 
   @Override
   public ViewQuery<R> orderByDescending(String field) {
-    return new LocalViewClient<>(reads, denial, sources, awaited, selection.orderBy(field, true));
+    return with(selection.orderBy(field, true));
   }
 
   @Override
@@ -67,23 +120,66 @@ record LocalViewClient<R>(
   }
 
   @Override
+  public CompletionStage<Map<String, R>> getAll(Collection<String> keys) {
+    List<String> unique = List.copyOf(new LinkedHashSet<>(keys));
+    return unique.size() > MAX_LIMIT
+        ? CompletableFuture.failedFuture(
+            ViewFailures.invalid(
+                "The number of keys is "
+                    + unique.size()
+                    + " (expected: at most "
+                    + MAX_LIMIT
+                    + "). Split the query"))
+        : read(source -> source.getAll(unique));
+  }
+
+  @Override
+  public CompletionStage<Long> count() {
+    return query(1, mapping -> QueryPlan.count(mapping, selection), ViewSource::count);
+  }
+
+  @Override
+  public <T> CompletionStage<List<T>> distinct(String field, Class<T> type, int limit) {
+    return query(
+        limit,
+        mapping -> QueryPlan.distinct(mapping, selection, field, type),
+        (source, plan) -> source.distinct(plan, limit).map(type::cast).toList());
+  }
+
+  @Override
   public CompletionStage<ViewPage<R>> page(int limit, String cursor) {
     requireNonNull(cursor, "cursor (expected: an empty string for the first page)");
+    int offset = selection.offset();
+    if (offset < 0 || offset > MAX_OFFSET) {
+      return CompletableFuture.failedFuture(
+          ViewFailures.invalid("offset: " + offset + " (expected: 0 to " + MAX_OFFSET + ")"));
+    }
+    return query(
+        limit,
+        mapping -> QueryPlan.of(mapping, selection),
+        (source, plan) -> source.page(offset == 0 ? plan : plan.exact(), offset, limit, cursor));
+  }
+
+  private <T> CompletionStage<T> query(
+      int limit,
+      Function<RowMapping<?>, QueryPlan> planner,
+      BiFunction<ViewSource<?, R>, QueryPlan, T> query) {
     if (limit < 1 || limit > MAX_LIMIT) {
       return CompletableFuture.failedFuture(ViewFailures.invalidLimit(limit));
     }
     try {
-      QueryPlan plan = QueryPlan.of(newest().mapping(), selection);
+      QueryPlan plan = planner.apply(newest().mapping());
       return read(
-          source -> source.page(isNewest(source) ? plan : fallbackPlan(source), limit, cursor));
-    } catch (IllegalArgumentException invalid) {
+          source -> query.apply(source, isNewest(source) ? plan : fallbackPlan(source, planner)));
+    } catch (IllegalArgumentException | MeshFailure invalid) {
       return CompletableFuture.failedFuture(invalid);
     }
   }
 
-  private QueryPlan fallbackPlan(ViewSource<?, R> previous) {
+  private QueryPlan fallbackPlan(
+      ViewSource<?, R> previous, Function<RowMapping<?>, QueryPlan> planner) {
     try {
-      return QueryPlan.of(previous.mapping(), selection);
+      return planner.apply(previous.mapping());
     } catch (IllegalArgumentException e) {
       throw ViewFailures.unavailable(
           String.format(

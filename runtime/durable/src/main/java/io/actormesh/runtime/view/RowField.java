@@ -15,11 +15,17 @@ import org.jspecify.annotations.Nullable;
  *
  * @param valueClass the class of the component's values, boxed and without {@code Optional}
  * @param json the encoder of a nested value, or null if the value is a scalar
+ * @param elements the field for the elements of a list or set of scalars, or null
  */
-record RowField(Column column, Class<?> valueClass, @Nullable StoredCodec json) {
+record RowField(
+    Column column, Class<?> valueClass, @Nullable StoredCodec json, @Nullable RowField elements) {
 
   static RowField of(Component component) {
-    Shape shape = component.shape();
+    return of(component, component.shape(), false);
+  }
+
+  private static RowField of(Component component, Shape declared, boolean element) {
+    Shape shape = declared;
     while (shape instanceof Shape.Maybe maybe) {
       shape = maybe.value();
     }
@@ -27,9 +33,14 @@ record RowField(Column column, Class<?> valueClass, @Nullable StoredCodec json) 
     String name =
         component.name().replaceAll("(?<=[a-z0-9])(?=[A-Z])", "_").toLowerCase(Locale.ROOT);
     return new RowField(
-        new Column(component.name(), name, type),
+        new Column(component.name(), name, type, element),
         MethodType.methodType(shape.rawType()).wrap().returnType(),
-        type == ColumnType.JSON ? new StoredCodec(shape) : null);
+        type == ColumnType.JSON ? new StoredCodec(shape) : null,
+        !element
+                && shape instanceof Shape.Items items
+                && ColumnValues.typeOf(items.element()).indexable()
+            ? of(component, items.element(), true)
+            : null);
   }
 
   /** Returns the content of an {@code Optional}, or any other value unchanged. */
@@ -49,7 +60,10 @@ record RowField(Column column, Class<?> valueClass, @Nullable StoredCodec json) 
     }
     Object content = json == null ? value : json.toJson(value);
     try {
-      return ColumnValues.convert(column.type(), content);
+      Object converted = ColumnValues.convert(column.type(), content);
+      return column.element()
+          ? IndexedText.fitElement(ColumnValues.canonical(converted))
+          : converted;
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
           "The field "

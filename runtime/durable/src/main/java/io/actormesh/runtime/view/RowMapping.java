@@ -1,5 +1,7 @@
 package io.actormesh.runtime.view;
 
+import static java.util.Objects.requireNonNull;
+
 import io.actormesh.runtime.codec.RoundTripWarnings;
 import io.actormesh.runtime.codec.StoredCodec;
 import io.actormesh.runtime.contract.CompositeShape;
@@ -7,15 +9,19 @@ import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.contract.Shape;
 import io.actormesh.runtime.contract.Shapes;
 import io.actormesh.runtime.contract.StoredType;
+import io.actormesh.runtime.state.view.ColumnType;
 import io.actormesh.runtime.state.view.RowContent;
 import io.actormesh.runtime.state.view.ViewTable;
 import io.actormesh.runtime.state.view.ViewTable.Column;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 
@@ -82,6 +88,14 @@ record RowMapping<R>(
               MAX_INDEX_FIELDS));
     }
     List<Column> index = names.stream().map(name -> indexableField(name).column()).toList();
+    if (index.stream().filter(Column::element).count() > 1) {
+      throw new IllegalArgumentException(
+          "index of "
+              + table
+              + ": "
+              + names
+              + " (expected: at most one list). Give each list its own index");
+    }
     List<List<Column>> indexes = new ArrayList<>(table.indexes());
     if (!indexes.contains(index)) {
       indexes.add(index);
@@ -110,19 +124,22 @@ record RowMapping<R>(
   }
 
   /**
-   * Returns the field with the given name.
+   * Returns the field with the given name, or that of its elements if it is a list.
    *
    * @throws IllegalArgumentException if there is no such field, or if it cannot be indexed
    */
   RowField indexableField(String name) {
     for (RowField field : fields) {
       if (field.column().field().equals(name)) {
+        if (field.elements() != null) {
+          return field.elements();
+        }
         if (!field.column().type().indexable()) {
           throw new IllegalArgumentException(
               String.format(
                   Locale.ROOT,
                   "The field %s of %s is a nested value or a byte array, which cannot be indexed,"
-                      + " filtered or sorted. Add a scalar field to %s",
+                      + " filtered or sorted. Add a scalar field or a list of scalars to %s",
                   name,
                   table,
                   type.getSimpleName()));
@@ -181,6 +198,19 @@ record RowMapping<R>(
     return RowField.unwrap(shape.value(row, table.columns().indexOf(column)));
   }
 
+  /** Returns the elements of a row's list by their column values, without nulls and duplicates. */
+  Map<Object, Object> elements(R row, Column list) {
+    RowField field = indexableField(list.field());
+    Column whole = new Column(list.field(), list.name(), ColumnType.JSON, false);
+    Map<Object, Object> elements = new LinkedHashMap<>();
+    if (fieldValue(row, whole) instanceof Collection<?> items) {
+      items.stream()
+          .filter(Objects::nonNull)
+          .forEach(item -> elements.putIfAbsent(requireNonNull(field.toColumn(item)), item));
+    }
+    return elements;
+  }
+
   R decode(ByteString bytes) {
     return type.cast(codec.decode(bytes.toArrayUnsafe()));
   }
@@ -190,8 +220,11 @@ record RowMapping<R>(
     int largest = 0;
     String largestField = "";
     for (Column column : index) {
-      Object value = values.get(table.columns().indexOf(column));
-      int bytes = value == null ? 0 : ColumnValues.indexBytes(value);
+      Object value = column.element() ? null : values.get(table.columns().indexOf(column));
+      int bytes =
+          column.element()
+              ? IndexedText.ELEMENT_BYTES
+              : value == null ? 0 : ColumnValues.indexBytes(value);
       total += bytes;
       if (bytes > largest) {
         largest = bytes;

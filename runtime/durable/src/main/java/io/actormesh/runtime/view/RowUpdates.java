@@ -170,6 +170,9 @@ record RowUpdates<R>(View<R> view, ViewState state) {
   private RowChange fold(Delivery delivery, @Nullable ViewRow stored, long position) {
     ByteString encoded = stored == null ? null : stored.encoded();
     Optional<R> row = Optional.ofNullable(encoded).map(view.mapping()::decode);
+    // A fold may modify the lists of the row that it receives.
+    List<ListEntries> before =
+        stored == null && position > 0 ? null : ListEntries.of(view.mapping(), row);
     long applied = Math.max(delivery.from() - 1, position);
     if (stored == null && applied > 0 && view.table().fromSnapshots()) {
       Optional<ViewStore.Snapshot> snapshot =
@@ -188,7 +191,8 @@ record RowUpdates<R>(View<R> view, ViewState state) {
         delivery.key(),
         position,
         Math.max(applied, delivery.batch().last()),
-        row.map(view.mapping()::encode).orElse(null));
+        row.map(view.mapping()::encode).orElse(null),
+        ListEntries.changes(before, ListEntries.of(view.mapping(), row)));
   }
 
   /** Writes the rows whose events are still pending, and returns their keys. */

@@ -101,7 +101,8 @@ public final class View<R> {
 
   /**
    * Returns a copy with an additional index. An index serves the queries that filter on its first
-   * fields, and that are either unordered or ordered by its next field.
+   * fields, and that are either unordered or ordered by its next field. One of the fields may be a
+   * list or a set of scalars.
    *
    * @param fields the names of 1 to 8 components of the row type
    * @throws IllegalArgumentException if a field does not exist, is repeated, or is a nested value

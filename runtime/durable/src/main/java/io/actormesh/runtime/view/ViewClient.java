@@ -1,6 +1,8 @@
 package io.actormesh.runtime.view;
 
 import java.time.Duration;
+import java.util.Collection;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
@@ -14,6 +16,14 @@ public interface ViewClient<R> extends ViewQuery<R> {
 
   /** Returns the row of a key, or empty if the key has no row. */
   CompletionStage<Optional<R>> get(String key);
+
+  /**
+   * Returns the existing rows of at most {@link #MAX_LIMIT} different keys, in the order of the
+   * keys.
+   */
+  default CompletionStage<Map<String, R>> getAll(Collection<String> keys) {
+    throw new UnsupportedOperationException(getClass().getName() + " does not implement getAll");
+  }
 
   /**
    * Returns a client whose reads first wait until the view contains all events that the given key

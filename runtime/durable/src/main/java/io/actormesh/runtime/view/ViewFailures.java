@@ -30,6 +30,21 @@ final class ViewFailures {
         "limit: " + limit + " (expected: 1 to " + ViewQuery.MAX_LIMIT + ")");
   }
 
+  static MeshFailure invalid(String message) {
+    return of(FailureCode.BAD_REQUEST, message);
+  }
+
+  static MeshFailure distantDate(String field) {
+    return invalid(field + ": the date is out of range (expected: a year from 1 to 9999)");
+  }
+
+  static void requireAtMost(int limit, long actual, String subject) {
+    if (actual > limit) {
+      throw invalid(
+          subject + " is " + actual + " (expected: at most " + limit + "). Split the query");
+    }
+  }
+
   static MeshFailure invalidCursor() {
     return of(
         FailureCode.BAD_REQUEST,

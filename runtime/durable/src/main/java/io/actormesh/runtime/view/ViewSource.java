@@ -1,11 +1,19 @@
 package io.actormesh.runtime.view;
 
+import static java.util.Objects.requireNonNull;
+
 import io.actormesh.runtime.state.view.RowQuery.Position;
 import io.actormesh.runtime.state.view.ViewRow;
+import io.actormesh.runtime.state.view.ViewTable.Column;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * A version that can answer the queries of a view: the view itself, or a version that it replaces.
@@ -55,7 +63,47 @@ record ViewSource<P, R>(
         .map(this::converted);
   }
 
-  ViewPage<R> page(QueryPlan plan, int limit, String cursor) {
+  Map<String, R> getAll(List<String> keys) {
+    Map<String, ViewRow> stored = new HashMap<>();
+    state
+        .store()
+        .read(mapping.table(), keys.stream().filter(ColumnValues::isStorable).toList())
+        .forEach(row -> stored.put(row.key(), row));
+    Map<String, R> rows = new LinkedHashMap<>();
+    keys.forEach(
+        key ->
+            Optional.ofNullable(stored.get(key))
+                .flatMap(this::decode)
+                .ifPresent(row -> rows.put(key, converted(row))));
+    return Collections.unmodifiableMap(rows);
+  }
+
+  long count(QueryPlan plan) {
+    return plan.satisfiable() ? state.store().count(mapping.table(), plan.scan(null, 0, 0)) : 0;
+  }
+
+  /**
+   * Returns the values of the first sort column. They come from the rows, because a column can lose
+   * precision.
+   */
+  Stream<Object> distinct(QueryPlan plan, int limit) {
+    if (!plan.satisfiable()) {
+      return Stream.empty();
+    }
+    Column column = plan.sortColumns().get(0);
+    return state.store().distinct(mapping.table(), plan.scan(null, 0, limit)).entrySet().stream()
+        .map(
+            found -> {
+              P row = decode(found.getValue()).orElseThrow();
+              return requireNonNull(
+                  column.element()
+                      ? mapping.elements(row, column).get(found.getKey())
+                      : mapping.fieldValue(row, column));
+            })
+        .distinct();
+  }
+
+  ViewPage<R> page(QueryPlan plan, int offset, int limit, String cursor) {
     String view = mapping.table().view();
     Position after =
         cursor.isEmpty()
@@ -65,7 +113,7 @@ record ViewSource<P, R>(
       return new ViewPage<>(List.of(), Optional.empty());
     }
     // The additional row shows whether another page follows.
-    List<ViewRow> stored = state.store().scan(mapping.table(), plan.scan(after, limit + 1));
+    List<ViewRow> stored = state.store().scan(mapping.table(), plan.scan(after, offset, limit + 1));
     List<P> rows = stored.stream().limit(limit).map(row -> decode(row).orElseThrow()).toList();
     Optional<String> next = Optional.empty();
     if (stored.size() > limit) {

@@ -87,7 +87,7 @@ class ViewDefinitionTest {
     Selection ann = Selection.ALL.where("customer", "ann");
 
     assertThat(plan(ann).sortColumns()).map(Column::field).containsExactly("count", "placedAt");
-    assertThat(plan(Selection.ALL.where("count", 3).where("customer", "ann")).filters())
+    assertThat(plan(Selection.ALL.where("count", 3).where("customer", "ann")).prefixes().get(0))
         .containsExactly("ann", 3L);
     assertThat(plan(Selection.ALL).index()).isEmpty();
     assertRejected(() -> plan(ann.orderBy("placedAt", true)), ".index(\"customer\", \"placedAt\")");

@@ -6,6 +6,7 @@ import io.actormesh.runtime.state.StoreUnavailableException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -69,6 +70,14 @@ public interface ViewStore {
 
   /** Returns the rows that a scan selects, without the rows that a fold has deleted. */
   List<ViewRow> scan(ViewTable table, RowQuery query);
+
+  /** Returns the number of rows that a scan selects, regardless of its position and limit. */
+  long count(ViewTable table, RowQuery query);
+
+  /**
+   * Returns the first values of a scan's first sort column in order, each with a row that has it.
+   */
+  Map<Object, ViewRow> distinct(ViewTable table, RowQuery query);
 
   /**
    * Writes rows in the caller's transaction.

@@ -1,9 +1,11 @@
 package io.actormesh.runtime.state.view;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The layout of the table of one version of a view. The constructors validate every name that
@@ -35,8 +37,10 @@ public record ViewTable(
    *
    * @param field the name of the component
    * @param name the name of the column
+   * @param element whether this is the column for the elements of a list, which only the list's own
+   *     table has
    */
-  public record Column(String field, String name, ColumnType type) {
+  public record Column(String field, String name, ColumnType type, boolean element) {
 
     private static final Pattern NAME = Pattern.compile("(?!mesh_)[a-z][a-z0-9_]{0,49}");
 
@@ -73,6 +77,38 @@ public record ViewTable(
   /** Returns the name of the table, such as {@code actormesh_view_open_orders_v1}. */
   public String name() {
     return "actormesh_view_" + view.replace('-', '_') + "_v" + version;
+  }
+
+  /** Returns the element columns of the indexed lists, each of which has its own table. */
+  public List<Column> lists() {
+    return indexes.stream()
+        .flatMap(List::stream)
+        .filter(Column::element)
+        .distinct()
+        .sorted(Comparator.comparing(Column::field))
+        .toList();
+  }
+
+  /** Returns the name of the table of an indexed list. */
+  public String nameOf(Column list) {
+    return listTable(name(), lists().indexOf(list));
+  }
+
+  /** Returns the name of the table of the list with the given position. */
+  public static String listTable(String table, int position) {
+    return table + "_l" + position;
+  }
+
+  /**
+   * Returns the columns of a list's table: the element, followed by the other columns of its
+   * indexes.
+   */
+  public List<Column> columnsOf(Column list) {
+    return Stream.concat(
+            Stream.of(list),
+            indexes.stream().filter(index -> index.contains(list)).flatMap(List::stream))
+        .distinct()
+        .toList();
   }
 
   /** Returns the name of the consumer that maintains the table, such as {@code view:orders:1}. */
