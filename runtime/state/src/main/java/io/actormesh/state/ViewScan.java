@@ -32,7 +32,7 @@ final class ViewScan {
    * because the cost penalty of a remaining sort would trigger it.
    */
   private static final String PREFER_INDEX_ORDER =
-      "SELECT set_config('enable_sort', 'off', true), set_config('jit', 'off', true), set_config('statement_timeout', '10s', true); ";
+      "SELECT set_config('enable_sort', 'off', true), set_config('jit', 'off', true); ";
 
   /** The prefix of the numbered labels of the sort columns. */
   static final String SORT = "mesh_sort";

@@ -176,6 +176,11 @@ public final class MeshCluster implements ServiceClients, AutoCloseable {
     return firstRunning().clientsAs(requireNonNull(identity, "identity"));
   }
 
+  /** Returns clients like {@link #as(String)} for a user with roles. */
+  public ServiceClients as(String identity, String... roles) {
+    return firstRunning().clientsAs(requireNonNull(identity, "identity"), roles);
+  }
+
   /**
    * Stops all entities and deletes all events, snapshots, durable state, reminders, idempotency
    * keys, pending events, rows of views and messages of topics. Consumers, views and subscriptions

@@ -67,7 +67,7 @@ public final class BeanValidator implements MessageValidator {
   private static Check messageCheck(Operation<?> operation, Provider provider) {
     ViolationPaths paths = new ViolationPaths(operation.message());
     return message ->
-        ViolationPaths.join(
+        ViolationPaths.sorted(
             paths.describe("", provider.violations(validator -> validator.validate(message))));
   }
 }

@@ -3,6 +3,7 @@ package io.actormesh.validation;
 import io.actormesh.runtime.codec.MessageValidator;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.Shape;
+import io.actormesh.runtime.failure.FieldError;
 import jakarta.validation.groups.Default;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -84,8 +85,8 @@ record ElementCheck(
   }
 
   @Override
-  public @Nullable String violations(Object element) {
-    List<String> found = new ArrayList<>();
+  public List<FieldError> errors(Object element) {
+    List<FieldError> found = new ArrayList<>();
     if (constrained) {
       Object stream = SourceExtractor.holding(element);
       found.addAll(
@@ -95,10 +96,10 @@ record ElementCheck(
     if (group != null) {
       cascade(element, depth, name + "[]", found);
     }
-    return ViolationPaths.join(found);
+    return ViolationPaths.sorted(found);
   }
 
-  private void cascade(@Nullable Object value, int remaining, String path, List<String> found) {
+  private void cascade(@Nullable Object value, int remaining, String path, List<FieldError> found) {
     if (value == null || found.size() >= Provider.MAX_VIOLATIONS) {
       return;
     }

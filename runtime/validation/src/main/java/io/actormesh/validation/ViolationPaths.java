@@ -5,17 +5,17 @@ import io.actormesh.runtime.codec.mapping.JsonField;
 import io.actormesh.runtime.codec.mapping.ObjectMapping;
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.Shape;
+import io.actormesh.runtime.failure.FieldError;
 import jakarta.validation.ConstraintViolation;
 import jakarta.validation.ElementKind;
 import jakarta.validation.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Describes violations with the JSON names of their fields. Thread-safe. */
 final class ViolationPaths {
@@ -27,14 +27,14 @@ final class ViolationPaths {
     this.root = root;
   }
 
-  /** Returns the error message for the violations, or null if the list is empty. */
-  static @Nullable String join(List<String> violations) {
+  /** Returns the violations to report, in a stable order. */
+  static List<FieldError> sorted(List<FieldError> violations) {
     return violations.isEmpty()
-        ? null
+        ? violations
         : violations.stream()
             .limit(Provider.MAX_VIOLATIONS)
-            .sorted()
-            .collect(Collectors.joining("; "));
+            .sorted(Comparator.comparing(FieldError::toString))
+            .toList();
   }
 
   static String keyStep(Object key) {
@@ -42,18 +42,19 @@ final class ViolationPaths {
   }
 
   /** Describes the violations in an object of the root shape, whose own path is the prefix. */
-  List<String> describe(String prefix, Set<? extends ConstraintViolation<?>> violations) {
+  List<FieldError> describe(String prefix, Set<? extends ConstraintViolation<?>> violations) {
     return violations.isEmpty()
         ? List.of()
         : violations.stream().map(each -> describe(prefix, Optional.of(root), each)).toList();
   }
 
   /** Describes the violations in the value of a property that has no JSON name. */
-  List<String> describeValue(Set<? extends ConstraintViolation<?>> violations) {
+  List<FieldError> describeValue(Set<? extends ConstraintViolation<?>> violations) {
     return violations.stream().map(each -> describe("", Optional.empty(), each)).toList();
   }
 
-  private String describe(String prefix, Optional<Shape> start, ConstraintViolation<?> violation) {
+  private FieldError describe(
+      String prefix, Optional<Shape> start, ConstraintViolation<?> violation) {
     StringBuilder path = new StringBuilder(prefix);
     Optional<Shape> owner = start;
     for (Path.Node node : violation.getPropertyPath()) {
@@ -69,7 +70,7 @@ final class ViolationPaths {
         owner = field.map(JsonField::shape);
       }
     }
-    return (path.isEmpty() ? "" : path + ": ") + FieldProblem.oneLine(violation.getMessage());
+    return new FieldError(path.toString(), FieldProblem.oneLine(violation.getMessage()));
   }
 
   private Optional<JsonField> field(Shape owner, String name) {

@@ -88,7 +88,7 @@ enum ActorProtocol implements TargetProtocol {
   @Override
   public boolean mayLeaveCluster(Call<?> call) {
     return call.target.operation().canCrossClusters()
-        && !call.target.operation().deduplicated()
+        && !call.target.operation().acceptsIdempotencyKey()
         && !MeshCaller.isRemote(call.caller)
         && !MeshCaller.isMirror(call.caller);
   }

@@ -125,6 +125,9 @@ final class CallFactory<C> {
       // The authorities belong to the parent's user.
       inherited = inherited.withAuthorities(Authorities.NONE);
     }
+    if (source.identity() != null && options.identity() == null) {
+      inherited = inherited.withAuthorities(given.inherited().authorities());
+    }
     Call<C> call =
         new Call<>(
             path,

@@ -4,9 +4,12 @@ import io.actormesh.runtime.codec.MessageValidator;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.failure.FieldError;
+import io.actormesh.runtime.failure.InvalidRequest;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.Started;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.stream.javadsl.Source;
@@ -46,8 +49,16 @@ final class CallValidation<C> {
       return null;
     }
     try {
-      String violations = check.violations(call.message);
-      return violations == null ? null : failure(call, FailureCode.BAD_REQUEST, violations);
+      List<FieldError> errors = check.errors(call.message);
+      return errors.isEmpty()
+          ? null
+          : new InvalidRequest(
+              call.detail(
+                  FailureCode.BAD_REQUEST,
+                  Started.NO,
+                  MessageValidator.Check.describe(errors),
+                  null),
+              errors);
     } catch (RuntimeException | StackOverflowError e) {
       LOG.debug("Failed to validate a message for {}", call.target.path(), e);
       return failure(call, FailureCode.INTERNAL, "Failed to validate the message: " + e);

@@ -3,7 +3,9 @@ package io.actormesh.runtime.client;
 import io.actormesh.router.cluster.ServiceRoute;
 import io.actormesh.router.resilience.BudgetSettings;
 import io.actormesh.router.resilience.RetryBudget;
+import io.actormesh.runtime.call.Authorities;
 import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.call.InheritedValues;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.client.diagnostics.CallStats;
 import io.actormesh.runtime.client.diagnostics.FailedCall;
@@ -14,6 +16,7 @@ import io.actormesh.runtime.client.mirror.MirrorStats;
 import io.actormesh.runtime.codec.MessageValidator;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.link.CallValues;
 import io.actormesh.runtime.policy.PublishedPolicy;
 import io.actormesh.runtime.policy.ServicePolicy;
 import io.actormesh.runtime.policy.ServicePolicy.Throttle;
@@ -111,9 +114,14 @@ public final class Clients implements AutoCloseable {
   }
 
   /** Returns a new client whose calls have the given authenticated identity. */
-  public <C> ServiceClient<C> clientAs(ServiceContract<C> contract, String identity) {
+  public <C> ServiceClient<C> clientAs(
+      ServiceContract<C> contract, String identity, Authorities authorities) {
     RoutedClient<C> client = routedClient(contract);
-    return client.with(client.defaults().withIdentity(identity));
+    return client.with(
+        client
+            .defaults()
+            .withIdentity(identity)
+            .withValues(CallValues.NONE.withInherited(new InheritedValues(null, authorities))));
   }
 
   /** Sets the function that returns the row for a persistence ID and the ID of a step. */

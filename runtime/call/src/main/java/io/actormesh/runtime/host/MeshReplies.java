@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>A rejection reaches the caller as {@link io.actormesh.runtime.failure.Rejected}. This is
  *       the rejection of a nested call, a {@code StatusReply.ErrorMessage}, or an exception that
  *       the contract declares.
+ *   <li>An invalid key or a violated constraint in a nested call reaches the caller as {@code
+ *       MESH-BAD-REQUEST}.
  *   <li>Any other failure of a nested call reaches the caller as {@link
  *       io.actormesh.runtime.failure.ServiceFailed}. The mesh neither retries the call nor counts
  *       it against this instance. The HTTP status is 503 for an outage and 504 for a timeout.

@@ -2,10 +2,16 @@ package io.actormesh.runtime.codec;
 
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.UnknownSubclasses;
+import io.actormesh.runtime.failure.FieldError;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An encoding or decoding error together with the path of the affected field. The path is built
@@ -16,6 +22,7 @@ public final class FieldProblem extends RuntimeException {
   private static final int MAX_NAME_LENGTH = 64;
   private static final int MAX_REASON_LENGTH = 200;
   private static final int MAX_PATH_LENGTH = 400;
+  private static final int MAX_PROBLEMS = 20;
 
   /**
    * The character types to escape: control characters, format characters such as bidirectional
@@ -32,6 +39,12 @@ public final class FieldProblem extends RuntimeException {
   private final CodecException.Problem kind;
   private final String problem;
   private String path = "";
+
+  /** The problems of other fields of the same request. */
+  private final transient List<FieldProblem> others = new ArrayList<>(0);
+
+  /** Whether the rest of the input cannot be read. */
+  private boolean malformed;
 
   /** Whether the description is known to contain no part of a value. */
   private boolean valueFree;
@@ -76,9 +89,12 @@ public final class FieldProblem extends RuntimeException {
 
   /** Converts an exception that a library or a user's record threw during decoding. */
   public static FieldProblem whileReading(Exception thrown) {
-    return thrown instanceof FieldProblem existing
-        ? existing
-        : unreadable("malformed: " + reason(thrown));
+    if (thrown instanceof FieldProblem existing) {
+      return existing;
+    }
+    FieldProblem problem = unreadable("malformed: " + reason(thrown));
+    problem.malformed = true;
+    return problem;
   }
 
   /** Converts an exception that a library or a user's record threw during encoding. */
@@ -99,20 +115,54 @@ public final class FieldProblem extends RuntimeException {
 
   /** Prepends the name of a record component to the path. */
   public FieldProblem inField(String component) {
-    path = "." + component + path;
-    return this;
+    return prepend("." + component);
   }
 
   /** Prepends the index of a collection element to the path. */
   public FieldProblem atIndex(int index) {
-    path = "[" + index + "]" + path;
-    return this;
+    return prepend("[" + index + "]");
   }
 
   /** Prepends a map key to the path. */
   public FieldProblem atKey(String key) {
-    path = "[" + quote(key) + "]" + path;
+    return prepend("[" + quote(key) + "]");
+  }
+
+  @CanIgnoreReturnValue
+  private FieldProblem prepend(String step) {
+    path = step + path;
+    others.forEach(other -> other.prepend(step));
     return this;
+  }
+
+  /** Adds this problem to an earlier one, if there is one, and returns the first. */
+  FieldProblem after(@Nullable FieldProblem first) {
+    if (first == null) {
+      return this;
+    }
+    first.others.add(this);
+    first.others.addAll(others);
+    first.malformed |= malformed;
+    others.clear();
+    return first;
+  }
+
+  /** Returns whether the search for further problems has to end. */
+  boolean isFinal() {
+    return malformed || others.size() + 1 >= MAX_PROBLEMS;
+  }
+
+  /** Returns this problem and the others, except for one that concerns no field. */
+  List<FieldError> fieldErrors() {
+    return Stream.concat(Stream.of(this), others.stream())
+        .filter(each -> !each.path.isEmpty())
+        .limit(MAX_PROBLEMS)
+        .map(
+            each ->
+                new FieldError(
+                    abbreviate(each.path.substring(each.path.startsWith(".") ? 1 : 0)),
+                    each.problem))
+        .toList();
   }
 
   CodecException.Problem kind() {

@@ -22,23 +22,30 @@ final class JsonBody {
     this.names = components.stream().map(Component::name).toList();
   }
 
-  /** Reads the body into the fields. The path of an error is relative to the body. */
-  void readInto(@Nullable Object[] fields, byte[] json, JsonBinding binding) throws IOException {
+  /**
+   * Reads the body into the fields, and returns the problems of the invalid ones, or null. The path
+   * of an error is relative to the body.
+   */
+  @Nullable FieldProblem readInto(@Nullable Object[] fields, byte[] json, JsonBinding binding)
+      throws IOException {
     if (isEmpty(json)) {
-      return;
+      return null;
     }
+    FieldProblem problems = null;
     try (JsonParser in = StrictJson.parser(json)) {
       in.nextToken();
       if (binding.body().isEmpty()) {
-        message.readFields(in, fields);
+        problems = message.readFields(in, fields);
       } else if (in.currentToken() != JsonToken.VALUE_NULL) {
         int position = names.indexOf(binding.body().get());
         fields[position] = message.codecOf(position).read(in);
       }
       if (in.nextToken() != null) {
-        throw FieldProblem.unreadable("unexpected trailing content after the JSON value");
+        throw FieldProblem.unreadable("unexpected trailing content after the JSON value")
+            .after(problems);
       }
     }
+    return problems;
   }
 
   /** Fails if the body is bound to a required component that has no value. */

@@ -33,6 +33,7 @@ public final class JsonMessages {
   private final Map<Shape, JacksonValue> codecsByShape = new ConcurrentHashMap<>();
 
   private final MessageValidator validator;
+  private final boolean ignoresUnknown;
 
   private record JsonCodecs(
       JsonObject message,
@@ -45,11 +46,15 @@ public final class JsonMessages {
 
   /** Creates an instance. The codecs of each operation are built on first use. */
   public JsonMessages() {
-    this(MessageValidator.DEFAULT);
+    this(MessageValidator.DEFAULT, false);
   }
 
-  /** Creates an instance that checks the elements of streams with the given validator. */
-  public JsonMessages(MessageValidator validator) {
+  /**
+   * Creates an instance that checks the elements of streams with the given validator, and that may
+   * skip unknown fields.
+   */
+  public JsonMessages(MessageValidator validator, boolean ignoresUnknown) {
+    this.ignoresUnknown = ignoresUnknown;
     this.validator = validator;
   }
 
@@ -123,10 +128,12 @@ public final class JsonMessages {
     JsonCodecs codecs = codecsFor(operation);
     try {
       @Nullable Object[] fields = codecs.message().newFieldArray();
-      codecs.body().readInto(fields, json, binding);
-      codecs.parameters().readInto(fields, parameters, binding);
-      codecs.body().checkPresent(fields, binding);
-      codecs.message().applyDefaults(fields);
+      FieldProblem problems = codecs.body().readInto(fields, json, binding);
+      problems = codecs.parameters().readInto(fields, parameters, binding, problems);
+      if (problems == null) {
+        codecs.body().checkPresent(fields, binding);
+      }
+      codecs.message().applyDefaults(fields, problems);
       return create(operation, fields, replyTo, argument);
     } catch (IOException | RuntimeException thrown) {
       throw toJsonProblem(thrown);
@@ -233,7 +240,7 @@ public final class JsonMessages {
   }
 
   private JsonCodecs build(Operation<?> operation) {
-    JsonValues requests = new JsonValues(JsonTarget.REQUEST);
+    JsonValues requests = new JsonValues(JsonTarget.REQUEST, ignoresUnknown);
     JsonValues replies = new JsonValues(JsonTarget.REPLY);
     JsonObject message = requests.message(operation.message());
     return new JsonCodecs(
@@ -262,7 +269,7 @@ public final class JsonMessages {
 
   private static JsonProblem toJsonProblem(Exception thrown) {
     FieldProblem problem = FieldProblem.whileReading(thrown);
-    return new JsonProblem("$" + problem.path(), problem.problem());
+    return new JsonProblem("$" + problem.path(), problem.problem(), problem.fieldErrors());
   }
 
   static byte[] write(JacksonValue type, Object value) {

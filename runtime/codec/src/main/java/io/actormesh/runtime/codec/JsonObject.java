@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonStreamContext;
 import com.fasterxml.jackson.core.JsonToken;
 import io.actormesh.runtime.codec.mapping.JsonField;
 import io.actormesh.runtime.codec.mapping.ObjectMapping;
@@ -23,6 +24,7 @@ final class JsonObject extends JacksonValue {
   private final Map<String, JsonField> byName;
   private final DiscardedFields discarded;
   private JacksonValue[] values = {};
+  private boolean ignoresUnknown;
   private @Nullable JsonFieldWriter writer;
 
   JsonObject(ObjectMapping mapping) {
@@ -37,6 +39,7 @@ final class JsonObject extends JacksonValue {
   void init(JsonValues codecs, JsonTarget target) {
     values =
         Stream.of(components).map(each -> codecs.of(each.shape())).toArray(JacksonValue[]::new);
+    ignoresUnknown = codecs.ignoresUnknown;
     writer = new JsonFieldWriter(mapping, codecs, target);
   }
 
@@ -57,8 +60,7 @@ final class JsonObject extends JacksonValue {
   @Override
   Object read(JsonParser in) throws IOException {
     @Nullable Object[] fields = newFieldArray();
-    readFields(in, fields);
-    applyDefaults(fields);
+    applyDefaults(fields, readFields(in, fields));
     try {
       return shape.create(fields);
     } catch (RuntimeException e) {
@@ -73,20 +75,50 @@ final class JsonObject extends JacksonValue {
     return fields;
   }
 
-  /** Reads the fields of an object into the array. Entries for absent fields remain unread. */
-  void readFields(JsonParser in, @Nullable Object[] fields) throws IOException {
+  /**
+   * Reads the fields of an object into the array. Entries for absent fields remain unread.
+   *
+   * @return the problems of the invalid fields, or null
+   */
+  @Nullable FieldProblem readFields(JsonParser in, @Nullable Object[] fields) throws IOException {
     expect(in, JsonToken.START_OBJECT, "an object");
     int next = 0;
+    FieldProblem problems = null;
+    JsonStreamContext object = in.getParsingContext();
     for (String name = in.nextFieldName(); name != null; name = in.nextFieldName()) {
       JsonField field = find(name, next);
-      if (field != null && field.inRequests()) {
-        readField(in, fields, field.component(), name);
-        next = field.component() + 1;
-      } else {
-        skip(in, name, field);
+      try {
+        if (field != null && field.inRequests()) {
+          readField(in, fields, field.component(), name);
+          next = field.component() + 1;
+        } else {
+          skip(in, name, field);
+        }
+      } catch (FieldProblem problem) {
+        problems = problem.after(problems);
+        skipRest(in, object, problems);
       }
     }
     expect(in, JsonToken.END_OBJECT, "a field name");
+    return problems;
+  }
+
+  /**
+   * Moves to the end of an invalid value, or throws the problems if the next field cannot be
+   * reached.
+   */
+  private static void skipRest(JsonParser in, JsonStreamContext object, FieldProblem problems) {
+    try {
+      while (!problems.isFinal() && in.currentToken() != null) {
+        if (object.equals(in.getParsingContext()) && in.currentToken() != JsonToken.FIELD_NAME) {
+          return;
+        }
+        in.nextToken();
+      }
+    } catch (IOException malformed) {
+      throw FieldProblem.whileReading(malformed).after(problems);
+    }
+    throw problems;
   }
 
   private @Nullable JsonField find(String name, int next) {
@@ -100,7 +132,7 @@ final class JsonObject extends JacksonValue {
 
   private void skip(JsonParser in, String name, @Nullable JsonField field) throws IOException {
     boolean rejected = field == null || field.input() == JsonField.Input.REJECTED;
-    if (rejected && !mapping.ignores(name)) {
+    if (rejected && !ignoresUnknown && !mapping.ignores(name)) {
       String problem = field != null && field.inReplies() ? "read-only field" : "unknown field";
       throw FieldProblem.unreadable(problem).inField(FieldProblem.sanitize(name));
     }
@@ -119,6 +151,7 @@ final class JsonObject extends JacksonValue {
       boolean isNull = in.nextToken() == JsonToken.VALUE_NULL;
       fields[i] = isNull && !values[i].acceptsNull() ? valueForNull(i) : values[i].read(in);
     } catch (IOException | RuntimeException thrown) {
+      fields[i] = null;
       throw FieldProblem.whileReading(thrown).inField(name);
     }
   }
@@ -132,15 +165,23 @@ final class JsonObject extends JacksonValue {
     return null;
   }
 
-  /** Replaces each unread entry with its default value. Fails if a required field is missing. */
-  void applyDefaults(@Nullable Object[] fields) {
+  /**
+   * Replaces each unread entry with its default value. Fails if a required field is missing, or if
+   * there are earlier problems.
+   */
+  void applyDefaults(@Nullable Object[] fields, @Nullable FieldProblem earlier) {
+    FieldProblem problems = earlier;
     for (int i = 0; i < fields.length; i++) {
       if (fields[i] == RecordFields.UNREAD) {
         if (components[i].required()) {
-          throw FieldProblem.unreadable("missing").inField(components[i].name());
+          problems =
+              FieldProblem.unreadable("missing").inField(components[i].name()).after(problems);
         }
         fields[i] = ExternalValues.missingValue(shape, i);
       }
+    }
+    if (problems != null) {
+      throw problems;
     }
   }
 }

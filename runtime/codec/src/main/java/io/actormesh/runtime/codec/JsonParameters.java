@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -25,35 +26,58 @@ final class JsonParameters {
     this.parsers = components.stream().map(component -> parserFor(component.shape())).toList();
   }
 
-  void readInto(
-      @Nullable Object[] fields, Map<String, List<String>> parameters, JsonBinding binding) {
-    if (!binding.headers().isEmpty()) {
+  /** Reads the parameters, and returns their problems together with the earlier ones, or null. */
+  @Nullable FieldProblem readInto(
+      @Nullable Object[] fields,
+      Map<String, List<String>> parameters,
+      JsonBinding binding,
+      @Nullable FieldProblem earlier) {
+    if (!binding.headers().isEmpty() && earlier == null) {
       checkHeaders(fields, parameters, binding);
     }
-    parameters.forEach(
-        (name, values) -> {
-          int position = position(name);
-          try {
-            if (fields[position] != RecordFields.UNREAD) {
-              throw FieldProblem.unreadable("specified both in the body and as a parameter");
-            }
-            MapKeyText parser =
-                parsers
-                    .get(position)
-                    .orElseThrow(
-                        () ->
-                            FieldProblem.unreadable(
-                                "cannot be passed as a parameter; send it in the request body"));
-            Shape shape = components.get(position).shape();
-            String header = binding.headers().get(name);
-            fields[position] =
-                header == null
-                    ? value(shape, parser, values)
-                    : headerValue(shape, parser, values, header);
-          } catch (FieldProblem problem) {
-            throw problem.inField(jsonFields.get(position).name());
-          }
-        });
+    FieldProblem problems = earlier;
+    for (Map.Entry<String, List<String>> parameter : parameters.entrySet()) {
+      int position = position(parameter.getKey());
+      try {
+        readInto(fields, position, parameter.getValue(), binding.headers().get(parameter.getKey()));
+      } catch (FieldProblem problem) {
+        fields[position] = null;
+        problems = problem.inField(jsonFields.get(position).name()).after(problems);
+      }
+    }
+    return problems;
+  }
+
+  private void readInto(
+      @Nullable Object[] fields, int position, List<String> values, @Nullable String header) {
+    MapKeyText parser =
+        parsers
+            .get(position)
+            .orElseThrow(
+                () ->
+                    FieldProblem.unreadable(
+                        "cannot be passed as a parameter; send it in the request body"));
+    Component component = components.get(position);
+    Object value;
+    try {
+      value =
+          header == null
+              ? value(component.shape(), parser, values)
+              : headerValue(component.shape(), parser, values, header);
+    } catch (FieldProblem problem) {
+      // A form submits its empty fields.
+      if (values.equals(List.of(""))
+          && !component.required()
+          && !jsonFields.get(position).required()) {
+        return;
+      }
+      throw problem;
+    }
+    if (fields[position] != RecordFields.UNREAD && !Objects.deepEquals(fields[position], value)) {
+      throw FieldProblem.unreadable(
+          "specified both in the body and as a parameter, with different values");
+    }
+    fields[position] = value;
   }
 
   /** Fails if a required header or cookie is missing, or if the body has supplied its component. */

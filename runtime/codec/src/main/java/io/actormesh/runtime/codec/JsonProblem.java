@@ -1,11 +1,15 @@
 package io.actormesh.runtime.codec;
 
+import io.actormesh.runtime.failure.FieldError;
+import java.util.List;
+
 /** Thrown when a JSON request is invalid for its operation. Identifies the field and the reason. */
 public final class JsonProblem extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private final String path;
   private final String problem;
+  private final transient List<FieldError> fieldErrors;
 
   /**
    * Creates an exception for an invalid part of a request.
@@ -14,9 +18,10 @@ public final class JsonProblem extends RuntimeException {
    *     the entire body
    * @param problem a description of the error that does not include the field's value
    */
-  public JsonProblem(String path, String problem) {
+  public JsonProblem(String path, String problem, List<FieldError> fieldErrors) {
     super(path + ": " + problem, null, false, false);
     this.path = path;
+    this.fieldErrors = fieldErrors;
     this.problem = problem;
   }
 
@@ -26,6 +31,11 @@ public final class JsonProblem extends RuntimeException {
    */
   public String path() {
     return path;
+  }
+
+  /** Returns all invalid fields that were found. */
+  public List<FieldError> fieldErrors() {
+    return fieldErrors;
   }
 
   /** Returns a short description of the error. */

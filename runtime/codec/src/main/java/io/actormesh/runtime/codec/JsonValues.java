@@ -15,7 +15,15 @@ final class JsonValues {
   private final JsonTarget target;
   private final Map<Shape, JacksonValue> cache = new HashMap<>();
 
+  /** Whether the decoders skip the fields that they do not know. */
+  final boolean ignoresUnknown;
+
   JsonValues(JsonTarget target) {
+    this(target, false);
+  }
+
+  JsonValues(JsonTarget target, boolean ignoresUnknown) {
+    this.ignoresUnknown = ignoresUnknown;
     this.target = target;
   }
 

@@ -4,11 +4,13 @@ import io.actormesh.runtime.codec.mapping.DeclaredConstraint;
 import io.actormesh.runtime.codec.mapping.DeclaredConstraints;
 import io.actormesh.runtime.codec.mapping.MappingProblem;
 import io.actormesh.runtime.contract.Operation;
+import io.actormesh.runtime.failure.FieldError;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The enforcement of the constraints of messages, which an optional module provides. */
@@ -29,7 +31,17 @@ public interface MessageValidator {
   /** The check of messages or stream elements. Thread-safe. */
   interface Check {
     /** Returns a description of the violations with their field names, or null if there is none. */
-    @Nullable String violations(Object value);
+    default @Nullable String violations(Object value) {
+      List<FieldError> errors = errors(value);
+      return errors.isEmpty() ? null : describe(errors);
+    }
+
+    /** Returns the violations. */
+    List<FieldError> errors(Object value);
+
+    static String describe(List<FieldError> errors) {
+      return errors.stream().map(FieldError::toString).collect(Collectors.joining("; "));
+    }
 
     /** Returns a valid value, and throws a {@link FieldProblem} for any other. */
     default Object require(Object value) {
@@ -61,7 +73,7 @@ public interface MessageValidator {
 
   /** Returns the check of an operation's stream elements, which may accept every element. */
   default Check elementCheck(Operation<?> operation) {
-    return enforcementOf(operation).element().orElse(any -> null);
+    return enforcementOf(operation).element().orElse(any -> List.of());
   }
 
   /** Returns a validator whose constraint validators a dependency injection container creates. */

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.call;
 
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
@@ -20,6 +21,7 @@ public record Authorities(String text) {
 
   public static final Authorities NONE = new Authorities("");
 
+  private static final String ROLE = "ROLE_";
   private static final String SEPARATOR = "\n";
 
   /**
@@ -44,6 +46,19 @@ public record Authorities(String text) {
         names
             .filter(name -> !name.isEmpty() && !name.contains(SEPARATOR))
             .collect(Collectors.joining(SEPARATOR)));
+  }
+
+  /** Returns the authority of a role. */
+  public static String ofRole(String role) {
+    return role.startsWith(ROLE) ? role : ROLE + role;
+  }
+
+  /** Returns the names of the roles, without their prefix. */
+  public Set<String> roles() {
+    return names().stream()
+        .filter(name -> name.startsWith(ROLE))
+        .map(name -> name.substring(ROLE.length()))
+        .collect(Collectors.toUnmodifiableSet());
   }
 
   public boolean isEmpty() {

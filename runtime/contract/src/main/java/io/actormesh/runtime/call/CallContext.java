@@ -1,6 +1,7 @@
 package io.actormesh.runtime.call;
 
 import java.util.Optional;
+import java.util.Set;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -133,6 +134,14 @@ public record CallContext(
    */
   public @Nullable String requestId() {
     return inherited.requestId();
+  }
+
+  /**
+   * Returns the roles of the {@link #identity}, without any {@code ROLE_} prefix. Nested calls
+   * inherit them.
+   */
+  public Set<String> roles() {
+    return inherited.authorities().roles();
   }
 
   /**

@@ -166,6 +166,16 @@ public final class Operation<C> {
     return settings.keyForwarded();
   }
 
+  /**
+   * Returns whether an idempotency key has an effect.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public boolean acceptsIdempotencyKey() {
+    return deduplicated() || forwardsIdempotencyKey();
+  }
+
   /** Returns whether calls without an idempotency key are rejected. */
   public boolean requiresIdempotencyKey() {
     return settings.keyRequired();

@@ -74,14 +74,13 @@ public enum FailureCode {
       503,
       NO,
       "The queues of all attempted endpoints are full.",
-      "Retry after the suggested delay. Add instances, or raise the limit if longer waits are"
-          + " acceptable."),
+      "Retry after the suggested delay. Add instances to a stateless service, spread an entity's calls over more keys, or raise the limit if longer waits are acceptable."),
   OVERLOADED(
       "MESH-OVERLOADED",
       503,
       NO,
       "The service is overloaded and is shedding load.",
-      "Retry after the suggested delay. Add instances, or give important calls a higher priority."),
+      "Retry after the suggested delay. Add instances to a stateless service or nodes to a keyed one, or give important calls a higher priority."),
   NO_CREDIT(
       "MESH-NO-CREDIT",
       503,
@@ -179,7 +178,7 @@ public enum FailureCode {
       503,
       NO,
       "All attempted endpoints have too many open streams.",
-      "Retry later. Close streams that are no longer needed, add instances, or raise"
+      "Retry later. Close streams that are no longer needed, add instances to a stateless service, or raise"
           + " throttle.instance-streams or link.stream.max-open."),
   MOVING(
       "MESH-MOVING",
@@ -371,7 +370,13 @@ public enum FailureCode {
       500,
       MAYBE,
       "The step has reached its limit and will not start again.",
-      "Pass the call to StepOutcome.of, and compensate for its outcome.");
+      "Pass the call to StepOutcome.of, and compensate for its outcome."),
+  AUTHENTICATOR_FAILED(
+      "MESH-AUTHENTICATOR-FAILED",
+      503,
+      NO,
+      "The application's authenticator failed or timed out.",
+      "Retry after the suggested delay. Check the node's log for the cause.");
 
   private final String code;
   private final int httpStatus;

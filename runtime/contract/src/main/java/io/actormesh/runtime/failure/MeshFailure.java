@@ -128,6 +128,7 @@ public abstract sealed class MeshFailure extends RuntimeException
           EXPIRED_CREDENTIALS,
           FORBIDDEN,
           KEYS_UNAVAILABLE,
+          AUTHENTICATOR_FAILED,
           HEADERS_TOO_LARGE,
           URI_TOO_LONG ->
           new InvalidRequest(detail);

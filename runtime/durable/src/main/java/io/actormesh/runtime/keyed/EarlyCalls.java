@@ -42,7 +42,7 @@ final class EarlyCalls<T> {
     List<T> waiting = byPartition.isEmpty() ? null : byPartition.get(partition);
     return waiting == null
         ? ownership.expected(partition) != null
-        : waiting.size() < ownership.settings().callsPerKey();
+        : waiting.size() < ownership.settings().maxCalls(false);
   }
 
   void add(int partition, T call) {

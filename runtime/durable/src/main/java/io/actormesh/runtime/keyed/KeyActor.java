@@ -79,6 +79,19 @@ final class KeyActor<C> {
     return calls.hasAtLeast(this, maxCalls);
   }
 
+  /**
+   * Returns whether a request is likely to start in time. A one-way message has no caller who would
+   * notice its loss, and the messages of an actor reference already wait on their own node.
+   */
+  boolean isInTimeFor(HostedCall<C> call, long nowNanos) {
+    Deque<Delivery<C>> pending = calls.fromOldestUnfinished(this);
+    return !call.oneWay()
+        && !call.ordered()
+        && (pending == null
+            || pending.isEmpty()
+            || nowNanos - pending.getFirst().startedNanos < call.timeLeftNanos(nowNanos) / 2);
+  }
+
   /** Charges a new call to this key. Returns null on success, or the rejection. */
   @Nullable Refusal tryCharge(RunningCalls<C> running, HostedCall<C> call, long nowNanos) {
     Deque<Delivery<C>> pending = calls.fromOldestUnfinished(this);

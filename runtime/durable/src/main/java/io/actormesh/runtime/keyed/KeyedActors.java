@@ -338,15 +338,16 @@ public final class KeyedActors<C> {
       return;
     }
     if (suspensions.isSuspended(key)) {
-      if (!suspensions.tryHold(key, delivery, settings.callsPerKey())) {
-        reject(call, instance.running().keyBusy(key, settings.callsPerKey()));
+      if (!suspensions.tryHold(key, delivery, settings.maxCalls(false))) {
+        reject(call, instance.running().keyBusy(key, settings.maxCalls(false)));
       }
       return;
     }
     KeyActor<C> actor =
         actors.computeIfAbsent(key, newKey -> new KeyActor<>(newKey, partition, calls, now));
-    if (actor.isFull(settings.callsPerKey())) {
-      reject(call, instance.running().keyBusy(key, settings.callsPerKey()));
+    int maxCalls = settings.maxCalls(actor.isInTimeFor(call, now));
+    if (actor.isFull(maxCalls)) {
+      reject(call, instance.running().keyBusy(key, maxCalls));
       return;
     }
     if (rejectedDuringBackoff(actor, call, now)) {

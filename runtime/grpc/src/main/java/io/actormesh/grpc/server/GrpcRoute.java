@@ -8,6 +8,8 @@ import io.actormesh.runtime.ingress.auth.RouteAccess;
 import io.actormesh.runtime.ingress.request.AttachedRequest;
 import io.actormesh.runtime.ingress.request.AttachedRoute;
 import io.actormesh.runtime.ingress.request.IngressContext;
+import io.actormesh.runtime.ingress.route.ErrorCase;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
@@ -27,6 +29,7 @@ record GrpcRoute(
     String operation,
     boolean idempotent,
     int errorStatus,
+    Map<Class<?>, ErrorCase> errors,
     @Nullable RouteAccess guard,
     Consumer<GrpcCall> handler)
     implements AttachedRoute {
@@ -40,7 +43,15 @@ record GrpcRoute(
             ? rules.ofInfrastructure(request)
             : rules.ofPublic(request);
     return new GrpcRoute(
-        context, label(path), "", "", true, FailureCode.REJECTED.httpStatus(), guard, handler);
+        context,
+        label(path),
+        "",
+        "",
+        true,
+        FailureCode.REJECTED.httpStatus(),
+        Map.of(),
+        guard,
+        handler);
   }
 
   static String label(String path) {

@@ -70,6 +70,7 @@ final class GrpcRoutes implements RouteMatcher {
               operation.name(),
               operation.idempotent(),
               routes.errorStatus(),
+              routes.errors(),
               context.accessRules().ofAlias(alias, routes.guarded()),
               new ContractMethod<>(
                   schema, method, routes, context.wiring().gateway().validator())));

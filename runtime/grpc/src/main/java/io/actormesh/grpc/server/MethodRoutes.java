@@ -9,6 +9,7 @@ import io.actormesh.runtime.ingress.auth.AccessRules;
 import io.actormesh.runtime.ingress.auth.GuardedRequest;
 import io.actormesh.runtime.ingress.auth.GuardedRoute;
 import io.actormesh.runtime.ingress.request.AttachedRequest;
+import io.actormesh.runtime.ingress.route.ErrorCase;
 import io.actormesh.runtime.ingress.route.Route;
 import java.util.HashMap;
 import java.util.List;
@@ -62,6 +63,16 @@ final class MethodRoutes<C> {
           routes);
     }
     return declared.size() == 1 ? declared.get(0) : fallback;
+  }
+
+  /**
+   * Returns the declared errors that have a status. The last route decides, so that a default route
+   * yields.
+   */
+  Map<Class<?>, ErrorCase> errors() {
+    Map<Class<?>, ErrorCase> all = new HashMap<>();
+    routes.forEach(route -> all.putAll(route.response().errors()));
+    return all;
   }
 
   /** Returns the values of the bound metadata entries, by the name of their component. */

@@ -192,7 +192,7 @@ public final class ExposedRoutes {
     List<String> segments =
         PathText.segments(path).stream().filter(segment -> !segment.isEmpty()).toList();
     ExposedService<?> service = segments.isEmpty() ? null : services.get(segments.get(0));
-    if (service != null && service.passesEntityKey()) {
+    if (service != null && !service.hasDefaultRoutes) {
       return ProblemDetails.of(
           FailureCode.NOT_FOUND,
           "No route matches "

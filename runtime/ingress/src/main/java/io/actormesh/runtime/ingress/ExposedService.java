@@ -6,6 +6,7 @@ import io.actormesh.runtime.contract.ContractFindings;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.ingress.auth.GuardedRoute;
+import io.actormesh.runtime.ingress.route.ErrorCase;
 import io.actormesh.runtime.ingress.route.RequestMapping;
 import io.actormesh.runtime.ingress.route.ResponseMapping;
 import io.actormesh.runtime.ingress.route.Route;
@@ -41,9 +42,14 @@ public final class ExposedService<C> {
   private final ServiceContract<C> contract;
   private final List<Route<C>> routes;
   private final Map<Operation<C>, SseComponents> events;
+  final boolean hasDefaultRoutes;
 
   private ExposedService(
-      ServiceContract<C> contract, List<Route<C>> routes, Map<Operation<C>, SseComponents> events) {
+      ServiceContract<C> contract,
+      List<Route<C>> routes,
+      Map<Operation<C>, SseComponents> events,
+      boolean hasDefaultRoutes) {
+    this.hasDefaultRoutes = hasDefaultRoutes;
     this.contract = contract;
     this.routes = routes;
     this.events = events;
@@ -67,17 +73,23 @@ public final class ExposedService<C> {
     List<Route<C>> routes = new ArrayList<>();
     if (passEntityKey(builder.routes())) {
       requireEntityKey(builder.routes(), findings);
-    } else {
+    } else if (builder.hasDefaultRoutes()) {
       contract.operations().stream()
           .filter(Operation::hasDefaultRoute)
           .forEach(operation -> routes.add(defaultRoute(contract, operation)));
     }
     routes.addAll(builder.routes());
+    Map<Class<?>, ErrorCase> errors = builder.errors();
+    routes.replaceAll(route -> route.withErrors(errors));
     String subject = "service '" + contract.name() + "'";
     new RouteConflicts(findings).check(routes);
     checkJsonMapping(contract, routes, findings);
     RouteException.throwIfAny(subject, findings);
-    return new ExposedService<>(contract, List.copyOf(routes), builder.events());
+    return new ExposedService<>(
+        contract,
+        List.copyOf(routes),
+        builder.events(),
+        builder.hasDefaultRoutes() && !passEntityKey(routes));
   }
 
   private static <C> void checkJsonMapping(

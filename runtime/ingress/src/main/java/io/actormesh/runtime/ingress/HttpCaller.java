@@ -1,5 +1,6 @@
 package io.actormesh.runtime.ingress;
 
+import java.util.List;
 import java.util.Set;
 import org.apache.pekko.http.javadsl.model.AttributeKey;
 
@@ -24,5 +25,10 @@ public record HttpCaller(String identity, Set<String> roles, Set<String> scopes)
   public HttpCaller {
     roles = Set.copyOf(roles);
     scopes = Set.copyOf(scopes);
+  }
+
+  /** Returns a caller with roles and without scopes. */
+  public static HttpCaller of(String identity, String... roles) {
+    return new HttpCaller(identity, Set.copyOf(List.of(roles)), Set.of());
   }
 }

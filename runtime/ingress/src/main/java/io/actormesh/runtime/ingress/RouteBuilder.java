@@ -4,8 +4,10 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.actormesh.runtime.contract.ContractFindings;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.ingress.route.ErrorCase;
 import io.actormesh.runtime.ingress.route.Route;
 import io.actormesh.runtime.ingress.route.RouteBinding;
+import io.actormesh.runtime.ingress.route.RouteDeclaration.ReplyStatus;
 import io.actormesh.runtime.ingress.route.RouteMethod;
 import io.actormesh.runtime.ingress.route.SseBinding;
 import io.actormesh.runtime.ingress.route.SseComponents;
@@ -36,6 +38,8 @@ public final class RouteBuilder<C> {
   private final ContractFindings findings;
   private final List<Route<C>> routes = new ArrayList<>();
   private final Map<Operation<C>, SseComponents> events = new HashMap<>();
+  private final List<ReplyStatus> errorStatuses = new ArrayList<>();
+  private boolean defaultRoutes = true;
 
   RouteBuilder(ServiceContract<C> contract, ContractFindings findings) {
     this.contract = contract;
@@ -129,6 +133,39 @@ public final class RouteBuilder<C> {
         .bind(message, components)
         .ifPresent(o -> events.put(o, components));
     return this;
+  }
+
+  /**
+   * Sets the 4xx status of an error that the contract declares, and of its subclasses, on all
+   * routes of the service. The problem document then also contains the error's name and fields.
+   */
+  @CanIgnoreReturnValue
+  public RouteBuilder<C> status(Class<? extends Throwable> error, int status) {
+    errorStatuses.add(new ReplyStatus(error, status));
+    return this;
+  }
+
+  /**
+   * Removes the routes {@code POST /{service}/{operation}}. An operation without a route is not
+   * served over gRPC either.
+   */
+  @CanIgnoreReturnValue
+  public RouteBuilder<C> withoutDefaultRoutes() {
+    defaultRoutes = false;
+    return this;
+  }
+
+  boolean hasDefaultRoutes() {
+    return defaultRoutes;
+  }
+
+  /** Validates and returns the statuses of errors that all routes share. */
+  Map<Class<?>, ErrorCase> errors() {
+    findings.setLocation("all routes");
+    return ErrorCase.resolve(
+        contract.operations().stream().findAny().map(Operation::errors).orElse(Map.of()),
+        errorStatuses,
+        findings);
   }
 
   /** Returns the declared server-sent event mappings, keyed by operation. */

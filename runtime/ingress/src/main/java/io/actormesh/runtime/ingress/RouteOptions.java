@@ -28,9 +28,8 @@ import java.util.Set;
  *
  * <p>The service has already processed the request when it replies, so statuses and headers that
  * make clients retry, such as 429, 5xx and {@code Retry-After}, cannot be declared. If the reply is
- * a stream, {@link #errorStatus} is the only supported response option. Options do not apply to the
- * operation's default route. Invalid options are reported in a {@link RouteException}. Not
- * thread-safe.
+ * a stream, only the statuses of errors can be set. Options do not apply to the operation's default
+ * route. Invalid options are reported in a {@link RouteException}. Not thread-safe.
  */
 public final class RouteOptions {
 
@@ -38,6 +37,7 @@ public final class RouteOptions {
   private final Set<String> called = new HashSet<>();
   private final List<HeaderParameter> requestHeaders = new ArrayList<>();
   private final List<ReplyStatus> replyStatuses = new ArrayList<>();
+  private final List<ReplyStatus> errorStatuses = new ArrayList<>();
   private final List<ResponseHeader> responseHeaders = new ArrayList<>();
   private Optional<String> entityKey = Optional.empty();
   private Optional<String> body = Optional.empty();
@@ -108,10 +108,13 @@ public final class RouteOptions {
    * Sets the status for one of the types that implement the operation's reply type, or for all
    * subtypes of {@code replyType}. The route then writes the fields of every reply directly to the
    * body, without the enclosing object that names the type. A reply without fields has no body.
+   *
+   * <p>For a declared error, this method overrides {@link RouteBuilder#status}.
    */
   @CanIgnoreReturnValue
   public RouteOptions status(Class<?> replyType, int status) {
-    replyStatuses.add(new ReplyStatus(replyType, status));
+    (Throwable.class.isAssignableFrom(replyType) ? errorStatuses : replyStatuses)
+        .add(new ReplyStatus(replyType, status));
     return this;
   }
 
@@ -174,6 +177,7 @@ public final class RouteOptions {
         new RequestMapping(entityKey, body, requestHeaders),
         status,
         replyStatuses,
+        errorStatuses,
         errorStatus,
         notFoundIfEmpty,
         replyComponent,

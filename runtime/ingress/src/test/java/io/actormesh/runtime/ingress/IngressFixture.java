@@ -96,7 +96,9 @@ public final class IngressFixture implements AutoCloseable {
             any -> SessionPolicy.NONE,
             authorization ->
                 CompletableFuture.completedFuture(authorization.equals("Bearer admin")),
-            records);
+            records,
+            null,
+            null);
     ingress =
         Ingress.start(system, settings, List.of(service), applicationRoutes, wiring)
             .toCompletableFuture()

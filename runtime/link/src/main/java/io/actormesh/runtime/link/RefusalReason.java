@@ -61,7 +61,7 @@ public enum RefusalReason {
   VIEW_UNAVAILABLE(30, FailureCode.VIEW_UNAVAILABLE, Started.YES, false),
   /** The service's query timed out while it waited for a view to apply events. */
   VIEW_BEHIND(31, FailureCode.VIEW_BEHIND, Started.YES, false),
-  /** The service's query of a view had an invalid cursor or page size. */
+  /** The service has passed an invalid value to a view's query or to a nested call. */
   BAD_QUERY(32, FailureCode.BAD_REQUEST, Started.YES, false),
   /** The application's security framework has denied the caller's user while the handler ran. */
   DENIED(33, FailureCode.FORBIDDEN, Started.YES, false);

@@ -40,6 +40,7 @@ final class ApplicationConfig {
   private @Nullable Config complete;
   private ApplicationSystem system = ApplicationSystem.DEFAULT;
   private @Nullable NodeContainer container;
+  HttpHooks http = HttpHooks.NONE;
 
   /** Returns the application's system name, guardian and setups. */
   ApplicationSystem system() {
@@ -94,7 +95,7 @@ final class ApplicationConfig {
     try {
       Config loaded = merged();
       requireDefaults(loaded);
-      return loaded;
+      return http.mark(loaded);
     } catch (ConfigException e) {
       // Substitutions fail to resolve if a library's reference.conf is missing. Check for that case
       // first, so that the root cause is reported.

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.node;
 
 import io.actormesh.runtime.access.CallOrigin;
+import io.actormesh.runtime.call.Authorities;
 import io.actormesh.runtime.call.Identity;
 import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.client.ServiceClient;
@@ -20,7 +21,8 @@ import org.apache.pekko.stream.javadsl.Flow;
  *
  * @param name the name of the node, which is the caller
  */
-record IdentityClients(NodeClients node, String name, String identity) implements ServiceClients {
+record IdentityClients(NodeClients node, String name, String identity, Authorities authorities)
+    implements ServiceClients {
 
   IdentityClients {
     Identity.require(identity);
@@ -28,7 +30,7 @@ record IdentityClients(NodeClients node, String name, String identity) implement
 
   @Override
   public <C> ServiceClient<C> client(ServiceContract<C> contract) {
-    return node.clients().clientAs(contract, identity);
+    return node.clients().clientAs(contract, identity, authorities);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.ingress.ExposedService;
@@ -24,8 +25,17 @@ record IngressFeature(
       for (ExposedService<?> service : plan.exposed()) {
         ExposureFindings.check(service, plan.declared(), findings);
       }
-      findings.addAll(
-          Ingress.check(ingress.security(), plan.exposed(), hasRoutes, ingress.proxy()));
+      // A test or a worker shares the application's configuration, but not all of its routes.
+      boolean partial =
+          plan.application().hasPath("actormesh-testkit")
+              || (plan.exposed().isEmpty() && !hasRoutes && ingress.proxy().isEmpty());
+      for (Finding each :
+          Ingress.check(ingress.security(), plan.exposed(), hasRoutes, ingress.proxy())) {
+        findings.add(
+            partial && each.path().startsWith("actormesh.ingress.access")
+                ? Finding.warning(each.path(), each.origin(), each.problem(), each.fix())
+                : each);
+      }
     }
     ProxyFindings.check(ingress, hasRoutes, findings);
     if (hasRoutes) {

@@ -41,6 +41,8 @@ final class IngressStart {
 
   static CompletionStage<IngressPort> open(NodeParts node) {
     NodePlan plan = node.plan();
+    HttpAuthenticator authenticator = plan.http().authenticator();
+    ServiceClients clients = node.nodeClients().forService(node.name()).asService();
     IngressWiring wiring =
         new IngressWiring(
             node.loops(),
@@ -53,7 +55,9 @@ final class IngressStart {
             new PropagatedHeaders(plan.settings(), plan.policies()),
             service -> plan.policies().of(service).current().traffic().session(),
             explainAuthorizer(plan.settings(), HttpThreads.ADMIN.executor(node.system())),
-            node.telemetry().requests(node.timers()));
+            node.telemetry().requests(node.timers()),
+            authenticator == null ? null : headers -> authenticator.authenticate(headers, clients),
+            plan.http().errors());
     Optional<ClusterIngress> clusters = clusterIngress(node);
 
     return Ingress.start(

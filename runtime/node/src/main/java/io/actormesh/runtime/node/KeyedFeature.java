@@ -1,6 +1,8 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.Findings;
+import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.durable.NodeDeduplication;
 import io.actormesh.runtime.durable.NodePersistence;
 import io.actormesh.runtime.durable.NodeReminders;
@@ -11,6 +13,17 @@ import io.actormesh.runtime.node.StartedParts.StopPhase;
 record KeyedFeature(NodePersistence persistence, KeyedServices keyed) implements Feature {
 
   static void validate(NodePlan plan, Findings findings) {
+    for (Hosting<?> hosting : plan.hostings()) {
+      if (hosting.keyed().isPresent()
+          && hosting.contract().operations().stream().anyMatch(Operation::forwardsIdempotencyKey)) {
+        findings.add(
+            Finding.error(
+                hosting.contract().name(),
+                "forwardIdempotencyKey",
+                "the calls of an entity cannot inherit an idempotency key",
+                "Remove forwardIdempotencyKey(). An event-sourced service can use deduplicated(retention)"));
+      }
+    }
     plan.state().checkRoundTrips(findings);
     for (Hosting<?> hosting : plan.declared()) {
       KeyFindings.checkKeyed(hosting, findings);

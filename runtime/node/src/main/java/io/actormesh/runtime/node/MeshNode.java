@@ -1,6 +1,7 @@
 package io.actormesh.runtime.node;
 
 import io.actormesh.runtime.SuppressForbidden;
+import io.actormesh.runtime.call.Authorities;
 import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
@@ -20,6 +21,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.ExtendedActorSystem;
@@ -157,8 +159,12 @@ public final class MeshNode implements ServiceClients, AutoCloseable {
    * @hidden
    */
   @ApiStatus.Internal
-  public ServiceClients clientsAs(String identity) {
-    return new IdentityClients(parts.nodeClients(), parts.name(), identity);
+  public ServiceClients clientsAs(String identity, String... roles) {
+    return new IdentityClients(
+        parts.nodeClients(),
+        parts.name(),
+        identity,
+        Authorities.of(Stream.of(roles).map(Authorities::ofRole)));
   }
 
   /**

@@ -13,6 +13,7 @@ import io.actormesh.runtime.events.Topic;
 import io.actormesh.runtime.external.Externals;
 import io.actormesh.runtime.health.HealthCheck;
 import io.actormesh.runtime.ingress.ExposedService;
+import io.actormesh.runtime.ingress.HttpFailure;
 import io.actormesh.runtime.ingress.IngressRoutes;
 import io.actormesh.runtime.time.Timers;
 import io.actormesh.runtime.view.View;
@@ -32,6 +33,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.setup.Setup;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -253,6 +255,20 @@ public final class MeshNodeBuilder {
   @CanIgnoreReturnValue
   public MeshNodeBuilder routes(HttpRoutes routes) {
     httpRoutes.add(Objects.requireNonNull(routes, "routes"));
+    return this;
+  }
+
+  /** Sets the function that authenticates the requests of the ingress. */
+  @CanIgnoreReturnValue
+  public MeshNodeBuilder authenticator(HttpAuthenticator authenticator) {
+    application.http = application.http.withAuthenticator(authenticator);
+    return this;
+  }
+
+  /** Sets the function that turns each {@link HttpFailure} into a response. It must not block. */
+  @CanIgnoreReturnValue
+  public MeshNodeBuilder errorResponses(Function<HttpFailure, HttpResponse> responses) {
+    application.http = application.http.withErrors(responses);
     return this;
   }
 

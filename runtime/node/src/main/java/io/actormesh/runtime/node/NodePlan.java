@@ -58,6 +58,7 @@ record NodePlan(
     List<Hosting<?>> hostings,
     List<ExposedService<?>> exposed,
     List<HttpRoutes> httpRoutes,
+    HttpHooks http,
     Map<String, Map<String, HealthCheck>> checks,
     StoredState state,
     List<DeclaredConsumer> consumers,
@@ -143,6 +144,7 @@ record NodePlan(
             hostings,
             List.copyOf(exposed),
             List.copyOf(httpRoutes),
+            applicationConfig.http,
             checks,
             StoredState.of(
                 types,

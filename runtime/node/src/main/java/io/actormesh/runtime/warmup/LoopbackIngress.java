@@ -49,6 +49,8 @@ final class LoopbackIngress {
             () -> PropagatedNames.NONE,
             service -> SessionPolicy.NONE,
             ignored -> CompletableFuture.completedStage(false),
+            null,
+            null,
             null);
     IngressSettings loopbackSettings =
         new IngressSettings(

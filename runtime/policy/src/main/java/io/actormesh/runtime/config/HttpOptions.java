@@ -2,6 +2,7 @@ package io.actormesh.runtime.config;
 
 import io.actormesh.runtime.memory.DefaultLimits;
 import java.util.List;
+import java.util.Map;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -15,6 +16,8 @@ import org.jetbrains.annotations.ApiStatus;
  *     do not retry, if a non-idempotent call fails after it may have started
  * @param maxConcurrentStreams the maximum number of concurrent streams on an HTTP/2 connection, or
  *     0 for {@code auto}
+ * @param ignoresUnknownInput whether routes ignore unknown fields and parameters, and bodies that
+ *     they do not read
  * @hidden
  */
 @ApiStatus.Internal
@@ -23,7 +26,8 @@ public record HttpOptions(
     boolean h2cUpgrade,
     List<String> ignoredQueryParameters,
     UnknownOutcomeScope unknownOutcome,
-    int maxConcurrentStreams) {
+    int maxConcurrentStreams,
+    boolean ignoresUnknownInput) {
 
   private static final TextRule PARAMETER =
       TextRule.of(
@@ -58,6 +62,7 @@ public record HttpOptions(
         !prod,
         ingress.stringList("ignored-query-parameters", PARAMETER),
         ingress.choice("unknown-outcome-status", UnknownOutcomeScope.class),
-        ingress.integerOrAuto("max-concurrent-streams", 100_000, DefaultLimits.AUTO));
+        ingress.integerOrAuto("max-concurrent-streams", 100_000, DefaultLimits.AUTO),
+        ingress.choice("unknown-input", Map.of("reject", false, "ignore", true)));
   }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import javax.crypto.SecretKey;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -31,7 +32,8 @@ public record IngressSecurity(
               false,
               new ApiKeys("X-API-Key", Map.of(), Optional.empty(), Duration.ofSeconds(5)),
               Optional.empty(),
-              new BrowserTokens(Optional.empty(), Optional.empty(), false)),
+              new BrowserTokens(Optional.empty(), Optional.empty(), false),
+              false),
           new Access(true, List.of()),
           new Cors(List.of(), List.of(), List.of(), List.of(), false, Duration.ZERO),
           List.of(),
@@ -53,13 +55,24 @@ public record IngressSecurity(
    * @param apiKeys the API key settings
    * @param jwt the JWT settings, or empty if JWTs are not accepted
    * @param browser where a browser may send a token or an API key when it opens a stream
+   * @param application whether the application has its own authenticator
    * @hidden
    */
-  public record Auth(boolean required, ApiKeys apiKeys, Optional<Jwt> jwt, BrowserTokens browser) {
+  public record Auth(
+      boolean required,
+      ApiKeys apiKeys,
+      Optional<Jwt> jwt,
+      BrowserTokens browser,
+      boolean application) {
+    /**
+     * The key with which the node's builder reports an authenticator to the readers of the
+     * settings.
+     */
+    public static final String APPLICATION_MARKER = "actormesh-internal.authenticator";
 
     /** Returns whether at least one authentication method is configured. */
     public boolean configured() {
-      return apiKeys.configured() || jwt.isPresent();
+      return apiKeys.configured() || jwt.isPresent() || application;
     }
   }
 
@@ -130,6 +143,9 @@ public record IngressSecurity(
    * @param authorities a PEM file with the CA certificates to trust when fetching {@code keys}, or
    *     empty to use the JVM's trust store
    * @param allowMissingAudience whether a token without an {@code aud} claim is accepted
+   * @param scheme the word that precedes the token in the {@code Authorization} header
+   * @param secret the shared key, which replaces {@code keys} and makes the issuer and the
+   *     audiences optional
    * @hidden
    */
   public record Jwt(
@@ -145,7 +161,9 @@ public record IngressSecurity(
       Duration cooldown,
       Duration timeout,
       Optional<Path> authorities,
-      boolean allowMissingAudience) {
+      boolean allowMissingAudience,
+      String scheme,
+      Optional<SecretKey> secret) {
 
     public Jwt {
       audiences = Set.copyOf(audiences);

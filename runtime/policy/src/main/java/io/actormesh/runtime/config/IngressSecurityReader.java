@@ -1,6 +1,5 @@
 package io.actormesh.runtime.config;
 
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -45,8 +44,6 @@ final class IngressSecurityReader {
       new TextRule(
           "an IP address or a CIDR range, such as 10.0.0.0/8 or fd00::/8",
           text -> CidrRange.parse(text).isPresent());
-  private static final TextRule ALGORITHM =
-      TextRule.of("RS, PS or ES followed by 256, 384 or 512, such as RS256", "[RPE]S(256|384|512)");
 
   private static final IngressSecurity.Cors NO_CORS =
       new IngressSecurity.Cors(List.of(), List.of(), List.of(), List.of(), false, Duration.ZERO);
@@ -54,16 +51,19 @@ final class IngressSecurityReader {
   private final StrictConfig ingress;
   private final Map<String, String> environment;
   private final boolean prod;
+  private final boolean application;
 
   private IngressSecurityReader(
-      StrictConfig ingress, Map<String, String> environment, boolean prod) {
+      StrictConfig ingress, Map<String, String> environment, boolean prod, boolean application) {
     this.ingress = ingress;
     this.environment = environment;
     this.prod = prod;
+    this.application = application;
   }
 
-  static IngressSecurity read(StrictConfig ingress, Map<String, String> environment, boolean prod) {
-    return new IngressSecurityReader(ingress, environment, prod).security();
+  static IngressSecurity read(
+      StrictConfig ingress, Map<String, String> environment, boolean prod, boolean application) {
+    return new IngressSecurityReader(ingress, environment, prod, application).security();
   }
 
   private IngressSecurity security() {
@@ -87,16 +87,16 @@ final class IngressSecurityReader {
             "required",
             Map.of("auto", "auto", "on", "on", "off", "off", "true", "on", "false", "off"));
     IngressSecurity.ApiKeys keys = apiKeys(auth.section("api-keys"));
-    Optional<IngressSecurity.Jwt> jwt = jwt(auth.section("jwt"));
-    boolean configured = keys.configured() || jwt.isPresent();
+    Optional<IngressSecurity.Jwt> jwt = JwtKeys.read(auth.section("jwt"));
+    boolean configured = keys.configured() || jwt.isPresent() || application;
     if (required.equals("on") && !configured) {
       auth.reject(
           "required",
           "authentication is required, but no authentication method is configured",
-          "Configure auth.api-keys or auth.jwt");
+          "Configure auth.api-keys or auth.jwt, or call MeshNodeBuilder.authenticator");
     }
     boolean isRequired = required.equals("on") || (required.equals("auto") && prod && configured);
-    return new IngressSecurity.Auth(isRequired, keys, jwt, browser(auth, configured));
+    return new IngressSecurity.Auth(isRequired, keys, jwt, browser(auth, configured), application);
   }
 
   private static IngressSecurity.BrowserTokens browser(StrictConfig auth, boolean configured) {
@@ -108,7 +108,7 @@ final class IngressSecurityReader {
       auth.reject(
           "browser",
           "browser credential sources are set, but no authentication method is configured",
-          "Configure auth.api-keys or auth.jwt");
+          "Configure auth.api-keys or auth.jwt, or call MeshNodeBuilder.authenticator");
     }
     return new IngressSecurity.BrowserTokens(cookie, parameter, subprotocol);
   }
@@ -169,81 +169,6 @@ final class IngressSecurityReader {
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("SHA-256 is not available in this JVM", e);
     }
-  }
-
-  private static Optional<IngressSecurity.Jwt> jwt(StrictConfig jwt) {
-    Optional<URI> keys =
-        jwt.optionalString("jwks", TextRule.PATH).flatMap(text -> parseJwksUri(jwt, text));
-    IngressSecurity.Jwt settings =
-        new IngressSecurity.Jwt(
-            keys.orElse(URI.create("file:///none")),
-            jwt.optionalString("issuer", TextRule.LINE).orElse(""),
-            Set.copyOf(jwt.stringList("audience", TextRule.LINE)),
-            Set.copyOf(jwt.stringList("algorithms", ALGORITHM)),
-            jwt.string("identity-claim", TextRule.LINE),
-            jwt.string("roles-claim", TextRule.LINE),
-            jwt.duration("clock-skew", Duration.ZERO, Duration.ofMinutes(10)),
-            (int) jwt.bytes("max-token", 256, 1 << 20),
-            jwt.duration("refresh", Duration.ofMillis(100), Duration.ofDays(1)),
-            jwt.duration("cooldown", Duration.ofMillis(1), Duration.ofHours(1)),
-            jwt.duration("timeout", Duration.ofMillis(10), Duration.ofMinutes(1)),
-            jwt.optionalString("authority-file", TextRule.PATH).map(Path::of),
-            jwt.flag("allow-missing-audience"));
-    if (keys.isEmpty()) {
-      return Optional.empty();
-    }
-    checkJwt(jwt, settings);
-    return Optional.of(settings);
-  }
-
-  private static void checkJwt(StrictConfig jwt, IngressSecurity.Jwt settings) {
-    if (settings.issuer().isEmpty()) {
-      jwt.reject(
-          "issuer",
-          "an issuer is required when jwks is set",
-          "Set it to the iss claim of the tokens to accept");
-    }
-    if (settings.audiences().isEmpty() && !settings.allowMissingAudience()) {
-      jwt.reject(
-          "audience",
-          "an audience is required when jwks is set, so that tokens issued for other APIs are"
-              + " rejected",
-          "Set it to the aud claim of the tokens issued for this mesh, or enable"
-              + " allow-missing-audience if the tokens have no aud claim");
-    }
-    if (settings.authorities().isPresent() && !"https".equals(settings.keys().getScheme())) {
-      jwt.reject(
-          "authority-file",
-          "authority-file can only be used when jwks is an https URL",
-          "Remove it");
-    }
-    if (settings.algorithms().isEmpty()) {
-      jwt.reject(
-          "algorithms",
-          "the list of signature algorithms is empty",
-          "List the algorithms that the issuer uses, such as RS256");
-    }
-  }
-
-  private static Optional<URI> parseJwksUri(StrictConfig jwt, String text) {
-    if (!text.contains("://")) {
-      return Optional.of(Path.of(text).toAbsolutePath().toUri());
-    }
-    try {
-      URI uri = URI.create(text);
-      boolean loopbackHttp = "http".equals(uri.getScheme()) && HostNames.isLoopback(uri.getHost());
-      if (uri.getHost() != null && ("https".equals(uri.getScheme()) || loopbackHttp)) {
-        return Optional.of(uri);
-      }
-    } catch (IllegalArgumentException invalid) {
-      // A malformed URI is reported below, like any other invalid JWKS location.
-    }
-    jwt.reject(
-        "jwks",
-        "invalid JWKS location (expected: a file path or an https URL)",
-        "Use a file path or an https URL. Plain http is allowed only for loopback addresses,"
-            + " because an attacker who replaces the keys in transit could forge tokens");
-    return Optional.empty();
   }
 
   private static IngressSecurity.Access access(StrictConfig access) {

@@ -25,7 +25,11 @@ final class NodeSettingsReader {
   private final StrictConfig root;
   private final Map<String, String> environment;
 
-  private NodeSettingsReader(StrictConfig root, Map<String, String> environment) {
+  private final boolean hasAuthenticator;
+
+  private NodeSettingsReader(
+      StrictConfig root, Map<String, String> environment, boolean hasAuthenticator) {
+    this.hasAuthenticator = hasAuthenticator;
     this.root = root;
     this.environment = environment;
   }
@@ -40,7 +44,10 @@ final class NodeSettingsReader {
             LabelsFile.withLabels(
                 Environment.applyOverrides(resolved, environment, findings), findings));
     StrictConfig root = StrictConfig.of(merged, "actormesh", findings);
-    NodeSettings settings = new NodeSettingsReader(root, environment).settings();
+    NodeSettings settings =
+        new NodeSettingsReader(
+                root, environment, merged.hasPath(IngressSecurity.Auth.APPLICATION_MARKER))
+            .settings();
     FeatureSettings features = FeatureSettings.read(root);
     SettingsRules.check(settings, root);
     root.rejectUnknownKeys();
@@ -214,7 +221,8 @@ final class NodeSettingsReader {
       NodeSettings.Profile profile,
       CertificateKeys certificates) {
     IngressSecurity security =
-        IngressSecurityReader.read(ingress, environment, profile == NodeSettings.Profile.PROD);
+        IngressSecurityReader.read(
+            ingress, environment, profile == NodeSettings.Profile.PROD, hasAuthenticator);
     return new NodeSettings.Ingress(
         optionalPort(ingress),
         ingress.optionalString("bind-host", TextRule.HOST).orElse(nodeBindHost),

@@ -37,6 +37,9 @@ abstract class AdmittedCall<C> extends QueuedWork implements Claimant {
   /** Whether the call waits for a hot key, and has left the adaptive limit of its operation. */
   boolean behindHotKey;
 
+  /** Whether the call has arrived behind more calls than a slow entity may have. */
+  boolean inBurst;
+
   private final int payloadBytes;
   private final int contextSize;
   private final long arrivedNanos;

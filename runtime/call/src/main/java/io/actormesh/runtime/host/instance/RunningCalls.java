@@ -2,6 +2,7 @@ package io.actormesh.runtime.host.instance;
 
 import static java.util.Objects.requireNonNullElse;
 
+import io.actormesh.runtime.config.KeyedSettings;
 import io.actormesh.runtime.host.refusal.RefusalMessages;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.throttle.Limiter.Outcome;
@@ -79,11 +80,13 @@ public final class RunningCalls<C> {
         return null;
       }
       call.key = key;
+      // The burst of one key must not use up the room of the other hot keys.
+      call.inBurst = pending >= KeyedSettings.STEADY_CALLS;
       if (pending >= HOT_KEY_CALLS
           && queue.limit(call) == 0
-          && behindHotKeys.get() < MAX_BEHIND_HOT_KEYS) {
+          && (call.inBurst || behindHotKeys.get() < MAX_BEHIND_HOT_KEYS)) {
         // The wait for this key must not lower the limit that the other keys share.
-        behindHotKeys.incrementAndGet();
+        behindHotKeys.addAndGet(call.inBurst ? 0 : 1);
         call.behindHotKey = true;
         queue.release(call, Outcome.UNUSED, nowNanos);
       }
@@ -149,7 +152,7 @@ public final class RunningCalls<C> {
 
   private void releaseShares(HostedCall<C> call, Outcome outcome, long nowNanos) {
     if (call.behindHotKey) {
-      behindHotKeys.decrementAndGet();
+      behindHotKeys.addAndGet(call.inBurst ? 0 : -1);
     } else {
       queue.release(call, outcome, nowNanos);
     }

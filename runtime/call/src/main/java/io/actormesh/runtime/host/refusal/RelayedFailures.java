@@ -3,10 +3,12 @@ package io.actormesh.runtime.host.refusal;
 import io.actormesh.runtime.failure.DeadlineExceeded;
 import io.actormesh.runtime.failure.EndpointLost;
 import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.failure.InvalidRequest;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.NoRoute;
 import io.actormesh.runtime.failure.Overloaded;
 import io.actormesh.runtime.failure.Rejected;
+import io.actormesh.runtime.failure.Started;
 import io.actormesh.runtime.grpc.DeclaredErrors;
 import io.actormesh.runtime.grpc.GrpcStatus;
 import io.actormesh.runtime.grpc.StatusError;
@@ -15,6 +17,7 @@ import io.actormesh.runtime.link.RefusalReason;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.regex.Pattern;
 import org.apache.pekko.pattern.StatusReply;
 import org.apache.pekko.remote.serialization.ThrowableNotSerializableException;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  * decision of the service.
  */
 public final class RelayedFailures {
+  private static final Pattern INVALID_KEY = Pattern.compile("[Ii]nvalid entity key: (?!.*forKey)");
+
   private RelayedFailures() {}
 
   /**
@@ -46,7 +51,9 @@ public final class RelayedFailures {
       return relayed;
     }
     if (error instanceof MeshFailure failure) {
-      return outage(statusOf(failure));
+      return isInvalidInput(failure)
+          ? new Refusal(RefusalReason.BAD_QUERY, failure.detail().message(), 0, true)
+          : outage(statusOf(failure));
     }
     if (error instanceof TimeoutException) {
       // The service may have waited for itself, so this failure counts against the instance.
@@ -54,6 +61,18 @@ public final class RelayedFailures {
       return Refusal.of(RefusalReason.FAILED, StatusError.textOf(timeout));
     }
     return RefusalMessages.failed(error);
+  }
+
+  /**
+   * Returns whether a nested call had an invalid value, which usually comes from the request, as
+   * opposed to a misused client.
+   */
+  private static boolean isInvalidInput(MeshFailure nested) {
+    return nested instanceof InvalidRequest invalid
+        && nested.code() == FailureCode.BAD_REQUEST
+        && (!invalid.fieldErrors().isEmpty()
+            || nested.started() == Started.YES
+            || INVALID_KEY.matcher(nested.detail().message()).lookingAt());
   }
 
   /** Returns whether an exception is the deliberate rejection of a request by any service. */

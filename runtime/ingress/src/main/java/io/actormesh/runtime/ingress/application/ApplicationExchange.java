@@ -202,6 +202,13 @@ public final class ApplicationExchange {
     if (exchange.record != null) {
       exchange.record.onFailure(problem);
     }
-    return finish(render.apply(Responses.problem(problem, exchange.head.requestId())));
+    return finish(
+        shared
+            .completion()
+            .customize(
+                exchange,
+                problem,
+                failure,
+                render.apply(Responses.problem(problem, exchange.head.requestId()))));
   }
 }

@@ -28,7 +28,7 @@ public record AuthenticatedCaller(String identity, Set<String> roles, Set<String
         ? Authorities.NONE
         : Authorities.of(
             Stream.concat(
-                roles.stream().map(role -> role.startsWith("ROLE_") ? role : "ROLE_" + role),
+                roles.stream().map(Authorities::ofRole),
                 scopes.stream().map(scope -> "SCOPE_" + scope)));
   }
 

@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 /** Authenticates requests by API key or JWT. Thread-safe. Only {@link #refresh} may block. */
 public final class Authenticator {
 
-  private static final String BEARER = "bearer ";
+  /** The scheme of tokens, followed by a space. */
+  private final String tokenPrefix;
 
   private final String apiKeyHeader;
   private final @Nullable ApiKeys apiKeys;
@@ -38,12 +39,13 @@ public final class Authenticator {
       @Nullable SigningKeys signingKeys) {
     this.apiKeyHeader = settings.apiKeys().header();
     this.apiKeys = apiKeys;
+    this.tokenPrefix = settings.jwt().map(IngressSecurity.Jwt::scheme).orElse("Bearer") + " ";
     this.tokens = tokens;
     this.signingKeys = signingKeys;
     this.refreshInterval = refreshInterval(settings);
     List<String> schemes = new ArrayList<>();
-    if (tokens != null) {
-      schemes.add("Bearer realm=\"actormesh\"");
+    if (tokens != null || settings.application()) {
+      schemes.add(tokenPrefix + "realm=\"actormesh\"");
     }
     if (apiKeys != null) {
       schemes.add("ApiKey realm=\"actormesh\", header=\"" + apiKeyHeader + "\"");
@@ -90,6 +92,7 @@ public final class Authenticator {
     }
     settings
         .jwt()
+        .filter(jwt -> jwt.secret().isEmpty())
         .map(IngressSecurity.Jwt::keys)
         .filter(uri -> "file".equals(uri.getScheme()) && !Files.isReadable(Path.of(uri)))
         .ifPresent(
@@ -207,7 +210,7 @@ public final class Authenticator {
   public AuthenticationResult checkBrowserToken(String value) {
     boolean jwt = value.chars().filter(c -> c == '.').count() == 2;
     return apiKeys == null || (tokens != null && jwt)
-        ? checkToken(BEARER + value)
+        ? checkToken(tokenPrefix + value)
         : checkApiKey(value);
   }
 
@@ -219,8 +222,8 @@ public final class Authenticator {
   }
 
   private AuthenticationResult checkToken(String authorization) {
-    int length = BEARER.length();
-    if (tokens == null || !authorization.regionMatches(true, 0, BEARER, 0, length)) {
+    int length = tokenPrefix.length();
+    if (tokens == null || !authorization.regionMatches(true, 0, tokenPrefix, 0, length)) {
       return AuthenticationResult.rejected(CredentialRejection.MALFORMED);
     }
     AuthenticationResult result = tokens.check(authorization.substring(length).strip());
@@ -233,7 +236,7 @@ public final class Authenticator {
    * Rejects a token whose identity belongs to an API key. Otherwise, users who can choose their own
    * subject name could impersonate the owner of that key.
    */
-  private AuthenticationResult rejectIfApiKeyIdentity(AuthenticationResult result) {
+  public AuthenticationResult rejectIfApiKeyIdentity(AuthenticationResult result) {
     boolean reserved =
         result instanceof AuthenticationResult.Identified known
             && apiKeys != null

@@ -42,6 +42,10 @@ public enum CredentialRejection {
    * The token cannot be verified because the issuer's keys have never been fetched successfully.
    */
   KEYS_UNAVAILABLE("keys-unavailable", "The issuer's signing keys (JWKS) are unavailable."),
+  /** The application's authenticator has rejected the credentials. */
+  APPLICATION("application", "The credentials are invalid."),
+  /** The application's authenticator has failed or timed out. */
+  AUTHENTICATOR_FAILED("authenticator-failed", "The credentials could not be verified."),
   /** The access rules deny the caller access to the route. */
   FORBIDDEN("forbidden", "The caller is not authorized to call this route.");
 

@@ -6,6 +6,7 @@ import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.JWSVerifier;
 import com.nimbusds.jose.KeySourceException;
 import com.nimbusds.jose.crypto.ECDSAVerifier;
+import com.nimbusds.jose.crypto.MACVerifier;
 import com.nimbusds.jose.crypto.RSASSAVerifier;
 import com.nimbusds.jose.jwk.ECKey;
 import com.nimbusds.jose.jwk.JWK;
@@ -19,9 +20,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import javax.crypto.SecretKey;
 import org.jspecify.annotations.Nullable;
 
-/** The public signing keys of a token issuer. Immutable. */
+/** The signing keys of a token issuer. Immutable. */
 final class Jwks {
 
   private static final int MIN_RSA_BITS = 2048;
@@ -35,6 +37,19 @@ final class Jwks {
   private record Signer(@Nullable String id, JWSAlgorithm algorithm, JWSVerifier verifier) {}
 
   private final List<Signer> signers;
+
+  /** Returns the set of one shared secret, which matches any key ID. */
+  static Jwks ofSecret(SecretKey secret, Set<String> algorithms) {
+    try {
+      JWSVerifier verifier = new MACVerifier(secret.getEncoded());
+      return new Jwks(
+          algorithms.stream()
+              .map(name -> new Signer(null, JWSAlgorithm.parse(name), verifier))
+              .toList());
+    } catch (JOSEException e) {
+      throw new IllegalArgumentException("Invalid " + SigningKeys.SECTION + ".secret", e);
+    }
+  }
 
   private Jwks(List<Signer> signers) {
     this.signers = signers;
@@ -121,7 +136,9 @@ final class Jwks {
 
   private static boolean matches(Signer signer, JWSHeader header) {
     return signer.algorithm().equals(header.getAlgorithm())
-        && (header.getKeyID() == null || header.getKeyID().equals(signer.id()));
+        && (header.getKeyID() == null
+            || signer.verifier() instanceof MACVerifier
+            || header.getKeyID().equals(signer.id()));
   }
 
   private static @Nullable JWSVerifier verifier(JWK key) {

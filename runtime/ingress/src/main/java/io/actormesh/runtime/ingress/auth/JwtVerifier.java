@@ -22,8 +22,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Verifies JSON Web Tokens (RFC 7519) according to RFC 8725: only the configured algorithms are
- * allowed, and the issuer, audience and expiration time are always checked. The signature is
- * verified before the claims, so that a forged token reveals nothing about the expected claims.
+ * allowed, and the expiration time and the configured issuer and audience are checked. The
+ * signature is verified before the claims, so that a forged token reveals nothing about the
+ * expected claims.
  */
 final class JwtVerifier {
 
@@ -108,14 +109,16 @@ final class JwtVerifier {
   }
 
   private @Nullable CredentialRejection validateClaims(JWTClaimsSet claims) {
-    if (!settings.issuer().equals(claims.getIssuer())) {
+    if (!settings.issuer().isEmpty() && !settings.issuer().equals(claims.getIssuer())) {
       logMismatch(issuerLog, "iss", claims.getIssuer(), "issuer", settings.issuer());
       return CredentialRejection.ISSUER;
     }
     List<String> audience = claims.getAudience();
-    if (audience.isEmpty()
-        ? !settings.allowMissingAudience()
-        : audience.stream().noneMatch(settings.audiences()::contains)) {
+    boolean anyAudience = settings.secret().isPresent() && settings.audiences().isEmpty();
+    if (!anyAudience
+        && (audience.isEmpty()
+            ? !settings.allowMissingAudience()
+            : audience.stream().noneMatch(settings.audiences()::contains))) {
       logMismatch(audienceLog, "aud", audience, "audience", settings.audiences());
       return CredentialRejection.AUDIENCE;
     }

@@ -53,6 +53,8 @@ final class SigningKeys {
   SigningKeys(Jwt settings, InstantSource clock, Executor blocking) throws MalformedURLException {
     this.settings = settings;
     this.blocking = blocking;
+    this.current =
+        settings.secret().map(secret -> Jwks.ofSecret(secret, settings.algorithms())).orElse(null);
     long timeToLive = settings.refresh().toMillis();
 
     this.source =
@@ -119,7 +121,9 @@ final class SigningKeys {
 
   private boolean query(JWKSelector selector) {
     try {
-      source.get(selector, null);
+      if (settings.secret().isEmpty()) {
+        source.get(selector, null);
+      }
       return true;
     } catch (KeySourceException | RuntimeException failedOrRateLimited) {
       return false;

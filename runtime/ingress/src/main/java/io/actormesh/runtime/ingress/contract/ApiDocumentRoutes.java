@@ -123,8 +123,13 @@ public final class ApiDocumentRoutes {
     if (auth.apiKeys().configured()) {
       schemes.add(new ApiSecurity("apiKey", ApiSecurity.Kind.API_KEY, auth.apiKeys().header()));
     }
-    if (auth.jwt().isPresent()) {
+    boolean bearer = auth.jwt().filter(jwt -> jwt.scheme().equalsIgnoreCase("Bearer")).isPresent();
+    if (bearer) {
       schemes.add(new ApiSecurity("bearer", ApiSecurity.Kind.JWT, ""));
+    } else if (auth.application() || auth.jwt().isPresent()) {
+      // Client generators know only the registered schemes, so the client supplies the whole
+      // header.
+      schemes.add(new ApiSecurity("authorization", ApiSecurity.Kind.API_KEY, "Authorization"));
     }
     return schemes;
   }

@@ -8,10 +8,13 @@ import io.actormesh.runtime.ingress.request.IngressContext;
 import io.actormesh.runtime.ingress.request.IngressRoute;
 import io.actormesh.runtime.ingress.request.IngressSettings;
 import io.actormesh.runtime.ingress.request.RequestExchange;
+import io.actormesh.runtime.ingress.route.ErrorCase;
 import io.actormesh.runtime.ingress.route.Route;
 import io.actormesh.runtime.ingress.route.RouteMatch;
 import io.actormesh.runtime.ingress.route.RouteMethod;
 import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
@@ -114,6 +117,16 @@ public final class ContractRoutes {
     }
 
     @Override
+    public Map<Class<?>, ErrorCase> errors() {
+      return route.response().errors();
+    }
+
+    @Override
+    public Optional<String> bodyField() {
+      return route.request().body().map(route.queryNames()::jsonName);
+    }
+
+    @Override
     public boolean namesOperation() {
       return true;
     }
@@ -130,12 +143,7 @@ public final class ContractRoutes {
 
     @Override
     public boolean isIdempotent(HttpRequest request) {
-      return route.operation().idempotent();
-    }
-
-    @Override
-    public boolean isAlwaysRetried() {
-      return route.method() == RouteMethod.GET;
+      return route.operation().idempotent() || route.method() == RouteMethod.GET;
     }
   }
 }

@@ -10,10 +10,12 @@ import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.request.IngressSettings;
 import io.actormesh.runtime.ingress.route.Route;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.stream.javadsl.Source;
@@ -25,11 +27,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class RequestMessages {
 
+  /** A body without content, which some clients send with every request. */
+  private static final Pattern EMPTY_BODY = Pattern.compile("\\s*(\\{\\s*}|null)?\\s*");
+
+  private static final int MAX_EMPTY_BODY = 8;
+
+  private final boolean ignoresUnknown;
   private final JsonMessages json;
   private final RequestParameters requestParameters;
 
   RequestMessages(IngressSettings settings, MessageValidator validator) {
-    this.json = new JsonMessages(validator);
+    this.ignoresUnknown = settings.http().ignoresUnknownInput();
+    this.json = new JsonMessages(validator, ignoresUnknown);
     this.requestParameters = new RequestParameters(settings);
   }
 
@@ -59,13 +68,14 @@ final class RequestMessages {
    * read.
    */
   void checkBody(Route<?> route, HttpRequest request) {
-    if (request.entity().getContentLengthOption().orElse(0) > 0) {
-      checkBody(route, 1);
+    if (request.entity().getContentLengthOption().orElse(0)
+        > (route.isStreaming() ? 0 : MAX_EMPTY_BODY)) {
+      checkContent(route);
     }
   }
 
-  private static void checkBody(Route<?> route, int bytes) {
-    if (bytes > 0 && !route.method().takesBody()) {
+  private void checkContent(Route<?> route) {
+    if (!ignoresUnknown && !route.method().takesBody()) {
       throw invalid(
           route.label()
               + " does not accept a request body. Use path and query parameters instead.");
@@ -91,19 +101,24 @@ final class RequestMessages {
       byte[] body,
       Map<String, List<String>> parameters,
       @Nullable Source<?, NotUsed> argument) {
-    checkBody(route, body.length);
+    if (body.length > MAX_EMPTY_BODY
+        || (body.length > 0
+            && !EMPTY_BODY.matcher(new String(body, StandardCharsets.UTF_8)).matches())) {
+      checkContent(route);
+    }
     try {
       return json.read(
           route.operation(),
           route.request().json(),
-          withoutByteOrderMark(body),
+          route.method().takesBody() ? withoutByteOrderMark(body) : new byte[0],
           parameters,
           null,
           argument);
     } catch (JsonProblem e) {
       throw new InvalidRequestException(
           ProblemDetails.of(FailureCode.BAD_REQUEST, String.valueOf(e.getMessage()) + ".")
-              .path(e.path()));
+              .path(e.path())
+              .withFields(e.fieldErrors()));
     }
   }
 
@@ -146,7 +161,8 @@ final class RequestMessages {
     } catch (JsonProblem e) {
       throw new InvalidRequestException(
           ProblemDetails.of(FailureCode.BAD_REQUEST, location + ": " + e.getMessage() + ".")
-              .path(e.path()));
+              .path(e.path())
+              .withFields(e.fieldErrors()));
     }
   }
 

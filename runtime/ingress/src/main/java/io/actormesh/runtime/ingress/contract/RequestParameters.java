@@ -24,6 +24,9 @@ final class RequestParameters {
   RequestParameters(IngressSettings settings) {
     List<String> ignored = new ArrayList<>(settings.http().ignoredQueryParameters());
     settings.security().auth().browser().queryParameter().ifPresent(ignored::add);
+    if (settings.http().ignoresUnknownInput()) {
+      ignored.add("*");
+    }
     this.ignoredParameters = List.copyOf(ignored);
   }
 

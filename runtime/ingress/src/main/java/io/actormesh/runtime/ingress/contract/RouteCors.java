@@ -32,7 +32,7 @@ public final class RouteCors {
             .flatMap(response -> response.headers().stream())
             .map(HeaderTemplate::name)
             .filter(name -> !name.equalsIgnoreCase("Set-Cookie") && !name.equalsIgnoreCase("Vary"));
-    if (routes.all().stream().anyMatch(route -> route.operation().deduplicated())) {
+    if (routes.all().stream().anyMatch(route -> route.operation().acceptsIdempotencyKey())) {
       allowed = Stream.concat(allowed, Stream.of(IdempotencyKeyHeader.NAME));
       exposed = Stream.concat(exposed, Stream.of(IdempotencyKeyHeader.REPLAYED));
     }

@@ -26,7 +26,7 @@ public final class OpenApi {
 
   private OpenApi(ApiInfo info) {
     this.info = info;
-    this.problems = new ProblemResponses(!info.security().isEmpty());
+    this.problems = new ProblemResponses(!info.security().isEmpty(), schemas);
     this.operations = new OperationWriter(info, schemas, problems, docs);
     schemas.define(ProblemResponses.SCHEMA, ProblemResponses.schema());
   }

@@ -72,6 +72,13 @@ final class OpenApiHeaders {
         .filter(name -> !route.bindsHeader(name))
         .forEach(name -> parameters.add(JsonTrees.ref("parameters", name)));
     if (!route.bindsHeader(IDEMPOTENCY_KEY)) {
+      if (route.operation().forwardsIdempotencyKey()) {
+        parameters.add(
+            idempotencyKey(Duration.ZERO)
+                .put(
+                    "description",
+                    "A unique value, such as a UUID, that makes it safe to repeat the request."));
+      }
       route
           .operation()
           .idempotencyKeyRetention()

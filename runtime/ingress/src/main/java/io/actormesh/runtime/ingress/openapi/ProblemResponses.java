@@ -7,8 +7,10 @@ import io.actormesh.runtime.contract.ReplyKind;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.Started;
 import io.actormesh.runtime.ingress.problem.RetryStatuses;
+import io.actormesh.runtime.ingress.route.ErrorCase;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -32,6 +34,7 @@ final class ProblemResponses {
           FailureCode.POLICY_CONFLICT,
           FailureCode.VIEW_UNAVAILABLE,
           FailureCode.VIEW_BEHIND,
+          FailureCode.STEP_ABANDONED,
           FailureCode.NOT_FOUND,
           FailureCode.METHOD_NOT_ALLOWED,
           FailureCode.CANCELLED);
@@ -46,9 +49,11 @@ final class ProblemResponses {
           FailureCode.REPLY_LOST);
 
   private final boolean secured;
+  private final Schemas schemas;
   private final TreeMap<String, ObjectNode> definitions = new TreeMap<>();
 
-  ProblemResponses(boolean secured) {
+  ProblemResponses(boolean secured, Schemas schemas) {
+    this.schemas = schemas;
     this.secured = secured;
   }
 
@@ -66,13 +71,17 @@ final class ProblemResponses {
       }
     }
     for (CompositeShape error : route.operation().errors().values()) {
-      int status = ErrorStatuses.of(error.rawType(), route.response().errorStatus());
+      ErrorCase own = route.response().errors().get(error.rawType());
+      int status =
+          own != null
+              ? own.status()
+              : ErrorStatuses.of(error.rawType(), route.response().errorStatus());
       List<FailureCode> codes = byStatus.computeIfAbsent(status, s -> new ArrayList<>());
       if (!codes.contains(FailureCode.REJECTED)) {
         codes.add(FailureCode.REJECTED);
       }
     }
-    if (!route.operation().idempotent()) {
+    if (!route.operation().idempotent() && !route.method().equals("GET")) {
       byStatus.put(
           RetryStatuses.UNKNOWN_OUTCOME,
           Arrays.stream(FailureCode.values())
@@ -82,12 +91,55 @@ final class ProblemResponses {
     }
     byStatus.forEach(
         (status, codes) -> {
+          ObjectNode definition = withErrors(definition(status, codes), status, route);
           if (responses.get(status.toString()) instanceof ObjectNode reply) {
-            merge(reply, definition(status, codes));
+            merge(reply, definition);
           } else {
-            responses.set(status.toString(), reference(status, codes));
+            responses.set(status.toString(), reference(status, definition));
           }
         });
+  }
+
+  /**
+   * Extends the schema of a response by the names and the fields of the declared errors that have
+   * its status.
+   */
+  private ObjectNode withErrors(ObjectNode response, int status, ApiRoute route) {
+    List<ErrorCase> errors =
+        route.response().errors().values().stream()
+            .filter(each -> each.status() == status)
+            .sorted(Comparator.comparing(ErrorCase::name))
+            .toList();
+    if (errors.isEmpty()) {
+      return response;
+    }
+    ObjectNode members =
+        response
+            .withObjectProperty("content")
+            .withObjectProperty(MEDIA_TYPE)
+            .putObject("schema")
+            .putArray("allOf")
+            .add(JsonTrees.ref("schemas", SCHEMA))
+            .addObject()
+            .put("type", "object")
+            .putObject("properties");
+    members.set(
+        "error",
+        enumSchema(
+            "The name of the service's error.",
+            errors.stream().map(ErrorCase::name).toArray(String[]::new)));
+    ArrayNode alternatives =
+        members.putObject("data").put("description", "The fields of that error.").putArray("anyOf");
+    for (ErrorCase error : errors) {
+      ObjectNode fields =
+          alternatives
+              .addObject()
+              .put("type", "object")
+              .put("title", error.name())
+              .putObject("properties");
+      error.fields().forEach(field -> fields.set(field.name(), schemas.of(field.shape())));
+    }
+    return response;
   }
 
   /** Adds a problem response to a reply, because OpenAPI allows only one response per status. */
@@ -108,6 +160,9 @@ final class ProblemResponses {
 
   private boolean canOccur(FailureCode code, ApiRoute route) {
     boolean streams = route.operation().streamsReply() || route.operation().streamsArgument();
+    if (code == FailureCode.AUTHENTICATOR_FAILED) {
+      return secured;
+    }
     if (DEDUPLICATION_CODES.contains(code)) {
       return route.operation().deduplicated();
     }
@@ -124,11 +179,10 @@ final class ProblemResponses {
   }
 
   /**
-   * Returns a reference to the response for the given status and codes. Routes with the same codes
-   * share one definition.
+   * Returns a reference to the response for the given status. Routes with the same codes share one
+   * definition.
    */
-  private ObjectNode reference(int status, List<FailureCode> codes) {
-    ObjectNode definition = definition(status, codes);
+  private ObjectNode reference(int status, ObjectNode definition) {
     for (int number = 1; ; number++) {
       String name = "Problem" + status + (number == 1 ? "" : "-" + number);
       if (definitions.computeIfAbsent(name, n -> definition).equals(definition)) {
@@ -212,12 +266,22 @@ final class ProblemResponses {
     attempts.set("items", attempt());
     properties.set("attempts", attempts);
     properties.set("limit", limit());
+    properties.set("errors", fieldErrors());
     properties.set("fix", stringSchema("A suggestion for fixing the problem."));
     properties.set("requestId", stringSchema("The request ID, as in the X-Request-Id header."));
     schema.set("properties", properties);
     // requestId is optional, because a request that the HTTP parser rejects may not have an ID.
     schema.set("required", JsonTrees.array(List.of("type", "title", "status", "detail", "code")));
     return schema;
+  }
+
+  private static ObjectNode fieldErrors() {
+    ObjectNode list =
+        JsonTrees.object("type", "array").put("description", "The invalid fields of the request.");
+    ObjectNode properties = list.putObject("items").put("type", "object").putObject("properties");
+    properties.set("field", stringSchema("The path of the field, such as lines[2].quantity."));
+    properties.set("message", stringSchema("The problem with the field."));
+    return list;
   }
 
   private static ObjectNode limit() {

@@ -3,6 +3,8 @@ package io.actormesh.runtime.ingress.problem;
 import io.actormesh.runtime.failure.Attempt;
 import io.actormesh.runtime.failure.DeadlineExceeded;
 import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.failure.FieldError;
+import io.actormesh.runtime.failure.InvalidRequest;
 import io.actormesh.runtime.failure.LimitReached;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.Phase;
@@ -30,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  * @param limit the limit that was reached, if any
  * @param chosenStatus the gRPC status that the service has chosen, if any
  * @param trailers the trailers of that status
+ * @param fields the invalid fields of the request
+ * @param error the declared error that the client may see, if any
  */
 public record ProblemDetails(
     FailureCode code,
@@ -45,7 +49,12 @@ public record ProblemDetails(
     @Nullable String allow,
     @Nullable LimitReached limit,
     @Nullable GrpcStatus chosenStatus,
-    List<Map.Entry<String, String>> trailers) {
+    List<Map.Entry<String, String>> trailers,
+    List<FieldError> fields,
+    @Nullable DeclaredError error) {
+
+  /** The name of a declared error, and its fields as a JSON object. */
+  public record DeclaredError(String name, String json) {}
 
   /** Creates a problem that originates in the ingress rather than in a service call. */
   public static ProblemDetails of(FailureCode code, String detail) {
@@ -64,6 +73,7 @@ public record ProblemDetails(
         || builder.chosenStatus == GrpcStatus.DEADLINE_EXCEEDED) {
       builder.status = builder.chosenStatus.httpStatus();
     }
+    builder.fields = failure instanceof InvalidRequest invalid ? invalid.fieldErrors() : List.of();
     builder.service = failure.service();
     builder.operation = failure.operation();
     builder.attempts = failure.attempts();
@@ -130,6 +140,14 @@ public record ProblemDetails(
                     .toList());
   }
 
+  public ProblemDetails withFields(List<FieldError> invalid) {
+    return with(builder -> builder.fields = invalid);
+  }
+
+  public ProblemDetails withError(DeclaredError declared) {
+    return with(builder -> builder.error = declared);
+  }
+
   public ProblemDetails path(String jsonPath) {
     return with(builder -> builder.path = jsonPath);
   }
@@ -177,6 +195,8 @@ public record ProblemDetails(
     @Nullable LimitReached limit;
     @Nullable GrpcStatus chosenStatus;
     List<Map.Entry<String, String>> trailers = List.of();
+    List<FieldError> fields = List.of();
+    @Nullable DeclaredError error;
 
     Builder(FailureCode code, String detail) {
       this.code = code;
@@ -199,6 +219,8 @@ public record ProblemDetails(
       limit = problem.limit;
       chosenStatus = problem.chosenStatus;
       trailers = problem.trailers;
+      fields = problem.fields;
+      error = problem.error;
     }
 
     ProblemDetails build() {
@@ -216,7 +238,9 @@ public record ProblemDetails(
           allow,
           limit,
           chosenStatus,
-          trailers);
+          trailers,
+          fields,
+          error);
     }
   }
 }

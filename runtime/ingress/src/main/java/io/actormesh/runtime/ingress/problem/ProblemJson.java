@@ -3,6 +3,7 @@ package io.actormesh.runtime.ingress.problem;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.actormesh.runtime.failure.Attempt;
+import io.actormesh.runtime.failure.FieldError;
 import io.actormesh.runtime.failure.Started;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -50,6 +51,7 @@ public final class ProblemJson {
     if (problem.path() != null) {
       json.writeStringField("path", problem.path());
     }
+    writeErrors(problem, json);
     json.writeStringField("started", lower(problem.started()));
     if (problem.phase() != null) {
       json.writeStringField("phase", lower(problem.phase()));
@@ -76,6 +78,24 @@ public final class ProblemJson {
             && problem.code().started() == Started.NO
         ? "The request may have taken effect. Check its outcome before you send it again."
         : problem.code().fix();
+  }
+
+  private static void writeErrors(ProblemDetails problem, JsonGenerator json) throws IOException {
+    if (!problem.fields().isEmpty()) {
+      json.writeArrayFieldStart("errors");
+      for (FieldError error : problem.fields()) {
+        json.writeStartObject();
+        json.writeStringField("field", error.field());
+        json.writeStringField("message", error.message());
+        json.writeEndObject();
+      }
+      json.writeEndArray();
+    }
+    if (problem.error() != null) {
+      json.writeStringField("error", problem.error().name());
+      json.writeFieldName("data");
+      json.writeRawValue(problem.error().json());
+    }
   }
 
   private static void writeAttempts(ProblemDetails problem, JsonGenerator json) throws IOException {

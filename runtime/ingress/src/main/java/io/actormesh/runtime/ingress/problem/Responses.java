@@ -90,10 +90,12 @@ public final class Responses {
     return Math.max(1, (hint.toMillis() + 899) / 1000);
   }
 
-  private static StatusCode status(int code) {
+  public static StatusCode status(int code) {
     Optional<StatusCode> known = StatusCodes.lookup(code);
     String reason =
-        code == RetryStatuses.UNKNOWN_OUTCOME ? "Unknown Outcome" : "Client Closed Request";
+        code == RetryStatuses.UNKNOWN_OUTCOME
+            ? "Unknown Outcome"
+            : code == 499 ? "Client Closed Request" : "Error";
     return known.orElseGet(() -> StatusCodes.custom(code, reason, ""));
   }
 }

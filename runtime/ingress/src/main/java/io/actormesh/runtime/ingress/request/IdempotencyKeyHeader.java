@@ -34,7 +34,7 @@ public final class IdempotencyKeyHeader {
   /** Applies the header, which a route may also bind to a component for the service's own use. */
   public void apply(RequestExchange exchange, Route<?> route) {
     if (exchange.head.idempotencyKey() != null
-        && (route.operation().deduplicated() || !bindsHeader(route))) {
+        && (route.operation().acceptsIdempotencyKey() || !bindsHeader(route))) {
       apply(exchange, route.operation());
     }
   }
@@ -55,7 +55,7 @@ public final class IdempotencyKeyHeader {
     if (header == null) {
       return;
     }
-    if (operation.deduplicated()) {
+    if (operation.acceptsIdempotencyKey()) {
       exchange.idempotencyKey = parse(header);
       return;
     }
@@ -64,8 +64,7 @@ public final class IdempotencyKeyHeader {
     if (warnedRoutes.add(route)) {
       LOG.warn(
           "Ignoring the {} header of requests to {}: operation {} of {} is not deduplicated, so a"
-              + " repeated request runs again. Declare it with deduplicated(retention) in the"
-              + " contract.",
+              + " repeated request runs again. In an event-sourced service, declare it with deduplicated(retention). In a stateless or singleton service, declare it with forwardIdempotencyKey(). Any service can also bind the header with requestHeader. See docs/how-to/idempotency-keys.md",
           NAME,
           route,
           operation.name(),

@@ -5,9 +5,11 @@ import io.actormesh.runtime.ingress.auth.AccessRules;
 import io.actormesh.runtime.ingress.auth.GuardedRequest;
 import io.actormesh.runtime.ingress.auth.RouteAccess;
 import io.actormesh.runtime.ingress.problem.Responses;
+import io.actormesh.runtime.ingress.route.ErrorCase;
 import io.actormesh.runtime.policy.SessionPolicy;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
@@ -68,11 +70,6 @@ public interface IngressRoute {
     return false;
   }
 
-  /** Returns whether clients and proxies repeat a failed request regardless of its status. */
-  default boolean isAlwaysRetried() {
-    return false;
-  }
-
   /** Converts a reply to a response, unless the exchange has a response factory. */
   default HttpResponse toResponse(RequestExchange exchange, Object reply) {
     return Responses.accepted();
@@ -104,6 +101,16 @@ public interface IngressRoute {
   /** Returns the HTTP status for {@code StatusReply.error}. */
   default int errorStatus() {
     return FailureCode.REJECTED.httpStatus();
+  }
+
+  /** Returns the declared errors that have a status, by class. */
+  default Map<Class<?>, ErrorCase> errors() {
+    return Map.of();
+  }
+
+  /** Returns the JSON name of the component that is bound to the whole body, if any. */
+  default Optional<String> bodyField() {
+    return Optional.empty();
   }
 
   /** Returns whether a client may repeat the request even if it has started. */

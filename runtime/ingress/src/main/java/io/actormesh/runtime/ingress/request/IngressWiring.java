@@ -1,14 +1,19 @@
 package io.actormesh.runtime.ingress.request;
 
 import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.ingress.HttpCaller;
+import io.actormesh.runtime.ingress.HttpFailure;
 import io.actormesh.runtime.ingress.observe.IngressObserver;
 import io.actormesh.runtime.link.LinkLoops;
 import io.actormesh.runtime.policy.SessionPolicy;
+import java.net.http.HttpHeaders;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  * @param explainAuthorizer checks whether the value of an {@code X-Mesh-Explain} header authorizes
  *     the client to see routing explanations
  * @param records writes the access log and creates spans; null if both are disabled
+ * @param authenticator the application's authenticator, or null
+ * @param errors the application's error responses, or null
  */
 public record IngressWiring(
     LinkLoops loops,
@@ -39,4 +46,6 @@ public record IngressWiring(
     Supplier<PropagatedNames> baggage,
     Function<String, SessionPolicy> sessions,
     Function<String, CompletionStage<Boolean>> explainAuthorizer,
-    @Nullable RequestRecords records) {}
+    @Nullable RequestRecords records,
+    @Nullable Function<HttpHeaders, CompletionStage<Optional<HttpCaller>>> authenticator,
+    @Nullable Function<HttpFailure, HttpResponse> errors) {}

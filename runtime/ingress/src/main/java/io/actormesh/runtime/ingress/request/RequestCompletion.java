@@ -10,7 +10,6 @@ import io.actormesh.runtime.http.CompressedResponses;
 import io.actormesh.runtime.ingress.http.RetainedBytes;
 import io.actormesh.runtime.ingress.observe.IngressObserver;
 import io.actormesh.runtime.ingress.observe.IngressObserver.RouteObserver;
-import io.actormesh.runtime.ingress.openapi.ErrorStatuses;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.problem.Responses;
@@ -50,6 +49,7 @@ public final class RequestCompletion {
   private final SharedLimit limiter;
   private final Ticker ticker;
   private final ServiceErrors serviceErrors;
+  private final ApplicationErrors applicationErrors;
   private final CallGateway gateway;
 
   private final IngressObserver observer;
@@ -67,6 +67,7 @@ public final class RequestCompletion {
     this.eventSourceRetry = settings.stream().retry();
 
     this.limiter = limiter;
+    this.applicationErrors = new ApplicationErrors(wiring);
     this.ticker = wiring.ticker();
     this.serviceErrors = new ServiceErrors(ticker, wiring.gateway()::isExternal);
     this.sharedClientWarning = new SharedClientWarning(ticker.nowNanos());
@@ -88,21 +89,23 @@ public final class RequestCompletion {
       if (failure == null && reply != null) {
         response = success(exchange, reply);
       } else {
-        response = failure(exchange, problem(exchange, failure));
+        response = failure(exchange, failure);
       }
     } catch (RuntimeException | StackOverflowError e) {
       ProblemDetails problem = problem(exchange, e);
-      response = Responses.problem(problem, exchange.head.requestId());
+      response =
+          customize(exchange, problem, e, Responses.problem(problem, exchange.head.requestId()));
     }
     return complete(exchange, response);
   }
 
-  private HttpResponse failure(RequestExchange exchange, ProblemDetails problem) {
+  private HttpResponse failure(RequestExchange exchange, @Nullable Throwable failure) {
+    ProblemDetails problem = problem(exchange, failure);
     String requestId = exchange.head.requestId();
     if (EventSourceRetry.applies(exchange.request, problem)) {
       exchange.substitute = EventSourceRetry.response(problem, requestId, eventSourceRetry);
     }
-    return Responses.problem(problem, requestId);
+    return customize(exchange, problem, failure, Responses.problem(problem, requestId));
   }
 
   /** Completes a request with a response that needs no conversion. */
@@ -178,9 +181,7 @@ public final class RequestCompletion {
     ProblemDetails problem = toProblem(exchange, cause);
     IngressRoute route = exchange.route;
     if (!route.service().isEmpty()) {
-      if (problem.code() == FailureCode.REJECTED) {
-        problem = problem.status(errorStatus(route.errorStatus(), cause));
-      }
+      problem = applicationErrors.describe(problem, route, cause);
       if (problem.service().isEmpty()) {
         problem = problem.target(route.service(), route.operation());
       }
@@ -214,9 +215,15 @@ public final class RequestCompletion {
     return problem;
   }
 
-  private static int errorStatus(int ofRoute, @Nullable Throwable rejection) {
-    Throwable declared = rejection == null ? null : rejection.getCause();
-    return declared == null ? ofRoute : ErrorStatuses.of(declared.getClass(), ofRoute);
+  /**
+   * Returns the application's replacement for an error response, or that response if there is none.
+   */
+  public HttpResponse customize(
+      RequestExchange exchange,
+      ProblemDetails problem,
+      @Nullable Throwable failure,
+      HttpResponse standard) {
+    return applicationErrors.respond(exchange, problem, failure, standard);
   }
 
   private ProblemDetails toProblem(RequestExchange exchange, @Nullable Throwable failure) {

@@ -28,7 +28,6 @@ final class RetrySafety {
     boolean retried =
         RetryStatuses.invitesRetry(problem.status())
             || (RetryStatuses.isRetried(problem.status())
-                && !route.isAlwaysRetried()
                 && isInScope(route.gateway(gateway), route.service()));
     return retried ? problem.withUnknownOutcome() : problem;
   }

@@ -4,7 +4,9 @@ import io.actormesh.runtime.contract.UnknownSubclasses;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +20,7 @@ public final class ResponseMapping {
   private final List<ResponseCase> cases;
   private final @Nullable ValuePath content;
   private final int errorStatus;
+  private final Map<Class<?>, ErrorCase> errors;
   private final boolean readsMessage;
 
   /**
@@ -26,6 +29,15 @@ public final class ResponseMapping {
    * @param content the path to the part of the reply that results in 404 if it is empty, or null
    */
   ResponseMapping(List<ResponseCase> cases, @Nullable ValuePath content, int errorStatus) {
+    this(cases, content, errorStatus, Map.of());
+  }
+
+  private ResponseMapping(
+      List<ResponseCase> cases,
+      @Nullable ValuePath content,
+      int errorStatus,
+      Map<Class<?>, ErrorCase> errors) {
+    this.errors = Map.copyOf(errors);
     this.cases = List.copyOf(cases);
     this.content = content;
     this.errorStatus = errorStatus;
@@ -41,6 +53,18 @@ public final class ResponseMapping {
   /** Returns the status for {@code StatusReply.error}. */
   public int errorStatus() {
     return errorStatus;
+  }
+
+  /** Returns the declared errors that have a status, by class. */
+  public Map<Class<?>, ErrorCase> errors() {
+    return errors;
+  }
+
+  /** Returns a copy that uses the given cases for the errors that have none yet. */
+  ResponseMapping withErrors(Map<Class<?>, ErrorCase> defaults) {
+    Map<Class<?>, ErrorCase> all = new HashMap<>(defaults);
+    all.putAll(errors);
+    return new ResponseMapping(cases, content, errorStatus, all);
   }
 
   /** Returns whether a response header is computed from the request's message. */

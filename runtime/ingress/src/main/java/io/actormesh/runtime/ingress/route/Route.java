@@ -4,6 +4,7 @@ import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.ingress.auth.GuardedRoute;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +51,20 @@ public final class Route<C> {
     this.request = request;
     this.response = response;
     this.label = method + " " + template.text();
+  }
+
+  /** Returns a route that uses the given cases for the errors that have none yet. */
+  public Route<C> withErrors(Map<Class<?>, ErrorCase> defaults) {
+    return defaults.isEmpty()
+        ? this
+        : new Route<>(
+            method,
+            template,
+            contract,
+            operation,
+            List.copyOf(query),
+            request,
+            response.withErrors(defaults));
   }
 
   public RouteMethod method() {

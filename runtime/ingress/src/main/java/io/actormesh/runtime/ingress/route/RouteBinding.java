@@ -50,7 +50,9 @@ public final class RouteBinding<C> {
                 || template.query().contains(name)
                 || request.binds(name);
     ResponseMapping response =
-        new ResponseMappingBuilder(method, operation, declared, bound, findings).build();
+        new ResponseMappingBuilder(method, operation, declared, bound, findings)
+            .build()
+            .withErrors(ErrorCase.resolve(operation.errors(), declared.errorStatuses(), findings));
     return new Route<>(method, template, contract, operation, query, request, response);
   }
 

@@ -7,6 +7,7 @@ import java.util.Optional;
  * The options of a route as the application declared them, before validation.
  *
  * @param status the status of replies whose type has no entry in {@code replyStatuses}
+ * @param errorStatuses the statuses of declared errors
  * @param errorStatus the status for {@code StatusReply.error}
  * @param notFoundIfEmpty whether an empty reply, or an empty {@code replyComponent}, results in 404
  * @param replyComponent the component of the reply that is the response body
@@ -15,6 +16,7 @@ public record RouteDeclaration(
     RequestMapping request,
     Optional<Integer> status,
     List<ReplyStatus> replyStatuses,
+    List<ReplyStatus> errorStatuses,
     Optional<Integer> errorStatus,
     boolean notFoundIfEmpty,
     Optional<String> replyComponent,

@@ -51,6 +51,17 @@ final class BrowserTokens {
     return fromCookie(request).isPresent() && !cors.mayUseCookies(request, proxies);
   }
 
+  /** Returns whether another site may have caused a request that writes or opens a WebSocket. */
+  boolean mayBeForged(RequestExchange exchange) {
+    // Browsers add one of these headers to every such request.
+    boolean fromBrowser =
+        exchange.request.getHeader("origin").isPresent()
+            || exchange.request.getHeader("sec-fetch-site").isPresent();
+    return fromBrowser
+        && (exchange.head.webSocket() || !exchange.request.method().isSafe())
+        && !cors.mayUseCookies(exchange.request, proxies);
+  }
+
   private Optional<String> fromSubprotocol(RequestExchange exchange) {
     return settings.subprotocol() && exchange.head.webSocket()
         ? WebSocketProtocols.token(exchange.request)

@@ -13,6 +13,13 @@ import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.request.IngressContext;
 import io.actormesh.runtime.ingress.request.RequestExchange;
+import io.actormesh.runtime.time.Timers;
+import java.net.http.HttpHeaders;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
@@ -26,6 +33,7 @@ final class RequestAuthorizer {
 
   private final Authenticator authenticator;
   private final AccessRules rules;
+  private final @Nullable ApplicationAuthenticator application;
   private final BrowserTokens browserTokens;
   private final IngressObserver observer;
 
@@ -33,6 +41,9 @@ final class RequestAuthorizer {
     this.rules = context.accessRules();
     this.browserTokens = new BrowserTokens(context.settings().security());
     this.authenticator = authenticator;
+    var function = context.wiring().authenticator();
+    this.application =
+        function == null ? null : new ApplicationAuthenticator(function, Timers.system());
     this.observer = context.wiring().observer();
   }
 
@@ -48,15 +59,13 @@ final class RequestAuthorizer {
     if (applicable == null) {
       return null;
     }
-    AuthenticationResult result = authenticate(exchange);
+    AuthenticationResult result =
+        application == null ? authenticate(exchange) : authenticate(exchange, application);
     if (result instanceof AuthenticationResult.Pending pending) {
       return pending
           .result()
-          .thenApply(
-              resolved -> {
-                handleResult(exchange, applicable, resolved);
-                return resolved;
-              });
+          .thenAcceptAsync(
+              resolved -> handleResult(exchange, applicable, resolved), exchange.client().loop());
     }
     handleResult(exchange, applicable, result);
     return null;
@@ -67,6 +76,51 @@ final class RequestAuthorizer {
     return exchange.route.isBrowserStream() && byHeaders.equals(AuthenticationResult.ANONYMOUS)
         ? browserTokens.find(exchange).map(authenticator::checkBrowserToken).orElse(byHeaders)
         : byHeaders;
+  }
+
+  private AuthenticationResult authenticate(
+      RequestExchange exchange, ApplicationAuthenticator first) {
+    return new AuthenticationResult.Pending(
+        first
+            .check(headersForApplication(exchange), exchange.head.requestId())
+            .thenCompose(
+                own -> {
+                  AuthenticationResult result =
+                      own.equals(AuthenticationResult.ANONYMOUS)
+                          ? authenticate(exchange)
+                          : authenticator.rejectIfApiKeyIdentity(own);
+                  return result instanceof AuthenticationResult.Pending pending
+                      ? pending.result()
+                      : CompletableFuture.completedFuture(result);
+                }));
+  }
+
+  private HttpHeaders headersForApplication(RequestExchange exchange) {
+    Map<String, List<String>> headers = new HashMap<>();
+    exchange
+        .request
+        .getHeaders()
+        .forEach(
+            header ->
+                headers
+                    .computeIfAbsent(header.lowercaseName(), name -> new ArrayList<>(1))
+                    .add(header.value()));
+    // HTTP/2 has no Host header, and may send each cookie separately.
+    headers.computeIfAbsent(
+        "host", name -> List.of(exchange.request.getUri().asScala().authority().toString()));
+    headers.computeIfPresent(
+        "cookie",
+        (name, parts) ->
+            browserTokens.mayBeForged(exchange) ? null : List.of(String.join("; ", parts)));
+    if (!exchange.route.verifiesAuthorization()) {
+      headers.remove("authorization");
+    }
+    if (exchange.route.isBrowserStream()) {
+      browserTokens
+          .find(exchange)
+          .ifPresent(token -> headers.putIfAbsent("authorization", List.of("Bearer " + token)));
+    }
+    return HttpHeaders.of(headers, (name, value) -> true);
   }
 
   private void handleResult(
@@ -126,6 +180,7 @@ final class RequestAuthorizer {
       case MISSING -> FailureCode.UNAUTHENTICATED;
       case EXPIRED -> FailureCode.EXPIRED_CREDENTIALS;
       case KEYS_UNAVAILABLE -> FailureCode.KEYS_UNAVAILABLE;
+      case AUTHENTICATOR_FAILED -> FailureCode.AUTHENTICATOR_FAILED;
       case FORBIDDEN, CROSS_SITE -> FailureCode.FORBIDDEN;
       default -> FailureCode.BAD_CREDENTIALS;
     };

@@ -1,0 +1,44 @@
+package io.actormesh.runtime.node;
+
+import static java.util.Objects.requireNonNull;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigValueFactory;
+import io.actormesh.runtime.config.IngressSecurity;
+import io.actormesh.runtime.ingress.HttpFailure;
+import java.util.function.Function;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.jspecify.annotations.Nullable;
+
+/** The application's functions for the ingress, each of which is null if there is none. */
+record HttpHooks(
+    @Nullable HttpAuthenticator authenticator,
+    @Nullable Function<HttpFailure, HttpResponse> errors) {
+  static final HttpHooks NONE = new HttpHooks(null, null);
+
+  HttpHooks withAuthenticator(HttpAuthenticator added) {
+    return new HttpHooks(first(authenticator, added, "authenticator"), errors);
+  }
+
+  HttpHooks withErrors(Function<HttpFailure, HttpResponse> added) {
+    return new HttpHooks(authenticator, first(errors, added, "errorResponses"));
+  }
+
+  private static <T> T first(@Nullable T existing, T added, String method) {
+    if (existing != null) {
+      throw new IllegalStateException(method + " was already called. Combine the two functions");
+    }
+    return requireNonNull(added, method);
+  }
+
+  /**
+   * Tells the readers of the settings about the authenticator, on which the default of {@code
+   * auth.required} depends.
+   */
+  Config mark(Config config) {
+    return authenticator == null
+        ? config
+        : config.withValue(
+            IngressSecurity.Auth.APPLICATION_MARKER, ConfigValueFactory.fromAnyRef(true));
+  }
+}
