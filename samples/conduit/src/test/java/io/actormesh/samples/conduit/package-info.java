@@ -1,0 +1,4 @@
+@NullMarked
+package io.actormesh.samples.conduit;
+
+import org.jspecify.annotations.NullMarked;
