@@ -196,19 +196,24 @@ final class ViewRegistry {
               return retireConsumer.execute(transaction);
             });
     for (String table : viewTables) {
-      for (int list = 0; Tables.exists(connection, ViewTable.listTable(table, list)); list++) {
-        dropTable(connection, settings, ViewTable.listTable(table, list));
-      }
-      dropTable(connection, settings, table);
+      dropTables(connection, settings.createsTables(), table);
     }
     return retired;
   }
 
+  /** Drops the tables of a retired view's lists, and then the table to which they refer. */
+  static void dropTables(Connection connection, boolean allowed, String table) throws SQLException {
+    for (int list = 0; Tables.exists(connection, ViewTable.listTable(table, list)); list++) {
+      dropTable(connection, allowed, ViewTable.listTable(table, list));
+    }
+    dropTable(connection, allowed, table);
+  }
+
   /** Drops the table of a retired view, or logs the statement that does so. */
-  private static void dropTable(Connection connection, StateSettings settings, String table) {
+  private static void dropTable(Connection connection, boolean allowed, String table) {
     String drop = "DROP TABLE IF EXISTS " + ViewSchema.quote(table);
     String reason = "actormesh.state.create-tables is off";
-    if (settings.createsTables()) {
+    if (allowed) {
       try {
         Jdbc.update(connection, drop);
         LOG.info("Dropped the table {} of a retired view.", table);

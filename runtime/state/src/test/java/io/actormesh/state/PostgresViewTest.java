@@ -27,7 +27,12 @@ class PostgresViewTest extends ViewContract {
     database.execute(PrintTables.script("postgresql"));
     database.execute(PrintTables.script("postgresql", "consumers"));
     database.execute(
-        PrintTables.script("postgresql", "views", Item.class.getName(), TypedRow.class.getName()));
+        PrintTables.script(
+            "postgresql",
+            "views",
+            Item.class.getName(),
+            TypedRow.class.getName(),
+            ListedRow.class.getName()));
     mesh =
         MeshCluster.builder()
             .nodes(3)

@@ -103,7 +103,9 @@ class SagaGuideTest {
   @Test
   void pageShowsTheTestedCode() throws Exception {
     StringBuilder source = new StringBuilder();
-    for (String name : List.of("Booking", "BookingSaga", "SagaGuideTest")) {
+    for (String name :
+        List.of(
+            "Booking", "BookingSaga", "SagaGuideTest", "Funds", "TransferSaga", "StepContract")) {
       source.append(
           Files.readString(ModuleFiles.path("src/test/java/io/actormesh/state", name + ".java")));
     }

@@ -24,11 +24,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The maintenance of a view's rows, which is the same on all databases. */
-abstract class ViewContract extends ViewQueryContract {
+abstract class ViewContract extends ViewListContract {
 
   /** Declares a mesh of three nodes, of which the last only queries the views. */
   static void declare(MeshNodeBuilder node, int index) {
-    (index < 2 ? Item.host(node) : node).view(Item.VIEW).view(TypedRow.VIEW);
+    (index < 2 ? Item.host(node) : node).view(Item.VIEW).view(TypedRow.VIEW).view(ListedRow.VIEW);
   }
 
   @BeforeEach

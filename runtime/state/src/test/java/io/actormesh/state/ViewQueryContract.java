@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 /** The results of view queries, which are the same on all databases. */
 abstract class ViewQueryContract {
 
-  private static final Comparator<String> BY_CODE_POINT =
+  static final Comparator<String> BY_CODE_POINT =
       (a, b) -> Arrays.compareUnsigned(a.getBytes(UTF_8), b.getBytes(UTF_8));
 
   /** Returns a mesh whose first node declares {@link Item#VIEW} and {@link TypedRow#VIEW}. */
@@ -110,6 +110,16 @@ abstract class ViewQueryContract {
     }
 
     TypedRow.SORTABLE.forEach(field -> assertPagesInBothDirections(view, field, rows));
+    for (String field : TypedRow.SORTABLE) {
+      List<Object> values = get(view.distinct(field, Object.class, 9));
+      assertThat(values).as(field).hasSize(5);
+      assertThat(allPages(view.whereIn(field, values.subList(2, 5)), 2))
+          .as(field)
+          .containsExactlyInAnyOrderElementsOf(rows.subList(2, 5));
+      assertThat(allPages(view.whereBelow(field, values.get(2)), 9))
+          .as(field)
+          .isEqualTo(rows.subList(0, 2));
+    }
     TypedRow one = TypedRow.of(1);
     assertThat(allPages(view.where("total", new BigDecimal("19.9")), 9)).containsExactly(one);
     assertThat(allPages(view.where("placedAt", one.placedAt()), 9)).containsExactly(one);

@@ -63,6 +63,7 @@ class ViewScanCostTest {
     ViewSchema schema = new ViewSchema(database);
     Jdbc.update(connection, schema.table(TABLE));
     Jdbc.update(connection, fill);
+    assertListsUseTheirIndex(connection, schema, countPrefix);
     for (boolean analyzed : List.of(false, true)) {
       if (analyzed) {
         Jdbc.update(connection, "ANALYZE");
@@ -77,6 +78,49 @@ class ViewScanCostTest {
             .allMatch(count -> Long.parseLong(count.group(1)) < maxRows);
       }
     }
+  }
+
+  private static void assertListsUseTheirIndex(
+      Connection connection, ViewSchema schema, String countPrefix) throws SQLException {
+    ViewTable table = ListedRow.VIEW.table();
+    Jdbc.update(connection, schema.table(table));
+    Jdbc.update(
+        connection,
+        "INSERT INTO "
+            + table.name()
+            + " (mesh_key, author, mesh_deleted, mesh_sequence_number) SELECT mesh_key, RIGHT(mesh_key, 3), FALSE, 1 FROM "
+            + TABLE.name());
+    Jdbc.update(
+        connection,
+        "INSERT INTO "
+            + table.name()
+            + "_l1 (mesh_key, tags) SELECT mesh_key, author FROM "
+            + table.name());
+    for (var index : table.indexes().subList(2, 4)) {
+      for (List<List<Object>> prefixes :
+          List.of(
+              List.of(List.<Object>of("123")),
+              List.of(List.<Object>of("123"), List.<Object>of("456")))) {
+        var query = new RowQuery(index, prefixes, List.of(), true, null, 2, 5);
+        var values =
+            new RowQuery(index, List.of(List.of()), List.of(), false, null, 0, 5).nextValue("500");
+        for (ViewScan scan :
+            List.of(
+                ViewScan.page(schema, table, query),
+                ViewScan.count(schema, table, query),
+                ViewScan.page(schema, table, values))) {
+          String plan =
+              String.join("\n", scan.run(connection, "EXPLAIN ANALYZE ", row -> row.getString(1)));
+          assertThat(Pattern.compile(countPrefix + "(\\d+)").matcher(plan).results())
+              .as(plan)
+              .isNotEmpty()
+              .allMatch(count -> Long.parseLong(count.group(1)) < 100);
+        }
+      }
+    }
+    ViewRegistry.dropTables(connection, true, table.name());
+    assertThat(ViewSchema.names(table))
+        .allSatisfy(name -> assertThat(Tables.exists(connection, name)).isFalse());
   }
 
   private static List<RowQuery> queries() {
