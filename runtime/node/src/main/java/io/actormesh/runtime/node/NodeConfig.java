@@ -62,7 +62,7 @@ final class NodeConfig {
 
   /** Returns the configuration of the node's actor system. */
   Config system() {
-    Config system = overrides.config();
+    Config system = PartitionLogFilter.addTo(overrides.config());
     return RemovalExit.of(system).map(exit -> exit.disablePekkoExit(system)).orElse(system);
   }
 

@@ -36,6 +36,16 @@ class NodeConfigTest {
         .doesNotContain(HOOKS);
   }
 
+  @Test
+  void partitionLogIsFilteredUnlessApplicationConfiguresLogging() {
+    String key = "pekko.logging-filter";
+    assertThat(config("").system().getString(key)).isEqualTo(PartitionLogFilter.class.getName());
+    assertThat(config(key + " = shop.Filter").system().getString(key)).isEqualTo("shop.Filter");
+    for (String setting : List.of("pekko.loglevel = INFO", "pekko.use-slf4j = off")) {
+      assertThat(config(setting).system().getString(key)).endsWith(".DefaultLoggingFilter");
+    }
+  }
+
   private static boolean isFlightRecorderEnabled(String settings) {
     return config(settings).system().getBoolean(FLIGHT_RECORDER);
   }
