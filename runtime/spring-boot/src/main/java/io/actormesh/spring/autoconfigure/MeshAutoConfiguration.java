@@ -66,6 +66,7 @@ public final class MeshAutoConfiguration {
     NodeLauncher launcher = launchers.getIfAvailable(() -> new NodeLauncher() {});
     Config config =
         new SpringSettings(context.getEnvironment(), builder.contracts()).load(builder.hasRoutes());
+    config = ShardingLogLevel.apply(config, beans);
     launcher.configure(
         builder, ApplicationDatabase.resolve(launcher.adjust(config), beans), declarations);
     return container.start(builder);
@@ -134,6 +135,26 @@ public final class MeshAutoConfiguration {
     @Bean
     TomcatResponses meshTomcatResponses(ObjectProvider<ServletContext> servletContext) {
       return new TomcatResponses(servletContext);
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(name = "org.eclipse.jetty.server.Server")
+  @ConditionalOnWebApplication
+  static class Jetty {
+    @Bean
+    JettyResponses meshJettyResponses(ConfigurableApplicationContext context) {
+      return new JettyResponses(context);
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(name = "reactor.netty.http.server.HttpServer")
+  @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.REACTIVE)
+  static class Netty {
+    @Bean
+    NettyResponses meshNettyResponses(ConfigurableApplicationContext context) {
+      return new NettyResponses(context);
     }
   }
 
