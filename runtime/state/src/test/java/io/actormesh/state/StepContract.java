@@ -323,6 +323,41 @@ abstract class StepContract {
   }
 
   @Test
+  void concurrentCallsOfOneStepRunOnce() {
+    deliver(
+        clients ->
+            reserve(clients.client(DESK).step("car"), "car")
+                .thenCombine(reserve(clients.client(DESK).step("car"), "car"), String::concat));
+    assertThat(results).containsExactly("b-1b-1", "b-1b-1");
+  }
+
+  @Test
+  void limitAlsoCountsTheRepeatsOfAnIdempotentRequest() {
+    deliver(
+        clients ->
+            StepOutcome.of(
+                clients
+                    .external("partner")
+                    .step("pay", StepLimit.attempts(1))
+                    .send("/drop", request -> request.PUT(HttpRequest.BodyPublishers.noBody()))));
+    assertThat(results).containsExactly(StepOutcome.UNKNOWN, StepOutcome.UNKNOWN);
+    assertThat(calls).hasSize(1);
+  }
+
+  @Test
+  void rejectionOfALimitedStepIsFinalEvenIfItFailsTheHandler() {
+    deliver(clients -> reserve(clients.client(DESK).step("car", THRICE), "reject-ok"));
+    assertThat(calls).hasSize(1);
+  }
+
+  @Test
+  void combinedCallsHaveNoOutcome() {
+    var call = reserve(mesh.client(DESK).step("car", THRICE), "car");
+    assertThat(Stages.cause(StepOutcome.of(call.thenCompose(car -> call))))
+        .hasMessageContaining("the future of one call");
+  }
+
+  @Test
   void limitOutsideADeliveryIsRefused() {
     assertThat(Stages.failure(reserve(mesh.client(DESK).step("car", THRICE), "car")))
         .hasMessageContaining("not part of a delivery");

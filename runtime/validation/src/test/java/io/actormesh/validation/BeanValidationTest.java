@@ -153,7 +153,7 @@ class BeanValidationTest {
     String lines = String.join(",", Collections.nCopies(20_000, INVALID));
     assertThat(post("order", "json", "{\"lines\":[" + lines + "]}"))
         .startsWith("400")
-        .containsOnlyOnce("lines[");
+        .containsOnlyOnce("\"field\"");
   }
 
   @Test

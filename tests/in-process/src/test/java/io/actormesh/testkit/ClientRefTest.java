@@ -268,7 +268,7 @@ class ClientRefTest {
     assertThat(get(front.withPriority(Priority.CRITICAL).withHeader("x-a", "b").ask(Relay::new)))
         .isEqualTo("CRITICAL {x-a=b}");
     assertThatThrownBy(() -> get(front.<Count>ask(r -> new Delegate("", r))))
-        .hasMessageContainingAll("MESH-SERVICE-FAILED", "key is missing");
+        .hasMessageContainingAll("MESH-BAD-REQUEST", "key is missing");
   }
 
   @Test

@@ -203,6 +203,16 @@ public final class Call<C> implements LimitedCall, Work, Claimant {
    */
   Call<C> copy(
       C original, CallValues values, long now, long deadline, CallCompletionListener<C> listener) {
+    return copy(original, values, now, deadline, policy, listener);
+  }
+
+  Call<C> copy(
+      C original,
+      CallValues values,
+      long now,
+      long deadline,
+      OperationPolicy policy,
+      CallCompletionListener<C> listener) {
     var settings =
         new CallSettings(
             caller,

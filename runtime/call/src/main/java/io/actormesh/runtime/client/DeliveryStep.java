@@ -3,6 +3,7 @@ package io.actormesh.runtime.client;
 import io.actormesh.runtime.call.AmbientContext;
 import io.actormesh.runtime.replay.DeliveryScope;
 import io.actormesh.runtime.replay.MessageFingerprint;
+import java.util.concurrent.CompletableFuture;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -50,5 +51,17 @@ public record DeliveryStep(
         ? null
         : DeliveryScope.forCallFrom(
             binding.request() == null ? AmbientContext.current() : binding.parent());
+  }
+
+  /**
+   * Returns a new future for the converted result of a call, which {@link StepOutcome#of} accepts
+   * in its place.
+   */
+  public static <T> CompletableFuture<T> futureFor(CompletableFuture<?> call) {
+    CompletableFuture<T> result = call.newIncompleteFuture();
+    if (call instanceof MeshFuture<?> original && result instanceof MeshFuture<T> converted) {
+      converted.limitedStep = original.limitedStep;
+    }
+    return result;
   }
 }

@@ -144,6 +144,7 @@ public abstract class DestinationCalls<M, R> {
     } else {
       DeliveryScope scope = binding.isNone() ? null : DeliveryScope.forCallFrom(call.parentContext);
       call.delivery = scope == null ? null : DeliveryCall.joinExternal(scope, call, step);
+      future.limitedStep = step.limit() != null;
       steps.start(call, step, stepReplies(message), completions.others);
     }
     return future;

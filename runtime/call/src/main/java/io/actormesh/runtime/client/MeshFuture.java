@@ -46,6 +46,12 @@ public final class MeshFuture<T> extends ScopedFuture<T> {
 
   private volatile boolean hasCallbacks;
 
+  /**
+   * Whether this is the result of a step with a limit. It is set before the caller receives the
+   * future.
+   */
+  boolean limitedStep;
+
   /** A future in whose {@code join} no fork-join worker runs the queued tasks of its pool. */
   private static final class Handoff extends CompletableFuture<Runnable> {
     @Override

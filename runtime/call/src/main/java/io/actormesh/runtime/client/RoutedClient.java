@@ -264,6 +264,7 @@ final class RoutedClient<C> implements ServiceClient<C>, ConfiguredDeadlines {
     Call<C> call = prepare(operation, checked, options, listener);
     future.onCancel(() -> cancel(call));
     if (isStoredStep(call)) {
+      future.limitedStep = defaults.step().limit() != null;
       callFactory.startStep(call, defaults.step(), completions.others);
     } else {
       path.start(call);

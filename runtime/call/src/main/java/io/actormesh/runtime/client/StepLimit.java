@@ -21,8 +21,8 @@ public final class StepLimit {
   }
 
   /**
-   * Returns a limit on the calls of a step over all deliveries of its event. The retries that the
-   * mesh makes within one call do not count.
+   * Returns a limit on the calls of a step over all deliveries of its event. Within one call, the
+   * mesh retries only if the target has not started it, or deduplicates it.
    *
    * @throws IllegalArgumentException if the number is not positive
    */

@@ -27,9 +27,20 @@ public enum StepOutcome {
   /**
    * Returns the outcome of a step's call. The stage fails while the step has attempts left. Let
    * that failure end the handler, so that the event is delivered again.
+   *
+   * @param call the future that the client of a step with a limit has returned. Any other stage
+   *     could combine several calls, and fails the result with an {@link IllegalArgumentException}
    */
   public static CompletionStage<StepOutcome> of(CompletionStage<?> call) {
-    return call.handle(StepOutcome::classify);
+    if (call instanceof MeshFuture<?> future && future.limitedStep) {
+      return call.handle(StepOutcome::classify);
+    }
+    return call.handle(
+        (reply, failure) -> {
+          throw new IllegalArgumentException(
+              "StepOutcome.of requires the future of one call through step(name, limit). Combine the outcomes instead of the calls",
+              failure);
+        });
   }
 
   private static StepOutcome classify(@Nullable Object reply, @Nullable Throwable thrown) {

@@ -10,6 +10,7 @@ import io.actormesh.runtime.failure.Rejected;
 import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.failure.Started;
 import io.actormesh.runtime.grpc.DeclaredErrors;
+import io.actormesh.runtime.policy.OperationPolicy;
 import io.actormesh.runtime.replay.DeliveryAttempt;
 import io.actormesh.runtime.replay.DeliveryScope;
 import io.actormesh.runtime.replay.DeliveryTag;
@@ -40,10 +41,16 @@ record StoredStep<C>(
     Executor executor) {
   private static final int MAX_FAILURE_CHARS = 300;
 
-  void start() {
+  /** Runs the step after any concurrent call with the same ID, whose outcome it then finds. */
+  void start(String id) {
+    CompletableFuture<Boolean> ended = new CompletableFuture<>();
     var unused =
-        row.read()
+        delivery()
+            .scope()
+            .enqueueStep(id, ended)
+            .thenCompose(turn -> row.read())
             .thenComposeAsync(this::resume, executor)
+            .whenComplete((outcome, failure) -> ended.complete(true))
             .whenCompleteAsync(this::complete, executor);
   }
 
@@ -85,7 +92,7 @@ record StoredStep<C>(
   private boolean runsAgain(StepRecord stored) {
     DeliveryAttempt attempt = delivery().scope().attempt();
     boolean revocable =
-        stored.state() == State.REJECTED
+        (stored.state() == State.REJECTED && (step.limit() == null || attempt.forced()))
             || (stored.state() == State.SUCCEEDED && attempt.forced() && step.limit() == null);
     String text =
         delivery().scope().parent() == null
@@ -106,9 +113,32 @@ record StoredStep<C>(
     long nanos =
         step.limit() == null ? left : step.limit().capNanos(left, steps.node.clock().instant());
     CompletableFuture<Call<C>> result = new CompletableFuture<>();
-    call.copy(call.message, call.given, now, now + nanos, (sent, outcome) -> result.complete(sent))
+    call.copy(
+            call.message,
+            call.given,
+            now,
+            now + nanos,
+            policy(),
+            (sent, outcome) -> result.complete(sent))
         .start();
     return result;
+  }
+
+  /**
+   * Returns a policy under which each execution counts toward the limit, even that of an idempotent
+   * operation.
+   */
+  private OperationPolicy policy() {
+    OperationPolicy usual = call.policy;
+    return step.limit() == null
+        ? usual
+        : new OperationPolicy(
+            usual.deadline(),
+            usual.priority(),
+            false,
+            usual.maxAttempts(),
+            usual.retry(),
+            usual.hedgePercentile());
   }
 
   private CompletionStage<Outcome> store(StepRecord before, Call<C> sent) {

@@ -59,7 +59,7 @@ final class StoredSteps {
       String id = claim(call, delivery, step);
       if (id != null) {
         StepRow row = table.apply(delivery.scope().source(), delivery.scope().id() + " " + id);
-        new StoredStep<>(this, call, step, replies, row, executor).start();
+        new StoredStep<>(this, call, step, replies, row, executor).start(id);
       }
     }
   }

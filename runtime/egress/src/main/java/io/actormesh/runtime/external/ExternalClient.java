@@ -219,14 +219,16 @@ public final class ExternalClient {
     }
     ExternalRequest request;
     try {
-      request = new JdkRequests(path, customize, settings.maxReply(), callbacks).create();
+      request =
+          new JdkRequests(path, customize, settings.maxReply(), callbacks, step.limit() == null)
+              .create();
     } catch (RuntimeException e) {
       String message = "Failed to build the HTTP request: " + e + ".";
       return CompletableFuture.failedFuture(
           MeshFailure.of(FailureDetail.of(FailureCode.NOT_SERIALIZABLE, service(), path, message)));
     }
     CompletableFuture<UpstreamResponse> exchange = exchange(request, options);
-    CompletableFuture<ExternalReply> reply = exchange.newIncompleteFuture();
+    CompletableFuture<ExternalReply> reply = DeliveryStep.futureFor(exchange);
     var unused =
         exchange.whenComplete(
             (response, failure) -> {

@@ -17,14 +17,21 @@ final class JdkRequests {
   private final UnaryOperator<HttpRequest.Builder> customize;
   private final long maxReply;
   private final Executor executor;
+  private final boolean repeatable;
 
   /**
    * Creates a converter.
    *
    * @param executor the executor that reads the body, because a body publisher may block
+   * @param repeatable whether the transport may send an idempotent request again
    */
   JdkRequests(
-      String path, UnaryOperator<HttpRequest.Builder> customize, long maxReply, Executor executor) {
+      String path,
+      UnaryOperator<HttpRequest.Builder> customize,
+      long maxReply,
+      Executor executor,
+      boolean repeatable) {
+    this.repeatable = repeatable;
     // The builder requires a host. Only the path and the query of this URI are used.
     this.uri = URI.create(URI.create("http://localhost" + path).toASCIIString());
     this.customize = customize;
@@ -64,7 +71,7 @@ final class JdkRequests {
         headers,
         ByteString.emptyByteString(),
         body == null ? null : new JdkBody(body, executor),
-        UpstreamRequest.isIdempotent(request.method()),
+        repeatable && UpstreamRequest.isIdempotent(request.method()),
         maxReply);
   }
 }

@@ -8,6 +8,7 @@ import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.client.CallOptions;
+import io.actormesh.runtime.client.DeliveryStep;
 import io.actormesh.runtime.context.Framework;
 import io.actormesh.runtime.external.ExternalClient;
 import io.actormesh.runtime.external.call.ExternalRequest;
@@ -152,7 +153,7 @@ public final class GrpcClient {
 
   private <R> CompletableFuture<R> single(GrpcMethod<R> method, ExternalRequest request) {
     CompletableFuture<UpstreamResponse> exchange = service.exchange(request, options());
-    CompletableFuture<R> reply = exchange.newIncompleteFuture();
+    CompletableFuture<R> reply = DeliveryStep.futureFor(exchange);
     // The future is completed directly, so that its failure has no CompletionException around it.
     var unused =
         exchange.whenComplete(

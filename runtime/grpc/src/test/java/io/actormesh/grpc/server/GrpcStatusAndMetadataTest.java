@@ -155,8 +155,7 @@ class GrpcStatusAndMetadataTest {
                     .build(),
                 BodyHandlers.ofString());
 
-    // The status is 520 instead of 503, because the operation is not idempotent.
-    assertThat(response.statusCode()).isEqualTo(520);
+    assertThat(response.statusCode()).isEqualTo(503);
     assertThat(response.body()).doesNotContain("127.0.0.1");
     assertThat(echo("outage").code()).isEqualTo(Code.UNAVAILABLE);
   }

@@ -55,7 +55,8 @@ class CommonClientsTest {
   @ParameterizedTest
   @CsvSource({
     "GET /orders?customer=ann, '0\r\n\r\n', 200 OK",
-    "GET /orders?customer=ann, '2\r\n{}\r\n0\r\n\r\n', 400 Bad Request",
+    "GET /orders?customer=ann, '2\r\n{}\r\n0\r\n\r\n', 200 OK",
+    "GET /orders?customer=ann, '3\r\n[1]\r\n0\r\n\r\n', 400 Bad Request",
     // An empty body is reported as missing, not as an unsupported media type.
     "POST /shop/greet, '0\r\n\r\n', 400 Bad Request",
     "POST /shop/greet, '2\r\n{}\r\n0\r\n\r\n', 415 Unsupported Media Type"

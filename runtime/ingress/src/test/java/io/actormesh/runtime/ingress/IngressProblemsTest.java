@@ -410,7 +410,7 @@ class IngressProblemsTest {
             ingress
                 .post("/x", "")
                 .uri(ingress.uri("/orders/7"))
-                .method("DELETE", BodyPublishers.ofString("{}")));
+                .method("DELETE", BodyPublishers.ofString("{\"id\":7}")));
 
     assertThat(response.statusCode()).isEqualTo(400);
     assertThat(response.body()).contains("DELETE /orders/{id} does not accept a request body");

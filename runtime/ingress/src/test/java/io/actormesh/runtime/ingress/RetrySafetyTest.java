@@ -58,7 +58,7 @@ class RetrySafetyTest {
       assertThat(
               sendFailingRequest(ingress, FailureCode.STATE_UNAVAILABLE, method, "/orders/1")
                   .statusCode())
-          .isEqualTo(520);
+          .isEqualTo(method.equals("GET") ? 503 : 520);
     }
   }
 }

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,7 @@ public final class DeliveryScope implements DeliveryContext {
   private final List<ScopedCall> failed = new ArrayList<>();
   private final List<CompletionStage<?>> applied = new ArrayList<>();
   private final Map<String, ScopedCall> steps = new HashMap<>();
+  private final Map<String, CompletionStage<Boolean>> stepEnds = new HashMap<>();
   private volatile @Nullable String source;
   private volatile boolean alwaysLimited;
   private int calls;
@@ -170,6 +172,13 @@ public final class DeliveryScope implements DeliveryContext {
     }
     steps.put(stepId, call);
     return true;
+  }
+
+  /** Registers the end of a stored step's call, and returns the end of the previous one. */
+  public synchronized CompletionStage<Boolean> enqueueStep(
+      String stepId, CompletionStage<Boolean> end) {
+    return Objects.requireNonNullElse(
+        stepEnds.put(stepId, end), CompletableFuture.completedFuture(true));
   }
 
   public @Nullable DeliveryTag parent() {

@@ -27,6 +27,7 @@ final class JwtKeys {
         jwt.optionalString("jwks", TextRule.PATH).flatMap(text -> parseJwksUri(jwt, text));
     Optional<SecretKey> secret =
         jwt.optionalString("secret", SECRET)
+            .filter(text -> !text.isEmpty())
             .map(text -> new SecretKeySpec(text.getBytes(StandardCharsets.UTF_8), "HMAC"));
     Set<String> algorithms = Set.copyOf(jwt.stringList("algorithms", ALGORITHM));
     IngressSecurity.Jwt settings =
@@ -74,7 +75,7 @@ final class JwtKeys {
         jwt.reject(
             "algorithms",
             algorithm + " does not match the kind of key",
-            "Use HS256, HS384 or HS512 with secret, and the other algorithms with jwks");
+            "Use HS256, HS384 or HS512 with secret, and another algorithm, such as RS256, with jwks");
       } else if (bytes > 0 && bytes < required) {
         jwt.reject(
             "secret",

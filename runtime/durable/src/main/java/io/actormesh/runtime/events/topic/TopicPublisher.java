@@ -98,7 +98,7 @@ public final class TopicPublisher<T> implements Publisher<T> {
         step.comparing(topic.type().fingerprint(), message)
             .applyTo(client)
             .askWithStatus(replyTo -> new Publish(key, topic.type().signature(), payload, replyTo));
-    CompletableFuture<Done> result = call.newIncompleteFuture();
+    CompletableFuture<Done> result = DeliveryStep.futureFor(call);
     var unusedReply =
         call.whenComplete(
             (done, failure) -> {

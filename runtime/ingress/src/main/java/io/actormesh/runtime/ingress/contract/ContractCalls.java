@@ -79,7 +79,8 @@ final class ContractCalls {
     }
     Map<String, List<String>> parameters = messages.parameters(route, match.values(), request);
     messages.checkBody(route, request);
-    bodies.check(request, head);
+    // The type of a body that the route discards does not matter.
+    bodies.check(request, head, route.method().takesBody());
     if (RequestBody.isBuffered(request)) {
       return send(exchange, route, parameters, requested, bodies.bytes(exchange))
           .handle((reply, failure) -> completion.finish(exchange, reply, failure));

@@ -80,6 +80,11 @@ public final class RequestBody {
    *     encoding
    */
   public void check(HttpRequest request, RequestHead head) {
+    check(request, head, true);
+  }
+
+  /** Validates the declared length, and the type and encoding only if the body has to be JSON. */
+  public void check(HttpRequest request, RequestHead head, boolean json) {
     RequestEntity entity = request.entity();
     if (entity.isKnownEmpty()) {
       return;
@@ -90,7 +95,7 @@ public final class RequestBody {
     }
     // A body of unknown length may turn out to be empty, so its content type is checked after it
     // has been read.
-    if (length.isPresent()) {
+    if (json && length.isPresent()) {
       checkJson(entity, head);
     }
   }
