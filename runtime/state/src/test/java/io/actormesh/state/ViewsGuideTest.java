@@ -15,6 +15,7 @@ import io.actormesh.runtime.node.ServiceClients;
 import io.actormesh.runtime.view.View;
 import io.actormesh.runtime.view.ViewClient;
 import io.actormesh.runtime.view.ViewPage;
+import io.actormesh.runtime.view.ViewQuery;
 import io.actormesh.test.ModuleFiles;
 import io.actormesh.testkit.MeshCluster;
 import java.io.IOException;
@@ -214,10 +215,21 @@ class ViewsGuideTest {
 
     assertThat(Pattern.compile("(?s)```java\n(.*?)```").matcher(page).results())
         .flatMap(block -> List.of(block.group(1).split("\n\n")))
-        .hasSize(6)
+        .hasSize(7)
         .allSatisfy(
             code ->
                 assertThat(source.replaceAll("\\s", ""))
                     .contains(code.toString().replaceAll("\\s", "")));
+  }
+
+  record Article(List<String> tags, Instant createdAt) {}
+
+  /** Compiles the guide's list page, whose queries {@link ViewListContract} tests. */
+  static List<?> listPage(ViewClient<Article> articles, Instant since) {
+    ViewQuery<Article> tea = articles.whereContains("tags", "tea").whereAtLeast("createdAt", since);
+    var page = tea.orderByDescending("createdAt").offset(40).page(20);
+    var total = tea.count();
+    var tags = articles.distinct("tags", String.class, 100);
+    return List.of(page, total, tags);
   }
 }

@@ -174,7 +174,7 @@ class SharedLimitsTest {
               assertThat(http.send(get(admin, "/mesh/v1/check"), BodyHandlers.ofString()).body())
                   .contains(
                       "CHECK-CAPACITY",
-                      "key 'hot' of carts holds at least 64",
+                      "key 'hot' of carts holds at least 1024",
                       "key 'hot' of carts/direct");
             });
 

@@ -11,7 +11,6 @@ import io.actormesh.runtime.ingress.auth.AuthenticationResult;
 import io.actormesh.runtime.ingress.auth.CredentialRejection;
 import io.actormesh.runtime.time.LogThrottle;
 import io.actormesh.runtime.time.Timers;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.http.HttpHeaders;
 import java.time.Duration;
 import java.util.Optional;
@@ -47,7 +46,11 @@ final class ApplicationAuthenticator {
           10,
           TimeUnit.SECONDS,
           new LinkedBlockingQueue<>(),
-          new DefaultThreadFactory("actormesh-authenticator", true));
+          task -> {
+            Thread thread = new Thread(task, "actormesh-authenticator");
+            thread.setDaemon(true);
+            return thread;
+          });
 
   ApplicationAuthenticator(
       Function<HttpHeaders, CompletionStage<Optional<HttpCaller>>> function, Timers timers) {
