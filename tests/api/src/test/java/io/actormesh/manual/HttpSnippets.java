@@ -6,7 +6,7 @@ import io.actormesh.runtime.node.MeshNode;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 
-/** The code of docs/reference/http.md. */
+/** The code of docs/reference/http.md and the routes of docs/how-to/expose-a-service.md. */
 final class HttpSnippets {
 
   sealed interface Orders {

@@ -4,7 +4,7 @@ import io.actormesh.manual.StreamingSnippets.Orders;
 import io.actormesh.manual.StreamingSnippets.Orders.Watch;
 import io.actormesh.runtime.ingress.RouteBuilder;
 
-/** The code of docs/reference/http-streaming.md. */
+/** The code of docs/how-to/streaming.md#server-sent-events. */
 final class HttpStreamingSnippets {
 
   void routes(RouteBuilder<Orders> http) {

@@ -6,7 +6,7 @@ import io.actormesh.testkit.FaultPlan;
 import io.actormesh.testkit.MeshCluster;
 import io.actormesh.testkit.SeededFaults;
 
-/** The code of docs/reference/test-kit.md. */
+/** The code of docs/how-to/test-a-service.md that runs without JUnit. */
 @SuppressWarnings({"try", "UnusedVariable"})
 final class TestKitSnippets {
 
