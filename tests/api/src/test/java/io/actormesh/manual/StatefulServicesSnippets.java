@@ -8,7 +8,7 @@ import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.apache.pekko.stream.javadsl.Source;
 
-/** The code of docs/reference/stateful-services.md. */
+/** The journal query of docs/how-to/persistence.md. */
 final class StatefulServicesSnippets {
 
   private StatefulServicesSnippets() {}

@@ -18,9 +18,9 @@ public interface MessageHandler<T, C> {
    * StatusReply} or takes more than 30 seconds, the message is delivered again after a backoff. To
    * ignore a message, return a completed stage.
    *
-   * <p>The method runs in an actor on a node that hosts the service, so it must not block. Use
-   * {@code ask} or {@code askWithStatus}, because {@code tell} completes before the service has
-   * processed the message.
+   * <p>The method runs in an actor on a node that hosts the service. If it blocks, it delays the
+   * other messages of that actor, as in any stateless service. Use {@code ask} or {@code
+   * askWithStatus}, because {@code tell} completes before the service has processed the message.
    *
    * @param message the message. Its key is the ordering key, or a generated key that starts with
    *     {@code #}
