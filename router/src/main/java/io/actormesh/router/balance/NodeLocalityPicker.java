@@ -11,6 +11,12 @@ import java.util.Optional;
  * outer levels if the local instance would delay it, or if it exceeds the {@link NodeShare}. Those
  * levels balance across all endpoints, including the local ones.
  *
+ * <p>A call leaves the node if it would queue for more than 0.25 ms plus 0.06 ms per open call, or
+ * if the instance has two more open calls than twice the average of the others and their typical
+ * latencies add up to 10 ms. It also leaves if the instance has failed one of its last 6 to 19
+ * calls, depending on their rate, or if an open call or each of the last two sequential calls has
+ * exceeded both 5 ms and ten times its operation's typical latency.
+ *
  * <p>The constants were tuned with {@code ReplicasTest}.
  */
 final class NodeLocalityPicker implements Picker {

@@ -10,6 +10,11 @@ import java.util.concurrent.atomic.AtomicLong;
  * node's part of the total load divided by its own demand. Both are measured here, in utilization
  * and in open calls. Neither depends on where the calls go, so the share does not oscillate.
  *
+ * <p>A node keeps only an even share once it causes more than 1.2 times that share, but an excess
+ * of 5% utilization or one open call is ignored. If calls take more than 2 ms or use more than 5%
+ * of the instance, up to ten per second, and at most one in ten, sample the other nodes. After each
+ * change of the endpoints, at most 32 calls leave because an endpoint has never replied.
+ *
  * <p>A picking thread refreshes the share at most every 100 ms. The fields are not synchronized,
  * because a data race only loses a sample. The constants were tuned with {@code ReplicasTest}.
  */

@@ -16,6 +16,9 @@ import org.jetbrains.annotations.ApiStatus;
  *   <li>Every 15 s, the number falls to the peak of busy workers in samples with a blocked worker.
  * </ul>
  *
+ * <p>The second worker starts when more than five requests have queued for 250 ms, or when one has
+ * waited for a third of its timeout.
+ *
  * <p>The constants were tuned with {@code WorkerCountTest}. Not thread-safe.
  *
  * @hidden
