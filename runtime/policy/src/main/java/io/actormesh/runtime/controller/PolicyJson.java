@@ -13,7 +13,7 @@ import java.io.IOException;
  * <p>Version 1 is the format of Preview 1 and has no {@code format} field. Later releases can add
  * fields without changing the version, because nodes of this and later releases preserve unknown
  * fields. A format that older releases must reject has to declare {@code "format": 2}. {@code
- * docs/operations/upgrades.md} lists all versions.
+ * docs/internals/stored-formats.md} lists all versions.
  */
 final class PolicyJson {
 
