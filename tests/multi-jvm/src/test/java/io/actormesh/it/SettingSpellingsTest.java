@@ -32,9 +32,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SettingSpellingsTest {
 
   private static final Path PAGE = Path.of("../../docs/reference/configuration.md");
-  private static final Pattern ROW =
-      Pattern.compile(
-          "^\\| `(actormesh\\.[a-z.-]+)` \\| ([^|]*) \\| ([^|]*) \\|", Pattern.MULTILINE);
+  private static final Pattern SETTING =
+      Pattern.compile("\\*\\*`(actormesh\\.[a-z.-]+)`\\*\\* = .*\\R +Allowed values: (.*)");
   private static final Pattern DURATION = Pattern.compile(" to \\d+ (ms|s|min|h|d|days)\\b");
   private static final Pattern SIZE = Pattern.compile(" to \\d+ [KMGT]iB");
   private static final Config DEFAULTS = ConfigFactory.defaultReference();
@@ -159,10 +158,13 @@ class SettingSpellingsTest {
   }
 
   private static List<String> keys(Pattern allowed) throws IOException {
-    return ROW.matcher(Files.readString(PAGE))
+    return SETTING
+        .matcher(Files.readString(PAGE))
         .results()
-        .filter(row -> allowed.matcher(row.group(3)).find() && DEFAULTS.hasPath(row.group(1)))
-        .map(row -> row.group(1))
+        .filter(
+            setting ->
+                allowed.matcher(setting.group(2)).find() && DEFAULTS.hasPath(setting.group(1)))
+        .map(setting -> setting.group(1))
         .filter(key -> !DEFAULTS.getString(key).isEmpty() || WITHOUT_DEFAULT.containsKey(key))
         .toList();
   }
