@@ -231,6 +231,35 @@ class ExternalPoliciesTest {
   }
 
   @Test
+  void checkNamesTheFailingEndpointOfAProxiedServiceAndItsStatus() throws Exception {
+    V2.status = 500;
+    String settings =
+        """
+        actormesh.external.orders.endpoints = [%s, %s]
+        actormesh.services.orders { ejection.enabled = off, balance.algorithm = round-robin }
+        actormesh.ingress.proxy = [{ prefix = /, service = orders }]
+        """
+            .formatted(V1.endpoint(), V2.endpoint());
+    try (RouteFixture gateway = new RouteFixture(settings)) {
+      await().atMost(TIMEOUT).until(() -> gateway.send("GET h /").startsWith("HTTP/1.1 500"));
+      URI uri = URI.create("http://127.0.0.1:" + gateway.node.adminPort() + "/mesh/v1/check");
+      CompletableFuture<HttpResponse<String>> check =
+          HttpClient.newHttpClient()
+              .sendAsync(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString());
+      await()
+          .atMost(TIMEOUT)
+          .pollInterval(Duration.ofMillis(10))
+          .until(() -> !gateway.send("GET h /").isEmpty() && check.isDone());
+
+      assertThat(check.join().body())
+          .contains(
+              "external: " + V2.address() + " responded with HTTP status 500.",
+              "the external service's own log")
+          .doesNotContain(V1.address(), "is replaced");
+    }
+  }
+
+  @Test
   void tapShowsCallsWithoutQuery() throws Exception {
     URI uri =
         URI.create(

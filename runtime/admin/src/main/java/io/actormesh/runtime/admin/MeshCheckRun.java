@@ -88,7 +88,26 @@ final class MeshCheckRun {
     return sampler
         .get()
         .thenCompose(before -> scheduleRound(before, 1))
+        .thenCompose(this::addExternalFailures)
         .thenCombineAsync(consumers.list(), this::result, executor);
+  }
+
+  private CompletionStage<MeshSnapshot> addExternalFailures(MeshSnapshot snapshot) {
+    List<String> unhosted =
+        snapshot.services().stream()
+            .filter(service -> service.schemas().isEmpty() && !service.calls().failed().isEmpty())
+            .map(ServiceSnapshot::name)
+            .toList();
+    if (unhosted.isEmpty()) {
+      return CompletableFuture.completedStage(snapshot);
+    }
+    return history
+        .failures()
+        .thenApplyAsync(
+            page ->
+                snapshot.withExternal(
+                    ExternalEndpointFailures.of(unhosted, mesh::isExternal, page.failures())),
+            executor);
   }
 
   private Result result(MeshSnapshot snapshot, Listing listing) {

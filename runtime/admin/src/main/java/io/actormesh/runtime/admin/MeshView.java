@@ -85,4 +85,9 @@ public interface MeshView {
   default List<String> lostBy(NodeView node) {
     return node.lostBy();
   }
+
+  /** Returns whether this node declares the service as an external service. */
+  default boolean isExternal(String service) {
+    return false;
+  }
 }

@@ -48,6 +48,18 @@ record Incident(ServiceSnapshot service, List<String> callers) {
           FailureCode.CALLER_LIMIT,
           FailureCode.NO_CREDIT);
 
+  /** The advice for the failures that an external service causes. */
+  private static final Map<FailureCode, String> EXTERNAL_FIXES =
+      Map.of(
+          FailureCode.SERVICE_FAILED,
+              "Find the cause in the external service's own log, and repair or remove the failing endpoints.",
+          FailureCode.NO_ROUTE,
+              "Check that the external service is running, and that its addresses and TLS settings are correct.",
+          FailureCode.ENDPOINT_LOST,
+              "Check whether the external service restarts, closes connections or exceeds the request's timeout.",
+          FailureCode.DEADLINE,
+              "Speed up the external service, or raise its deadline and the deadlines of all affected callers.");
+
   /** Returns the incidents, the one with the most failed calls first. */
   static List<Incident> findAll(MeshSnapshot snapshot) {
     Map<String, ServiceSnapshot> failing = new TreeMap<>();
@@ -182,7 +194,23 @@ record Incident(ServiceSnapshot service, List<String> callers) {
   }
 
   /** Returns the finding for an incident that no other symptom explains. */
-  MeshFinding finding() {
+  MeshFinding finding(MeshSnapshot snapshot) {
+    List<String> endpoints = snapshot.external().get(service.name());
+    String externalFix = EXTERNAL_FIXES.get(code());
+    if (endpoints != null && externalFix != null) {
+      return new MeshFinding(
+          FindingCode.FAILURES,
+          Severity.ERROR,
+          "service " + service.name(),
+          impact(false)
+              + " The service is external"
+              + (endpoints.isEmpty() ? "" : ": " + MeshCheck.list(endpoints))
+              + ".",
+          externalFix
+              + " Run 'meshctl failures --service "
+              + service.name()
+              + "' to see the calls.");
+    }
     return new MeshFinding(
         isRejected() ? FindingCode.LIMITS : FindingCode.FAILURES,
         isRejected() ? Severity.WARNING : Severity.ERROR,

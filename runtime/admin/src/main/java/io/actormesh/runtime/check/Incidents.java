@@ -39,7 +39,9 @@ final class Incidents {
       causeOf(incident, symptoms)
           .ifPresentOrElse(
               cause -> byCause.computeIfAbsent(cause, unused -> new ArrayList<>()).add(incident),
-              () -> findings.add(withHolders(incident.finding(), List.of(incident), symptoms)));
+              () ->
+                  findings.add(
+                      withHolders(incident.finding(snapshot), List.of(incident), symptoms)));
     }
     byCause.forEach(
         (cause, caused) -> findings.add(withHolders(finding(cause, caused), caused, symptoms)));

@@ -17,6 +17,7 @@ import java.util.Map;
  * @param consumers the registered event consumers
  * @param lost the last removal of each node without a drain, by name
  * @param differences the membership settings that differ between the nodes
+ * @param external the recent failures at the endpoints of each failing external service
  */
 public record MeshSnapshot(
     String observer,
@@ -26,7 +27,8 @@ public record MeshSnapshot(
     List<IngressCounts> ingresses,
     Listing consumers,
     Map<String, LostNode> lost,
-    List<SettingDifference> differences) {
+    List<SettingDifference> differences,
+    Map<String, List<String>> external) {
 
   /** A rolling update counts as stalled if no node has changed its state for this long. */
   private static final Duration STALLED_UPDATE = Duration.ofMinutes(30);
@@ -36,6 +38,7 @@ public record MeshSnapshot(
     services = List.copyOf(services);
     ingresses = List.copyOf(ingresses);
     lost = Map.copyOf(lost);
+    external = Map.copyOf(external);
   }
 
   /** Creates a snapshot without consumers and lost nodes. */
@@ -45,24 +48,31 @@ public record MeshSnapshot(
       List<NodeSnapshot> nodes,
       List<ServiceSnapshot> services,
       List<IngressCounts> ingresses) {
-    this(observer, now, nodes, services, ingresses, Listing.EMPTY, Map.of(), List.of());
+    this(observer, now, nodes, services, ingresses, Listing.EMPTY, Map.of(), List.of(), Map.of());
   }
 
   /** Returns a copy with the given consumers. */
   public MeshSnapshot withConsumers(Listing registered) {
     return new MeshSnapshot(
-        observer, now, nodes, services, ingresses, registered, lost, differences);
+        observer, now, nodes, services, ingresses, registered, lost, differences, external);
   }
 
   /** Returns a copy with the given lost nodes. */
   public MeshSnapshot withLost(Map<String, LostNode> lostNodes) {
     return new MeshSnapshot(
-        observer, now, nodes, services, ingresses, consumers, lostNodes, differences);
+        observer, now, nodes, services, ingresses, consumers, lostNodes, differences, external);
   }
 
   /** Returns a copy with the given differences in the membership settings. */
   public MeshSnapshot withDifferences(List<SettingDifference> settings) {
-    return new MeshSnapshot(observer, now, nodes, services, ingresses, consumers, lost, settings);
+    return new MeshSnapshot(
+        observer, now, nodes, services, ingresses, consumers, lost, settings, external);
+  }
+
+  /** Returns a copy with the given failures of external services. */
+  public MeshSnapshot withExternal(Map<String, List<String>> failures) {
+    return new MeshSnapshot(
+        observer, now, nodes, services, ingresses, consumers, lost, differences, failures);
   }
 
   /** Returns whether a node has changed its state so recently that an update may be in progress. */

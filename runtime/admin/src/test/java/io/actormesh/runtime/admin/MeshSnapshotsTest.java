@@ -211,4 +211,37 @@ class MeshSnapshotsTest {
     return new EdgeReport(
         caller, "stock", "reserve", "n2/0", calls, Map.of(), 0, 0, 0, 0, 0, 0, 0, List.of());
   }
+
+  @Test
+  void externalFailuresShowOnlyRecentEndpointsAndStatuses() {
+    List<FailureReport> failures =
+        List.of(
+            failure("declared", 0, "MESH-NO-ROUTE", "The request could not be sent: secret"),
+            failure("declared", 180_000, "MESH-DEADLINE", "No response."),
+            failure(
+                "elsewhere",
+                0,
+                "MESH-SERVICE-FAILED",
+                "The service responded with gRPC status DATA_LOSS."),
+            failure("actor", 0, "MESH-SERVICE-FAILED", "The handler threw an exception."));
+
+    assertThat(
+            ExternalEndpointFailures.of(
+                List.of("declared", "elsewhere", "actor"), "declared"::equals, failures))
+        .isEqualTo(
+            Map.of(
+                "declared",
+                List.of("b:80 failed with MESH-NO-ROUTE"),
+                "elsewhere",
+                List.of("b:80 responded with gRPC status DATA_LOSS")));
+  }
+
+  private static FailureReport failure(
+      String service, long millisAgo, String code, String message) {
+    List<String> attempts =
+        List.of("a:80/0: MESH-NO-ROUTE after 1 ms", "b:80/0: " + code + " after 1 ms");
+    return new FailureReport(
+        "n1", millisAgo, "web", service, "GET", code, message, "", "NO", "", 0, "", attempts, "",
+        List.of(), 0);
+  }
 }

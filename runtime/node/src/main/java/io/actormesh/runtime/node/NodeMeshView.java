@@ -176,6 +176,11 @@ final class NodeMeshView implements MeshView {
         : List.of();
   }
 
+  @Override
+  public boolean isExternal(String service) {
+    return node.endpoints().isExternal(service);
+  }
+
   private boolean isRegistered(String service) {
     return node.membership().registry().snapshot().services().contains(service)
         || node.endpoints().isExternal(service);
