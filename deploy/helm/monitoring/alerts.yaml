@@ -1,17 +1,18 @@
 # Prometheus alerting rules for Actormesh. They assume a scrape interval of at most 30 s.
+# The labels namespace and job identify a mesh, so every aggregation and join keeps both. The namespace may be absent.
 groups:
   - name: actormesh
     rules:
       # mesh_calls_total counts attempts, so a call that has failed is taken from mesh_calls_failed_total.
       - record: job_service:mesh_calls:rate2m
         expr: |
-          sum by (job, service) (
+          sum by (namespace, job, service) (
             rate(mesh_calls_total{outcome="OK", caller!~"mirror@.*"}[2m]) or rate(mesh_calls_failed_total{caller!~"mirror@.*"}[2m])
           )
 
       - alert: ActormeshCallsFailing
         expr: |
-          sum by (job, service) (rate(mesh_calls_failed_total{
+          sum by (namespace, job, service) (rate(mesh_calls_failed_total{
             caller!~"mirror@.*",
             code!~"MESH-(REJECTED|CANCELLED|CALLER-LOST|INJECTED|FORBIDDEN|RATE-LIMIT)",
             code!~"MESH-(BAD-REQUEST|TOO-LARGE|ARGUMENT-FAILED|STREAM-UNREAD|IDEMPOTENCY-KEY-.*|REPLY-LOST)",
@@ -25,7 +26,7 @@ groups:
 
       - alert: ActormeshCallsDenied
         expr: |
-          sum by (job, service) (rate(mesh_calls_failed_total{code="MESH-FORBIDDEN", caller!~"(ingress|mirror)@.*"}[2m]))
+          sum by (namespace, job, service) (rate(mesh_calls_failed_total{code="MESH-FORBIDDEN", caller!~"(ingress|mirror)@.*"}[2m]))
             / job_service:mesh_calls:rate2m > 0.01
         for: 5m
         labels: { severity: critical }
@@ -35,7 +36,7 @@ groups:
 
       - alert: ActormeshServiceOverloaded
         expr: |
-          sum by (job, service) (rate(mesh_calls_failed_total{
+          sum by (namespace, job, service) (rate(mesh_calls_failed_total{
             caller!~"mirror@.*", code=~"MESH-(CALLER-LIMIT|QUEUE-FULL|OVERLOADED|NO-CREDIT|TOO-MANY-STREAMS|MOVING-LIMIT)"
           }[2m])) / job_service:mesh_calls:rate2m > 0.01
         for: 10m
@@ -46,7 +47,8 @@ groups:
 
       - alert: ActormeshIngressOverloaded
         expr: |
-          sum by (job) (rate(mesh_ingress_limited_total[2m])) / sum by (job) (rate(mesh_ingress_requests_total[2m])) > 0.01
+          sum by (namespace, job) (rate(mesh_ingress_limited_total[2m]))
+            / sum by (namespace, job) (rate(mesh_ingress_requests_total[2m])) > 0.01
         for: 10m
         labels: { severity: warning }
         annotations:
@@ -55,12 +57,57 @@ groups:
 
       # Every node exports mesh_edges, which therefore identifies the jobs of a mesh.
       - alert: ActormeshNodeDown
-        expr: up == 0 and on (job) max_over_time(mesh_edges[1d])
+        expr: up == 0 and on (namespace, job) max_over_time(mesh_edges[1d])
         for: 5m
         labels: { severity: critical }
         annotations:
           summary: "Prometheus cannot scrape the node {{ $labels.instance }}."
           description: Check the node's process and log, and its admin port.
+
+      - alert: ActormeshTargetsMissing
+        expr: group by (namespace, job) (max_over_time(mesh_edges[1d])) unless on (namespace, job) up
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: "All targets of the job {{ $labels.job }} have disappeared."
+          description: Check the deployment and Prometheus's service discovery. If you have removed the mesh, silence this alert for a day.
+
+      # An update and its rollback restart a node twice. The start time reveals a restart between two scrapes.
+      - alert: ActormeshNodeFlapping
+        expr: |
+          (changes(up[30m]) >= 6 or changes(process_start_time_seconds[30m]) >= 3)
+            and on (namespace, job, instance) up
+            and on (namespace, job) max_over_time(mesh_edges[1d])
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} has restarted or been down at least three times in 30 minutes."
+          description: Check the exit code and the log of the node's previous process.
+
+      - alert: ActormeshNodeNotReady
+        expr: mesh_node_ready == 0
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} is running, but is not ready."
+          description: The node's /health/ready states the reasons.
+
+      # The excluded checks have their own alerts.
+      - alert: ActormeshNodeWarning
+        expr: mesh_node_warnings{check!~"majority|heap|stuck|routes|limits"} > 0
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} reports a warning of the check {{ $labels.check }}."
+          description: Run meshctl check to see the warning.
+
+      - alert: ActormeshReloadFailed
+        expr: mesh_ingress_routes_stale == 1
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} has rejected its changed configuration, and still uses the previous routes and access rules."
+          description: Run meshctl check to see the reason, and correct the file.
 
       # The links to a node that leaves are DRAINING and then CLOSED.
       - alert: ActormeshLinkDown
@@ -73,20 +120,57 @@ groups:
 
       # A node without a majority stays ready, so readiness probes do not reveal this state.
       - alert: ActormeshNoMajority
-        expr: min by (job) (mesh_cluster_majority) == 0
+        expr: min by (namespace, job) (mesh_cluster_majority) == 0
         for: 1m
         labels: { severity: critical }
         annotations:
           summary: "Nodes have no majority, so their singletons, entities and consumers are unavailable."
           description: Run meshctl check to see the missing nodes. Restart them, or run meshctl lost if they have stopped permanently.
 
+      # The expected size is the number of ready nodes, so it follows scaling. A job of standalone nodes is exempt.
+      - alert: ActormeshMembersMissing
+        expr: |
+          max by (namespace, job) (mesh_cluster_members{state="unreachable"}) > 0
+            or (
+              count by (namespace, job) (mesh_node_ready == 1)
+                - min by (namespace, job) (mesh_cluster_members{state="reachable"} and ignoring (state) mesh_node_ready == 1) > 0
+              and max by (namespace, job) (mesh_cluster_members) > 1
+            )
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "A node of {{ $labels.job }} is not connected to {{ $value }} of the other nodes."
+          description: Compare the output of meshctl nodes on each node. Check the network and the discovery settings.
+
+      - alert: ActormeshDuplicateMesh
+        expr: max by (namespace, job) (mesh_cluster_duplicate) == 1
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "A second mesh has the same name, so singletons and entities may run twice."
+          description: Run meshctl check to see its nodes, and how to merge the meshes.
+
       - alert: ActormeshDatabaseDown
-        expr: min by (job) (mesh_state_database_up) == 0
+        expr: min by (namespace, job) (mesh_state_database_up) == 0
         for: 1m
         labels: { severity: critical }
         annotations:
           summary: "Nodes cannot use the database of their durable entities."
           description: Run meshctl check to see the database's error.
+
+      - alert: ActormeshDatabasePromoted
+        expr: max by (namespace, job) (increase(mesh_state_history_changes_total{cause="promotion"}[15m])) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: "The database has failed over to a standby. Commits that were not replicated are lost."
+          description: Keep the former primary down, or make it a standby. The nodes' logs name both servers.
+
+      - alert: ActormeshDatabaseRestored
+        expr: max by (namespace, job) (increase(mesh_state_history_changes_total{cause="restore"}[15m])) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: "The database has been restored, or has restarted and may have lost commits."
+          description: Check the database's log, unless the restore was intended.
 
       - alert: ActormeshHeapNearlyFull
         expr: mesh_node_heap_retained_ratio > 0.9
@@ -121,7 +205,7 @@ groups:
           description: Run meshctl endpoints to see the reason.
 
       - alert: ActormeshPanicMode
-        expr: max by (job, service) (mesh_panic) == 1
+        expr: max by (namespace, job, service) (mesh_panic) == 1
         for: 5m
         labels: { severity: warning }
         annotations:
@@ -131,8 +215,8 @@ groups:
       # A certificate that is renewed regularly may always have less than a week left.
       - alert: ActormeshCertificateExpiring
         expr: |
-          min by (job, certificate) (mesh_certificate_expiry_seconds) - time() < 7 * 86400
-            unless max by (job, certificate) (changes(mesh_certificate_expiry_seconds[2d])) > 0
+          min by (namespace, job, certificate) (mesh_certificate_expiry_seconds) - time() < 7 * 86400
+            unless max by (namespace, job, certificate) (changes(mesh_certificate_expiry_seconds[2d])) > 0
         for: 15m
         labels: { severity: warning }
         annotations:
@@ -140,7 +224,7 @@ groups:
           description: Replace its files. They are reloaded without a restart.
 
       - alert: ActormeshCertificateExpired
-        expr: min by (job, certificate) (mesh_certificate_expiry_seconds) - time() < 3600
+        expr: min by (namespace, job, certificate) (mesh_certificate_expiry_seconds) - time() < 3600
         for: 1m
         labels: { severity: critical }
         annotations:
@@ -156,7 +240,7 @@ groups:
           description: The node's log states the reason. The previous certificate stays in use.
 
       - alert: ActormeshConsumerFailing
-        expr: max by (job, consumer) (mesh_consumer_failing_keys) > 0
+        expr: max by (namespace, job, consumer) (mesh_consumer_failing_keys) > 0
         for: 5m
         labels: { severity: warning }
         annotations:
@@ -164,7 +248,7 @@ groups:
           description: Run meshctl consumers show to see the keys and their errors.
 
       - alert: ActormeshConsumerBehind
-        expr: max by (job, consumer) (mesh_consumer_oldest_pending_seconds) > 300
+        expr: max by (namespace, job, consumer) (mesh_consumer_oldest_pending_seconds) > 300
         for: 5m
         labels: { severity: warning }
         annotations:
@@ -172,7 +256,7 @@ groups:
           description: Run meshctl consumers to see whether it is paused, failing or slow.
 
       - alert: ActormeshConsumerStopped
-        expr: max by (job, consumer) (mesh_consumer_nodes) == 0
+        expr: max by (namespace, job, consumer) (mesh_consumer_nodes) == 0
         for: 10m
         labels: { severity: warning }
         annotations:
@@ -180,7 +264,7 @@ groups:
           description: Deploy the consumer, or run meshctl consumers retire.
 
       - alert: ActormeshRemindersOverdue
-        expr: max by (job, service) (mesh_reminders_overdue) > 0
+        expr: max by (namespace, job, service) (mesh_reminders_overdue) > 0
         for: 5m
         labels: { severity: warning }
         annotations:

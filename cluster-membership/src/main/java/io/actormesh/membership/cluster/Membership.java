@@ -214,6 +214,11 @@ public final class Membership {
         .toList();
   }
 
+  /** Returns whether this node currently detects a second mesh with the same name. */
+  public boolean detectsDuplicateMesh() {
+    return !duplicateMeshDetector.warnings().isEmpty();
+  }
+
   /** Returns whether this node has lost its majority, waits for one to join, or was removed. */
   public boolean lacksMajority() {
     return majority.lacksMajority();

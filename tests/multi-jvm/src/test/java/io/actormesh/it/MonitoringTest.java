@@ -75,8 +75,19 @@ class MonitoringTest {
 
     assertThat(new String(promtool.getInputStream().readAllBytes(), UTF_8)).contains("SUCCESS");
     assertThat(promtool.waitFor()).isZero();
-    assertThat(matches("alertname=\"(\\w+)", tests))
+    assertThat(matches("alertname=\"(\\w+)\", namespace=", tests))
         .containsExactlyInAnyOrderElementsOf(matches("alert: (\\w+)", RULES));
+  }
+
+  @Test
+  void dashboardKeepsMeshesApart() throws IOException {
+    for (JsonNode target : new ObjectMapper().readTree(DASHBOARD.toFile()).findParents("expr")) {
+      assertThat(target.path("expr").asText())
+          .contains("$namespace")
+          .doesNotContainPattern("\\{(?!namespace=~)")
+          .doesNotContainPattern("\\b(sum|min|max|count)\\b(?! by \\(namespace, job)");
+      assertThat(target.path("legendFormat").asText()).startsWith("{{namespace}} {{job}}");
+    }
   }
 
   @Test
@@ -84,7 +95,7 @@ class MonitoringTest {
     Path metrics = Path.of("../../docs/reference/metrics.md");
     List<String> documented = matches("(?m)^\\| `(mesh_\\w+)`", metrics);
 
-    assertThat(matches("(?m)^\\| `(Actormesh\\w+)`", metrics))
+    assertThat(matches("(?m)^\\| `(Actormesh\\w+)`", Path.of("../../docs/how-to/dashboard.md")))
         .isEqualTo(matches("alert: (\\w+)", RULES));
     assertThat(documented)
         .containsAll(matches("(?<!:)\\b(mesh_\\w+)", RULES))
@@ -110,6 +121,7 @@ class MonitoringTest {
           new ObjectMapper().readTree(DASHBOARD.toFile()).findValuesAsText("expr")) {
         String resolved =
             query
+                .replace("$namespace", ".*")
                 .replace("$job", "shop")
                 .replace("$service", ".*")
                 .replace("$__rate_interval", "1m");
@@ -128,6 +140,11 @@ class MonitoringTest {
                 JsonNode rules = prometheus.get("rules");
                 assertThat(rules.findValuesAsText("health")).containsOnly("ok");
                 assertThat(rules.findValuesAsText("state")).containsOnly("inactive");
+                assertThat(prometheus.query("mesh_node_ready == 1")).hasSize(2);
+                assertThat(prometheus.query("mesh_cluster_members{state='reachable'} == 2"))
+                    .hasSize(2);
+                assertThat(prometheus.query("mesh_cluster_members{state='unreachable'} == 0"))
+                    .hasSize(2);
               });
       assertThat(prometheus.query("job_service:mesh_calls:rate2m > 0")).hasSize(1);
       assertThat(prometheus.query("max_over_time(ALERTS{alertstate='firing'}[1h])")).isEmpty();

@@ -136,6 +136,7 @@ public final class AdminServer {
       Sources sources) {
     ExecutionContextExecutor executor = HttpThreads.ADMIN.executor(system);
     Readiness readiness = new Readiness(sources.health(), system.scheduler(), executor);
+    sources.metrics().add(readiness::writeMetrics);
     AdminRoutes adminRoutes = routes(sources, readiness, executor);
     AdminGuard guard = new AdminGuard(sources.access(), adminRoutes, executor);
     Routes routes = request -> guard.handle(request, adminRoutes::handle);

@@ -37,9 +37,11 @@ final class ProbeRoutes {
         view(
             "/health/ready",
             (request, name) -> readiness.reasons().thenApply(this::readinessResponse)),
+        // The checks run first, so that mesh_node_ready is current without any probe.
         view(
             "/metrics",
-            (request, name) -> CompletableFuture.supplyAsync(() -> metrics(request), executor)));
+            (request, name) ->
+                readiness.reasons().thenApplyAsync(reasons -> metrics(request), executor)));
   }
 
   private HttpResponse metrics(HttpRequest request) {

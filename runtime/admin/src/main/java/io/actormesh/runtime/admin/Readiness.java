@@ -1,11 +1,13 @@
 package io.actormesh.runtime.admin;
 
+import io.actormesh.runtime.telemetry.MetricWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.Scheduler;
 import scala.concurrent.ExecutionContextExecutor;
@@ -18,6 +20,7 @@ final class Readiness {
   private final ReadinessChecks checks;
   private final Scheduler scheduler;
   private final ExecutionContextExecutor executor;
+  private volatile boolean ready;
 
   /** A reason why the node is not ready. */
   record Reason(String check, String reason) {}
@@ -34,7 +37,22 @@ final class Readiness {
     for (ReadinessCheckRunner check : checks.all()) {
       reasons = reasons.thenCombine(runWithTimeout(check), Readiness::concat);
     }
-    return reasons;
+    return reasons.thenApply(
+        found -> {
+          ready = found.isEmpty();
+          return found;
+        });
+  }
+
+  /** Writes the current warnings, and the result of the latest call to {@link #reasons}. */
+  void writeMetrics(MetricWriter out) {
+    out.gauge("mesh_node_ready", "Whether the readiness probe succeeds (1) or not (0).", ready);
+    out.gauges(
+        "mesh_node_warnings",
+        "Number of current health warnings, by check.",
+        "check",
+        HealthWarning.published(warnings()).stream()
+            .collect(Collectors.groupingBy(HealthWarning::check, Collectors.counting())));
   }
 
   /** Returns whether this node has completed startup. */

@@ -228,6 +228,22 @@ class AdminServerTest {
   }
 
   @Test
+  void metricsShowReadinessAndPublishedWarningsWithoutAProbe() throws Exception {
+    assertThat(get("/metrics").body())
+        .contains("mesh_node_ready 1")
+        .doesNotContain("mesh_node_warnings");
+
+    health.add("draining", () -> Optional.of("The node is leaving the mesh."));
+    health.addWarningSource("node", () -> List.of("The JVM has paused."));
+    health.addWarningSource("node", () -> List.of("The disk is full."));
+    health.addWarningSource(HealthWarning.ACCESS, () -> List.of("A route has no rule."));
+
+    assertThat(get("/metrics").body())
+        .contains("mesh_node_ready 0", "mesh_node_warnings{check=\"node\"} 2")
+        .doesNotContain("check=\"access\"");
+  }
+
+  @Test
   void warningsAreReportedWithoutAffectingReadiness() throws Exception {
     health.addWarningSource("front-door", () -> List.of("The key file is unreadable."));
     HttpResponse<String> response = get("/health/ready");

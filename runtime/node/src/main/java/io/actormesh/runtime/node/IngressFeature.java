@@ -51,6 +51,12 @@ record IngressFeature(
       hooks.warnings(
           "front-door", () -> ports.ingress().map(IngressPort::warnings).orElse(List.of()));
       hooks.warnings("routes", () -> Stream.ofNullable(ports.reloadFailure).toList());
+      hooks.metrics(
+          out ->
+              out.gauge(
+                  "mesh_ingress_routes_stale",
+                  "Whether the latest reload of the routes has failed (1) or not (0).",
+                  ports.reloadFailure != null));
     }
   }
 

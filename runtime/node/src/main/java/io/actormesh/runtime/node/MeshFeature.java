@@ -1,5 +1,6 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.cluster.ClusterTls;
 import io.actormesh.membership.cluster.Membership;
 import io.actormesh.membership.tls.ReloadingCredentials;
@@ -13,9 +14,11 @@ import io.actormesh.runtime.health.NodeVitals;
 import io.actormesh.runtime.http.TlsSettings;
 import io.actormesh.runtime.link.NettyLinkTransport;
 import io.actormesh.runtime.node.FeatureHooks.Phase;
+import io.actormesh.runtime.telemetry.MetricWriter;
 import io.actormesh.runtime.telemetry.StuckHandlerWarning;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The membership, the cluster-wide policies and the TLS between nodes. */
@@ -69,14 +72,27 @@ record MeshFeature(
     hooks.warnings(StuckHandlerWarning.CHECK, vitals.stuckHandlers()::warnings);
     hooks.warnings("cluster", membership::warnings);
     hooks.warnings("majority", () -> membership.missingMajority().stream().toList());
-    hooks.metrics(
-        out ->
-            out.gauge(
-                "mesh_cluster_majority",
-                "Whether this node is part of a majority of its mesh (1) or not (0).",
-                membership.view().selfMember().isPresent() && !membership.lacksMajority()));
+    hooks.metrics(this::writeMetrics);
     hooks.metrics(vitals::writeMetrics);
     tls.ifPresent(enabled -> watch(enabled.credentials(), hooks));
+  }
+
+  private void writeMetrics(MetricWriter out) {
+    MembershipView view = membership.view();
+    long reachable = view.members().stream().filter(member -> member.reachable()).count();
+    out.gauge(
+        "mesh_cluster_majority",
+        "Whether this node is part of a majority of its mesh (1) or not (0).",
+        view.selfMember().isPresent() && !membership.lacksMajority());
+    out.gauges(
+        "mesh_cluster_members",
+        "Number of members that this node knows, including itself.",
+        "state",
+        Map.of("reachable", reachable, "unreachable", view.members().size() - reachable));
+    out.gauge(
+        "mesh_cluster_duplicate",
+        "Whether this node detects a second mesh with the same name (1) or not (0).",
+        membership.detectsDuplicateMesh());
   }
 
   private void watch(ReloadingCredentials credentials, FeatureHooks hooks) {

@@ -3,6 +3,7 @@ package io.actormesh.runtime.node;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
@@ -74,6 +75,43 @@ class DiscoveredMeshTest {
     assertThat(status(contactPort, "/metrics")).isEqualTo(404);
     assertThatThrownBy(() -> status(nodes.get(0).adminPort(), "/health/live"))
         .isInstanceOf(IOException.class);
+  }
+
+  @Test
+  void metricShowsASecondMeshAmongTheSeeds() throws Exception {
+    MeshNode first = startWithSeeds("");
+    MeshNode second = startWithSeeds("");
+    assertThat(body(first.adminPort(), "/metrics")).contains("mesh_cluster_duplicate 0");
+
+    MeshNode joined =
+        startWithSeeds("127.0.0.1:" + first.clusterPort() + ",127.0.0.1:" + second.clusterPort());
+
+    await()
+        .atMost(90, SECONDS)
+        .pollInterval(1, SECONDS)
+        .untilAsserted(
+            () ->
+                assertThat(body(joined.adminPort(), "/metrics"))
+                    .contains(
+                        "mesh_cluster_duplicate 1", "mesh_node_warnings{check=\"cluster\"} 1"));
+  }
+
+  private MeshNode startWithSeeds(String seeds) {
+    MeshNode node =
+        MeshNode.builder()
+            .environment(
+                Map.of(
+                    "MESH_PORT",
+                    "0",
+                    "MESH_HTTP_PORT",
+                    "",
+                    "MESH_ADMIN_PORT",
+                    "0",
+                    "MESH_SEEDS",
+                    seeds))
+            .start();
+    nodes.add(node);
+    return node;
   }
 
   @Test
