@@ -3,11 +3,13 @@
 
 # The container image, built with deploy/image/Dockerfile.
 image: ""
+imagePullPolicy: ""
 
 # Secrets for a private registry, such as [{ name: registry }].
 imagePullSecrets: []
 
 # The application version. It is set as a pod label and reported by each node.
+# Quote a version such as "1.10" or "007", because YAML drops these zeros from a number.
 version: ""
 
 # The number of nodes. With discovery: kubernetes, it is also the number required to form a new cluster.
@@ -24,12 +26,41 @@ discovery: kubernetes
 # Additional node settings in HOCON. They override the chart's settings.
 configuration: ""
 
-# Additional environment variables of the container, in Kubernetes EnvVar format.
+# Additional environment variables of the container, in Kubernetes EnvVar and EnvFromSource format.
 env: []
+envFrom: []
 
 # Additional volumes of the pod and their mounts, for example for certificates or a database password.
 volumes: []
 volumeMounts: []
+
+# Additional labels and annotations. They cannot replace those of the chart. Pod labels also become node labels.
+podLabels: {}
+podAnnotations: {}
+serviceAccount:
+  annotations: {}
+
+# The fields of the pod with the same names.
+nodeSelector: {}
+affinity: {}
+priorityClassName: ""
+runtimeClassName: ""
+hostAliases: []
+dnsConfig: {}
+initContainers: []
+
+# Containers that run beside the node.
+extraContainers: []
+
+# Additional tolerations. One for an unreachable or not-ready worker node replaces the chart's toleration of 60 s.
+tolerations: []
+
+# Replaces the chart's constraints, which spread the pods across zones and hosts.
+topologySpreadConstraints: []
+
+# Each field replaces that of the chart's security context for the pod or for the node's container.
+podSecurityContext: {}
+securityContext: {}
 
 # JVM options in addition to those of the image. The memory limit must cover the direct buffers, the heap (half of the
 # limit) and about 200 MiB for classes and compiled code.

@@ -5,6 +5,10 @@ kind: ServiceAccount
 metadata:
   name: {{ .Release.Name }}
   labels: {{ include "labels" . }}
+  {{- with (.Values.serviceAccount | default dict).annotations }}
+  annotations:
+    {{- include "actormesh.strings" . | trim | nindent 4 }}
+  {{- end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role

@@ -23,11 +23,27 @@ spec:
       labels:
         app: {{ .Release.Name }}
         app.kubernetes.io/name: {{ .Release.Name }}
-        app.kubernetes.io/version: {{ required "version: set the application version, such as 1.0.0" .Values.version | quote }}
+        {{- $version := required "version: set the application version, such as 1.0.0" .Values.version }}
+        app.kubernetes.io/version: {{ include "actormesh.string" (list "version" $version) }}
+        {{- with omit (.Values.podLabels | default dict) "app" "app.kubernetes.io/name" "app.kubernetes.io/version" }}
+        {{- include "actormesh.strings" . | trim | nindent 8 }}
+        {{- end }}
       annotations:
         # Nodes read their configuration only at startup, so this checksum restarts the pods when it changes.
         checksum/configuration: {{ include (print .Template.BasePath "/configuration.yaml") . | sha256sum }}
+        {{- with omit (.Values.podAnnotations | default dict) "checksum/configuration" }}
+        {{- include "actormesh.strings" . | trim | nindent 8 }}
+        {{- end }}
     spec:
+      {{- with .Values.nodeSelector }}
+      nodeSelector:
+        {{- include "actormesh.strings" . | trim | nindent 8 }}
+      {{- end }}
+      {{- range $field := list "affinity" "priorityClassName" "runtimeClassName" "hostAliases" "dnsConfig" "initContainers" }}
+      {{- with index $.Values $field }}
+      {{ $field }}: {{ toJson . }}
+      {{- end }}
+      {{- end }}
       {{- with .Values.imagePullSecrets }}
       imagePullSecrets:
         {{- toYaml . | nindent 8 }}
@@ -36,14 +52,20 @@ spec:
       enableServiceLinks: false
       terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds }}
       tolerations:
-        - { key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 60 }
-        - { key: node.kubernetes.io/not-ready, operator: Exists, effect: NoExecute, tolerationSeconds: 60 }
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
-        seccompProfile: { type: RuntimeDefault }
+        {{- $taints := list "node.kubernetes.io/unreachable" "node.kubernetes.io/not-ready" }}
+        {{- range .Values.tolerations }}
+        {{- if eq (.effect | default "NoExecute") "NoExecute" }}{{ $taints = without $taints .key }}{{ end }}
+        - {{ toJson . }}
+        {{- end }}
+        {{- range $taints }}
+        - { key: {{ . }}, operator: Exists, effect: NoExecute, tolerationSeconds: 60 }
+        {{- end }}
+      {{- $pod := dict "runAsNonRoot" true "runAsUser" 10001 "runAsGroup" 10001 "seccompProfile" (dict "type" "RuntimeDefault") }}
+      securityContext: {{ include "actormesh.override" (list $pod .Values.podSecurityContext) }}
       topologySpreadConstraints:
+        {{- with .Values.topologySpreadConstraints }}
+        {{- toYaml . | nindent 8 }}
+        {{- else }}
         - maxSkew: 1
           topologyKey: topology.kubernetes.io/zone
           whenUnsatisfiable: ScheduleAnyway
@@ -52,9 +74,15 @@ spec:
           topologyKey: kubernetes.io/hostname
           whenUnsatisfiable: ScheduleAnyway
           labelSelector: { matchLabels: {{ include "labels" . }} }
+        {{- end }}
       containers:
         - name: {{ .Release.Name }}
           image: {{ required "image: set the container image, such as greeter:1.0.0" .Values.image | quote }}
+          {{- range $field := list "imagePullPolicy" "envFrom" }}
+          {{- with index $.Values $field }}
+          {{ $field }}: {{ toJson . }}
+          {{- end }}
+          {{- end }}
           ports:
             - { name: cluster, containerPort: 7355 }
             - { name: link, containerPort: 7356 }
@@ -95,10 +123,8 @@ spec:
             failureThreshold: 6
           resources:
             {{- toYaml .Values.resources | nindent 12 }}
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: { drop: [ALL] }
+          {{- $container := dict "allowPrivilegeEscalation" false "readOnlyRootFilesystem" true "capabilities" (dict "drop" (list "ALL")) }}
+          securityContext: {{ include "actormesh.override" (list $container .Values.securityContext) }}
           volumeMounts:
             - { name: configuration, mountPath: /etc/mesh, readOnly: true }
             - { name: admin, mountPath: /etc/mesh-admin, readOnly: true }
@@ -108,6 +134,9 @@ spec:
             {{- with .Values.volumeMounts }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
+        {{- with .Values.extraContainers }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
       volumes:
         - name: configuration
           configMap: { name: {{ .Release.Name }} }

@@ -7,10 +7,13 @@ import com.typesafe.config.ConfigFactory;
 import io.actormesh.test.InstalledServers;
 import io.actormesh.test.Prerequisites;
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.ServiceAccount;
+import io.fabric8.kubernetes.api.model.Toleration;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
@@ -26,9 +29,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Renders the Helm chart and compares the result with the Kustomize manifests. */
@@ -39,6 +45,10 @@ class HelmChartTest {
 
   private static final List<String> GREETER =
       List.of("--set", "image=greeter:1.0.0", "--set", "version=1.0.0");
+
+  private static final Path CHART = Path.of("../../deploy/helm");
+
+  @TempDir Path folder;
 
   @Test
   void greeterReleaseMatchesKustomizeManifests() throws Exception {
@@ -140,6 +150,102 @@ class HelmChartTest {
         .isEqualTo(Map.of("actormesh.json", Files.readString(files.resolve("dashboard.json"))));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"7", "1.5", "20261231", "20261231235959"})
+  void rendersANumericVersionExactly(String version) throws Exception {
+    assertThat(
+            template(renderFile(CHART, "image: shop\nversion: " + version))
+                .getMetadata()
+                .getLabels())
+        .containsEntry("app.kubernetes.io/version", version);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "replicaCount: 2, replicaCount",
+    "autoscaling: { minReplicas: 2 }, minReplicas",
+    "nodeSelector: [ssd], nodeSelector",
+    "version: 20261231.10, in quotes",
+    "version: 12345678901234567890, in quotes"
+  })
+  void rejectsUnknownValuesAndInexactNumbers(String value, String message) throws Exception {
+    assertThat(helmTemplate(withFile(CHART, "image: shop\n" + value), 1)).contains(message);
+  }
+
+  @Test
+  void acceptsLooselyTypedValuesAlsoAsASubchart() throws Exception {
+    String values =
+        """
+        { image: shop, version: 2, replicas: "5", quietPeriodSeconds: 2.5, env: null, javaOptions: "",
+          configuration: null, resources: { limits: null }, enabled: true, global: { region: eu },
+          autoscaling: { enabled: "true", maxReplicas: "7", callsInWork: 1.5 } }
+        """;
+    Files.writeString(
+        folder.resolve("Chart.yaml"),
+        """
+        { apiVersion: v2, name: parent, version: 1.0.0,
+          dependencies: [{ name: actormesh-service, version: 0.0.0, alias: mesh, condition: mesh.enabled }] }
+        """);
+    Path copy = Files.createDirectory(folder.resolve("charts")).resolve("actormesh-service");
+    try (Stream<Path> files = Files.walk(CHART)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, copy.resolve(CHART.relativize(file)));
+      }
+    }
+
+    assertThat(List.of(renderFile(CHART, values), renderFile(folder, "mesh: " + values)))
+        .allMatch(each -> each.only(HorizontalPodAutoscaler.class).getSpec().getMinReplicas() == 5);
+  }
+
+  @Test
+  void podSettingsReachThePodAndKeepTheOtherDefaults() throws Exception {
+    Manifests rendered =
+        renderFile(
+            CHART,
+            """
+            image: shop
+            version: 1.0.0
+            imagePullPolicy: Always
+            envFrom: [{ secretRef: { name: db } }]
+            podLabels: { app: other, build: 20261231 }
+            podAnnotations: { scrape: true }
+            serviceAccount: { annotations: { role: shop } }
+            nodeSelector: { disk: ssd }
+            affinity: { podAntiAffinity: {} }
+            priorityClassName: high
+            initContainers: [{ name: migrate }]
+            extraContainers: [{ name: proxy }]
+            tolerations: [{ key: node.kubernetes.io/not-ready, effect: NoExecute, tolerationSeconds: 5 }]
+            topologySpreadConstraints: [{ topologyKey: rack }]
+            podSecurityContext: { fsGroup: 1000680000 }
+            securityContext: { readOnlyRootFilesystem: false }
+            """);
+    PodSpec pod = rendered.pod();
+    Container node = pod.getContainers().get(0);
+
+    assertThat(template(rendered).getMetadata().getLabels())
+        .containsEntry("app", "shop")
+        .containsEntry("build", "20261231");
+    assertThat(template(rendered).getMetadata().getAnnotations())
+        .containsOnlyKeys(CHECKSUM, "scrape");
+    assertThat(rendered.only(ServiceAccount.class).getMetadata().getAnnotations())
+        .containsEntry("role", "shop");
+    assertThat(pod.getNodeSelector()).containsEntry("disk", "ssd");
+    assertThat(pod.getAffinity().getPodAntiAffinity()).isNotNull();
+    assertThat(pod.getPriorityClassName()).isEqualTo("high");
+    assertThat(pod.getInitContainers()).hasSize(1);
+    assertThat(pod.getContainers()).extracting(Container::getName).containsExactly("shop", "proxy");
+    assertThat(pod.getTolerations())
+        .extracting(Toleration::getTolerationSeconds)
+        .containsExactly(5L, 60L);
+    assertThat(pod.getTopologySpreadConstraints()).hasSize(1);
+    assertThat(pod.getSecurityContext().getFsGroup()).isEqualTo(1000680000L);
+    assertThat(pod.getSecurityContext().getRunAsNonRoot()).isTrue();
+    assertThat(node.getSecurityContext().getReadOnlyRootFilesystem()).isFalse();
+    assertThat(node.getImagePullPolicy()).isEqualTo("Always");
+    assertThat(node.getEnvFrom()).hasSize(1);
+  }
+
   private static PodTemplateSpec template(Manifests manifests) {
     return manifests.only(Deployment.class).getSpec().getTemplate();
   }
@@ -158,15 +264,33 @@ class HelmChartTest {
 
   private static Manifests render(String release, List<String> values)
       throws IOException, InterruptedException {
+    List<String> arguments = new ArrayList<>(List.of(release, CHART.toString()));
+    arguments.addAll(GREETER);
+    arguments.addAll(values);
+    return new Manifests(Manifests.objects(helmTemplate(arguments, 0)).toList());
+  }
+
+  private Manifests renderFile(Path chart, String values) throws Exception {
+    return new Manifests(Manifests.objects(helmTemplate(withFile(chart, values), 0)).toList());
+  }
+
+  private List<String> withFile(Path chart, String values) throws IOException {
+    return List.of(
+        "shop",
+        chart.toString(),
+        "-f",
+        Files.writeString(folder.resolve("custom.yaml"), values).toString());
+  }
+
+  private static String helmTemplate(List<String> arguments, int exitCode)
+      throws IOException, InterruptedException {
     Optional<Path> helm = InstalledServers.findExecutable("helm", "kubernetes/bin");
     Prerequisites.require(helm.isPresent(), "Helm");
-    List<String> command = new ArrayList<>(List.of(helm.get().toString(), "template", release));
-    command.add(Path.of("../..", "deploy", "helm").toString());
-    command.addAll(GREETER);
-    command.addAll(values);
+    List<String> command = new ArrayList<>(List.of(helm.get().toString(), "template"));
+    command.addAll(arguments);
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(process.waitFor()).as(output).isZero();
-    return new Manifests(Manifests.objects(output).toList());
+    assertThat(process.waitFor()).as(output).isEqualTo(exitCode);
+    return output;
   }
 }
