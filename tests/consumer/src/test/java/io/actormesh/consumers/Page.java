@@ -7,12 +7,16 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** A documentation page that provides access to its fenced code blocks. */
 record Page(String text) {
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w*)\\n(.*?)^```$");
+  private static final Pattern FILE =
+      Pattern.compile("(?ms)`(src/\\S+)`:\\n\\n```\\w+\\n(.*?)^```$");
 
   /** Reads a page, given its path relative to {@code docs}. */
   static Page of(String path) {
@@ -35,6 +39,13 @@ record Page(String text) {
   /** Returns the code blocks of all languages. */
   List<String> blocks() {
     return BLOCK.matcher(text).results().map(block -> block.group(2)).toList();
+  }
+
+  /** Returns the code blocks that directly follow the path of a project file, by that path. */
+  Map<String, String> files() {
+    return FILE.matcher(text)
+        .results()
+        .collect(Collectors.toMap(file -> file.group(1), file -> file.group(2)));
   }
 
   /** Returns the code block that contains the given text. Fails unless there is exactly one. */

@@ -45,6 +45,33 @@ class StartAProjectTest {
   }
 
   @Test
+  void gettingStartedPagesExtendGeneratedProject(@TempDir Path folder) throws Exception {
+    try (Terminal terminal = new Terminal(folder)) {
+      terminal.run(generateCommand() + "\ncd hello");
+      Path pom = terminal.folder().resolve("pom.xml");
+      String dependencies = Page.of("getting-started/services.md").block("<dependency>");
+      Files.writeString(
+          pom,
+          Files.readString(pom).replace("\n  </dependencies>", dependencies + "</dependencies>"));
+      List<Page> pages = GettingStartedTest.PAGES.stream().map(Page::of).toList();
+      for (Page step : pages) {
+        for (var file : step.files().entrySet()) {
+          Files.writeString(terminal.folder().resolve(file.getKey()), file.getValue());
+        }
+      }
+
+      terminal.run("mvn -q package");
+      terminal.start("java -jar target/hello.jar");
+
+      for (String name : List.of("http", "streams")) {
+        for (String block : Page.of("getting-started/" + name + ".md").blocks("")) {
+          terminal.verifySession(block);
+        }
+      }
+    }
+  }
+
+  @Test
   void springBootPluginCanPackageProject(@TempDir Path folder) throws Exception {
     try (Terminal terminal = new Terminal(folder)) {
       terminal.run(generateCommand() + "\ncd hello");

@@ -65,7 +65,7 @@ class TemplatePagesTest {
   }
 
   /** Returns a template file with the property values that the documentation uses. */
-  private static String template(String file) {
+  static String template(String file) {
     return Page.resource("archetype-resources/" + file)
         .replace("${package}", "com.example.hello")
         .replace("${artifactId}", "hello")

@@ -1,0 +1,36 @@
+package com.example.hello;
+
+import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.runtime.node.MeshNodeBuilder;
+import io.actormesh.runtime.node.Placement;
+
+public final class Application {
+  private Application() {}
+
+  public static void main(String[] args) {
+    node(MeshNode.builder()).start();
+  }
+
+  /** Configures the services that a node hosts and their HTTP routes. */
+  static MeshNodeBuilder node(MeshNodeBuilder node) {
+    node.host(Greeter.CONTRACT, Greeter::create)
+        .hostWith(Trials.CONTRACT, clients -> Trials.create(clients.clock()))
+        .host(
+            Guest.CONTRACT,
+            Placement.keyed("name").storing(Guest.Event.class, Guest.State.class),
+            Guest::new)
+        .hostWith(Reception.CONTRACT, Reception::create);
+
+    node.hostWith(Invitations.CONTRACT, Invitations::create).expose(Invitations.CONTRACT);
+
+    return node.expose(Greeter.CONTRACT, http -> http.get("/greet/{name}", Greeter.Greet.class))
+        .expose(
+            Guest.CONTRACT,
+            http -> http.status(Guest.NotFound.class, 404).get("/guests/{name}", Guest.Find.class))
+        .expose(
+            Reception.CONTRACT,
+            http ->
+                http.post(
+                    "/guests/{name}/visits", Reception.CheckIn.class, route -> route.status(201)));
+  }
+}
