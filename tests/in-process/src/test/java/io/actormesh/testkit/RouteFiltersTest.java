@@ -70,6 +70,8 @@ class RouteFiltersTest {
     "prefix = /static/, /assets, /static",
     "prefix = /static, /assets/, /static/",
     "prefix = /, /assets/x, /x",
+    "prefix = \"\", /assets/x, /x",
+    "prefix = \"/@a/caf\u00e9%3a\", /assets/x, /@a/caf%C3%A9%3a/x",
     "prefix = /, /assets?v=1, /?v=1",
     "path = /index.html, /assets/x/y?v=1, /index.html?v=1"
   })
@@ -201,5 +203,17 @@ class RouteFiltersTest {
     assertThat(gateway.send("GET outer /x"))
         .as("the response of an HTTP/1.1 server")
         .startsWith("HTTP/1.1 50");
+  }
+
+  @Test
+  void routeSetsTheContentTypeExceptThatOfTheIngressesErrors() {
+    gateway.use("{ prefix = /, service = a, response-headers.set.Content-Type = text/csv }");
+
+    assertThat(gateway.send("GET h /").toLowerCase(Locale.ROOT))
+        .containsOnlyOnce("content-type:")
+        .contains("content-type: text/csv");
+    assertThat(gateway.send("GET h /a/%2e%2e;/b"))
+        .contains("application/problem+json")
+        .doesNotContain("text/csv");
   }
 }

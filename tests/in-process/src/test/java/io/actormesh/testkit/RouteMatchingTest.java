@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the conditions and the precedence of routes, which follow the Kubernetes Gateway API. */
 @Tag("extended")
@@ -255,5 +256,54 @@ class RouteMatchingTest {
     assertThatThrownBy(() -> gateway.use(routes))
         .isInstanceOf(ConfigurationException.class)
         .hasMessageContaining(reason);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      value = {
+        "/v1/items:batch | /v1/items%3abatch | /v1/items",
+        "/@scope | /@scope | /scope",
+        "/caf%C3%A9 | /caf%c3%a9 | /cafe",
+        "/caf\u00e9 | /caf%C3%A9 | /caf%E9",
+        "/caf%e9 | /caf%E9 | /caf%E8",
+        "/a!$&'()*+,;=b | /a!$&'()*+,;=b | /a",
+        "/%41%20%25%2A | /A%20%25* | /A%20%25x",
+        "/a%2fb | /a%2Fb | /a/b",
+        "/a//b | /a//b | /a/b"
+      })
+  void everyUrlPathMatchesInAnyEquivalentEncoding(String path, String same, String other) {
+    gateway.use(
+        "{ path = \"%1$s\", service = a }, { prefix = \"%1$s\", service = b, strip-prefix = on }, { prefix = /, service = c }"
+            .formatted(path));
+
+    assertThat(gateway.destination("GET h " + same)).isEqualTo("a");
+    assertThat(gateway.send("GET h " + same + "/rest")).contains("\r\n\r\n/rest\n");
+    assertThat(gateway.destination("GET h " + other)).isEqualTo("c");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/caf%C3%A9", "/caf\u00e9"})
+  void accessRuleCoversAnEncodedPath(String path) {
+    gateway.use(
+        "{ prefix = \"/caf%C3%A9\", service = a }",
+        "actormesh.ingress.access.rules = [{ deny = [anyone], routes = [\""
+            + path
+            + "/admin/*\"] }]");
+
+    assertThat(gateway.destination("GET h /caf%C3%A9/admin/users")).isEqualTo("403");
+    assertThat(gateway.destination("GET h /caf%C3%A9/menu")).isEqualTo("a");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"", "a", "//a", "/a/*", "/a*", "/{id}", "/a b", "/a?b", "/a%2", "/a/../b", "/%2E"})
+  void wildcardOrInvalidPathIsRejected(String path) {
+    assertThatThrownBy(
+            gateway.builder(
+                    "actormesh.ingress.proxy = [{ prefix = \"" + path + "\", service = a }]")
+                ::validate)
+        .hasMessageContaining("a URL path");
   }
 }

@@ -21,12 +21,12 @@ public record HeaderFilter(List<String> remove, Map<String, String> set, Map<Str
   /** The headers that the protocols or the mesh define. A changed value would corrupt a message. */
   private static final Pattern RESERVED =
       Pattern.compile(
-          "(?i)connection|keep-alive|te|trailer|transfer-encoding|upgrade|content-length|content-type"
+          "(?i)connection|keep-alive|te|trailer|transfer-encoding|upgrade|content-length"
               + "|host|date|grpc-(status|timeout|encoding)|mesh-identity");
 
   private static final TextRule NAME =
       new TextRule(
-          "a header name other than Host, Date, Content-Type, Mesh-Identity and the headers that frame a message. To change Host, use rewrite.host",
+          "a header name other than Host, Date, Mesh-Identity and the headers that frame a message. To change Host, use rewrite.host",
           name -> TextRule.HEADER.accepts(name) && !RESERVED.matcher(name).matches());
 
   static HeaderFilter read(StrictConfig filter) {

@@ -43,7 +43,7 @@ public record ProxyRouteSettings(
 
   /** Returns whether the route matches several gRPC services. */
   public boolean isGrpcPattern() {
-    return match.path().endsWith("*");
+    return grpc() && match.path().endsWith("*");
   }
 
   /** Returns the names of the external services that receive the route's requests. */

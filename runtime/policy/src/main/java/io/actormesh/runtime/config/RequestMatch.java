@@ -41,12 +41,6 @@ public record RequestMatch(
   static final List<String> KEYS =
       List.of("prefix", "path", "grpc-service", "method", "grpc-method", "headers", "query");
 
-  static final TextRule PATH =
-      TextRule.of(
-          "a path such as /billing or /, with letters, digits, '.', '_', '~' and '-', and without"
-              + " wildcards or dot segments",
-          "(?=/.{0,255}$)(/(?!\\.{1,2}(/|$))[A-Za-z0-9._~-]+)*/?");
-
   private static final TextRule GRPC_SERVICE =
       TextRule.of(
           "the full name of a gRPC service, such as shop.v1.Cart, or a pattern such as \"shop.*\" or \"*\"",
@@ -87,8 +81,9 @@ public record RequestMatch(
     }
     String path =
         switch (kind) {
-          case PREFIX -> match.string(kind.key, PATH).replaceFirst("/$", "");
-          case EXACT -> match.string(kind.key, PATH);
+          case PREFIX ->
+              UrlPaths.normalize(match.string(kind.key, UrlPaths.RULE)).replaceFirst("/$", "");
+          case EXACT -> UrlPaths.normalize(match.string(kind.key, UrlPaths.RULE));
           case GRPC -> '/' + match.string(kind.key, GRPC_SERVICE);
         };
     Map<String, String> headers = new HashMap<>();

@@ -26,6 +26,8 @@ public record UrlChange(
           "a host name without a scheme or port, such as example.com",
           "(?=.{1,253}$)[\\w-]+(\\.[\\w-]+)*");
   private static final TextRule SCHEME = TextRule.of("http or https", "https?");
+  private static final TextRule PREFIX =
+      new TextRule(UrlPaths.RULE.expected(), text -> text.isEmpty() || UrlPaths.RULE.accepts(text));
 
   static UrlChange ofPrefix(Optional<String> prefix) {
     return new UrlChange(
@@ -38,8 +40,9 @@ public record UrlChange(
    * @param kinds the kinds of the route's matches
    */
   static UrlChange read(StrictConfig change, boolean redirect, Set<RequestMatch.Kind> kinds) {
-    Optional<String> path = OptionalKeys.string(change, "path", RequestMatch.PATH);
-    Optional<String> prefix = OptionalKeys.string(change, "prefix", RequestMatch.PATH);
+    Optional<String> path =
+        OptionalKeys.string(change, "path", UrlPaths.RULE).map(UrlPaths::toAscii);
+    Optional<String> prefix = OptionalKeys.string(change, "prefix", PREFIX).map(UrlPaths::toAscii);
     if (path.isPresent() && prefix.isPresent()) {
       change.reject("prefix", "path and prefix are both set", "Remove one of them");
     } else if (path.isPresent() && kinds.contains(RequestMatch.Kind.GRPC)) {

@@ -2,6 +2,7 @@ package io.actormesh.runtime.ingress.auth;
 
 import io.actormesh.runtime.config.ProxyRouteSettings;
 import io.actormesh.runtime.config.RouteBackend;
+import io.actormesh.runtime.config.UrlPaths;
 import io.actormesh.runtime.policy.OperationNames;
 import java.util.Arrays;
 import java.util.Collection;
@@ -48,8 +49,10 @@ final class RoutePattern {
     this.target = glob(rest);
     this.foldedTarget =
         glob(rest.substring(0, operation) + OperationNames.fold(rest.substring(operation)));
-    this.path = new PathGlob(rest);
-    this.foldedPath = new PathGlob(ProxiedPath.foldCase(rest));
+    // Requests are matched by their decoded path. An escape must not become a wildcard.
+    String decoded = UrlPaths.decode(rest, "/*{");
+    this.path = new PathGlob(decoded);
+    this.foldedPath = new PathGlob(ProxiedPath.foldCase(decoded));
     this.namesTemplate = rest.contains("{") && routes.stream().anyMatch(this::matchesDeclaration);
   }
 
@@ -144,7 +147,7 @@ final class RoutePattern {
   /** Returns whether this pattern can match a request of a proxy route. */
   boolean mayMatch(ProxyRouteSettings route) {
     if (byPath) {
-      String prefix = route.match().path();
+      String prefix = UrlPaths.decode(route.match().path(), "/");
       return mayMatchRequests() && (path.overlaps(prefix) || path.overlaps(prefix + "/*"));
     }
     return route.backends().stream()

@@ -49,7 +49,11 @@ public final class ProxyExtension implements IngressExtension {
     public @Nullable IngressRoute match(RequestExchange exchange, String path) {
       String host = index.dependsOnHost() ? exchange.request.getUri().getHost().address() : "";
       ProxyRule rule =
-          index.find(host, path, exchange.isGrpc(), each -> each.accepts(exchange, path));
+          index.find(
+              host,
+              ProxyPaths.matched(exchange, path),
+              exchange.isGrpc(),
+              each -> each.accepts(exchange, path));
       return rule == null ? null : rule.select(exchange, path);
     }
 

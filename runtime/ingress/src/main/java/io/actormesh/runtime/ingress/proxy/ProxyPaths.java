@@ -1,6 +1,7 @@
 package io.actormesh.runtime.ingress.proxy;
 
 import io.actormesh.runtime.config.UrlChange;
+import io.actormesh.runtime.config.UrlPaths;
 import io.actormesh.runtime.ingress.request.RequestExchange;
 import java.util.HexFormat;
 import java.util.regex.Matcher;
@@ -31,6 +32,17 @@ final class ProxyPaths {
         && (path.length() == prefix.length()
             ? !path.isEmpty()
             : path.charAt(prefix.length()) == '/');
+  }
+
+  /**
+   * Returns the path to compare with the routes.
+   *
+   * @param parsed the path from Pekko's parser, which replaces bytes that are not valid UTF-8
+   */
+  static String matched(RequestExchange exchange, String parsed) {
+    return parsed.contains("%EF%BF%BD")
+        ? UrlPaths.normalize(target(exchange).split("\\?", 2)[0])
+        : parsed;
   }
 
   /** Returns the path and query as the client sent them. */
