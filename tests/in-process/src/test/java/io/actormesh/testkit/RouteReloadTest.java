@@ -109,7 +109,7 @@ class RouteReloadTest {
   @CsvSource({
     "actormesh.ingress.proxy += { prefix = / }, service",
     "actormesh.ingress.max-body = 2 MiB, only with a restart: actormesh.ingress.max-body",
-    "actormesh.services.b.access.default = deny, only with a restart: actormesh.services.b.access.default",
+    "actormesh.services.default.deadline = 9 s, only with a restart: actormesh.services.default.deadline",
     "actormesh.external.b.scheme = https, only with a restart: actormesh.external.b"
   })
   void invalidChangeAppliesNothingAndIsReported(String change, String report) throws Exception {
@@ -121,8 +121,33 @@ class RouteReloadTest {
 
     assertThat(gateway.destination("GET h /new")).isEqualTo("a");
     assertThat(readiness()).contains("the previous routes remain in use", report);
+    assertThat(admin("/metrics")).contains("mesh_ingress_routes_stale 1");
     gateway.use("{ prefix = /, service = a }");
     assertThat(readiness()).doesNotContain("previous routes");
+    assertThat(admin("/metrics")).contains("mesh_ingress_routes_stale 0");
+  }
+
+  @Test
+  void serviceIsAddedWithItsPolicyWhichRuntimePoliciesOverride() throws Exception {
+    String route = "{ prefix = /, service = added }";
+    String service = RouteFixture.endpoint("added", gateway.portOf("a"));
+    gateway.use(route, service + "actormesh.services.added.access.rules = [{ deny = [anyone] }]");
+    assertThat(gateway.destination("GET h /")).isEqualTo("403");
+    gateway.use(route, service);
+    assertThat(gateway.destination("GET h /")).isEqualTo("a");
+    URI policy =
+        URI.create("http://127.0.0.1:" + gateway.node.adminPort() + "/mesh/v1/policies/added");
+    HttpRequest put =
+        HttpRequest.newBuilder(policy)
+            .PUT(HttpRequest.BodyPublishers.ofString("deadline = 50 ms"))
+            .build();
+    assertThat(
+            HttpClient.newHttpClient().send(put, HttpResponse.BodyHandlers.ofString()).statusCode())
+        .isEqualTo(200);
+
+    gateway.use(route, service + "actormesh.services.added.deadline = 50 s");
+
+    assertThat(gateway.send("GET h /hang")).startsWith("HTTP/1.1 504");
   }
 
   private static String readiness() throws Exception {

@@ -26,6 +26,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SeveralSitesTest {
 
   private static final int REDIRECT_PORT = UnusedPorts.next();
+  private static final String ROUTES =
+      "{ host = shop.test, prefix = /, service = a }, { host = \"*.cafe.test\", prefix = /, service = b }";
 
   @TempDir static Path folder;
   private static OpenSsl openssl;
@@ -38,12 +40,13 @@ class SeveralSitesTest {
     createCertificate("wildcard", OpenSsl.RSA, "*.cafe.test");
     createCertificate("exact", OpenSsl.EC, "api.cafe.test");
     createCertificate("renewed", OpenSsl.EC, "api.cafe.test");
+    createCertificate("added", OpenSsl.EC, "blog.test");
+    createCertificate("later", OpenSsl.EC, "blog.test");
     gateway =
         new RouteFixture(
             "actormesh.ingress.tls { %s, certificates = [{ %s }, { %s }], redirect-port = %d, reload-interval = 100 ms }"
                 .formatted(files("default"), files("wildcard"), files("exact"), REDIRECT_PORT));
-    gateway.use(
-        "{ host = shop.test, prefix = /, service = a }, { host = \"*.cafe.test\", prefix = /, service = b }");
+    gateway.use(ROUTES);
   }
 
   @AfterAll
@@ -65,7 +68,13 @@ class SeveralSitesTest {
     SSLSocket socket =
         (SSLSocket)
             openssl
-                .trusting("default.trusted", "wildcard.trusted", "exact.trusted", "renewed.trusted")
+                .trusting(
+                    "default.trusted",
+                    "wildcard.trusted",
+                    "exact.trusted",
+                    "renewed.trusted",
+                    "added.trusted",
+                    "later.trusted")
                 .getSocketFactory()
                 .createSocket(InetAddress.getLoopbackAddress(), gateway.port());
     SSLParameters parameters = socket.getSSLParameters();
@@ -103,6 +112,22 @@ class SeveralSitesTest {
     openssl.replace("exact.pem", "renewed.pem");
 
     await().until(() -> certificateOf("api.cafe.test", "TLSv1.3").equals("CN=renewed"));
+  }
+
+  @Test
+  void siteIsAddedRenewedAndRemovedWithoutARestart() throws Exception {
+    String site = "actormesh.ingress.tls.certificates += { %s }";
+    assertThat(gateway.reload(site.formatted(files("missing")))).isFalse();
+
+    gateway.use(ROUTES, site.formatted(files("added")));
+    assertThat(certificateOf("blog.test", "TLSv1.3")).isEqualTo("CN=added");
+
+    openssl.replace("added.key", "later.key");
+    openssl.replace("added.pem", "later.pem");
+    await().until(() -> certificateOf("blog.test", "TLSv1.3").equals("CN=later"));
+
+    gateway.use(ROUTES);
+    assertThat(certificateOf("blog.test", "TLSv1.3")).isEqualTo("CN=default");
   }
 
   @Test

@@ -1,5 +1,8 @@
 package io.actormesh.runtime.http;
 
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElseGet;
+
 import io.actormesh.membership.tls.CredentialFiles;
 import io.actormesh.membership.tls.Credentials;
 import io.actormesh.membership.tls.ReloadingCredentials;
@@ -9,16 +12,20 @@ import io.actormesh.runtime.telemetry.CertificateSnapshot;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManager;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,32 +54,64 @@ public final class IngressTls {
   private final String[] applicationProtocols;
 
   /** The default certificate, followed by the certificates that clients select by SNI. */
-  private final List<ReloadingCredentials> credentials;
+  private volatile Map<TlsSettings, ReloadingCredentials> credentials = Map.of();
+
+  private final String purpose;
+  private final InstantSource clock;
+  private final AtomicLong reloads = new AtomicLong();
 
   private final TrustManager @Nullable [] trust;
-  private volatile SSLContext context;
+  private volatile @Nullable SSLContext context;
   private final boolean requestClientCertificate;
 
   private IngressTls(
       TlsSettings settings,
       boolean http2,
-      List<ReloadingCredentials> credentials,
+      String purpose,
+      InstantSource clock,
       @Nullable Supplier<List<X509Certificate>> clientAuthorities) {
     this.settings = settings;
     this.applicationProtocols =
         http2 ? new String[] {"h2", "http/1.1", "http/1.0"} : new String[] {"http/1.1", "http/1.0"};
-    this.credentials = credentials;
+    this.purpose = purpose;
+    this.clock = clock;
     this.requestClientCertificate = clientAuthorities != null;
     this.trust =
         clientAuthorities == null
             ? null
             : new TrustManager[] {new DeferredClientTrust(clientAuthorities)};
-    this.context = newContext(credentials, trust);
-    credentials.forEach(each -> each.onChange(loaded -> onReload()));
+  }
+
+  /**
+   * Replaces the certificates that clients select by SNI.
+   *
+   * @throws IllegalStateException if a new file is invalid, in which case nothing has changed
+   */
+  public synchronized void replaceSites(List<TlsSettings> sites) {
+    Map<TlsSettings, ReloadingCredentials> next = new LinkedHashMap<>();
+    for (TlsSettings each :
+        Stream.concat(Stream.of(settings), sites.stream()).distinct().toList()) {
+      next.put(each, requireNonNullElseGet(credentials.get(each), () -> read(each)));
+    }
+    // A new context cannot resume the sessions of the previous one.
+    if (!List.copyOf(next.keySet()).equals(List.copyOf(credentials.keySet()))) {
+      context = newContext(List.copyOf(next.values()), trust);
+      credentials = next;
+    }
+  }
+
+  private ReloadingCredentials read(TlsSettings site) {
+    try {
+      var loaded = ReloadingCredentials.load(purpose, files(site), site.warnBefore(), clock);
+      loaded.onChange(changed -> onReload());
+      return loaded;
+    } catch (TlsFileException e) {
+      throw new IllegalStateException(e.describe(SECTION), e);
+    }
   }
 
   private synchronized void onReload() {
-    context = newContext(credentials, trust);
+    context = newContext(List.copyOf(credentials.values()), trust);
   }
 
   private static SSLContext newContext(
@@ -133,15 +172,9 @@ public final class IngressTls {
       boolean http2,
       InstantSource clock,
       @Nullable Supplier<List<X509Certificate>> clientAuthorities) {
-    try {
-      List<ReloadingCredentials> loaded = new ArrayList<>();
-      for (TlsSettings each : certificates) {
-        loaded.add(ReloadingCredentials.load(purpose, files(each), each.warnBefore(), clock));
-      }
-      return new IngressTls(certificates.get(0), http2, loaded, clientAuthorities);
-    } catch (TlsFileException e) {
-      throw new IllegalStateException(e.describe(SECTION), e);
-    }
+    IngressTls tls = new IngressTls(certificates.get(0), http2, purpose, clock, clientAuthorities);
+    tls.replaceSites(certificates.subList(1, certificates.size()));
+    return tls;
   }
 
   private static CredentialFiles files(TlsSettings settings) {
@@ -150,7 +183,7 @@ public final class IngressTls {
 
   /** Creates a server-mode engine for a new connection. */
   public SSLEngine newEngine() {
-    SSLEngine engine = context.createSSLEngine();
+    SSLEngine engine = requireNonNull(context).createSSLEngine();
     engine.setUseClientMode(false);
     SSLParameters parameters = engine.getSSLParameters();
     parameters.setProtocols(PROTOCOLS);
@@ -166,20 +199,38 @@ public final class IngressTls {
   public CertificateSnapshot snapshot() {
     return new CertificateSnapshot(
         Collections.min(
-            credentials.stream().map(each -> each.current().expiry().orElseThrow()).toList()),
-        credentials.stream().mapToLong(ReloadingCredentials::reloads).sum(),
-        credentials.stream().anyMatch(ReloadingCredentials::isStale));
+            credentials.values().stream()
+                .map(each -> each.current().expiry().orElseThrow())
+                .toList()),
+        reloads.get(),
+        credentials.values().stream().anyMatch(ReloadingCredentials::isStale));
   }
 
   /**
    * Returns the warnings about the certificate and key files, or an empty list if there are none.
    */
   public List<String> warnings() {
-    return credentials.stream().flatMap(each -> each.warnings().stream()).toList();
+    return credentials.values().stream().flatMap(each -> each.warnings().stream()).toList();
   }
 
   /** Polls the certificate and key files for changes until the actor system terminates. */
   public void watch(ActorSystem<?> system) {
-    credentials.forEach(each -> each.watch(system.classicSystem(), settings.reloadInterval()));
+    var unused =
+        system
+            .scheduler()
+            .scheduleWithFixedDelay(
+                settings.reloadInterval(),
+                settings.reloadInterval(),
+                this::refresh,
+                system.dispatchers().lookup(DispatcherSelector.blocking()));
+  }
+
+  /** Counts the reloads here, so that the count does not fall when a site is removed. */
+  private void refresh() {
+    for (ReloadingCredentials each : credentials.values()) {
+      long before = each.reloads();
+      each.refresh();
+      reloads.addAndGet(each.reloads() - before);
+    }
   }
 }

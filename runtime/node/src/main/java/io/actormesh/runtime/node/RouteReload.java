@@ -3,6 +3,7 @@ package io.actormesh.runtime.node;
 import static java.util.Objects.requireNonNullElse;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigUtil;
 import io.actormesh.runtime.config.ExternalServices;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,19 +18,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies the routes, the access rules and the static endpoints of a new configuration to a running
- * node. A configuration is applied completely or not at all, because a new route may depend on a
- * setting that protects it.
+ * Applies the routes, the access rules, the sites' certificates, the policies and the static
+ * endpoints of a new configuration to a running node. A configuration is applied completely or not
+ * at all, because a new route may depend on a setting that protects it.
  */
 final class RouteReload {
 
   private static final Logger LOG = LoggerFactory.getLogger(RouteReload.class);
   private static final String EXTERNAL = "actormesh.external";
+  private static final String SERVICES = "actormesh.services";
   private static final List<String> RELOADABLE =
       List.of(
           "actormesh.ingress.proxy",
           "actormesh.ingress.access",
           "actormesh.ingress.cors",
+          "actormesh.ingress.tls.certificates",
+          SERVICES,
           EXTERNAL);
 
   private final NodeParts node;
@@ -61,7 +65,10 @@ final class RouteReload {
           node.ports()
               .ingress()
               .orElseThrow(() -> new IllegalStateException("The node has no HTTP port."));
-      node.externals().reload(external, () -> ingress.reload(next));
+      node.externals()
+          .reload(
+              external,
+              () -> node.plan().policies().reload(next.policies(), () -> ingress.reload(next)));
       node.ports().reloadFailure = null;
       next.warnings().forEach(warning -> LOG.warn("{}", warning));
       LOG.info(
@@ -89,12 +96,20 @@ final class RouteReload {
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  private static Map<String, Object> fixedValues(Config all) {
+  private Map<String, Object> fixedValues(Config all) {
     Config fixed = all.withOnlyPath("actormesh").withFallback(all.withOnlyPath("pekko"));
     for (String path : RELOADABLE) {
       fixed = fixed.withoutPath(path);
     }
-    return fixed.withFallback(all.withOnlyPath(EXTERNAL + ".default")).entrySet().stream()
+    // The node has sized its links and its ingress for the policies of its contracts.
+    for (String service : node.plan().contracts().keySet()) {
+      fixed = fixed.withFallback(all.withOnlyPath(SERVICES + "." + ConfigUtil.joinPath(service)));
+    }
+    return fixed
+        .withFallback(all.withOnlyPath(SERVICES + ".default"))
+        .withFallback(all.withOnlyPath(EXTERNAL + ".default"))
+        .entrySet()
+        .stream()
         .collect(Collectors.toMap(Map.Entry::getKey, entry -> entry.getValue().unwrapped()));
   }
 }

@@ -5,6 +5,8 @@ import static java.util.Objects.requireNonNull;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigUtil;
+import com.typesafe.config.ConfigValue;
+import com.typesafe.config.ConfigValueFactory;
 import io.actormesh.router.traffic.Groups;
 import io.actormesh.runtime.config.ConfigurationException;
 import io.actormesh.runtime.config.Finding;
@@ -33,13 +35,16 @@ import org.jetbrains.annotations.ApiStatus;
  */
 public final class ConfiguredPolicies implements Policies {
 
-  private final Config files;
+  private static final String SECTION = "actormesh.services";
+
+  private volatile Config files;
+  private Map<String, Config> overrides = Map.of();
 
   /**
    * The policies from the configuration files only. {@link #config} also includes the runtime
    * overrides.
    */
-  private final PolicyConfig base;
+  private PolicyConfig base;
 
   private final Map<String, KnownService> entries = new ConcurrentHashMap<>();
   private final Map<String, KnownService> externals = new ConcurrentHashMap<>();
@@ -239,7 +244,7 @@ public final class ConfiguredPolicies implements Policies {
   public synchronized void overlay(Map<String, Config> sections, Findings findings) {
     PolicyConfig next = readAndValidate(sections, findings);
     if (findings.errors().isEmpty()) {
-      apply(next);
+      apply(next, sections);
     }
   }
 
@@ -254,7 +259,7 @@ public final class ConfiguredPolicies implements Policies {
     Findings findings = new Findings();
     PolicyConfig next = readAccepted(sections, findings);
     if (findings.errors().isEmpty()) {
-      apply(next);
+      apply(next, sections);
     }
     return findings.errors();
   }
@@ -272,7 +277,42 @@ public final class ConfiguredPolicies implements Policies {
     return next;
   }
 
-  private void apply(PolicyConfig next) {
+  /**
+   * Takes over the configuration files of other policies. The runtime overrides still apply.
+   *
+   * @param switchRoutes runs while both the added and the removed sections apply, so that no route
+   *     is ever without its policy. If it throws, the previous files are restored
+   * @throws ConfigurationException if the files conflict with the overrides
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public void reload(ConfiguredPolicies next, Runnable switchRoutes) {
+    Config previous = files;
+    Map<String, ConfigValue> both = new TreeMap<>(previous.getObject(SECTION));
+    both.putAll(next.files.getObject(SECTION));
+    Findings findings = new Findings();
+    synchronized (this) {
+      var unused = PolicyConfig.read(merge(next.files, overrides), findings);
+    }
+    findings.throwIfAny();
+    Config result = previous;
+    try {
+      useFiles(next.files.withValue(SECTION, ConfigValueFactory.fromMap(both)));
+      switchRoutes.run();
+      result = next.files;
+    } finally {
+      useFiles(result);
+    }
+  }
+
+  private synchronized void useFiles(Config next) {
+    files = next;
+    base = PolicyConfig.read(next, new Findings());
+    apply(read(overrides, new Findings()), overrides);
+  }
+
+  private void apply(PolicyConfig next, Map<String, Config> sections) {
+    overrides = Map.copyOf(sections);
     config = next;
     forEachEntry(
         (service, entry) -> {
@@ -336,14 +376,14 @@ public final class ConfiguredPolicies implements Policies {
   }
 
   private PolicyConfig read(Map<String, Config> sections, Findings findings) {
-    PolicyConfig next = PolicyConfig.read(mergeWithFiles(sections), findings);
+    PolicyConfig next = PolicyConfig.read(merge(files, sections), findings);
     if (faultsForbidden) {
       findings.addAll(next.faults());
     }
     return next;
   }
 
-  private Config mergeWithFiles(Map<String, Config> sections) {
+  private static Config merge(Config files, Map<String, Config> sections) {
     Config merged = files;
     for (Map.Entry<String, Config> section : sections.entrySet()) {
       String path = ConfigUtil.joinPath("actormesh", "services", section.getKey());

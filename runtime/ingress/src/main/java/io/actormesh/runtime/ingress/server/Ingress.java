@@ -203,11 +203,14 @@ public final class Ingress {
   }
 
   /**
-   * Replaces the routes, the access rules and the CORS settings in one step. Connections stay open,
-   * and running requests keep their routes. If this method throws, nothing has changed.
+   * Replaces the routes, the access rules, the CORS settings and the sites' certificates.
+   * Connections stay open, and running requests keep their routes. If this method throws, nothing
+   * has changed.
    */
   public void reload(IngressSettings next, List<? extends IngressExtension> extensions) {
-    parts.handler = parts.newHandler(next, extensions);
+    IngressHandler handler = parts.newHandler(next, extensions);
+    parts.tls.ifPresent(tls -> tls.replaceSites(next.listener().certificates()));
+    parts.handler = handler;
   }
 
   /**
