@@ -1,18 +1,8 @@
 package io.actormesh.gateway;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.typesafe.config.ConfigException;
 import io.actormesh.runtime.node.ManagedNode;
 import java.io.File;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -34,58 +24,43 @@ final class FileReloader {
     var unused = requests.offer(true);
   }
 
-  void start(ManagedNode node, GatewayFile started) {
+  void start(ManagedNode node, WatchedFiles started) {
     Thread thread = new Thread(() -> run(node, started), "actormesh-gateway-reload");
     thread.setDaemon(true);
     thread.start();
   }
 
-  private void run(ManagedNode node, GatewayFile started) {
-    Set<String> files = new LinkedHashSet<>(started.files());
-    // The file may have changed while the node was starting.
-    List<String> loaded = isUnchanged(started) ? contents(files) : List.of();
-    List<String> polled = loaded;
+  private void run(ManagedNode node, WatchedFiles started) {
+    WatchedFiles watched = started;
     try {
       while (true) {
-        boolean requested = requests.poll(INTERVAL.toMillis(), TimeUnit.MILLISECONDS) != null;
-        List<String> current = contents(files);
-        // A change must be the same in two polls, because an editor may still be writing.
-        if (requested || (!current.equals(loaded) && current.equals(polled))) {
-          Set<String> read = new LinkedHashSet<>();
-          var unused =
-              node.reload(
-                  () -> {
-                    GatewayFile next = GatewayFile.read(file);
-                    read.addAll(next.files());
-                    return next.strictNode();
-                  });
-          loaded = files.addAll(read) ? contents(files) : current;
+        if (requests.poll(INTERVAL.toMillis(), TimeUnit.MILLISECONDS) != null || watched.poll()) {
+          watched = reload(node);
         }
-        polled = current;
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private boolean isUnchanged(GatewayFile started) {
-    try {
-      return GatewayFile.read(file).equals(started);
-    } catch (ConfigException invalid) {
-      return false;
-    }
-  }
-
-  /** Reads the files, because a replaced file or symbolic link can keep its modification time. */
-  private static List<String> contents(Set<String> files) {
-    List<String> contents = new ArrayList<>();
-    for (String name : files) {
-      try {
-        contents.add(new String(Files.readAllBytes(Path.of(name)), UTF_8));
-      } catch (IOException e) {
-        contents.add(e.toString());
-      }
-    }
-    return contents;
+  /** Reloads the file, and returns the files whose change calls for another reload. */
+  private WatchedFiles reload(ManagedNode node) {
+    WatchedFiles settings = new WatchedFiles();
+    WatchedFiles all = new WatchedFiles();
+    boolean applied =
+        node.reload(
+            () -> {
+              GatewayFile next =
+                  GatewayFile.read(
+                      file,
+                      source -> {
+                        settings.add(source);
+                        all.add(source);
+                      });
+              next.tlsFiles().forEach(all::add);
+              return next.strictNode();
+            });
+    // The node itself reloads the certificates that it uses.
+    return applied ? settings : all;
   }
 }

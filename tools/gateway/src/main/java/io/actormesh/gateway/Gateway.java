@@ -55,12 +55,13 @@ public final class Gateway {
   private static void start(File file) {
     FileReloader reloader = new FileReloader(file);
     HangupSignal.handle(reloader::request);
-    GatewayFile settings = GatewayFile.read(file);
+    WatchedFiles watched = new WatchedFiles();
+    GatewayFile settings = GatewayFile.read(file, watched::add);
     MeshNodeBuilder node = settings.node();
     settings
         .discardedLists()
         .forEach(warning -> LoggerFactory.getLogger(Gateway.class).warn("{}", warning));
-    reloader.start(node.start().managed(), settings);
+    reloader.start(node.start().managed(), watched);
   }
 
   private static void exit(int code, String message) {

@@ -8,8 +8,10 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigIncludeContext;
 import com.typesafe.config.ConfigIncluder;
 import com.typesafe.config.ConfigIncluderFile;
+import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigParseOptions;
+import com.typesafe.config.ConfigValue;
 import io.actormesh.runtime.config.ConfigurationException;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.StraySettings;
@@ -19,19 +21,19 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The configuration file of the gateway.
  *
  * @param settings the unresolved settings, which the node validates
- * @param files the file and the files that it includes
+ * @param file the absolute path of the file
  */
-record GatewayFile(Config settings, Set<String> files) {
+record GatewayFile(Config settings, String file) {
 
   private static final String ROUTES = "actormesh.ingress.proxy";
 
@@ -41,6 +43,16 @@ record GatewayFile(Config settings, Set<String> files) {
    * @throws ConfigException if the file or an included file is unreadable
    */
   static GatewayFile read(File file) {
+    return read(file, source -> {});
+  }
+
+  /**
+   * Parses a file, and reports its sources even if parsing fails.
+   *
+   * @param sources receives the file and each candidate for an include, before they are read
+   */
+  static GatewayFile read(File file, Consumer<File> sources) {
+    sources.accept(file);
     if (!file.exists() || file.isDirectory()) {
       throw new ConfigException.Generic(
           "The configuration file " + file.getAbsolutePath() + " does not exist. Check the path.");
@@ -48,15 +60,15 @@ record GatewayFile(Config settings, Set<String> files) {
     if (file.getName().matches("(?i).*\\.ya?ml")) {
       throw new ConfigException.Generic(file + ": YAML is not supported. Use HOCON or JSON.");
     }
-    Set<String> files = new LinkedHashSet<>(List.of(file.getAbsolutePath()));
+
     // Includes are resolved against the file's directory, which a bare file name does not have.
     Config settings =
         ConfigFactory.parseFile(
             file.getAbsoluteFile(),
             ConfigParseOptions.defaults()
                 .setAllowMissing(false)
-                .setIncluder(new Required(null, files)));
-    return new GatewayFile(settings, files);
+                .setIncluder(new Required(null, sources)));
+    return new GatewayFile(settings, file.getAbsolutePath());
   }
 
   /**
@@ -68,10 +80,7 @@ record GatewayFile(Config settings, Set<String> files) {
     // A node without routes would be ready, but would not open its HTTP port.
     if (ConfigFactory.load(settings).getList(ROUTES).isEmpty()) {
       throw new ConfigException.Generic(
-          files.iterator().next()
-              + " declares no route. Add one to "
-              + ROUTES
-              + ", or check the key's spelling.");
+          file + " declares no route. Add one to " + ROUTES + ", or check the key's spelling.");
     }
     return MeshNode.builder().config(settings);
   }
@@ -94,8 +103,25 @@ record GatewayFile(Config settings, Set<String> files) {
     return node;
   }
 
+  /** Returns the certificates and keys that the settings name. */
+  Stream<File> tlsFiles() {
+    return tlsFiles("", ConfigFactory.load(settings).getValue("actormesh"));
+  }
+
+  private static Stream<File> tlsFiles(String key, ConfigValue value) {
+    if (value instanceof ConfigObject section) {
+      return section.entrySet().stream().flatMap(each -> tlsFiles(each.getKey(), each.getValue()));
+    }
+    if (value instanceof ConfigList list) {
+      return list.stream().flatMap(element -> tlsFiles(key, element));
+    }
+    return key.matches("(certificate|key|ca)-file")
+        ? Stream.of(new File(String.valueOf(value.unwrapped())))
+        : Stream.empty();
+  }
+
   List<Finding> discardedLists() {
-    String file = files.iterator().next();
+
     try {
       return file.endsWith(".properties")
           ? List.of()
@@ -107,21 +133,25 @@ record GatewayFile(Config settings, Set<String> files) {
   }
 
   /** Requires included files. HOCON ignores a missing one, even if it has the access rules. */
-  private record Required(@Nullable ConfigIncluder standard, Set<String> files)
+  private record Required(@Nullable ConfigIncluder standard, Consumer<File> sources)
       implements ConfigIncluder, ConfigIncluderFile {
 
     @Override
     public ConfigIncluder withFallback(ConfigIncluder fallback) {
-      return standard == null ? new Required(fallback, files) : this;
+      return standard == null ? new Required(fallback, sources) : this;
     }
 
     @Override
     public ConfigObject include(ConfigIncludeContext context, String name) {
+      // The context resolves only files that exist, so it is asked for the directory.
+      Optional.ofNullable(context.relativeTo("."))
+          .map(directory -> directory.origin().filename())
+          .ifPresent(
+              directory ->
+                  report(new File(name).isAbsolute() ? new File(name) : new File(directory, name)));
       try {
-        return recorded(
-            requireNonNull(standard)
-                .include(
-                    context.setParseOptions(context.parseOptions().setAllowMissing(false)), name));
+        return requireNonNull(standard)
+            .include(context.setParseOptions(context.parseOptions().setAllowMissing(false)), name);
       } catch (ConfigException.IO e) {
         throw unreadable(name, "the directory of the including file", e);
       }
@@ -129,19 +159,20 @@ record GatewayFile(Config settings, Set<String> files) {
 
     @Override
     public ConfigObject includeFile(ConfigIncludeContext context, File file) {
+      report(file);
       try {
-        return recorded(
-            ConfigFactory.parseFileAnySyntax(
-                    file.getAbsoluteFile(), context.parseOptions().setAllowMissing(false))
-                .root());
+        return ConfigFactory.parseFileAnySyntax(
+                file.getAbsoluteFile(), context.parseOptions().setAllowMissing(false))
+            .root();
       } catch (ConfigException.IO e) {
         throw unreadable(file.getPath(), "the working directory", e);
       }
     }
 
-    private ConfigObject recorded(ConfigObject included) {
-      Optional.ofNullable(included.origin().filename()).ifPresent(files::add);
-      return included;
+    private void report(File included) {
+      for (String extension : List.of("", ".conf", ".json", ".properties")) {
+        sources.accept(new File(included + extension));
+      }
     }
 
     private static ConfigException unreadable(String name, String base, Throwable cause) {

@@ -3,9 +3,12 @@ package io.actormesh.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.typesafe.config.ConfigException;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,5 +101,32 @@ class GatewayFileTest {
   void ruleOutsideOfTheRootSectionFailsTheCheck() throws IOException {
     assertThatThrownBy(read("ingress.access.rules = [RULE]")::strictNode)
         .hasMessageContaining("Did you mean actormesh.ingress?");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"rules = [", "include \"missing\""})
+  void correctionOfANestedIncludeIsDetected(String invalid) throws IOException {
+    Path nested =
+        Files.writeString(
+            Files.createDirectory(folder.resolve("sites")).resolve("a.conf"), invalid);
+    Path file = Files.writeString(folder.resolve("gateway.conf"), "include \"sites/a.conf\"");
+    WatchedFiles watched = new WatchedFiles();
+    assertThatThrownBy(() -> GatewayFile.read(file.toFile(), watched::add))
+        .isInstanceOf(ConfigException.class);
+    assertThat(List.of(watched.poll(), watched.poll())).containsOnly(false);
+
+    Files.writeString(
+        invalid.contains("missing") ? nested.resolveSibling("missing.conf") : nested, "");
+
+    assertThat(List.of(watched.poll(), watched.poll())).containsExactly(false, true);
+  }
+
+  @Test
+  void certificatesOfSitesAreFound() throws IOException {
+    assertThat(
+            read("actormesh.ingress.tls.certificates += { certificate-file = a.pem, key-file = a.key }")
+                .tlsFiles()
+                .map(File::getName))
+        .contains("a.pem", "a.key");
   }
 }

@@ -112,6 +112,12 @@ class GatewayTest {
     // A process that was started with nohup inherits that it ignores the signal.
     await().until(() -> reloads(node) == 3 || ignoresHangup(node));
     assertThat(status("GET", node.uri("/"), "")).isEqualTo(205);
+
+    Path added = Files.writeString(folder.resolve("added.conf"), "actormesh.ingress.proxy = [");
+    Files.writeString(file, "include \"added.conf\"");
+    await().until(() -> node.log().contains("added.conf"));
+    Files.writeString(added, route.formatted(206));
+    await().until(() -> status("GET", node.uri("/"), "") == 206);
   }
 
   private static long reloads(JvmNode node) {
