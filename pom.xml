@@ -44,7 +44,7 @@
     <hikari.version>7.1.0</hikari.version>
     <h2.version>2.4.240</h2.version>
     <postgresql.version>42.7.15</postgresql.version>
-    <mariadb.version>3.5.6</mariadb.version>
+    <mariadb.version>3.5.11</mariadb.version>
     <kafka.version>4.4.0</kafka.version>
     <micrometer.version>1.17.1</micrometer.version>
     <!-- Must match the version that micrometer-registry-prometheus depends on. -->
@@ -62,12 +62,12 @@
     <spring-security.version>6.5.11</spring-security.version>
     <picocli.version>4.7.7</picocli.version>
     <slf4j.version>2.0.17</slf4j.version>
-    <logback.version>1.5.38</logback.version>
+    <logback.version>1.6.8</logback.version>
     <jspecify.version>1.0.1</jspecify.version>
     <jetbrains-annotations.version>26.1.0</jetbrains-annotations.version>
 
     <junit.version>5.14.4</junit.version>
-    <assertj.version>3.27.6</assertj.version>
+    <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
     <jqwik.version>1.9.3</jqwik.version>
     <archunit.version>1.4.1</archunit.version>
