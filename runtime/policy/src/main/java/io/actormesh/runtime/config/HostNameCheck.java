@@ -29,13 +29,13 @@ public final class HostNameCheck {
           .map(
               address ->
                   Finding.warning(
-                      "actormesh.node.host",
+                      "actormesh.cluster.host",
                       "",
                       host
                           + " resolves to the loopback address "
                           + address.getHostAddress()
                           + ", so other machines cannot reach this node",
-                      "Set actormesh.node.host (MESH_HOST) to the machine's network address, or correct the name in /etc/hosts"));
+                      "Set actormesh.cluster.host (MESH_HOST) to the machine's network address, or correct the name in /etc/hosts"));
     } catch (UnknownHostException reportedWhenBinding) {
       return Optional.empty();
     }
