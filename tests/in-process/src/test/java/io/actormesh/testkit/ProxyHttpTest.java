@@ -445,10 +445,13 @@ class ProxyHttpTest {
 
   @Test
   void examplesOfTheManualStartANode() throws Exception {
-    String page = Files.readString(Path.of("../../docs/how-to/proxy-external-services.md"));
+    String page = Files.readString(Path.of("../../docs/how-to/gateway.md"));
     String config =
         Pattern.compile("(?s)```hocon\n(.*?)```")
             .matcher(page)
+            .region(
+                page.indexOf("## Routes in an application"),
+                page.indexOf("## Serving several sites"))
             .results()
             .map(block -> block.group(1))
             .collect(Collectors.joining())
