@@ -6,13 +6,13 @@ import { github, linkedFiles, resolveLink } from './github.js';
 
 const { ACTORMESH_JAVADOC, ACTORMESH_SITE_BASE, ACTORMESH_VERSION } = process.env;
 
-/** Returns a sidebar group for each heading of docs/README.md, with an item for each table row that starts with a link. */
+/** Returns a sidebar group for each heading of docs/README.md, with an item for each list item that starts with a link. */
 function sidebar() {
   const groups = [];
   let group;
   for (const line of fs.readFileSync('pages/docs/README.md', 'utf8').split('\n')) {
     const heading = /^(###?) (.+)/.exec(line);
-    const row = /^\| *\[(.+?)\]\((.+?)\)/.exec(line);
+    const row = /^(?:-|\d+\.) \[(.+?)\]\((.+?)\)/.exec(line);
     if (heading) {
       group = { text: heading[2], items: [], collapsed: heading[1] === '###' };
       (heading[1] === '##' ? groups : groups.at(-1).items).push(group);

@@ -57,12 +57,16 @@ class DocumentationLinksTest {
   }
 
   @Test
-  void indexLinksToEveryPage() throws IOException {
-    Path index = DOCS.resolve("README.md");
+  void indexesLinkToEveryPage() throws IOException {
+    Path manual = DOCS.resolve("README.md");
     List<Path> linked =
-        LINK.matcher(prose(index)).results().map(link -> target(index, link.group(1))).toList();
+        Stream.of(manual, DOCS.resolve("internals/README.md"), ROOT.resolve("CHANGELOG.md"))
+            .flatMap(
+                index ->
+                    LINK.matcher(prose(index)).results().map(link -> target(index, link.group(1))))
+            .toList();
 
-    assertThat(files(DOCS, ".*\\.md")).filteredOn(page -> !page.equals(index)).isSubsetOf(linked);
+    assertThat(files(DOCS, ".*\\.md")).filteredOn(page -> !page.equals(manual)).isSubsetOf(linked);
   }
 
   /** Lists files by name, without entering directories that a concurrent build may be changing. */

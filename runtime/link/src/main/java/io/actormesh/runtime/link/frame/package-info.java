@@ -1,6 +1,6 @@
 /**
  * Encoding and decoding of link protocol frames, as specified in {@code
- * docs/reference/link-protocol.md}.
+ * docs/internals/link-protocol.md}.
  */
 @ApiStatus.Internal
 @NullMarked
