@@ -61,7 +61,7 @@
     <spring.version>6.2.19</spring.version>
     <spring-security.version>6.5.11</spring-security.version>
     <picocli.version>4.7.7</picocli.version>
-    <slf4j.version>2.0.17</slf4j.version>
+    <slf4j.version>2.0.19</slf4j.version>
     <logback.version>1.6.8</logback.version>
     <jspecify.version>1.0.1</jspecify.version>
     <jetbrains-annotations.version>26.1.0</jetbrains-annotations.version>
