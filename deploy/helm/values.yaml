@@ -34,7 +34,7 @@ envFrom: []
 volumes: []
 volumeMounts: []
 
-# Additional labels and annotations. They cannot replace those of the chart. Pod labels also become node labels.
+# Additional labels and annotations. They cannot override the chart's own. Pod labels also become node labels.
 podLabels: {}
 podAnnotations: {}
 serviceAccount:

@@ -86,8 +86,8 @@ record StoredStep<C>(
   }
 
   /**
-   * Returns whether the handler has failed because of an answer without acting on it, or an
-   * operator has discarded the answer.
+   * Returns whether the step must be repeated, because its stored outcome made the handler fail or
+   * an operator has discarded that outcome.
    */
   private boolean runsAgain(StepRecord stored) {
     DeliveryAttempt attempt = delivery().scope().attempt();

@@ -60,7 +60,7 @@ final class JettyResponses implements SmartLifecycle {
   }
 
   private static void awaitConnections(Server server) {
-    // Only a graceful shutdown shuts the connectors down. A second call returns the same future.
+    // After a graceful shutdown has started, shutdown() only returns its existing future.
     CompletableFuture<?>[] closed =
         Stream.of(server.getConnectors())
             .filter(Connector::isShutdown)
