@@ -20,6 +20,8 @@ import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the actors that a stateless instance gains while its handlers wait. */
 class ExtraActorsTest {
@@ -114,11 +116,12 @@ class ExtraActorsTest {
     await().atMost(TIMEOUT).until(() -> "actor 1".equals(ask("who").await().value()));
   }
 
-  @Test
-  void anExplicitNumberIsExactEvenIfTheHandlerIsStuck() {
+  @ParameterizedTest
+  @ValueSource(strings = {"instances = 1", "execution = event-loop"})
+  void aDeclaredSingleActorStaysAloneEvenIfItIsStuck(String setting) {
     var policies =
         ConfiguredPolicies.load(
-            ConfigFactory.parseString("actormesh.services.probe.instances = 1")
+            ConfigFactory.parseString("actormesh.services.probe." + setting)
                 .withFallback(HostFixture.CONFIG));
     fixture.policy("probe").publish(policies.current("probe"));
     serveWarm();

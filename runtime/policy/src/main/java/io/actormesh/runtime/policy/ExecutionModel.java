@@ -9,8 +9,8 @@ public enum ExecutionModel {
   DISPATCHER,
   /**
    * The link's event loop. A call runs to completion on the thread that decoded it, without a
-   * thread handoff. Use this only for short, non-blocking handlers. If a handler blocks the event
-   * loop, the node logs a warning and moves its service to the thread pool.
+   * thread handoff. Use this only for short, non-blocking handlers. If a handler blocks, another
+   * thread continues the loop. The service gains no extra actors.
    */
   EVENT_LOOP,
   /**

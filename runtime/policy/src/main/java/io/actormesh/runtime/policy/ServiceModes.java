@@ -46,6 +46,11 @@ public record ServiceModes(Encoding encoding, Threads threads, Actors actors) {
   /** Resolves the modes of a policy. */
   public static ServiceModes of(ServicePolicy policy) {
     AutoLimits auto = policy.throttle().auto();
+    // Applications rely on event-loop to keep one actor, as instances = 1 does.
+    boolean elastic =
+        auto.has(Setting.INSTANCES)
+            && policy.instances() == 1
+            && policy.execution() != ExecutionModel.EVENT_LOOP;
     return new ServiceModes(
         auto.has(Setting.CODEC) ? Encoding.COMPACT_IF_POSSIBLE : Encoding.CONFIGURED,
         switch (policy.execution()) {
@@ -54,6 +59,6 @@ public record ServiceModes(Encoding encoding, Threads threads, Actors actors) {
           case DISPATCHER ->
               auto.has(Setting.EXECUTION) ? Threads.INLINE_OR_SHARED_POOL : Threads.SHARED_POOL;
         },
-        auto.has(Setting.INSTANCES) && policy.instances() == 1 ? Actors.ELASTIC : Actors.EXACT);
+        elastic ? Actors.ELASTIC : Actors.EXACT);
   }
 }
