@@ -192,7 +192,7 @@ final class NodeSettingsReader {
         link.integer("connections", 1, 16),
         link.integer("loops", 0, 1024),
         link.duration("connect-timeout", millis(10), seconds(60)),
-        link.duration("silent-after", millis(100), seconds(60)),
+        link.duration("silent-after", millis(251), seconds(60)),
         link.isBlank("dead-after")
             ? Optional.empty()
             : Optional.of(link.duration("dead-after", millis(100), seconds(600))),
@@ -201,7 +201,7 @@ final class NodeSettingsReader {
         (int) link.bytes("write-buffer.low", 1 * KIB, 256 * MIB),
         (int) link.bytes("write-buffer.high", 1 * KIB, 256 * MIB),
         link.bytes("max-unsent-replies", 64 * KIB, 4096 * MIB),
-        link.bytes("max-reassembly", 64 * KIB, 4096 * MIB),
+        link.bytes("max-reassembly", 8 * MIB, 4096 * MIB),
         new NodeSettings.LinkStream(
             link.integer("stream.window-elements", 1, 65_536),
             (int) link.bytes("stream.window-bytes", 1 * KIB, 1024 * MIB),

@@ -232,6 +232,8 @@ class NodeSettingsTest {
         "cluster.split-brain.stable-after = 7",
         "cluster.split-brain.stable-after = 1 ms",
         "link.dead-after = 400 ms",
+        "link.silent-after = 250 ms",
+        "link.max-reassembly = 4 MiB",
         "link.write-buffer.low = 2 MiB",
         "link.connections = 0",
         "link = 7355",
