@@ -25,7 +25,7 @@ public enum FindingCode {
   CONTEXT("CHECK-CONTEXT", "A service infers the user of its calls, and may select the wrong one."),
   FAULTS("CHECK-FAULTS", "A policy injects faults into the calls of a service."),
   SLOW("CHECK-SLOW", "A service is at least five times slower on one node than on the others."),
-  STUCK("CHECK-STUCK", "A handler has run for longer than its timeout, and for at least 5 s."),
+  STUCK("CHECK-STUCK", "A handler is stuck, and its timeout has expired."),
   FAILING_KEYS("CHECK-FAILING-KEYS", "A consumer fails to handle an event of at least one key."),
   BACKLOG("CHECK-BACKLOG", "An event has been pending for a consumer for more than 5 minutes."),
   CONSUMER_STOPPED(
