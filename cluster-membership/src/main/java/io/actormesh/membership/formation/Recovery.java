@@ -113,6 +113,8 @@ public final class Recovery {
     if (lacking && !reported) {
       LOG.warn(
           "{} Singleton services, entities and policy changes are unavailable until a majority is back."
+              + " Stateless services keep their last access rules and a share of each quota, so the mesh"
+              + " can exceed a quota. To shut down instead, set actormesh.cluster.without-majority = exit."
               + " {}",
           state.describe().orElse(""),
           decider.reliesOnArbiter()
