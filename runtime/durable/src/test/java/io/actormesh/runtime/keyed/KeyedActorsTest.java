@@ -198,7 +198,7 @@ class KeyedActorsTest {
   @Test
   void partitionIsReleasedAfterItsActorsStop() {
     FakeCall running = block("busy");
-    await().until(() -> startedKeys.contains("busy"));
+    await().until(isBlocked::get);
     var released = ownership.release(HeldPartitions.partitionOf("busy", PARTITIONS), TIMEOUT);
     assertThat(add("busy").awaitRefusal()).isEqualTo(RefusalReason.DRAINING);
     assertThat(released.toCompletableFuture()).isNotDone();
@@ -300,7 +300,7 @@ class KeyedActorsTest {
   @Test
   void blockedEntityOfAReleasedPartitionCountsUntilItHasTerminated() {
     var unusedCall = block("busy");
-    await().until(() -> startedKeys.contains("busy"));
+    await().until(isBlocked::get);
     var unused = ownership.release(HeldPartitions.partitionOf("busy", PARTITIONS), TIMEOUT);
 
     ownership.stopAllEntities();
@@ -328,7 +328,7 @@ class KeyedActorsTest {
   void noCallStartsWithoutLease() {
     FakeCall running = block("a");
     FakeCall waiting = add("a");
-    await().until(() -> startedKeys.contains("a"));
+    await().until(isBlocked::get);
     holdsLease.set(false);
     gate.countDown();
 
