@@ -204,7 +204,8 @@ class RestartAtNewAddressTest {
 
   /**
    * Waits until the first {@code nodes} nodes have stored the same cluster ID and the given number
-   * of named members, and returns the ID.
+   * of named members, and returns the ID. No member may be pending, because it would have no vote
+   * after the crash.
    */
   private String awaitClusterId(int nodes, int members) {
     return await()
@@ -226,6 +227,7 @@ class RestartAtNewAddressTest {
         file.isEmpty() ? JSON.createObjectNode() : JSON.readTree(file.get().toFile());
     boolean complete =
         content.path("members").size() == members
+            && content.path("pending").isEmpty()
             && content.path("members").valueStream().noneMatch(name -> name.asText().isEmpty());
     return complete ? content.path("clusterId").asText() : "";
   }
