@@ -90,17 +90,23 @@ final class Isolation {
    * Returns the time from which this node counts as isolated. Any heartbeat postpones it, however
    * late its echo is, because the heartbeats would also carry the votes on this node. A new node
    * gets none until gossip has announced it, and its peers may then still be busy with its join.
+   *
+   * <p>The peers' extensions shrink once their starvation ends, and only the hold times that they
+   * have granted bind them. Work without a lease must stop within the removal margin, so it relies
+   * on an extension only while the lease lasts.
    */
   private long isolatedAt(long extension) {
     long settled = voters.isJoining() ? voters.joinedAt() + extension : voters.upSince();
+    boolean unleased = environment.runsUnleasedWork();
     long heardAt =
         voters.highest(
-            peer -> peer.link.heardAt() + peer.link.extension,
+            peer -> peer.link.heardAt() + (unleased ? 0 : peer.link.extension),
             peer -> NEVER,
             voters.arbiter.confirmedAt,
             LeaseClock.FOREVER);
+    long contact = holder.deadline(Deadline.CONTACT);
     return Math.max(
-        holder.deadline(Deadline.CONTACT),
+        unleased ? Math.min(contact, holder.deadline(Deadline.STOP)) : contact,
         Math.max(Math.max(settled, excusedAt), heardAt) + terms.acceptablePause());
   }
 }

@@ -19,6 +19,15 @@ final class Trace {
     return events.size();
   }
 
+  /** Returns the time of the first event with the given text, which must exist. */
+  long timeOf(String text) {
+    return events.stream()
+        .filter(event -> event.text().equals(text))
+        .findFirst()
+        .orElseThrow(() -> new AssertionError("No event: " + text + "\n" + format(0, size())))
+        .atMillis();
+  }
+
   /** Returns the events in a range of positions, with times relative to the first fault. */
   String format(int from, int to) {
     StringBuilder lines = new StringBuilder();
