@@ -27,10 +27,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the nodes that must not outlast a partition. */
 @Tag("extended")
-@Timeout(120)
+@Timeout(240)
 class ExitWithoutMajorityTest {
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  /** The time for an exit, which CPU starvation can postpone by up to two minutes. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(150);
 
   @Test
   void onlyNodesWithPekkoSingletonsOrShardsExit() {

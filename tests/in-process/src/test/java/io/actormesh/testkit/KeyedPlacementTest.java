@@ -42,6 +42,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Tests a keyed service. Nodes 0 to 2 host its entities, and node 3 only calls it. */
 @MeshTest(
@@ -70,12 +71,13 @@ class KeyedPlacementTest {
   }
 
   @BeforeEach
+  @Timeout(180)
   void awaitService(MeshCluster mesh) {
     mesh.awaitVisible("account", 3);
     // A new node receives its share of the 64 partitions gradually, and each move restarts
-    // entities.
+    // entities. On a busy machine, each of up to 42 moves is followed by a pause of 2 s.
     await()
-        .atMost(50, SECONDS)
+        .atMost(150, SECONDS)
         .untilAsserted(
             () ->
                 assertThat(mesh.node(CALLER).services().lookup("account"))
