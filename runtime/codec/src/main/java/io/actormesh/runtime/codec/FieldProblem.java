@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,10 @@ public final class FieldProblem extends RuntimeException {
   private static final int MAX_REASON_LENGTH = 200;
   private static final int MAX_PATH_LENGTH = 400;
   private static final int MAX_PROBLEMS = 20;
+
+  /** Matches a position in Jackson's messages, which names a setting that clients cannot change. */
+  private static final Pattern JACKSON_LOCATION =
+      Pattern.compile("\\[Source: [^;]{0,100}; line: (\\d+), column: (\\d+)]");
 
   /**
    * The character types to escape: control characters, format characters such as bidirectional
@@ -238,7 +243,11 @@ public final class FieldProblem extends RuntimeException {
           location == null || location.getLineNr() < 1
               ? ""
               : " (line " + location.getLineNr() + ", column " + location.getColumnNr() + ")";
-      return oneLine(malformed.getOriginalMessage()) + position;
+      return oneLine(
+              JACKSON_LOCATION
+                  .matcher(malformed.getOriginalMessage())
+                  .replaceAll("line $1, column $2"))
+          + position;
     }
     return oneLine(
         thrown.getMessage() == null ? thrown.getClass().getSimpleName() : thrown.getMessage());

@@ -164,6 +164,12 @@ class JsonMessagesTest {
   }
 
   @Test
+  void unclosedObjectIsReportedWithThePositionOfItsStart() {
+    assertThat(problem("buy", quoted("{"))).hasMessageContaining("at line 1, column 1");
+    assertThat(problem("buy", quoted("{]"))).hasMessageNotContaining("Source");
+  }
+
+  @Test
   void rejectsEmptyBodyAndInvalidEncoding() {
     assertThat(problem("buy", new byte[] {'{', '"', (byte) 0xc0, (byte) 0x80, '"', '}'}))
         .hasMessage("$: not valid UTF-8");
