@@ -101,6 +101,8 @@
     <test.jvm.shared/>
     <!-- Additional arguments for the test JVM. The newer-jdk profile sets this property. -->
     <test.jvm.extra/>
+    <!-- The options that ./test selects for this machine. -->
+    <test.jvm.machine/>
     <test.excludedGroups>soak</test.excludedGroups>
     <test.output.redirect>true</test.output.redirect>
     <test.forks>2</test.forks>
