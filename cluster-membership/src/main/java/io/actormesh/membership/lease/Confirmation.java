@@ -16,19 +16,22 @@ final class Confirmation {
     /** The time at which the process halts if an actor is still running. */
     HALT,
     /** The time from which the member may suspect this node. */
-    CONTACT
+    CONTACT,
+    /** The time at which this node sent the latest request that the member has answered. */
+    ANSWERED
   }
 
-  private record Deadlines(long lastCall, long stop, long halt, long contact) {
+  private record Deadlines(long lastCall, long stop, long halt, long contact, long answered) {
 
-    static final Deadlines NONE = new Deadlines(NEVER, NEVER, NEVER, NEVER);
+    static final Deadlines NONE = new Deadlines(NEVER, NEVER, NEVER, NEVER, NEVER);
 
     static Deadlines of(long from, long hold, long untilLastCall) {
       return new Deadlines(
           from + untilLastCall,
           from + LeaseTerms.untilStop(hold),
           from + LeaseTerms.untilHalt(hold),
-          from + untilLastCall);
+          from + untilLastCall,
+          from);
     }
 
     Deadlines combine(Deadlines other, LongBinaryOperator choice) {
@@ -36,7 +39,8 @@ final class Confirmation {
           choice.applyAsLong(lastCall, other.lastCall),
           choice.applyAsLong(stop, other.stop),
           choice.applyAsLong(halt, other.halt),
-          choice.applyAsLong(contact, other.contact));
+          choice.applyAsLong(contact, other.contact),
+          choice.applyAsLong(answered, other.answered));
     }
 
     long get(Deadline deadline) {
@@ -45,6 +49,7 @@ final class Confirmation {
         case STOP -> stop;
         case HALT -> halt;
         case CONTACT -> contact;
+        case ANSWERED -> answered;
       };
     }
   }
@@ -70,9 +75,10 @@ final class Confirmation {
     excused = Deadlines.of(now, hold, untilLastCall);
   }
 
-  /** Records that the member will not suspect this node before the given time. */
-  void extendContact(long until) {
-    confirmed = confirmed.combine(new Deadlines(NEVER, NEVER, NEVER, until), Math::max);
+  /** Records an answer, and the time before which the member does not plan to suspect this node. */
+  void extendContact(long requestedAt, long until) {
+    confirmed =
+        confirmed.combine(new Deadlines(NEVER, NEVER, NEVER, until, requestedAt), Math::max);
   }
 
   /** Shortens all deadlines to at most those of a confirmation with the given values. */

@@ -208,12 +208,22 @@ final class Holder {
 
   private long haltAt() {
     long due = voters.isCountBased() ? Math.max(stoppedAt, deadline(Deadline.HALT)) : FOREVER;
-    long replacedAt = revoked ? NEVER : deadline(Deadline.CONTACT) + terms.stableAfter();
+    long replacedAt = revoked ? NEVER : earliestReplacement();
     long afterPause =
         Math.max(
             resumedAt + RESUME_HALT_MILLIS,
             Math.min(replacedAt, resumedAt + MAX_RESUME_HALT_MILLIS));
     return Math.max(afterPause, Math.min(due, stoppedAt + terms.removalTime()));
+  }
+
+  /**
+   * Returns the time from which another node may run this node's work. The peers' extensions shrink
+   * once their starvation ends, so only the usual removal time and the lease bind them.
+   */
+  private long earliestReplacement() {
+    return Math.min(
+        deadline(Deadline.CONTACT) + terms.stableAfter(),
+        Math.max(deadline(Deadline.ANSWERED) + terms.removalTime(), deadline(Deadline.HALT)));
   }
 
   /** Gives fenced work longer, because stopping many entities takes time and is not urgent. */

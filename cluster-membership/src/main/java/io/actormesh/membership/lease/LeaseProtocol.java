@@ -305,7 +305,8 @@ public final class LeaseProtocol {
   private void onEcho(Peer peer, Echo echo, long now) {
     peer.link.onEcho(echo.sentAt(), echo.delay(), now);
     peer.link.extension = echo.extension();
-    peer.confirmation.extendContact(echo.sentAt() + terms.acceptablePause() + echo.extension());
+    peer.confirmation.extendContact(
+        echo.sentAt(), echo.sentAt() + terms.acceptablePause() + echo.extension());
     if (echo.hold() > 0) {
       holder.onConfirmed(peer.confirmation, echo.sentAt(), echo.hold(), now);
     }

@@ -78,6 +78,17 @@ class LeaseSimulationTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(longs = {1_000, 3_000, 7_000})
+  void replacedNodeHaltsInTimeIfItsPauseFollowsStarvation(long backlogMillis) {
+    for (long pauseMillis = 10_000; pauseMillis <= 100_000; pauseMillis += 5_000) {
+      Schedule schedule = new Schedule("starvation, then a pause", pauseMillis, 3).mayEnd(1);
+      schedule.starve(backlogMillis, 1, 2, 3).waitSeconds(60).starve(0, 1, 2, 3);
+
+      run(schedule.blockLog(1, true).isolate(1).pause(1, pauseMillis).waitSeconds(120));
+    }
+  }
+
   @Test
   void slowJoinersDoNotCostTheFirstNodeItsLease() {
     for (long seed : Simulation.seeds(10)) {
