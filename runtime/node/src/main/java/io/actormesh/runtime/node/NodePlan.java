@@ -167,6 +167,7 @@ record NodePlan(
                 .orElse(MessageValidator.DEFAULT),
             findings,
             openTelemetry);
+    plan.checkReassemblyLimit();
     Feature.validateAll(plan, findings);
     findings.throwIfAny();
     return plan;
@@ -178,6 +179,17 @@ record NodePlan(
         .mapToInt(service -> policies.of(service).current().maxPayload())
         .max()
         .orElse(0);
+  }
+
+  private void checkReassemblyLimit() {
+    if (settings.link().maxReassembly() < maxPayloadBytes()) {
+      findings.add(
+          Finding.error(
+              "actormesh.link.max-reassembly",
+              "",
+              "the limit must be at least the largest max-payload, " + maxPayloadBytes() + " bytes",
+              "Raise the limit, or lower max-payload"));
+    }
   }
 
   List<Finding> warnings() {

@@ -123,6 +123,16 @@ class FailedStartTest {
   }
 
   @Test
+  void reassemblyLimitBelowAMaxPayloadIsReportedWithBothSettings() {
+    Config limits =
+        ConfigFactory.parseString(
+            "actormesh { link.max-reassembly = 8 MiB, services.default.max-payload = 9 MiB }");
+
+    assertThatThrownBy(node().config(limits.withFallback(SETTINGS))::start)
+        .hasMessageContainingAll("actormesh.link.max-reassembly", "max-payload, 9437184 bytes");
+  }
+
+  @Test
   void recordedStepsCoverWholeStartUp() {
     assertThat(STEPS)
         .contains("actor system", "access log", "warm-up", "join the mesh", "open the HTTP port");
