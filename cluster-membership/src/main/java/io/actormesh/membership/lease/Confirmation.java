@@ -17,7 +17,7 @@ final class Confirmation {
     HALT,
     /** The time from which the member may suspect this node. */
     CONTACT,
-    /** The time at which this node sent the latest request that the member has answered. */
+    /** The send time of the latest acknowledged heartbeat. */
     ANSWERED
   }
 
@@ -75,7 +75,7 @@ final class Confirmation {
     excused = Deadlines.of(now, hold, untilLastCall);
   }
 
-  /** Records an answer, and the time before which the member does not plan to suspect this node. */
+  /** Records an acknowledged heartbeat, and extends the failure detection deadline. */
   void extendContact(long requestedAt, long until) {
     confirmed =
         confirmed.combine(new Deadlines(NEVER, NEVER, NEVER, until, requestedAt), Math::max);
