@@ -93,6 +93,12 @@ need_postgresql() {
   has initdb || from_conda postgresql postgresql=17
 }
 
+need_helm() {
+  PATH=$PATH:$cache/kubernetes/bin
+  has helm || from_conda kubernetes kubernetes-helm=4
+}
+
+# Includes Helm, because this installation replaces that of need_helm.
 need_kubernetes() {
   PATH=$PATH:$cache/kubernetes/bin
   ! has kube-apiserver kubectl etcd helm || return 0
