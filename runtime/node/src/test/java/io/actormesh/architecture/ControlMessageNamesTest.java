@@ -7,8 +7,10 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.domain.JavaModifier;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
+import com.tngtech.archunit.junit.ArchTest;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.membership.registry.ControlMessage;
 import io.actormesh.test.ModuleJvm;
@@ -21,15 +23,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 /**
  * Verifies that the serialized names of control messages do not change: class names, field names
  * and enum constants. A rename would pass all tests in which the nodes run the same release, but
  * would break a rolling update.
  */
-@Tag("extended")
+@AnalyzeClasses(packages = "io.actormesh", importOptions = DoNotIncludeTests.class)
+@ArchTag("extended")
 @ModuleJvm
 class ControlMessageNamesTest {
 
@@ -41,12 +42,8 @@ class ControlMessageNamesTest {
           .getObject("pekko.serialization.jackson.actormesh-registry.manifests")
           .unwrapped();
 
-  @Test
-  void classAndFieldNamesOnTheWireAreUnchanged() throws IOException {
-    JavaClasses classes =
-        new ClassFileImporter()
-            .withImportOption(new DoNotIncludeTests())
-            .importPackages("io.actormesh");
+  @ArchTest
+  void classAndFieldNamesOnTheWireAreUnchanged(JavaClasses classes) throws IOException {
     Set<String> names = new TreeSet<>();
     for (JavaClass type : classes) {
       if (type.isAssignableTo(ControlMessage.class) && !type.isInterface()) {
