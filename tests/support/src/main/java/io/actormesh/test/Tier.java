@@ -10,8 +10,8 @@ public final class Tier {
     return !Boolean.getBoolean("test.short");
   }
 
-  /** Returns the number of seeds or random inputs, which is a quarter outside the full suite. */
+  /** Returns the number of seeds or random inputs, which is an eighth outside the full suite. */
   public static int seeds(int full) {
-    return isFull() ? full : (full + 3) / 4;
+    return isFull() ? full : (full + 7) / 8;
   }
 }

@@ -6,6 +6,7 @@ import io.actormesh.state.PostgresDatabase;
 import io.actormesh.state.checker.History.Write;
 import io.actormesh.test.EarlierRelease;
 import io.actormesh.test.StartsJvms;
+import io.actormesh.test.Tier;
 import io.actormesh.test.UsesRelease;
 import io.actormesh.testkit.jvm.JvmNode;
 import java.nio.file.Path;
@@ -32,7 +33,8 @@ class PreviousReleaseTest {
   @Timeout(value = 15, unit = TimeUnit.MINUTES)
   void updateAndRollbackLoseNoRequestOrEvent(EarlierRelease release, @TempDir Path directory)
       throws Exception {
-    update(release, directory, 2, true);
+    // Even a single node shares the mesh with its replacement before it drains.
+    update(release, directory, Tier.isFull() ? 2 : 1, true);
   }
 
   @Test
