@@ -15,6 +15,10 @@ import java.util.Map;
  */
 record TestJvm(String name, Path directory, List<String> classPath, String options) {
 
+  /** With its default inlining, C2 would use as much CPU time as the simulations themselves. */
+  private static final String C2 =
+      "-XX:TieredStopAtLevel=4 -XX:FreqInlineSize=50 -XX:MaxInlineLevel=5 -XX:InlineSmallCode=500";
+
   /** Returns a JVM with the working directory and the exact class path of a module. */
   static TestJvm of(TestModule module) {
     return new TestJvm(module.name(), module.directory(), module.classPath(), module.jvmOptions());
@@ -22,7 +26,7 @@ record TestJvm(String name, Path directory, List<String> classPath, String optio
 
   /** Returns a JVM like this one, but with the C2 compiler. */
   TestJvm optimizing() {
-    return new TestJvm(name + "-c2", directory, classPath, options + " -XX:TieredStopAtLevel=4");
+    return new TestJvm(name + "-c2", directory, classPath, options + " " + C2);
   }
 
   /** Returns a JVM with the class paths and the options of all given modules. */
