@@ -20,10 +20,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class GateTest {
 
-  private static final long BUDGET_SECONDS = 3_500;
+  private static final long BUDGET_SECONDS = 2_800;
 
   /** The budget of the classes that run one after another, which is a lower bound for the run. */
-  private static final long QUEUE_BUDGET_SECONDS = 1_200;
+  private static final long QUEUE_BUDGET_SECONDS = 850;
 
   private static final Pattern STARTS_JVMS = Pattern.compile("(?m)^@StartsJvms");
   private static final Pattern SLOW = Pattern.compile("(?m)^ *@(\\S+\\.)?Tag\\(.extended");
