@@ -19,6 +19,7 @@
   <modules>
     <module>tools/bom</module>
     <module>tests/support</module>
+    <module>tests/fixtures</module>
     <module>throttle</module>
     <module>cluster-membership</module>
     <module>router</module>
@@ -118,6 +119,11 @@
       <dependency>
         <groupId>io.actormesh</groupId>
         <artifactId>actormesh-test-support</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.actormesh</groupId>
+        <artifactId>actormesh-test-fixtures</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -664,6 +670,7 @@
         <module>tests/runner</module>
         <module>tests/multi-jvm</module>
         <module>tests/in-process</module>
+        <module>tests/durable</module>
         <module>tests/api</module>
         <module>tests/consumer</module>
         <module>samples</module>

@@ -6,12 +6,16 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.actormesh.fixtures.Cart;
 import io.actormesh.runtime.config.StateSettings;
 import io.actormesh.runtime.state.ConsumerRegistration;
 import io.actormesh.runtime.state.EventSource;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.StoreUnavailableException;
 import io.actormesh.runtime.state.StoredEvent;
+import io.actormesh.test.database.PostgresDatabase;
+import io.actormesh.test.database.PostgresServer;
+import io.actormesh.test.database.Sql;
 import java.io.File;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -68,7 +72,7 @@ class ConsumerMigrationTest {
   }
 
   private static void load(String url, String dump) throws Exception {
-    try (InputStream script = requireNonNull(ReleasedDataTest.class.getResourceAsStream(dump))) {
+    try (InputStream script = requireNonNull(Cart.class.getResourceAsStream(dump))) {
       Sql.execute(url, new String(script.readAllBytes(), UTF_8));
     }
   }

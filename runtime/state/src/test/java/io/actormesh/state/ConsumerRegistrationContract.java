@@ -11,6 +11,7 @@ import io.actormesh.runtime.state.EventSource;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.RegisteredConsumer.Phase;
 import io.actormesh.runtime.state.StateDatabase;
+import io.actormesh.test.database.Sql;
 import java.sql.Connection;
 import java.util.List;
 import java.util.concurrent.ExecutorService;

@@ -9,6 +9,7 @@ import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.config.StateSettings;
 import io.actormesh.runtime.state.ReminderStore;
 import io.actormesh.runtime.state.ReminderStore.StoredReminder;
+import io.actormesh.test.database.PostgresDatabase;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.actormesh.state;
 
-import static io.actormesh.state.Stages.get;
+import static io.actormesh.test.Stages.get;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,6 +12,7 @@ import io.actormesh.membership.arbiter.ArbiterRow;
 import io.actormesh.membership.arbiter.ArbiterRow.State;
 import io.actormesh.membership.arbiter.ArbiterStore;
 import io.actormesh.runtime.config.StateSettings;
+import io.actormesh.test.database.PostgresDatabase;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

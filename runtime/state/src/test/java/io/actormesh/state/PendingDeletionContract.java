@@ -11,6 +11,7 @@ import io.actormesh.runtime.state.ConsumerStore;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.StateDatabase;
 import io.actormesh.runtime.state.StoredEvent;
+import io.actormesh.test.database.Sql;
 import java.time.Duration;
 import java.util.List;
 import org.apache.pekko.actor.typed.javadsl.Adapter;

@@ -3,12 +3,18 @@ package io.actormesh.state;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.actormesh.fixtures.Cart;
+import io.actormesh.fixtures.Cart.AddItem;
+import io.actormesh.fixtures.Cart.Contents;
+import io.actormesh.fixtures.CartMesh;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.state.EventSource;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.StoredEvent;
-import io.actormesh.state.Cart.AddItem;
-import io.actormesh.state.Cart.Contents;
+import io.actormesh.test.database.DatabasesPage;
+import io.actormesh.test.database.PgBouncer;
+import io.actormesh.test.database.PostgresServer;
+import io.actormesh.test.database.Sql;
 import io.actormesh.testkit.MeshCluster;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -81,7 +87,7 @@ class PgBouncerTest {
   }
 
   private static void addToAll(String url) throws Exception {
-    try (MeshCluster mesh = CartMesh.start(1, PostgresServer.settings(url))) {
+    try (MeshCluster mesh = CartMesh.start(1, Sql.settings(url))) {
       ServiceClient<Cart.Command> carts = mesh.node(0).client(Cart.CONTRACT);
       for (int round = 1; round <= ROUNDS; round++) {
         List<CompletableFuture<Contents>> added = new ArrayList<>();

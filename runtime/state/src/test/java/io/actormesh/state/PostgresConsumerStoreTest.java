@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import io.actormesh.router.keyed.HeldPartitions;
 import io.actormesh.runtime.state.EventSource;
 import io.actormesh.runtime.state.RegisteredConsumer;
+import io.actormesh.test.database.PostgresDatabase;
+import io.actormesh.test.database.Sql;
 import java.sql.Connection;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;

@@ -11,6 +11,7 @@ import io.actormesh.runtime.config.StateSettings;
 import io.actormesh.state.BatchingJournal.Insert;
 import io.actormesh.state.JournalRow.Value;
 import io.actormesh.state.JournalTable.Recovery;
+import io.actormesh.test.database.PostgresDatabase;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;

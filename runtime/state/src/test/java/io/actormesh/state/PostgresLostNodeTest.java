@@ -6,12 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
+import io.actormesh.fixtures.Item;
+import io.actormesh.fixtures.ViewAdmin;
 import io.actormesh.runtime.config.StateSettings;
 import io.actormesh.runtime.state.ConsumerStore.Acknowledgement;
 import io.actormesh.runtime.state.EventSource;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.StoreUnavailableException;
 import io.actormesh.runtime.view.View;
+import io.actormesh.test.database.PgBouncer;
+import io.actormesh.test.database.PostgresDatabase;
+import io.actormesh.test.database.Sql;
 import io.actormesh.testkit.MeshCluster;
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.config.StateSettings;
+import io.actormesh.test.database.PostgresDatabase;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

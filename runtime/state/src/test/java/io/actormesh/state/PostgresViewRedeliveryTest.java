@@ -1,5 +1,6 @@
 package io.actormesh.state;
 
+import io.actormesh.test.database.PostgresDatabase;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 

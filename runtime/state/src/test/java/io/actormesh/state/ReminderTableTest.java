@@ -8,6 +8,7 @@ import io.actormesh.runtime.reminder.MeshMarkers;
 import io.actormesh.runtime.state.ReminderStore;
 import io.actormesh.runtime.state.ReminderStore.StoredReminder;
 import io.actormesh.test.UnusedPorts;
+import io.actormesh.test.database.PostgresDatabase;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

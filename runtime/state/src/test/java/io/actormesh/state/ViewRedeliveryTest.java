@@ -1,9 +1,10 @@
 package io.actormesh.state;
 
-import static io.actormesh.state.Stages.get;
+import static io.actormesh.test.Stages.get;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.actormesh.fixtures.Item;
 import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.Priority;
@@ -20,7 +21,9 @@ import io.actormesh.runtime.state.StoredEvent;
 import io.actormesh.runtime.state.view.ViewStore;
 import io.actormesh.runtime.view.LocalViews;
 import io.actormesh.runtime.view.View;
+import io.actormesh.test.Stages;
 import io.actormesh.test.VirtualTime;
+import io.actormesh.test.database.Sql;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -2,9 +2,13 @@ package io.actormesh.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.actormesh.fixtures.Item;
+import io.actormesh.fixtures.ListedRow;
 import io.actormesh.runtime.state.view.RowQuery;
 import io.actormesh.runtime.state.view.RowQuery.Position;
 import io.actormesh.runtime.state.view.ViewTable;
+import io.actormesh.test.database.PostgresDatabase;
+import io.actormesh.test.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;

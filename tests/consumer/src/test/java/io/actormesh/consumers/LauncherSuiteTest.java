@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.actormesh.state.PostgresDatabase;
 import io.actormesh.test.StartsJvms;
+import io.actormesh.test.database.PostgresDatabase;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

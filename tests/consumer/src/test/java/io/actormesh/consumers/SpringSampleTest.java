@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.meshctl.CommandEnvironment;
 import io.actormesh.meshctl.Meshctl;
-import io.actormesh.state.PostgresDatabase;
+import io.actormesh.test.database.PostgresDatabase;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -1,8 +1,0 @@
-/**
- * A fault checker for consumers, idempotency keys, views and topics, on several JVMs and a real
- * PostgreSQL server.
- */
-@NullMarked
-package io.actormesh.state.checker;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The code of the guide "Forwarding events to Kafka", and its tests. */
-@NullMarked
-package io.actormesh.state.kafka;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,324 @@
+package io.actormesh.durable.consumers;
+
+import static io.actormesh.test.Stages.cause;
+import static io.actormesh.test.Stages.get;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.actormesh.fixtures.Partitions;
+import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.call.Priority;
+import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.events.ConsumerStats;
+import io.actormesh.runtime.events.Consumers;
+import io.actormesh.runtime.events.Event;
+import io.actormesh.runtime.events.EventConsumer;
+import io.actormesh.runtime.events.ParkedKey;
+import io.actormesh.runtime.failure.MeshFailure;
+import io.actormesh.runtime.node.MeshNodeBuilder;
+import io.actormesh.runtime.node.ServiceClients;
+import io.actormesh.test.Stages;
+import io.actormesh.test.database.Sql;
+import io.actormesh.testkit.MeshCluster;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+
+/** The delivery guarantees of consumers, which hold on every supported database. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SuppressWarnings("NullAway.Init")
+abstract class ConsumerDeliveryContract {
+  private static final ServiceContract<Audit> AUDIT = ServiceContract.of("audit", Audit.class);
+
+  sealed interface Audit {}
+
+  record Note(ActorRef<Done> replyTo) implements Audit {}
+
+  private final BlogReader reader = new BlogReader();
+  private final Queue<Event<Blog.Entry>> allEntries = new ConcurrentLinkedQueue<>();
+  private final Queue<CallContext> audited = new ConcurrentLinkedQueue<>();
+  private MeshCluster mesh;
+  private String url;
+
+  /** Starts the database and returns its JDBC URL. */
+  abstract String startDatabase() throws Exception;
+
+  abstract void stopDatabase();
+
+  @BeforeAll
+  void start() throws Exception {
+    url = startDatabase();
+    String settings =
+        """
+        actormesh.keyed.partitions = 16
+        actormesh.services.default.deadline = 30 s
+        actormesh.services.audit.access.rules = [{ allow = ["service:blog"] }, { deny = [anyone] }]
+        """;
+    mesh =
+        MeshCluster.builder()
+            .nodes(2)
+            .config(Sql.settings(url) + settings)
+            .each((node, index) -> describe(node))
+            .start();
+    awaitBalanced();
+  }
+
+  /** Waits for the end of partition moves, each of which may deliver an event a second time. */
+  private void awaitBalanced() {
+    Partitions.awaitBalanced(mesh, Blog.CONTRACT.name(), 2);
+  }
+
+  private void describe(MeshNodeBuilder node) {
+    Blog.host(node);
+    node.host(
+            AUDIT,
+            () ->
+                Behaviors.receiveMessage(
+                    note -> {
+                      audited.add(CallContext.current().orElseThrow());
+                      ((Note) note).replyTo().tell(Done.done());
+                      return Behaviors.same();
+                    }))
+        .consume(
+            EventConsumer.fromNow("reader", Blog.CONTRACT, Blog.Posted.class)
+                .withTimeout(Duration.ofSeconds(3)),
+            reader)
+        .consume(
+            EventConsumer.fromNow("all", Blog.CONTRACT, Blog.Entry.class),
+            (event, clients) -> completedFuture(allEntries.add(event)));
+  }
+
+  @AfterAll
+  void stop() {
+    if (mesh != null) {
+      mesh.close();
+    }
+    stopDatabase();
+  }
+
+  private Consumers consumers() {
+    return mesh.nodes().get(0).consumers();
+  }
+
+  private Optional<ParkedKey> parked(String key) {
+    return get(consumers().parked("reader", 100)).stream()
+        .filter(each -> each.key().equals(key))
+        .findAny();
+  }
+
+  private ParkedKey awaitParked(String key) {
+    return await().atMost(30, SECONDS).until(() -> parked(key), Optional::isPresent).orElseThrow();
+  }
+
+  private void awaitTexts(String key, String... texts) {
+    await()
+        .atMost(30, SECONDS)
+        .untilAsserted(() -> assertThat(reader.texts(key)).containsExactly(texts));
+  }
+
+  @Test
+  void eventsOfEachKeyArriveInOrder() {
+    for (int round = 0; round < 5; round++) {
+      String text = "round " + round;
+      IntStream.range(0, 40)
+          .mapToObj(i -> Blog.write(mesh, "ordered-" + i, text, "#" + text))
+          .toList()
+          .forEach(Stages::get);
+    }
+    mesh.awaitConsumers();
+
+    for (int i = 0; i < 40; i++) {
+      assertThat(reader.events("ordered-" + i).stream().map(Event::sequenceNumber).distinct())
+          .containsExactly(1L, 2L, 3L, 4L, 5L, 6L, 7L, 8L, 9L, 10L);
+    }
+    assertThat(reader.texts("ordered-0")).contains("round 4", "#round 4");
+  }
+
+  @Test
+  void handlerOfASubtypeReceivesOnlyItsEvents() {
+    get(Blog.write(mesh, "mixed", "first", "+1", "third"));
+    mesh.awaitConsumers();
+
+    assertThat(reader.events("mixed")).map(Event::sequenceNumber).containsExactly(1L, 3L);
+    assertThat(allEntries).filteredOn(event -> event.key().equals("mixed")).hasSize(3);
+  }
+
+  @Test
+  void failingEventDelaysOnlyItsOwnKeyAndConsumer() {
+    reader.failOn("poison");
+    get(Blog.write(mesh, "poisoned", "before", "poison"));
+    ParkedKey parked = awaitParked("poisoned");
+    get(Blog.write(mesh, "poisoned", "after"));
+    get(Blog.write(mesh, "bystander", "healthy"));
+
+    awaitTexts("bystander", "healthy");
+    mesh.awaitConsumers("all");
+    assertThat(parked.sequenceNumber()).isEqualTo(2);
+    assertThat(parked.error()).contains("IllegalStateException: poison");
+    assertThat(reader.texts("poisoned")).containsExactly("before");
+
+    reader.accept("poison");
+    assertThat(get(consumers().retry("reader", "poisoned"))).isLessThanOrEqualTo(1);
+    awaitTexts("poisoned", "before", "poison", "after");
+  }
+
+  @Test
+  @SuppressWarnings("NullAway")
+  void everyKindOfHandlerFailureParksTheKeyUntilItIsSkipped() {
+    reader.on(
+        "checked",
+        (event, clients) -> {
+          throw new IOException("no\0disk");
+        });
+    reader.on(
+        "error",
+        (event, clients) -> {
+          throw new NoClassDefFoundError("Gone");
+        });
+    reader.on("null", (event, clients) -> null);
+    reader.on("hang", (event, clients) -> new CompletableFuture<>());
+    List<String> kinds = List.of("checked", "error", "null", "hang");
+    kinds.forEach(kind -> get(Blog.write(mesh, kind, kind, "next")));
+
+    assertThat(awaitParked("checked").error()).contains("IOException: no disk");
+    assertThat(awaitParked("error").error()).contains("NoClassDefFoundError");
+    assertThat(awaitParked("null").error()).contains("returned null");
+    assertThat(awaitParked("hang").error()).contains("within 3000 ms");
+    for (String kind : kinds) {
+      assertThat(get(consumers().skip("reader", kind, 2))).isFalse();
+      assertThat(get(consumers().skip("reader", kind, 1))).isTrue();
+    }
+    kinds.forEach(kind -> awaitTexts(kind, "next"));
+  }
+
+  @Test
+  void blockedHandlerIsNotCalledAgainForItsKey() {
+    CountDownLatch release = new CountDownLatch(1);
+    AtomicInteger calls = new AtomicInteger();
+    reader.on(
+        "block",
+        (event, clients) -> {
+          calls.incrementAndGet();
+          return completedFuture(release.await(60, SECONDS));
+        });
+    get(Blog.write(mesh, "blocked", "block", "next"));
+    try {
+      await()
+          .atMost(30, SECONDS)
+          .until(() -> parked("blocked").filter(key -> key.error().contains("blocks")).isPresent());
+      assertThat(calls).hasValue(1);
+    } finally {
+      release.countDown();
+    }
+    mesh.awaitConsumers();
+    assertThat(reader.texts("blocked")).endsWith("block", "next");
+  }
+
+  @Test
+  void unreadableEventParksItsKeyUntilItIsRepaired() throws Exception {
+    reader.failOn("corrupt");
+    get(Blog.write(mesh, "unreadable", "corrupt", "next"));
+    mesh.awaitConsumers("all");
+    awaitParked("unreadable");
+    String update =
+        "update event_journal set event_ser_manifest = %s where persistence_id = 'blog|unreadable'";
+    Sql.execute(url, update.formatted("concat(event_ser_manifest, '!')"));
+    await()
+        .atMost(30, SECONDS)
+        .until(() -> awaitParked("unreadable").error().contains("Unknown stored type"));
+    reader.accept("corrupt");
+
+    Sql.execute(url, update.formatted("replace(event_ser_manifest, '!', '')"));
+    awaitTexts("unreadable", "corrupt", "next");
+  }
+
+  @Test
+  void callsFromCallbacksHaveTheSourcesIdentityLowPriorityAndOneTrace() {
+    Queue<String> threads = new ConcurrentLinkedQueue<>();
+    reader.on(
+        "call",
+        (event, clients) -> {
+          threads.add(Thread.currentThread().getName());
+          return note(clients).thenComposeAsync(done -> note(clients));
+        });
+    get(Blog.write(mesh, "caller", "call"));
+    mesh.awaitConsumers();
+
+    assertThat(threads).singleElement().asString().startsWith("actormesh-consumer-reader-");
+    assertThat(audited).hasSize(2).allMatch(call -> call.caller().equals("blog"));
+    assertThat(audited).allMatch(call -> call.priority() == Priority.SHEDDABLE);
+    assertThat(
+            audited.stream()
+                .map(call -> Optional.ofNullable(call.trace()).orElseThrow().traceId())
+                .distinct())
+        .hasSize(1);
+    assertThat(cause(note(mesh))).isInstanceOf(MeshFailure.class);
+  }
+
+  private static CompletionStage<Done> note(ServiceClients clients) {
+    return clients.client(AUDIT).ask(Note::new);
+  }
+
+  @Test
+  void eventsBeyondTheBufferAreReadFromTheDatabase() {
+    CompletableFuture<Done> gate = new CompletableFuture<>();
+    reader.on("gate", (event, clients) -> gate);
+    get(Blog.write(mesh, "large", "gate"));
+    String large = "x".repeat(200_000);
+    for (int i = 0; i < 50; i++) {
+      get(Blog.write(mesh, "large", i + large));
+    }
+    List<ConsumerStats> stats = new ArrayList<>();
+    mesh.nodes().forEach(node -> stats.addAll(node.consumers().stats()));
+    gate.complete(Done.done());
+    mesh.awaitConsumers();
+
+    assertThat(stats).allMatch(each -> each.bufferedBytes() <= 8 << 20);
+    assertThat(reader.events("large").stream().map(Event::sequenceNumber).distinct())
+        .hasSize(51)
+        .isSorted();
+  }
+
+  @Test
+  void parkedKeysAndPendingEventsFollowTheirPartitions() {
+    reader.failOn("held");
+    List<String> keys = IntStream.range(0, 30).mapToObj(i -> "moved-" + i).toList();
+    keys.forEach(key -> get(Blog.write(mesh, key, "first", "held", "last")));
+    keys.forEach(this::awaitParked);
+
+    mesh.drain(mesh.node(1));
+    reader.accept("held");
+    get(consumers().retry("reader", null));
+    mesh.awaitConsumers();
+    mesh.start();
+    awaitBalanced();
+
+    keys.forEach(key -> assertThat(reader.texts(key)).containsExactly("first", "held", "last"));
+  }
+
+  @Test
+  void runningConsumerCannotBeRemovedAndUnknownNamesAreRejected() {
+    assertThat(cause(consumers().remove("reader"))).hasMessageContaining("still runs on");
+    assertThat(cause(consumers().retry("typo", null))).isInstanceOf(IllegalArgumentException.class);
+    assertThatThrownBy(() -> mesh.awaitConsumers("typo")).hasMessageContaining("[all, reader]");
+  }
+}

@@ -1,0 +1,68 @@
+package io.actormesh.durable.databases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigValueFactory;
+import io.actormesh.fixtures.Diary;
+import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.test.Prerequisites;
+import io.actormesh.test.Stages;
+import io.actormesh.test.UnusedPorts;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.apache.pekko.persistence.typed.PersistenceId;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(value = 3, unit = TimeUnit.MINUTES)
+@Tag("extended")
+class EmbeddedStateAtNewAddressTest {
+
+  private final int port = UnusedPorts.next();
+
+  @TempDir private Path folder;
+
+  @Test
+  void unnamedNodeReusesItsDatabaseAfterAddressChange() {
+    Prerequisites.requireLoopbackRange();
+
+    assertThat(appendAt("127.0.0.2")).isEqualTo(1);
+    assertThat(appendAt("127.0.0.3")).isEqualTo(2);
+  }
+
+  /** Starts a node, appends to a diary and returns the diary's length. */
+  private int appendAt(String host) {
+    String settings =
+        """
+        actormesh {
+          ingress.port = ""
+          admin { port = 0, bind-host = 127.0.0.1 }
+          drain.quiet-period = 0 s
+          services.diary.deadline = 60 s
+        }
+        pekko.coordinated-shutdown { run-by-jvm-shutdown-hook = off, exit-jvm = off }
+        """;
+    Config config =
+        ConfigFactory.parseString(settings)
+            .withValue(
+                "actormesh.state.directory", ConfigValueFactory.fromAnyRef(folder.toString()));
+    try (MeshNode node =
+        MeshNode.builder()
+            .config(config)
+            .environment(Map.of("MESH_HOST", host, "MESH_PORT", Integer.toString(port)))
+            .hostWith(
+                Diary.CONTRACT,
+                Diary.placement(),
+                (clients, key) -> new Diary(PersistenceId.ofUniqueId("diary|" + key)))
+            .start()) {
+      return Stages.get(
+          node.client(Diary.CONTRACT)
+              .<Integer>ask(replyTo -> new Diary.Append("a", host, replyTo)));
+    }
+  }
+}

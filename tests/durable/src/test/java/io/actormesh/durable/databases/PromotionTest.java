@@ -1,0 +1,267 @@
+package io.actormesh.durable.databases;
+
+import static io.actormesh.test.Stages.get;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.actormesh.fixtures.Bank;
+import io.actormesh.fixtures.ViewAdmin;
+import io.actormesh.test.Stages;
+import io.actormesh.test.database.PgBouncer;
+import io.actormesh.test.database.PostgresServer;
+import io.actormesh.test.database.Sql;
+import io.actormesh.testkit.MeshCluster;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.apache.pekko.Done;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Changes the history of the database under running nodes, whose user has no special rights. */
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Tag("extended")
+class PromotionTest {
+
+  private static final List<String> ACCOUNTS =
+      IntStream.range(0, 12).mapToObj(number -> "account" + number).toList();
+
+  @TempDir Path folder;
+
+  private volatile CompletableFuture<Done> deliveries =
+      CompletableFuture.completedFuture(Done.done());
+  private final Bank bank = new Bank(() -> get(deliveries));
+  private final AtomicInteger transfers = new AtomicInteger();
+
+  @Test
+  void everySurvivingEventTakesEffectOnceAndTheFormerPrimaryIsRefused() throws Exception {
+    try (PostgresServer primary = startPrimary();
+        PostgresServer standby = primary.startStandby();
+        MeshCluster mesh =
+            start(
+                primary.url().replace("/postgres", ",127.0.0.1:" + standby.port() + "/postgres"))) {
+      promoteUnderLoad(
+          mesh,
+          primary,
+          standby,
+          () -> {
+            primary.crash();
+            return true;
+          });
+
+      primary.startProcess();
+      long events = primary.count("event_journal");
+      standby.execute(
+          "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = 'app'");
+      awaitHealth(mesh, "refuses the database server 127.0.0.1:" + primary.port());
+      mesh.start();
+      bookOnAll(mesh, "after the return");
+      assertConsistent(mesh, standby);
+
+      standby.crash();
+      awaitHealth(mesh, "Failed to access the state database");
+      assertThat(Stages.succeeds(book(mesh, "new", "refused"))).isFalse();
+      assertThat(primary.count("event_journal")).isEqualTo(events);
+    }
+  }
+
+  @Test
+  void poolerThatKeepsItsClientConnectionsHidesNoPromotion() throws Exception {
+    try (PostgresServer primary = startPrimary();
+        PostgresServer standby = primary.startStandby();
+        PgBouncer pool = PgBouncer.start(primary, folder, 20, "app");
+        MeshCluster mesh = start(pool.url())) {
+      promoteUnderLoad(
+          mesh,
+          primary,
+          standby,
+          () -> {
+            pool.redirect(standby);
+            return true;
+          });
+
+      long events = primary.count("event_journal");
+      pool.redirect(primary);
+      assertThat(Stages.succeeds(book(mesh, "new", "refused"))).isFalse();
+      awaitHealth(mesh, ":" + primary.port() + "), which is a former primary");
+      assertThat(primary.count("event_journal")).isEqualTo(events);
+
+      pool.redirect(standby);
+      bookOnAll(mesh, "after the correction");
+      assertConsistent(mesh, standby);
+    }
+  }
+
+  @Test
+  void restoreUnderRunningNodesDiscardsTheirState() throws Exception {
+    try (PostgresServer server = startPrimary();
+        MeshCluster mesh = start(server.url())) {
+      bookOnAll(mesh, "kept");
+      server.runScript("pg_dump --format=custom --file=dump postgres");
+      bookOnAll(mesh, "lost");
+      assertConsistent(mesh, server);
+
+      server.runScript("createdb restored && pg_restore --dbname=restored dump");
+      Sql.execute(server.url("template1"), "DROP DATABASE postgres WITH (FORCE)");
+      Sql.execute(server.url("template1"), "ALTER DATABASE restored RENAME TO postgres");
+
+      awaitHealth(mesh, "has been restored");
+      assertRepeatedCommandsAreStored(mesh, server);
+    }
+  }
+
+  @Test
+  void restoredDataDirectoryIsDistinguishedFromARestart() throws Exception {
+    try (PostgresServer server = startPrimary();
+        MeshCluster mesh = start(server.url())) {
+      bookOnAll(mesh, "kept");
+      server.crash();
+      server.runScript("cp -Rp data backup");
+      server.startProcess();
+      bookOnAll(mesh, "lost");
+      assertConsistent(mesh, server);
+      assertThat(ViewAdmin.get(mesh.node(0), "/health/ready")).doesNotContain("has discarded");
+
+      server.crash();
+      server.runScript("rm -r data && mv backup data");
+      server.startProcess();
+
+      awaitHealth(mesh, "has been restored");
+      assertRepeatedCommandsAreStored(mesh, server);
+    }
+  }
+
+  /** Promotes a standby that has some events but lacks their effects, and then switches to it. */
+  private void promoteUnderLoad(
+      MeshCluster mesh, PostgresServer primary, PostgresServer standby, Callable<?> switchOver)
+      throws Exception {
+    bookOnAll(mesh, "first");
+    ScheduledExecutorService load = Executors.newScheduledThreadPool(4);
+    for (String account : ACCOUNTS.subList(0, 4)) {
+      var unused =
+          load.scheduleWithFixedDelay(
+              () -> Stages.succeeds(book(mesh, account, transfers.incrementAndGet())),
+              0,
+              150,
+              TimeUnit.MILLISECONDS);
+    }
+    try (Connection locks = Sql.connect(primary.url())) {
+      deliveries = new CompletableFuture<>();
+      bookOnAll(mesh, "held");
+      awaitStored(standby, "accounts|", "held");
+      standby.execute("SELECT pg_promote()");
+      // The locks keep the acknowledgements in memory, from where a node could repeat them.
+      locks.setAutoCommit(false);
+      Sql.execute(
+          locks,
+          "SELECT FROM actormesh_pending WHERE consumer_id IN (SELECT id FROM actormesh_consumer"
+              + " WHERE name IN ('deduplicated', 'topic')) FOR UPDATE");
+      deliveries.complete(Done.done());
+      awaitStored(primary, "ledgers|deduplicated-", "held");
+      awaitStored(primary, "ledgers|idempotent-", "held");
+      bookOnAll(mesh, "lost");
+      switchOver.call();
+      awaitHealth(mesh, "has failed over");
+      bookOnAll(mesh, "after");
+    } finally {
+      load.shutdown();
+      assertThat(load.awaitTermination(60, SECONDS)).isTrue();
+    }
+    assertRepeatedCommandsAreStored(mesh, standby);
+    assertThat(ViewAdmin.get(mesh.node(0), "/metrics"))
+        .containsPattern("mesh_state_history_changes_total\\{cause=\"promotion\".*} 1");
+  }
+
+  private void assertRepeatedCommandsAreStored(MeshCluster mesh, PostgresServer server)
+      throws SQLException {
+    assertThat(Bank.stored(server).values()).noneMatch(all -> all.contains(Bank.transfer("lost")));
+    bookOnAll(mesh, "lost");
+    awaitStored(server, "accounts|", "lost");
+    assertConsistent(mesh, server);
+  }
+
+  private void assertConsistent(MeshCluster mesh, PostgresServer server) throws SQLException {
+    Bank.awaitCredits(server, ACCOUNTS);
+    Map<String, List<String>> stored = Bank.stored(server);
+    await()
+        .atMost(60, SECONDS)
+        .ignoreExceptions()
+        .untilAsserted(
+            () ->
+                assertThat(ACCOUNTS)
+                    .allSatisfy(
+                        account ->
+                            assertThat(
+                                    get(mesh.view(bank.statements).get(account))
+                                        .orElseThrow()
+                                        .transfers())
+                                .isEqualTo(stored.get("accounts|" + account))));
+    System.out.println(
+        "Events with all their effects: "
+            + server.count("event_journal where persistence_id like 'accounts|%'"));
+  }
+
+  private static PostgresServer startPrimary() throws Exception {
+    PostgresServer server = PostgresServer.start();
+    server.addPlainUser();
+    return server;
+  }
+
+  private MeshCluster start(String url) {
+    return MeshCluster.builder()
+        .nodes(2)
+        .config(Sql.settings(url) + "actormesh.state.user = app")
+        .each((node, index) -> bank.host(node))
+        .start();
+  }
+
+  private static void bookOnAll(MeshCluster mesh, String transfer) {
+    await()
+        .atMost(60, SECONDS)
+        .until(
+            () ->
+                ACCOUNTS.stream()
+                    .allMatch(account -> Stages.succeeds(book(mesh, account, transfer))));
+  }
+
+  private static CompletionStage<Done> book(MeshCluster mesh, String account, Object transfer) {
+    return mesh.client(Bank.ACCOUNTS)
+        .ask(replyTo -> new Bank.BookOnce(account, Bank.transfer(transfer), replyTo));
+  }
+
+  private static void awaitStored(PostgresServer server, String prefix, String transfer) {
+    await()
+        .atMost(60, SECONDS)
+        .ignoreExceptions()
+        .untilAsserted(
+            () -> {
+              Map<String, List<String>> stored = Bank.stored(server);
+              ACCOUNTS.forEach(
+                  account ->
+                      assertThat(stored.get(prefix + account)).contains(Bank.transfer(transfer)));
+            });
+  }
+
+  private static void awaitHealth(MeshCluster mesh, String text) {
+    await()
+        .atMost(60, SECONDS)
+        .untilAsserted(
+            () ->
+                mesh.nodes()
+                    .forEach(
+                        node -> assertThat(ViewAdmin.get(node, "/health/ready")).contains(text)));
+  }
+}

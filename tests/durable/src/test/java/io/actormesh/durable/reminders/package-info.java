@@ -1,0 +1,5 @@
+/** Tests of reminders. */
+@NullMarked
+package io.actormesh.durable.reminders;
+
+import org.jspecify.annotations.NullMarked;

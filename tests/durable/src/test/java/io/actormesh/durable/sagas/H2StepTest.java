@@ -1,0 +1,11 @@
+package io.actormesh.durable.sagas;
+
+import org.junit.jupiter.api.Tag;
+
+@Tag("extended")
+class H2StepTest extends StepContract {
+  @Override
+  String databaseSettings() {
+    return "";
+  }
+}

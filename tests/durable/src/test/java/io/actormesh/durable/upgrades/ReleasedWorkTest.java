@@ -1,0 +1,206 @@
+package io.actormesh.durable.upgrades;
+
+import static io.actormesh.durable.upgrades.ParcelTracking.ARCHIVE;
+import static io.actormesh.durable.upgrades.ParcelTracking.PARCEL;
+import static io.actormesh.durable.upgrades.ParcelTracking.PARCELS;
+import static io.actormesh.durable.upgrades.ParcelTracking.STOPS;
+import static io.actormesh.durable.upgrades.ParcelTracking.TRUCK;
+import static io.actormesh.durable.upgrades.RecordedRelease.PREVIEW_4;
+import static io.actormesh.durable.upgrades.RecordedRelease.PREVIEW_5;
+import static io.actormesh.test.Stages.get;
+import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.actormesh.fixtures.Counter;
+import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.call.TraceContext;
+import io.actormesh.runtime.client.ServiceClient;
+import io.actormesh.runtime.events.ConsumerChange;
+import io.actormesh.runtime.events.ConsumerStatus;
+import io.actormesh.runtime.events.Event;
+import io.actormesh.runtime.node.MeshNodeBuilder;
+import io.actormesh.state.StateInternals;
+import io.actormesh.test.Stages;
+import io.actormesh.test.database.PostgresDatabase;
+import io.actormesh.test.database.Sql;
+import io.actormesh.testkit.MeshCluster;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Tests that this build completes the work that earlier releases have left in their databases. It
+ * loads the dumps of {@link ReleasedWorkWriter}, so it does not build those releases.
+ */
+@Tag("extended")
+@Timeout(value = 3, unit = TimeUnit.MINUTES)
+class ReleasedWorkTest {
+
+  private record Inspection(Event<ParcelCustoms.Declared> event, TraceContext trace) {}
+
+  private final ParcelTracking tracking = ParcelTracking.reader();
+  private final List<Inspection> inspections = new CopyOnWriteArrayList<>();
+
+  @ParameterizedTest
+  @EnumSource
+  void h2(RecordedRelease release) throws Exception {
+    String url =
+        "jdbc:h2:mem:work-"
+            + release.commit
+            + ";DB_CLOSE_DELAY=-1;CASE_INSENSITIVE_IDENTIFIERS=TRUE";
+    load(url, release.dumpName("h2"));
+    check(release, url);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void postgresql(RecordedRelease release) throws Exception {
+    try (PostgresDatabase database = PostgresDatabase.create();
+        Connection connection = Sql.connect(database.url())) {
+      load(database.url(), release.dumpName("postgresql"));
+      Optional<String> databaseId = StateInternals.postgresIdentity(connection);
+
+      check(release, database.url());
+
+      if (release.isAtLeast(PREVIEW_5)) {
+        assertThat(StateInternals.postgresIdentity(connection)).isPresent().isEqualTo(databaseId);
+      }
+    }
+  }
+
+  private static void load(String url, String dump) throws IOException, SQLException {
+    try (InputStream script = requireNonNull(ReleasedWorkTest.class.getResourceAsStream(dump))) {
+      Sql.execute(url, new String(script.readAllBytes(), StandardCharsets.UTF_8));
+    }
+    // On any date, the idempotency keys must be valid and the retries of parked keys must be due.
+    Sql.execute(
+        url, "update actormesh_idempotency_key set expires = current_timestamp + interval '1' day");
+    Sql.execute(url, "update actormesh_pending set next_attempt = 1 where next_attempt > 1");
+    // A recent marker would mean that the writer's mesh still uses the database.
+    Sql.execute(url, "update actormesh_reminder set due = 1 where service = '$mesh'");
+  }
+
+  private void check(RecordedRelease release, String url) {
+    try (MeshCluster mesh = tracking.start(url, node -> host(release, node))) {
+      checkIdempotencyKeys(mesh);
+      checkPendingEventsAndMessages(mesh);
+      checkView(mesh);
+      checkTombstone(mesh);
+      if (release.isAtLeast(PREVIEW_4)) {
+        resumePausedConsumer(mesh);
+      }
+      if (release.isAtLeast(PREVIEW_5)) {
+        assertThat(ParcelLabel.print(mesh))
+            .isEqualTo(new UUID(10, 11) + " 2024-02-29T08:15:30Z PT36H note=null carrier=post");
+      }
+    }
+    if (release.isAtLeast(PREVIEW_4)) {
+      // A restart is faster than the 5 s after which a running node sees the resumed consumer.
+      try (MeshCluster mesh = tracking.start(url, node -> host(release, node))) {
+        checkConvertedEventAndOrigin();
+        checkDeclaredError(mesh);
+      }
+    }
+  }
+
+  private void host(RecordedRelease release, MeshNodeBuilder node) {
+    if (release.isAtLeast(PREVIEW_4)) {
+      ParcelCustoms.host(
+          node,
+          event -> {
+            TraceContext trace = requireNonNull(CallContext.current().orElseThrow().trace());
+            inspections.add(new Inspection(event, trace));
+          });
+    }
+    if (release.isAtLeast(PREVIEW_5)) {
+      ParcelLabel.host(node, new ParcelLabel.Changed.Label());
+    }
+  }
+
+  private static void checkIdempotencyKeys(MeshCluster mesh) {
+    ServiceClient<Parcel.Command> repeating = mesh.client(PARCELS).withIdempotencyKey("hub");
+
+    assertThat(get(Parcel.scan(repeating, PARCEL, "hub")).places()).containsExactly("depot", "hub");
+    assertThat(Stages.failure(Parcel.scan(repeating, PARCEL, "port")))
+        .hasMessageContaining("MESH-IDEMPOTENCY-KEY-REUSED");
+    assertThat(Parcel.places(mesh.client(PARCELS), PARCEL)).containsExactly("depot", "hub", "van");
+  }
+
+  private void checkPendingEventsAndMessages(MeshCluster mesh) {
+    // The stored work must continue without a new write to its key.
+    awaitArchived(mesh, "depot", "hub", "van");
+
+    get(Parcel.scan(mesh.client(PARCELS), PARCEL, "door"));
+    get(mesh.publisher(STOPS).publish(TRUCK, new Parcel.Scanned("door")));
+
+    awaitArchived(mesh, "depot", "hub", "van", "door");
+    // The release acknowledged only "depot". It also archived "hub", so that call is deduplicated.
+    assertThat(tracking.consumedEvents).containsOnly("hub", "van", "door");
+    assertThat(tracking.consumedMessages).containsOnly("hub", "van", "door");
+  }
+
+  private static void awaitArchived(MeshCluster mesh, String... places) {
+    for (String key : List.of(PARCEL, TRUCK)) {
+      await(key)
+          .atMost(30, SECONDS)
+          .untilAsserted(
+              () -> assertThat(Parcel.places(mesh.client(ARCHIVE), key)).containsExactly(places));
+    }
+  }
+
+  private void checkView(MeshCluster mesh) {
+    mesh.awaitConsumers(tracking.view.table().consumer());
+
+    assertThat(get(mesh.view(tracking.view).where("place", "door").page(10)).rows())
+        .flatMap(row -> row.history().places())
+        .containsExactly("depot by writer", "hub by reader", "van by reader", "door by reader");
+  }
+
+  private static void checkTombstone(MeshCluster mesh) {
+    ServiceClient<Counter.Command> counters = mesh.client(Counter.CONTRACT);
+    Counter.Count count = get(counters.ask(replyTo -> new Counter.Increment("deleted", replyTo)));
+
+    assertThat(count.value()).isOne();
+  }
+
+  private void resumePausedConsumer(MeshCluster mesh) {
+    assertThat(get(mesh.node(0).consumers().status()))
+        .filteredOn(ConsumerStatus::paused)
+        .map(ConsumerStatus::name)
+        .containsExactly(ParcelCustoms.CONSUMER);
+    assertThat(inspections).isEmpty();
+
+    get(mesh.node(0).consumers().change(ParcelCustoms.CONSUMER, ConsumerChange.RESUME, "", 0));
+  }
+
+  private void checkConvertedEventAndOrigin() {
+    await().atMost(30, SECONDS).until(() -> !inspections.isEmpty());
+    Inspection inspection = inspections.get(0);
+    assertThat(inspection.event().value()).isEqualTo(ParcelCustoms.EVENT);
+    assertThat(inspection.event().identity()).contains("maja");
+    assertThat(inspection.trace().traceId()).isEqualTo(ParcelCustoms.TRACE.traceId());
+    assertThat(inspection.trace().state()).isEqualTo(ParcelCustoms.TRACE.state());
+  }
+
+  /** Checks that the stored error is replayed, but only to the identity that owns its key. */
+  private static void checkDeclaredError(MeshCluster mesh) {
+    assertThat(ParcelCustoms.declareAs(mesh, "nils").declarations).isEqualTo(2);
+
+    ParcelCustoms.Detained replayed = ParcelCustoms.declareAs(mesh, "maja");
+    assertThat(replayed).hasMessage("The parcel is detained");
+    assertThat(replayed.declarations).isOne();
+  }
+}

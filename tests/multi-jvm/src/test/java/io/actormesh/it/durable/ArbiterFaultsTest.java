@@ -1,0 +1,75 @@
+package io.actormesh.it.durable;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.actormesh.it.durable.ArbiterRun.Fault;
+import io.actormesh.test.NodeNetwork;
+import io.actormesh.test.Prerequisites;
+import io.actormesh.test.StartsJvms;
+import io.actormesh.test.database.PostgresInstallation;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Runs transfers through the faults of {@link ArbiterRun}. Every acknowledged transfer must be
+ * stored and credited once, no fencing token may go backward, and no stateless request may fail.
+ */
+@Timeout(value = 12, unit = TimeUnit.MINUTES)
+@Tag("extended")
+@StartsJvms
+class ArbiterFaultsTest {
+
+  @TempDir Path folder;
+
+  @Test
+  void higherOfTwoNodesContinuesAlone() throws Exception {
+    run(2, Fault.CRASH);
+  }
+
+  @Test
+  void twoNodesSurviveAllFaults() throws Exception {
+    run(2, Fault.PAUSE, Fault.PARTITION, Fault.PROMOTION, Fault.SPLIT, Fault.REPLACEMENT);
+  }
+
+  @Test
+  void oneOfThreeNodesContinuesAlone() throws Exception {
+    run(3, Fault.PARTITION, Fault.PROMOTION, Fault.PAUSE, Fault.CRASH);
+  }
+
+  private void run(int nodes, Fault... faults) throws Exception {
+    var unused = PostgresInstallation.get();
+    Prerequisites.require(
+        NodeNetwork.succeeds("ip", "link", "add", "mesh", "type", "bridge")
+            && NodeNetwork.succeeds("nft", "list", "ruleset"),
+        "network namespaces (Linux, root, ip, nft and unshare)");
+    List<String> command = new ArrayList<>(NodeNetwork.isolated());
+    command.addAll(
+        ArbiterMesh.java(ArbiterRun.class.getName(), Integer.toString(nodes), folder.toString()));
+    Stream.of(faults).map(Fault::name).forEach(command::add);
+    Path output = folder.resolve("run.log");
+    Process run =
+        new ProcessBuilder(command)
+            .redirectErrorStream(true)
+            .redirectOutput(output.toFile())
+            .start();
+    try {
+      assertThat(run.waitFor()).as(Files.readString(output)).isZero();
+    } finally {
+      run.destroyForcibly();
+      try (DirectoryStream<Path> logs = Files.newDirectoryStream(folder, "*.log")) {
+        for (Path log : logs) {
+          System.out.println("----- " + log.getFileName() + "\n" + Files.readString(log));
+        }
+      }
+    }
+  }
+}
