@@ -658,7 +658,7 @@
   </build>
 
   <profiles>
-    <!-- Adds the modules that are not published: integration tests, samples and benchmarks. -->
+    <!-- Adds the modules that are not published: integration tests, samples, the driver of ./demo and benchmarks. -->
     <profile>
       <id>whole</id>
       <activation>
@@ -674,6 +674,7 @@
         <module>tests/api</module>
         <module>tests/consumer</module>
         <module>samples</module>
+        <module>tools/demo</module>
         <module>benchmarks</module>
       </modules>
     </profile>

@@ -22,7 +22,6 @@
     <module>overload</module>
     <module>pipeline</module>
     <module>polyglot</module>
-    <module>demo</module>
   </modules>
 
   <properties>

@@ -1,4 +1,0 @@
-@NullMarked
-package io.actormesh.samples.demo;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.actormesh.demo;
+
+import org.jspecify.annotations.NullMarked;
