@@ -62,6 +62,13 @@
       <artifactId>actormesh-cli</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- TutorialTest runs this sample. -->
+    <dependency>
+      <groupId>io.actormesh</groupId>
+      <artifactId>actormesh-sample-greeter</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>io.actormesh</groupId>
       <artifactId>actormesh-test-support</artifactId>

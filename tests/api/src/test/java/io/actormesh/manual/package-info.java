@@ -1,4 +1,7 @@
-/** The Java code of the manual that no other test or sample contains. It is compiled, not run. */
+/**
+ * Checks of the manual, and its Java code that no other test or sample contains. That code is
+ * compiled, not run.
+ */
 @NullMarked
 package io.actormesh.manual;
 

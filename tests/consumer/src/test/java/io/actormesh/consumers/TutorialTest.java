@@ -1,9 +1,10 @@
-package io.actormesh.samples.greeter;
+package io.actormesh.consumers;
 
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.actormesh.samples.greeter.GreeterApp;
 import io.actormesh.test.StartsJvms;
 import io.actormesh.test.UnusedPorts;
 import java.io.File;

@@ -1,4 +1,4 @@
-package io.actormesh.samples.greeter;
+package io.actormesh.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,8 +1,7 @@
-package io.actormesh.samples.greeter;
+package io.actormesh.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.actormesh.test.ModuleFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,14 +12,15 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that the code in the README matches this sample, which ensures that the README's code
- * compiles and works.
+ * Checks that the code in the README matches the greeter sample, which ensures that the README's
+ * code compiles and works.
  */
 class ReadmeTest {
   private static final Path README = Path.of("..", "..", "README.md");
+  private static final Path GREETER = Path.of("..", "..", "samples", "greeter");
   private static final Path PACKAGE = Path.of("java", "io", "actormesh", "samples", "greeter");
-  private static final Path MAIN = ModuleFiles.path("src", "main").resolve(PACKAGE);
-  private static final Path TEST = ModuleFiles.path("src", "test").resolve(PACKAGE);
+  private static final Path MAIN = GREETER.resolve("src/main").resolve(PACKAGE);
+  private static final Path TEST = GREETER.resolve("src/test").resolve(PACKAGE);
   private static final Pattern JAVA_BLOCK = Pattern.compile("(?s)```java\\n(.*?)```");
 
   @Test
