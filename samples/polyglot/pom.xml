@@ -21,6 +21,11 @@
       <groupId>io.actormesh</groupId>
       <artifactId>actormesh-grpc</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.actormesh</groupId>
+      <artifactId>actormesh-test-support</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.actormesh.test.InstalledServers;
 import io.actormesh.test.ModuleFiles;
 import io.actormesh.test.Prerequisites;
+import io.actormesh.test.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,7 +23,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("extended")
 class LeaseModelTest {
 
-  private static final long TIMEOUT_SECONDS = 120;
   private static final String COUNTEREXAMPLE = "pan:1: assertion violated";
 
   @BeforeAll
@@ -126,25 +125,7 @@ class LeaseModelTest {
     return run(folder, List.of("./pan", "-m100000", "-w22", "-n"));
   }
 
-  private static String run(Path folder, List<String> command)
-      throws IOException, InterruptedException {
-    Path log = folder.resolve("output.txt");
-    Process process =
-        new ProcessBuilder(command)
-            .directory(folder.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(log.toFile())
-            .start();
-    try {
-      assertThat(process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS))
-          .as("%s ends within %d s", command, TIMEOUT_SECONDS)
-          .isTrue();
-      String output = Files.readString(log);
-      assertThat(process.exitValue()).as("Exit code of %s: %s", command, output).isZero();
-      return output;
-    } finally {
-      process.descendants().forEach(ProcessHandle::destroyForcibly);
-      process.destroyForcibly();
-    }
+  private static String run(Path folder, List<String> command) {
+    return Program.of(command).in(folder).run().assertSuccess();
   }
 }

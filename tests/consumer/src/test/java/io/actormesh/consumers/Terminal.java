@@ -2,7 +2,8 @@ package io.actormesh.consumers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.File;
+import io.actormesh.test.Program;
+import io.actormesh.test.RunningProgram;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -10,9 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -24,12 +23,11 @@ final class Terminal implements AutoCloseable {
   private static final Pattern EXCHANGE = Pattern.compile("(?m)^\\$ (.*)\\n((?:[^$].*\\n)*)");
   private static final Map<String, String> DEFAULT_PORTS =
       Map.of("MESH_PORT", "7355", "MESH_HTTP_PORT", "8080", "MESH_ADMIN_PORT", "7626");
-  private static final Pattern READY =
-      Pattern.compile("is ready: cluster \\S+:(\\d+), .*http (\\d+), admin (\\d+)");
-  private static final int TIMEOUT_SECONDS = 300;
+  private static final String READY = "is ready: cluster \\S+:(\\d+), .*http (\\d+), admin (\\d+)";
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   private final Map<String, String> ports = new HashMap<>();
-  private final List<Process> nodes = new ArrayList<>();
+  private final List<RunningProgram> nodes = new ArrayList<>();
   private Path folder;
 
   Terminal(Path folder) {
@@ -45,25 +43,15 @@ final class Terminal implements AutoCloseable {
    * subsequent commands.
    */
   String run(String commands) throws Exception {
-    return run(commands, Duration.ofSeconds(TIMEOUT_SECONDS));
+    return run(commands, TIMEOUT);
   }
 
   String run(String commands, Duration timeout) throws Exception {
-    Path out = Files.createTempFile("out", null);
     Path directoryFile = Files.createTempFile("end", null);
     String script = "set -e\n" + withRealPorts(commands) + "\npwd >" + directoryFile;
-    Process process = process(script, out.toFile()).start();
-    try {
-      assertThat(process.waitFor(timeout.toSeconds(), TimeUnit.SECONDS))
-          .as(() -> "commands complete in time: " + commands + "\n" + Page.read(out))
-          .isTrue();
-    } finally {
-      process.descendants().forEach(ProcessHandle::destroyForcibly);
-      process.destroyForcibly();
-    }
-    assertThat(process.exitValue()).as(commands + "\n" + Files.readString(out)).isZero();
+    String output = bash(script).timeout(timeout).run().assertSuccess();
     folder = Path.of(Files.readString(directoryFile).strip());
-    return Files.readString(out);
+    return output;
   }
 
   /**
@@ -77,37 +65,31 @@ final class Terminal implements AutoCloseable {
   }
 
   /** Starts a node and waits until it logs that it is ready. */
-  void start(String command) throws Exception {
+  void start(String command) {
     Map<String, String> documentedPorts = new HashMap<>(DEFAULT_PORTS);
     PORT.matcher(command)
         .results()
         .forEach(port -> documentedPorts.put(port.group(1), port.group(2)));
     String onFreePorts = withRealPorts(PORT.matcher(command).replaceAll("$1=0")).strip();
-    Path log = Files.createTempFile("node", ".log");
-    Process node = process("exec env " + onFreePorts, log.toFile()).start();
+    RunningProgram node = bash("exec env " + onFreePorts).timeout(TIMEOUT).start();
     nodes.add(node);
-    Matcher ready = READY.matcher("");
-    for (int i = 0; i < 10 * TIMEOUT_SECONDS && node.isAlive() && !ready.find(); i++) {
-      node.waitFor(100, TimeUnit.MILLISECONDS);
-      ready.reset(Files.readString(log));
-    }
-    assertThat(ready.reset(Files.readString(log)).find()).as(Files.readString(log)).isTrue();
+    MatchResult ready = node.awaitOutput(READY);
     ports.put(documentedPorts.get("MESH_PORT"), ready.group(1));
     ports.put(documentedPorts.get("MESH_HTTP_PORT"), ready.group(2));
     ports.put(documentedPorts.get("MESH_ADMIN_PORT"), ready.group(3));
   }
 
   /** Sends SIGTERM to the most recently started node, and returns its exit code. */
-  int stopLastNode() throws InterruptedException {
-    Process node = nodes.remove(nodes.size() - 1);
-    node.destroy();
-    assertThat(node.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
-    return node.exitValue();
+  int stopLastNode() {
+    try (RunningProgram node = nodes.remove(nodes.size() - 1)) {
+      node.signal("TERM");
+      return node.awaitExit().exitCode();
+    }
   }
 
   @Override
   public void close() {
-    nodes.forEach(Process::destroyForcibly);
+    nodes.forEach(RunningProgram::kill);
   }
 
   private String withRealPorts(String commands) {
@@ -118,19 +100,16 @@ final class Terminal implements AutoCloseable {
     return real;
   }
 
-  private ProcessBuilder process(String script, File out) {
-    ProcessBuilder process = new ProcessBuilder("bash", "-c", script);
-    process.directory(folder.toFile()).redirectErrorStream(true).redirectOutput(out);
-    Map<String, String> environment = process.environment();
-    environment.keySet().removeIf(variable -> variable.startsWith("MESH_"));
-    DEFAULT_PORTS.keySet().forEach(port -> environment.put(port, "0"));
-    environment.put("JAVA_HOME", System.getProperty("java.home"));
-    environment.put("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
-    environment.put("MAVEN_OPTS", "-Dmaven.repo.local=" + BuiltRepository.directory());
+  private Program bash(String script) {
+    Program bash =
+        Program.of("bash", "-c", script)
+            .in(folder)
+            .withoutEnv("MESH_")
+            .env("JAVA_HOME", System.getProperty("java.home"))
+            .env("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC")
+            .env("MAVEN_OPTS", "-Dmaven.repo.local=" + BuiltRepository.directory());
+    DEFAULT_PORTS.keySet().forEach(port -> bash.env(port, "0"));
     String maven = System.getProperty("maven.home");
-    if (maven != null) {
-      environment.merge("PATH", maven + "/bin", (path, bin) -> bin + File.pathSeparator + path);
-    }
-    return process;
+    return maven == null ? bash : bash.prependPath(Path.of(maven, "bin"));
   }
 }

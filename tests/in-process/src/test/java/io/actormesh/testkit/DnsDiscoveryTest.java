@@ -7,6 +7,8 @@ import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.test.InstalledServers;
 import io.actormesh.test.Prerequisites;
+import io.actormesh.test.Program;
+import io.actormesh.test.RunningProgram;
 import io.actormesh.test.UnusedPorts;
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -15,7 +17,6 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.net.http.HttpRequest;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +40,7 @@ class DnsDiscoveryTest {
   private static final String RECORD = "--host-record=billing.shop.test,127.0.0.1";
   private static final String AUTHORITATIVE = "--local=/test/";
 
-  private final Map<Integer, Process> servers = new HashMap<>();
+  private final Map<Integer, RunningProgram> servers = new HashMap<>();
   private final int first = UnusedPorts.next();
   private final int second = UnusedPorts.next();
   private ProxiedServer backend;
@@ -51,7 +52,7 @@ class DnsDiscoveryTest {
 
   @AfterEach
   void stop() {
-    servers.values().forEach(Process::destroyForcibly);
+    servers.values().forEach(RunningProgram::kill);
     backend.close();
   }
 
@@ -59,28 +60,18 @@ class DnsDiscoveryTest {
    * Starts or replaces a dnsmasq without upstream servers, which refuses every name that its
    * options do not cover.
    */
-  private void serve(int port, String... options) throws IOException {
+  private void serve(int port, String... options) {
     Optional<Path> program = InstalledServers.findExecutable("dnsmasq", "dnsmasq/usr/sbin");
     Prerequisites.require(program.isPresent(), "dnsmasq");
     if (servers.containsKey(port)) {
-      servers.get(port).destroyForcibly().onExit().orTimeout(10, TimeUnit.SECONDS).join();
+      servers.get(port).kill();
     }
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                program.orElseThrow().toString(),
-                "--no-daemon",
-                "--conf-file=/dev/null",
-                "--no-resolv",
-                "--no-hosts",
-                "--bind-interfaces",
-                "--listen-address=127.0.0.1",
-                "--port=" + port));
-    command.addAll(List.of(options));
-    ProcessBuilder builder =
-        new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD);
-    InstalledServers.addLibraries(builder, program.orElseThrow());
-    servers.put(port, builder.start());
+    Program dnsmasq =
+        InstalledServers.withLibraries(program.orElseThrow())
+            .arguments("--no-daemon", "--conf-file=/dev/null", "--no-resolv", "--no-hosts")
+            .arguments("--bind-interfaces", "--listen-address=127.0.0.1", "--port=" + port)
+            .arguments(options);
+    servers.put(port, dnsmasq.start());
     await()
         .ignoreExceptions()
         .untilAsserted(() -> new Socket(InetAddress.getLoopbackAddress(), port).close());

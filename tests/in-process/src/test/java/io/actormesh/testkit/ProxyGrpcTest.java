@@ -19,12 +19,12 @@ import io.actormesh.runtime.link.LinkLoops;
 import io.actormesh.test.GrpcInterop;
 import io.actormesh.test.ModuleFiles;
 import io.actormesh.test.Prerequisites;
+import io.actormesh.test.RunningProgram;
 import io.actormesh.test.TcpRelay;
 import io.actormesh.test.UnusedPorts;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http2.Http2Headers;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -265,12 +265,10 @@ class ProxyGrpcTest {
         ]
         """;
     Path serverLog = ModuleFiles.path("target", "interop-server.log");
-    Process interop = GrpcInterop.startServer(port, serverLog);
+    RunningProgram interop = GrpcInterop.startServer(port, serverLog);
     try (MeshCluster proxy =
         MeshCluster.builder().nodes(1).config(config.formatted(port)).start()) {
-      await()
-          .atMost(Duration.ofMinutes(1))
-          .until(() -> Files.readString(serverLog).contains("Server started"));
+      interop.awaitOutput("Server started");
       Map<String, String> results =
           GrpcInterop.runClient(
               proxy.node(0).httpPort().orElseThrow(),
@@ -279,7 +277,7 @@ class ProxyGrpcTest {
       assertThat(results)
           .allSatisfy((name, result) -> assertThat(result).as(name).isEqualTo(GrpcInterop.PASSED));
     } finally {
-      interop.destroyForcibly();
+      interop.kill();
     }
   }
 

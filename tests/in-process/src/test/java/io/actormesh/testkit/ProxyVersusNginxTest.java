@@ -9,6 +9,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.actormesh.test.InstalledServers;
 import io.actormesh.test.Prerequisites;
+import io.actormesh.test.Program;
+import io.actormesh.test.RunningProgram;
 import io.actormesh.test.UnusedPorts;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,7 +24,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -69,7 +70,7 @@ class ProxyVersusNginxTest {
   @TempDir static Path folder;
   private static WebApplication application;
   private static MeshCluster mesh;
-  private static Process nginx;
+  private static RunningProgram nginx;
   private static int meshPort;
   private static int nginxPort;
 
@@ -91,14 +92,8 @@ class ProxyVersusNginxTest {
         Files.writeString(
             folder.resolve("nginx.conf"), NGINX.formatted(nginxPort, application.port()));
     nginx =
-        new ProcessBuilder(
-                program.orElseThrow().toString(),
-                "-e",
-                "nginx.log",
-                "-p",
-                folder.toString(),
-                "-c",
-                config.toString())
+        Program.of(program.orElseThrow(), "-e", "nginx.log")
+            .arguments("-p", folder.toString(), "-c", config.toString())
             .start();
     await()
         .ignoreExceptions()
@@ -108,7 +103,7 @@ class ProxyVersusNginxTest {
   @AfterAll
   static void stop() throws IOException {
     if (nginx != null) {
-      nginx.destroyForcibly().onExit().orTimeout(10, TimeUnit.SECONDS).join();
+      nginx.kill();
       mesh.close();
       application.close();
     }

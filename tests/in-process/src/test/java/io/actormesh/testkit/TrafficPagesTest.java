@@ -7,8 +7,8 @@ import static org.awaitility.Awaitility.await;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.Placement;
+import io.actormesh.test.Program;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -135,15 +135,12 @@ class TrafficPagesTest {
     return out;
   }
 
-  private static String shell(MeshCluster mesh, String commands) throws Exception {
+  private static String shell(MeshCluster mesh, String commands) {
     String script =
         commands
             .replace("localhost:7626", "127.0.0.1:" + mesh.node(0).adminPort())
             .replace("localhost:8080", "127.0.0.1:" + mesh.node(0).httpPort().orElseThrow())
             .replace("\"version:", "\"" + VERSION + ":");
-    Process bash = new ProcessBuilder("bash", "-c", script).redirectErrorStream(true).start();
-    String out = new String(bash.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(bash.waitFor(20, SECONDS)).isTrue();
-    return out.strip();
+    return Program.of("bash", "-c", script).run().output().strip();
   }
 }

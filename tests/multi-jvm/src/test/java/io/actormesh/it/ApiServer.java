@@ -1,18 +1,18 @@
 package io.actormesh.it;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.actormesh.test.InstalledServers;
 import io.actormesh.test.Prerequisites;
+import io.actormesh.test.Program;
+import io.actormesh.test.RunningProgram;
 import io.actormesh.test.UnusedPorts;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.io.IOException;
-import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -36,7 +36,7 @@ final class ApiServer implements AutoCloseable {
 
   private final Path folder;
   private final int port = UnusedPorts.next();
-  private final List<Process> processes = new ArrayList<>();
+  private final List<RunningProgram> processes = new ArrayList<>();
 
   private ApiServer(Path folder) throws IOException, GeneralSecurityException {
     this.folder = folder;
@@ -102,69 +102,49 @@ final class ApiServer implements AutoCloseable {
         .or(() -> InstalledServers.findExecutable(name, "kubernetes/bin"));
   }
 
-  private void launch(String name, String... options) throws IOException {
-    processes.add(process(name, List.of(options), folder.resolve("log")).start());
+  private void launch(String name, String... options) {
+    processes.add(program(name).arguments(options).appendLog(folder.resolve("log")).start());
   }
 
-  private ProcessBuilder process(String name, List<String> args, Path output) {
-    List<String> command = new ArrayList<>(List.of(findProgram(name).orElseThrow().toString()));
-    command.addAll(args);
-    return new ProcessBuilder(command)
-        .directory(folder.toFile())
-        .redirectErrorStream(true)
-        .redirectOutput(Redirect.appendTo(output.toFile()));
+  private Program program(String name) {
+    return Program.of(findProgram(name).orElseThrow()).in(folder);
   }
 
   private boolean isReady() throws IOException {
-    assertThat(processes).as(Files.readString(folder.resolve("log"))).allMatch(Process::isAlive);
-    return Files.exists(caCertificate()) && run("get", "--raw", "/readyz").status() == 0;
+    assertThat(processes)
+        .as(Files.readString(folder.resolve("log")))
+        .allMatch(RunningProgram::isAlive);
+    return Files.exists(caCertificate()) && run("get", "--raw", "/readyz").exitCode() == 0;
   }
 
   /** Runs Helm as the administrator. Skips the test if Helm is not installed. */
-  void helm(String... args) throws IOException {
+  void helm(String... args) {
     Prerequisites.require(findProgram("helm").isPresent(), "Helm");
-    Path output = Files.createTempFile(folder, "helm", "");
-    List<String> command = new ArrayList<>(List.of(args));
-    command.add("--kube-apiserver=https://127.0.0.1:" + port);
-    command.add("--kube-ca-file=" + caCertificate());
-    command.add("--kube-token=" + ADMIN_TOKEN);
-    ProcessBuilder builder = process("helm", command, output);
-    builder.environment().put("HOME", folder.toString());
-    builder.environment().remove("KUBECONFIG");
-    int status = builder.start().onExit().orTimeout(60, SECONDS).join().exitValue();
-    assertThat(status).as(Files.readString(output)).isZero();
+    program("helm")
+        .arguments(args)
+        .arguments("--kube-apiserver=https://127.0.0.1:" + port)
+        .arguments("--kube-ca-file=" + caCertificate(), "--kube-token=" + ADMIN_TOKEN)
+        .env("HOME", folder.toString())
+        .withoutEnv("KUBECONFIG")
+        .run()
+        .assertSuccess();
   }
 
-  private record Output(int status, String text) {}
-
-  private Output run(String... args) throws IOException {
-    Path output = Files.createTempFile(folder, "kubectl", "");
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                "--server=https://127.0.0.1:" + port,
-                "--certificate-authority=" + caCertificate(),
-                "--token=" + ADMIN_TOKEN,
-                "--cache-dir=" + folder.resolve("discovered")));
-    command.addAll(List.of(args));
-    int status =
-        process("kubectl", command, output)
-            .start()
-            .onExit()
-            .orTimeout(60, SECONDS)
-            .join()
-            .exitValue();
-    return new Output(status, Files.readString(output));
+  private Program.Result run(String... args) {
+    return program("kubectl")
+        .arguments(
+            "--server=https://127.0.0.1:" + port, "--certificate-authority=" + caCertificate())
+        .arguments("--token=" + ADMIN_TOKEN, "--cache-dir=" + folder.resolve("discovered"))
+        .arguments(args)
+        .run();
   }
 
   /**
    * Runs {@code kubectl} as the administrator, asserts that it succeeds, and returns its output,
    * including warnings.
    */
-  String kubectl(String... args) throws IOException {
-    Output output = run(args);
-    assertThat(output.status()).as(output.text()).isZero();
-    return output.text();
+  String kubectl(String... args) {
+    return run(args).assertSuccess();
   }
 
   /** Creates a client with administrator rights. The caller must close it. */
@@ -191,26 +171,21 @@ final class ApiServer implements AutoCloseable {
    * Suspends the API server process. Its connections stay open, but it does not respond until
    * {@link #resume} is called.
    */
-  void pause() throws IOException {
+  void pause() {
     signal("STOP");
   }
 
-  void resume() throws IOException {
+  void resume() {
     signal("CONT");
   }
 
-  private void signal(String signal) throws IOException {
-    long pid = processes.get(processes.size() - 1).pid();
-    new ProcessBuilder("kill", "-" + signal, Long.toString(pid))
-        .start()
-        .onExit()
-        .orTimeout(10, SECONDS)
-        .join();
+  private void signal(String signal) {
+    processes.get(processes.size() - 1).signal(signal);
   }
 
   @Override
   public void close() {
-    processes.forEach(process -> process.destroyForcibly().onExit().orTimeout(10, SECONDS).join());
+    processes.forEach(RunningProgram::kill);
   }
 
   /** Generates the PEM-encoded private key that signs service account tokens. */

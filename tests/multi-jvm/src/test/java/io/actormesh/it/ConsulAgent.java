@@ -1,6 +1,5 @@
 package io.actormesh.it;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,9 +8,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.actormesh.test.InstalledServers;
 import io.actormesh.test.Prerequisites;
+import io.actormesh.test.Program;
+import io.actormesh.test.RunningProgram;
 import io.actormesh.test.UnusedPorts;
 import java.io.IOException;
-import java.lang.ProcessBuilder.Redirect;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -43,7 +43,7 @@ final class ConsulAgent implements AutoCloseable {
   private final int dns = UnusedPorts.next();
   private final int serf = UnusedPorts.next();
   private final int server = UnusedPorts.next();
-  private @Nullable Process process;
+  private @Nullable RunningProgram process;
 
   private ConsulAgent(Path parent, String... mode) throws IOException {
     Prerequisites.require(binary().isPresent(), "Consul");
@@ -142,17 +142,13 @@ final class ConsulAgent implements AutoCloseable {
    * Starts the agent, or restarts it on the same ports. In development mode, a restart loses all
    * state.
    */
-  void start() throws IOException {
+  void start() {
     launch();
     awaitLeader();
   }
 
-  private void launch() throws IOException {
-    List<String> command = new ArrayList<>();
-    command.add(binary().orElseThrow().toString());
-    command.addAll(List.of("agent", "-config-file=ports.hcl"));
-    command.addAll(mode);
-    process = process(command).start();
+  private void launch() {
+    process = consul("agent", "-config-file=ports.hcl").arguments(mode).start();
   }
 
   private void awaitLeader() {
@@ -175,25 +171,18 @@ final class ConsulAgent implements AutoCloseable {
     return leader().equals("127.0.0.1:" + server);
   }
 
-  private void run(String... args) throws IOException {
-    List<String> command = new ArrayList<>();
-    command.add(binary().orElseThrow().toString());
-    command.addAll(List.of(args));
-    int status = process(command).start().onExit().orTimeout(30, SECONDS).join().exitValue();
-    assertThat(status).as(Files.readString(folder.resolve("log"))).isZero();
+  private void run(String... args) {
+    consul(args).run().assertSuccess();
   }
 
-  private ProcessBuilder process(List<String> command) {
-    return new ProcessBuilder(command)
-        .directory(folder.toFile())
-        .redirectErrorStream(true)
-        .redirectOutput(Redirect.appendTo(folder.resolve("log").toFile()));
+  private Program consul(String... args) {
+    return Program.of(binary().orElseThrow(), args).in(folder).appendLog(folder.resolve("log"));
   }
 
   /** Kills the agent without a graceful leave. */
   void kill() {
     if (process != null) {
-      process.destroyForcibly().onExit().orTimeout(10, SECONDS).join();
+      process.kill();
     }
   }
 

@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.test.Prerequisites;
+import io.actormesh.test.Program;
 import java.io.File;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -184,19 +185,7 @@ class GeneratedClientsTest {
   /**
    * Runs a command and returns its output. Fails the test, with that output, if the command fails.
    */
-  private static String run(Path directory, String... command) throws Exception {
-    Path output = Files.createTempFile(folder, "output", ".txt");
-    Process process =
-        new ProcessBuilder(command)
-            .directory(directory.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(output.toFile())
-            .start();
-    boolean exited = process.waitFor(300, SECONDS);
-    process.destroyForcibly();
-    assertThat(exited && process.exitValue() == 0)
-        .as(String.join(" ", command) + "\n" + Files.readString(output))
-        .isTrue();
-    return Files.readString(output);
+  private static String run(Path directory, String... command) {
+    return Program.of(command).in(directory).timeout(Duration.ofMinutes(5)).run().assertSuccess();
   }
 }

@@ -6,6 +6,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.test.InstalledServers;
 import io.actormesh.test.Prerequisites;
+import io.actormesh.test.Program;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -20,7 +21,6 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -282,15 +282,9 @@ class HelmChartTest {
         Files.writeString(folder.resolve("custom.yaml"), values).toString());
   }
 
-  private static String helmTemplate(List<String> arguments, int exitCode)
-      throws IOException, InterruptedException {
+  private static String helmTemplate(List<String> arguments, int exitCode) {
     Optional<Path> helm = InstalledServers.findExecutable("helm", "kubernetes/bin");
     Prerequisites.require(helm.isPresent(), "Helm");
-    List<String> command = new ArrayList<>(List.of(helm.get().toString(), "template"));
-    command.addAll(arguments);
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(process.waitFor()).as(output).isEqualTo(exitCode);
-    return output;
+    return Program.of(helm.get(), "template").arguments(arguments).run().assertExitCode(exitCode);
   }
 }

@@ -3,6 +3,7 @@ package io.actormesh.it;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import io.actormesh.test.Program;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.server.mock.KubernetesCrudDispatcher;
@@ -23,7 +24,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -167,20 +167,14 @@ final class KubernetesApi implements AutoCloseable {
     return context;
   }
 
-  private static void keytool(Path store) throws IOException, InterruptedException {
+  private static void keytool(Path store) {
     String command =
         "-genkeypair -alias api -keyalg EC -dname CN=localhost -ext san=dns:localhost -ext bc:c"
             + " -validity 2 -storetype PKCS12 -storepass "
             + KEY_STORE_PASSWORD
             + " -keystore "
             + store;
-    List<String> args = new ArrayList<>();
-    args.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
-    args.addAll(List.of(command.split(" ", -1)));
-    Process process = new ProcessBuilder(args).redirectErrorStream(true).start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    if (process.waitFor() != 0) {
-      throw new IOException(output);
-    }
+    Path keytool = Path.of(System.getProperty("java.home"), "bin", "keytool");
+    Program.of(keytool, command.split(" ", -1)).run().assertSuccess();
   }
 }

@@ -1,5 +1,6 @@
 package io.actormesh.it;
 
+import io.actormesh.test.Program;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodSpec;
@@ -42,14 +43,8 @@ record Manifests(List<HasMetadata> objects) {
   }
 
   /** Runs the {@code make-secrets} script, which generates the secrets for the admin port. */
-  static void generateSecrets(Path folder) throws IOException, InterruptedException {
-    Process script =
-        new ProcessBuilder(FOLDER.resolve("make-secrets").toString(), folder.toString())
-            .inheritIO()
-            .start();
-    if (script.waitFor() != 0) {
-      throw new AssertionError("make-secrets exited with code " + script.exitValue());
-    }
+  static void generateSecrets(Path folder) {
+    Program.of(FOLDER.resolve("make-secrets"), folder.toString()).run().assertSuccess();
   }
 
   /**

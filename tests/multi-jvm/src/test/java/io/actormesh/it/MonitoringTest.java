@@ -1,6 +1,5 @@
 package io.actormesh.it;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.test.Program;
 import io.actormesh.testkit.MeshCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -67,14 +67,10 @@ class MonitoringTest {
             folder.resolve("test.yaml"));
     Files.copy(RULES, folder.resolve("alerts.yaml"));
 
-    Process promtool =
-        new ProcessBuilder(
-                PrometheusServer.executable("promtool"), "test", "rules", tests.toString())
-            .redirectErrorStream(true)
-            .start();
+    Program promtool =
+        Program.of(PrometheusServer.executable("promtool"), "test", "rules", tests.toString());
 
-    assertThat(new String(promtool.getInputStream().readAllBytes(), UTF_8)).contains("SUCCESS");
-    assertThat(promtool.waitFor()).isZero();
+    assertThat(promtool.timeout(Duration.ofMinutes(5)).run().assertSuccess()).contains("SUCCESS");
     assertThat(matches("alertname=\"(\\w+)\", namespace=", tests))
         .containsExactlyInAnyOrderElementsOf(matches("alert: (\\w+)", RULES));
   }

@@ -1,10 +1,11 @@
 package io.actormesh.it;
 
 import io.actormesh.test.NodeNetwork;
+import io.actormesh.test.Program;
+import io.actormesh.test.RunningProgram;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.ProcessBuilder.Redirect;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +14,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.stream.Collectors;
@@ -39,7 +39,7 @@ final class NamespacedMesh implements FaultyMesh {
 
   private final NodeNetwork network;
   private final Path folder;
-  private final AtomicReferenceArray<Process> processes;
+  private final AtomicReferenceArray<RunningProgram> processes;
 
   /**
    * Creates the network and starts the nodes.
@@ -78,55 +78,36 @@ final class NamespacedMesh implements FaultyMesh {
   @Override
   public void supervise() {
     for (int node = 0; node < size(); node++) {
-      Process process = processes.get(node);
+      RunningProgram process = processes.get(node);
       if (process == null || !process.isAlive()) {
         processes.set(node, start(node));
       }
     }
   }
 
-  private Process start(int node) {
-    List<String> command = new ArrayList<>(NodeNetwork.inNamespace(node));
-    command.addAll(javaCommand());
-    command.add(LedgerNode.class.getName());
-    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-    builder.redirectOutput(Redirect.appendTo(log(node).toFile()));
-    builder.environment().keySet().removeIf(variable -> variable.startsWith("MESH_"));
-    builder
-        .environment()
-        .putAll(
-            Map.of(
-                "MESH_NODE", "node-" + node,
-                "MESH_PROFILE", "prod",
-                "MESH_VERSION", "1.0.0",
-                "MESH_HOST", NodeNetwork.address(node),
-                "MESH_PORT", Integer.toString(CLUSTER_PORT),
-                "MESH_HTTP_PORT", Integer.toString(HTTP_PORT),
-                "MESH_ADMIN_PORT", Integer.toString(ADMIN_PORT),
-                "MESH_POLICIES_DIR", folder.resolve("policies-" + node).toString(),
-                "MESH_SEEDS",
-                    IntStream.range(0, size())
-                        .mapToObj(seed -> NodeNetwork.address(seed) + ":" + CLUSTER_PORT)
-                        .collect(Collectors.joining(","))));
-    try {
-      return builder.start();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  private static List<String> javaCommand() {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
-    command.addAll(
-        List.of(
-            "-D" + PROFILE + "=" + System.getProperty(PROFILE),
-            "-Dactormesh.warm-up=0s",
-            "-Dactormesh.admin.tls=off",
-            "-Dactormesh.admin.read=open"));
-    command.addAll(classPathOptions());
-    return command;
+  private RunningProgram start(int node) {
+    String seeds =
+        IntStream.range(0, size())
+            .mapToObj(seed -> NodeNetwork.address(seed) + ":" + CLUSTER_PORT)
+            .collect(Collectors.joining(","));
+    return Program.java("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1")
+        .arguments("-D" + PROFILE + "=" + System.getProperty(PROFILE), "-Dactormesh.warm-up=0s")
+        .arguments("-Dactormesh.admin.tls=off", "-Dactormesh.admin.read=open")
+        .arguments(classPathOptions())
+        .arguments(LedgerNode.class.getName())
+        .prefix(NodeNetwork.inNamespace(node))
+        .appendLog(log(node))
+        .withoutEnv("MESH_")
+        .env("MESH_NODE", "node-" + node)
+        .env("MESH_PROFILE", "prod")
+        .env("MESH_VERSION", "1.0.0")
+        .env("MESH_HOST", NodeNetwork.address(node))
+        .env("MESH_PORT", Integer.toString(CLUSTER_PORT))
+        .env("MESH_HTTP_PORT", Integer.toString(HTTP_PORT))
+        .env("MESH_ADMIN_PORT", Integer.toString(ADMIN_PORT))
+        .env("MESH_POLICIES_DIR", folder.resolve("policies-" + node).toString())
+        .env("MESH_SEEDS", seeds)
+        .start();
   }
 
   /**
@@ -162,7 +143,7 @@ final class NamespacedMesh implements FaultyMesh {
       case PAIR_DISCONNECTED -> cut(Set.of(fault.node()), Set.of(fault.other()));
       case ONE_WAY -> network.cut(fault.node(), fault.other());
       case REJECTED -> network.reject(fault.node());
-      case KILLED -> processes.get(fault.node()).destroyForcibly();
+      case KILLED -> processes.get(fault.node()).kill();
       case CONNECTIONS_LOST, SLOW ->
           throw new IllegalArgumentException(fault + " is only supported by the testkit's network");
     }

@@ -1,11 +1,9 @@
 package io.actormesh.it;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.actormesh.membership.tls.CredentialFiles;
 import io.actormesh.membership.tls.Credentials;
+import io.actormesh.test.Program;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -123,13 +121,7 @@ record NodeCertificates(Path folder) {
     return socket;
   }
 
-  private void run(String script) throws IOException, InterruptedException {
-    Process process =
-        new ProcessBuilder("bash", "-ec", script)
-            .directory(folder.toFile())
-            .redirectErrorStream(true)
-            .start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(process.waitFor()).as(output).isZero();
+  private void run(String script) {
+    Program.of("bash", "-ec", script).in(folder).run().assertSuccess();
   }
 }

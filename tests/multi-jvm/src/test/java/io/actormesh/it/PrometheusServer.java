@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.actormesh.test.InstalledServers;
 import io.actormesh.test.Prerequisites;
+import io.actormesh.test.Program;
+import io.actormesh.test.RunningProgram;
 import io.actormesh.test.UnusedPorts;
 import java.io.IOException;
 import java.net.URI;
@@ -22,7 +24,7 @@ final class PrometheusServer implements AutoCloseable {
 
   private final int port = UnusedPorts.next();
   private final Path folder;
-  private final Process process;
+  private final RunningProgram process;
 
   PrometheusServer(Path folder, Path rules) throws IOException {
     this.folder = folder;
@@ -39,13 +41,10 @@ final class PrometheusServer implements AutoCloseable {
         """
                 .formatted(rules.toAbsolutePath().normalize()));
     process =
-        new ProcessBuilder(
-                executable("prometheus"),
-                "--config.file=" + config,
-                "--storage.tsdb.path=" + folder.resolve("data"),
-                "--web.listen-address=127.0.0.1:" + port)
-            .redirectErrorStream(true)
-            .redirectOutput(folder.resolve("prometheus.log").toFile())
+        Program.of(executable("prometheus"), "--config.file=" + config)
+            .arguments("--storage.tsdb.path=" + folder.resolve("data"))
+            .arguments("--web.listen-address=127.0.0.1:" + port)
+            .log(folder.resolve("prometheus.log"))
             .start();
   }
 
@@ -81,6 +80,6 @@ final class PrometheusServer implements AutoCloseable {
 
   @Override
   public void close() {
-    process.destroyForcibly().onExit().join();
+    process.kill();
   }
 }

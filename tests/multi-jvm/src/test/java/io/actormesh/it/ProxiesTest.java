@@ -10,11 +10,11 @@ import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.test.InstalledServers;
 import io.actormesh.test.Prerequisites;
+import io.actormesh.test.RunningProgram;
 import io.actormesh.test.UnusedPorts;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.lang.ProcessBuilder.Redirect;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
@@ -54,7 +54,7 @@ class ProxiesTest {
   @TempDir Path folder;
   private final List<MeshNode> nodes = new ArrayList<>();
   private int port;
-  private @Nullable Process proxy;
+  private @Nullable RunningProgram proxy;
 
   @BeforeEach
   void start() throws IOException {
@@ -66,8 +66,7 @@ class ProxiesTest {
   @AfterEach
   void stop() {
     if (proxy != null) {
-      proxy.destroy();
-      proxy.onExit().orTimeout(10, SECONDS).join();
+      proxy.close();
     }
     nodes.forEach(node -> node.kill().toCompletableFuture().orTimeout(30, SECONDS).join());
   }
@@ -216,19 +215,16 @@ class ProxiesTest {
     return text;
   }
 
-  private void run(String name, String... arguments) throws IOException {
+  private void run(String name, String... arguments) {
     Path program =
         InstalledServers.findExecutable(name, "proxies/usr/sbin").orElse(Path.of("missing"));
     Prerequisites.require(Files.isExecutable(program), name);
-    List<String> command = new ArrayList<>(List.of(program.toString()));
-    command.addAll(List.of(arguments));
-    ProcessBuilder builder =
-        new ProcessBuilder(command)
-            .directory(folder.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(Redirect.to(folder.resolve("out").toFile()));
-    InstalledServers.addLibraries(builder, program);
-    proxy = builder.start();
+    proxy =
+        InstalledServers.withLibraries(program)
+            .arguments(arguments)
+            .in(folder)
+            .log(folder.resolve("out"))
+            .start();
     await()
         .atMost(TIMEOUT)
         .ignoreExceptions()

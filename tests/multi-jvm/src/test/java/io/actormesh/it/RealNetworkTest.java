@@ -6,14 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.actormesh.it.Fault.Kind;
 import io.actormesh.test.NodeNetwork;
 import io.actormesh.test.Prerequisites;
+import io.actormesh.test.Program;
 import io.actormesh.test.StartsJvms;
 import java.io.IOException;
-import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -94,26 +93,20 @@ class RealNetworkTest {
     Prerequisites.require(
         NodeNetwork.succeeds("ip", "link", "add", "mesh", "type", "bridge"),
         "network namespaces (Linux, root, ip and unshare)");
-    List<String> command = new ArrayList<>(NodeNetwork.isolated());
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.add("-D" + ARCHIVES + "=" + System.getProperty(ARCHIVES, ""));
-    command.add("-D" + NamespacedMesh.PROFILE + "=" + profile);
-    command.addAll(List.of("-cp", System.getProperty("java.class.path")));
-    command.add(NamespacedMesh.class.getName());
-    command.addAll(List.of(Integer.toString(nodes), folder.toString()));
-    faults.forEach(fault -> command.add(fault.toString()));
-    Path output = folder.resolve("run.log");
-    Process run =
-        new ProcessBuilder(command)
-            .redirectErrorStream(true)
-            .redirectOutput(Redirect.to(output.toFile()))
-            .start();
+    Program mesh =
+        Program.java("-D" + ARCHIVES + "=" + System.getProperty(ARCHIVES, ""))
+            .arguments("-D" + NamespacedMesh.PROFILE + "=" + profile)
+            .arguments("-cp", System.getProperty("java.class.path"), NamespacedMesh.class.getName())
+            .arguments(Integer.toString(nodes), folder.toString())
+            .arguments(faults.stream().map(Fault::toString).toList())
+            .prefix(NodeNetwork.isolated())
+            .log(folder.resolve("run.log"))
+            .timeout(Duration.ofMinutes(40));
     try {
-      int exitCode = run.waitFor();
-      printNodeLogs();
-      assertThat(exitCode).as("seed %s %s\n%s", SEED, faults, Files.readString(output)).isZero();
+      Program.Result run = mesh.run();
+      assertThat(run.exitCode()).as("seed %s %s\n%s", SEED, faults, run.output()).isZero();
     } finally {
-      run.destroyForcibly();
+      printNodeLogs();
     }
   }
 

@@ -7,11 +7,10 @@ import java.lang.reflect.Method;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Runs gRPC's official interop client and server in separate JVMs, from the jars that {@code ./test
@@ -62,18 +61,17 @@ public final class GrpcInterop {
    * @return {@link #PASSED} or the error for each case, in the given order
    */
   public static Map<String, String> runClient(int port, List<String> cases, Path log)
-      throws IOException, InterruptedException {
-    List<String> arguments = new ArrayList<>(List.of(Integer.toString(port)));
-    arguments.addAll(cases);
-    Process client = start(GrpcInterop.class.getName(), arguments, log);
-    try {
-      client.waitFor(3, TimeUnit.MINUTES);
-    } finally {
-      client.destroyForcibly();
-    }
+      throws IOException {
+    String output =
+        java(GrpcInterop.class.getName(), log)
+            .arguments(Integer.toString(port))
+            .arguments(cases)
+            .timeout(Duration.ofMinutes(3))
+            .run()
+            .output();
     Map<String, String> results = new LinkedHashMap<>();
     cases.forEach(name -> results.put(name, "did not complete; see " + log));
-    for (String line : Files.readAllLines(log)) {
+    for (String line : output.lines().toList()) {
       if (line.startsWith(RESULT_PREFIX)) {
         String[] words = line.split(" ", 3);
         results.put(words[1], words[2]);
@@ -82,23 +80,18 @@ public final class GrpcInterop {
     return results;
   }
 
-  /** Starts the cleartext server. The caller must wait for the port, and destroy the process. */
-  public static Process startServer(int port, Path log) throws IOException {
-    return start(PACKAGE + "TestServiceServer", List.of("--port=" + port, "--use_tls=false"), log);
+  /** Starts the cleartext server. The caller must wait until it has started, and close it. */
+  public static RunningProgram startServer(int port, Path log) throws IOException {
+    return java(PACKAGE + "TestServiceServer", log)
+        .arguments("--port=" + port, "--use_tls=false")
+        .start();
   }
 
-  private static Process start(String mainClass, List<String> arguments, Path log)
-      throws IOException {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-Xmx512m", "-XX:TieredStopAtLevel=1", "-Dfile.encoding=UTF-8", "-cp"));
-    command.add(JARS + File.separator + "*" + File.pathSeparator + ownLocation());
-    command.add(mainClass);
-    command.addAll(arguments);
-    return new ProcessBuilder(command)
-        .redirectErrorStream(true)
-        .redirectOutput(log.toFile())
-        .start();
+  private static Program java(String mainClass, Path log) throws IOException {
+    return Program.java("-Xmx512m", "-XX:TieredStopAtLevel=1", "-Dfile.encoding=UTF-8")
+        .arguments(
+            "-cp", JARS + File.separator + "*" + File.pathSeparator + ownLocation(), mainClass)
+        .log(log);
   }
 
   private static Path ownLocation() throws IOException {

@@ -34,12 +34,12 @@ public final class InstalledServers {
   }
 
   /**
-   * Sets {@code LD_LIBRARY_PATH} so that an executable that was extracted from a package finds the
-   * shared libraries that were extracted with it.
+   * Returns the program of an executable that was extracted from a package. Its {@code
+   * LD_LIBRARY_PATH} has the shared libraries that were extracted with it.
    */
-  public static void addLibraries(ProcessBuilder builder, Path program) {
+  public static Program withLibraries(Path executable) {
     String architecture = System.getProperty("os.arch").replace("amd64", "x86_64");
-    Path libraries = program.resolveSibling("../lib/" + architecture + "-linux-gnu");
-    builder.environment().put("LD_LIBRARY_PATH", libraries.toString());
+    Path libraries = executable.resolveSibling("../lib/" + architecture + "-linux-gnu");
+    return Program.of(executable).env("LD_LIBRARY_PATH", libraries.toString());
   }
 }

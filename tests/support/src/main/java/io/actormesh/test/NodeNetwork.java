@@ -1,9 +1,5 @@
 package io.actormesh.test;
 
-import java.io.IOException;
-import java.io.OutputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -42,7 +38,7 @@ public final class NodeNetwork {
   }
 
   private void connect(int node) {
-    run(List.of("ip", "netns", "add", namespace(node)), "");
+    Program.of("ip", "netns", "add", namespace(node)).run().assertSuccess();
     ip(
         List.of(),
         "link add v" + node + " type veth peer name eth0 netns " + namespace(node),
@@ -100,9 +96,7 @@ public final class NodeNetwork {
   }
 
   private static void nft(int node, String rules) {
-    List<String> command = new ArrayList<>(inNamespace(node));
-    command.addAll(List.of("nft", "-f", "-"));
-    run(command, rules);
+    Program.of("nft", "-f", "-").prefix(inNamespace(node)).input(rules).run().assertSuccess();
   }
 
   public void heal() {
@@ -138,29 +132,8 @@ public final class NodeNetwork {
   }
 
   private static void ip(List<String> options, String... lines) {
-    List<String> command = new ArrayList<>(List.of("ip"));
-    command.addAll(options);
-    command.addAll(List.of("-batch", "-"));
-    run(command, String.join("\n", lines) + "\n");
-  }
-
-  private static void run(List<String> command, String input) {
-    try {
-      Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-      try (OutputStream in = process.getOutputStream()) {
-        in.write(input.getBytes(StandardCharsets.UTF_8));
-      }
-      String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      if (process.waitFor() != 0) {
-        throw new IllegalStateException(
-            String.join(" ", command) + " failed: " + output + "\n" + input);
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("Interrupted while running " + command, e);
-    }
+    String batch = String.join("\n", lines) + "\n";
+    Program.of("ip").arguments(options).arguments("-batch", "-").input(batch).run().assertSuccess();
   }
 
   /**
@@ -184,13 +157,7 @@ public final class NodeNetwork {
   }
 
   /** Returns whether a command succeeds in a new network namespace. */
-  public static boolean succeeds(String... arguments) throws InterruptedException {
-    List<String> command = new ArrayList<>(isolated());
-    command.addAll(List.of(arguments));
-    try {
-      return new ProcessBuilder(command).redirectErrorStream(true).start().waitFor() == 0;
-    } catch (IOException e) {
-      return false;
-    }
+  public static boolean succeeds(String... command) {
+    return Program.of(command).prefix(isolated()).succeeds();
   }
 }

@@ -1,10 +1,8 @@
 package io.actormesh.test;
 
-import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -176,13 +174,7 @@ public record OpenSsl(Path folder) {
     return context;
   }
 
-  public void run(String script) throws IOException, InterruptedException {
-    Process process =
-        new ProcessBuilder("bash", "-ec", script)
-            .directory(folder.toFile())
-            .redirectErrorStream(true)
-            .start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(process.waitFor()).as(output).isZero();
+  public void run(String script) {
+    Program.of("bash", "-ec", script).in(folder).run().assertSuccess();
   }
 }

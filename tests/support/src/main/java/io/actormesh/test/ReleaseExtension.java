@@ -2,14 +2,13 @@ package io.actormesh.test;
 
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
-import static java.util.concurrent.TimeUnit.MINUTES;
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
@@ -24,10 +23,10 @@ final class ReleaseExtension implements BeforeEachCallback, ParameterResolver {
   private static final int MISSING_COMMIT = 3;
 
   /** The timeout of a build, which includes the download of the release's dependencies. */
-  private static final int TIMEOUT_MINUTES = 20;
+  private static final Duration TIMEOUT = Duration.ofMinutes(20);
 
   @Override
-  public void beforeEach(ExtensionContext context) throws IOException, InterruptedException {
+  public void beforeEach(ExtensionContext context) throws IOException {
     EarlierRelease release = release(context);
     if (!release.isBuilt()) {
       buildUnderLock(release);
@@ -50,15 +49,14 @@ final class ReleaseExtension implements BeforeEachCallback, ParameterResolver {
   }
 
   /** The method is synchronized because a file lock excludes only other JVMs. */
-  private static synchronized void buildUnderLock(EarlierRelease release)
-      throws IOException, InterruptedException {
+  private static synchronized void buildUnderLock(EarlierRelease release) throws IOException {
     Path releases = Files.createDirectories(EarlierRelease.cache());
     // Closing the channel releases the lock.
     try (FileChannel lock =
         FileChannel.open(releases.resolve(release.commit() + ".lock"), CREATE, WRITE)) {
       await("another JVM's build of release " + release.commit())
           .pollInSameThread()
-          .atMost(TIMEOUT_MINUTES, MINUTES)
+          .atMost(TIMEOUT)
           .until(() -> lock.tryLock() != null);
       if (!release.isBuilt()) {
         build(release.commit(), releases.resolve(release.commit() + ".log"));
@@ -66,27 +64,11 @@ final class ReleaseExtension implements BeforeEachCallback, ParameterResolver {
     }
   }
 
-  private static void build(String commit, Path log) throws IOException, InterruptedException {
+  private static void build(String commit, Path log) {
     System.out.println("Building release " + commit + ". Log: " + log);
-    Process script =
-        new ProcessBuilder(SCRIPT, commit)
-            .redirectErrorStream(true)
-            .redirectOutput(log.toFile())
-            .start();
-    try {
-      assertThat(script.waitFor(TIMEOUT_MINUTES, MINUTES))
-          .as(
-              "The build of release %s ends within %d minutes. Log: %s",
-              commit, TIMEOUT_MINUTES, log)
-          .isTrue();
-    } finally {
-      script.descendants().forEach(ProcessHandle::destroy);
-      script.destroy();
-    }
+    Program.Result script = Program.of(SCRIPT, commit).log(log).timeout(TIMEOUT).run();
     Prerequisites.require(
-        script.exitValue() != MISSING_COMMIT, "the full Git history (git fetch --unshallow)");
-    assertThat(script.exitValue())
-        .as("Exit code of the build of release %s:%n%s", commit, Files.readString(log))
-        .isZero();
+        script.exitCode() != MISSING_COMMIT, "the full Git history (git fetch --unshallow)");
+    script.assertSuccess();
   }
 }

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.actormesh.test.Program;
 import io.actormesh.test.StartsJvms;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmNode;
@@ -107,8 +108,7 @@ class GatewayTest {
 
     Files.writeString(routes, route.formatted(205));
     await().until(() -> reloads(node) == 2);
-    assertThat(new ProcessBuilder("sh", "-c", "kill -HUP " + node.pid()).start().waitFor())
-        .isZero();
+    Program.of("sh", "-c", "kill -HUP " + node.pid()).run().assertSuccess();
     // A process that was started with nohup inherits that it ignores the signal.
     await().until(() -> reloads(node) == 3 || ignoresHangup(node));
     assertThat(status("GET", node.uri("/"), "")).isEqualTo(205);
@@ -176,26 +176,13 @@ class GatewayTest {
     // The invalid route shows that the file was read, and ends the process before it opens a port.
     Files.writeString(
         folder.resolve("routes.conf"), "actormesh.ingress.proxy = [{ prefix = /, service = a }]");
-    Path log = folder.resolve("log");
+    Program gateway =
+        Program.java("-cp", System.getProperty("java.class.path"))
+            .arguments(Gateway.class.getName(), "gateway.conf")
+            .in(folder)
+            .timeout(JvmMesh.START_LIMIT);
 
-    Process gateway =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-cp",
-                System.getProperty("java.class.path"),
-                Gateway.class.getName(),
-                "gateway.conf")
-            .directory(folder.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(log.toFile())
-            .start();
-    try {
-      assertThat(gateway.waitFor(JvmMesh.START_LIMIT.toSeconds(), SECONDS)).isTrue();
-    } finally {
-      gateway.destroyForcibly();
-    }
-
-    assertThat(Files.readString(log)).contains("is not declared");
+    assertThat(gateway.run().output()).contains("is not declared");
   }
 
   private static void echoPath(HttpExchange exchange) throws IOException {

@@ -6,13 +6,14 @@ import io.actormesh.grpc.schema.Protoc;
 import io.actormesh.test.InstalledServers;
 import io.actormesh.test.ModuleFiles;
 import io.actormesh.test.Prerequisites;
+import io.actormesh.test.Program;
+import io.actormesh.test.RunningProgram;
 import io.actormesh.test.StartsJvms;
 import io.actormesh.testkit.MeshCluster;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNode;
 import java.io.File;
-import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -100,23 +102,17 @@ class ExternalClientsTest {
 
   @Test
   void generatedJavaClientCallsEveryKindOfMethod() throws Exception {
-    try (ClientProcess client = java("check")) {
-      assertThat(client.finish()).endsWith(EXPECTED_RESULTS);
-    }
+    assertThat(java("check").run().output()).endsWith(EXPECTED_RESULTS);
   }
 
   @Test
   void nodeClientCallsEveryKindOfMethod() throws Exception {
-    try (ClientProcess client = node("check")) {
-      assertThat(client.finish()).endsWith(EXPECTED_RESULTS);
-    }
+    assertThat(node("check").run().output()).endsWith(EXPECTED_RESULTS);
   }
 
   @Test
   void pythonClientWithSeveralAddressesCallsEveryKindOfMethod() throws Exception {
-    try (ClientProcess client = python("check", addresses())) {
-      assertThat(client.finish()).endsWith(EXPECTED_RESULTS);
-    }
+    assertThat(python("check", addresses()).run().output()).endsWith(EXPECTED_RESULTS);
   }
 
   @Test
@@ -128,9 +124,9 @@ class ExternalClientsTest {
         """
             .formatted(port(NODES.get(0)));
     try (MeshCluster proxy = MeshCluster.builder().nodes(1).config(config).start();
-        ClientProcess direct = python("slow", addresses());
-        ClientProcess proxied = python("slow", proxy.uri("/").getAuthority())) {
-      assertThat(List.of(direct.finish(), proxied.finish()))
+        RunningProgram direct = python("slow", addresses()).start();
+        RunningProgram proxied = python("slow", proxy.uri("/").getAuthority()).start()) {
+      assertThat(List.of(finish(direct), finish(proxied)))
           .allSatisfy(output -> assertThat(output).endsWith("received: 3000\n"));
     }
   }
@@ -138,24 +134,24 @@ class ExternalClientsTest {
   /** The clients have no retry policy, and the operation is not idempotent. */
   @Test
   void rollingRestartLosesNoCall(JvmMesh mesh) throws Exception {
-    try (ClientProcess node = node("load");
-        ClientProcess java = java("load")) {
-      List<ClientProcess> clients = List.of(node, java);
+    try (RunningProgram node = node("load").start();
+        RunningProgram java = java("load").start()) {
+      List<RunningProgram> clients = List.of(node, java);
       NODES.forEach(each -> clients.forEach(client -> awaitConnected(client, each)));
       for (int i = 0; i < NODES.size(); i++) {
         JvmNode restarted = restart(mesh, i);
         clients.forEach(client -> awaitConnected(client, restarted));
       }
-      for (ClientProcess client : clients) {
-        String output = client.finish();
+      for (RunningProgram client : clients) {
+        String output = finish(client);
         System.out.println(output);
         assertThat(output).containsPattern("succeeded: [1-9][0-9]*, failed: 0\n");
       }
     }
   }
 
-  private static void awaitConnected(ClientProcess client, JvmNode node) {
-    client.awaitOutput("served by " + node.name() + "\n");
+  private static void awaitConnected(RunningProgram client, JvmNode node) {
+    client.awaitOutput(Pattern.quote("served by " + node.name() + "\n"));
   }
 
   /** Replaces a node with a new JVM that has the same cluster port and ingress port. */
@@ -185,57 +181,39 @@ class ExternalClientsTest {
   private static String grpcurl(String data, String... arguments) throws Exception {
     Optional<Path> program = InstalledServers.findExecutable("grpcurl", "grpcurl/bin");
     Prerequisites.require(program.isPresent(), "grpcurl");
-    List<String> command = new ArrayList<>(List.of(program.orElseThrow().toString(), "-plaintext"));
-    if (!data.isEmpty()) {
-      command.addAll(List.of("-d", data));
-    }
-    command.add("127.0.0.1:" + port(NODES.get(0)));
-    command.addAll(List.of(arguments));
-    try (ClientProcess client = new ClientProcess(new ProcessBuilder(command), folder)) {
-      return client.finish();
-    }
+    return Program.of(program.orElseThrow(), "-plaintext")
+        .arguments(data.isEmpty() ? List.of() : List.of("-d", data))
+        .arguments("127.0.0.1:" + port(NODES.get(0)))
+        .arguments(arguments)
+        .run()
+        .output();
   }
 
-  private static ClientProcess java(String mode) throws IOException {
-    return new ClientProcess(
-        new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-Xmx128m",
-            "-XX:TieredStopAtLevel=1",
-            "-XX:+UseSerialGC",
-            "-cp",
-            folder + File.pathSeparator + System.getProperty("java.class.path"),
-            "OrdersClient",
-            mode,
-            addresses()),
-        folder);
+  /** Closes a client's standard input, waits for it to exit, and returns its output. */
+  private static String finish(RunningProgram client) {
+    client.closeInput();
+    return client.awaitExit().output();
   }
 
-  private static ClientProcess node(String mode) throws IOException {
+  private static Program java(String mode) {
+    return Program.java("-Xmx128m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC")
+        .arguments("-cp", folder + File.pathSeparator + System.getProperty("java.class.path"))
+        .arguments("OrdersClient", mode, addresses());
+  }
+
+  private static Program node(String mode) {
     Path modules = InstalledServers.cache().resolve("node-grpc/node_modules");
     Prerequisites.require(Files.isDirectory(modules), "gRPC for Node.js");
-    ProcessBuilder command =
-        new ProcessBuilder(
-            "node",
-            SOURCES.resolve("orders-client.js").toString(),
-            mode,
-            addresses(),
-            folder.resolve(PROTO).toString());
-    command.environment().put("NODE_PATH", modules.toString());
-    return new ClientProcess(command, folder);
+    return Program.of("node", SOURCES.resolve("orders-client.js").toString())
+        .arguments(mode, addresses(), folder.resolve(PROTO).toString())
+        .env("NODE_PATH", modules.toString());
   }
 
-  private static ClientProcess python(String mode, String addresses) throws IOException {
+  private static Program python(String mode, String addresses) {
     Path python = InstalledServers.cache().resolve("python-grpc/bin/python");
     Prerequisites.require(Files.isExecutable(python), "Python's grpcio");
-    ProcessBuilder command =
-        new ProcessBuilder(
-            python.toString(),
-            "-Xutf8",
-            SOURCES.resolve("orders_client.py").toString(),
-            mode,
-            addresses);
-    command.environment().put("PYTHONPATH", folder.toString());
-    return new ClientProcess(command, folder);
+    return Program.of(python, "-Xutf8", SOURCES.resolve("orders_client.py").toString())
+        .arguments(mode, addresses)
+        .env("PYTHONPATH", folder.toString());
   }
 }

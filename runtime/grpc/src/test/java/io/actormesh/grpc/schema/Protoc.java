@@ -9,6 +9,7 @@ import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import io.actormesh.test.ModuleFiles;
 import io.actormesh.test.Prerequisites;
+import io.actormesh.test.Program;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -16,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
@@ -36,7 +36,7 @@ public final class Protoc {
    * classes and stubs to the same folder. Fails on any warning.
    */
   public static FileDescriptorProto compile(Path folder, String name, String text)
-      throws IOException, InterruptedException {
+      throws IOException {
     write(folder.resolve(name), text.getBytes(UTF_8));
     for (String wellKnown : List.of("duration", "empty", "timestamp")) {
       String file = "google/protobuf/" + wellKnown + ".proto";
@@ -44,26 +44,14 @@ public final class Protoc {
         write(folder.resolve(file), in.readAllBytes());
       }
     }
-    Path log = folder.resolve("protoc.log");
-    Process process =
-        new ProcessBuilder(
-                executable("protoc"),
-                "--fatal_warnings",
-                "--plugin=" + executable("protoc-gen-grpc-java"),
-                "--descriptor_set_out=descriptors",
-                "--java_out=.",
-                "--grpc-java_out=.",
-                name)
-            .directory(folder.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(log.toFile())
-            .start();
-    try {
-      assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
-      assertThat(process.exitValue()).as("%s%n%s", Files.readString(log), text).isZero();
-    } finally {
-      process.destroyForcibly();
-    }
+    Program.Result protoc =
+        Program.of(executable("protoc"), "--fatal_warnings")
+            .arguments("--plugin=" + executable("protoc-gen-grpc-java"))
+            .arguments(
+                "--descriptor_set_out=descriptors", "--java_out=.", "--grpc-java_out=.", name)
+            .in(folder)
+            .run();
+    assertThat(protoc.exitCode()).as("%s%n%s", protoc.output(), text).isZero();
     return FileDescriptorSet.parseFrom(Files.readAllBytes(folder.resolve("descriptors")))
         .getFile(0);
   }

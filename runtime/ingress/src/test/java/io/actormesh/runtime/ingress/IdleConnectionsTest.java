@@ -1,6 +1,5 @@
 package io.actormesh.runtime.ingress;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -10,12 +9,9 @@ import io.actormesh.runtime.ingress.connection.ConnectionLimits;
 import io.actormesh.runtime.ingress.request.IngressSettings;
 import io.actormesh.runtime.memory.ResourceLimits;
 import io.actormesh.test.Prerequisites;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStreamReader;
-import java.lang.ProcessBuilder.Redirect;
+import io.actormesh.test.Program;
+import io.actormesh.test.RunningProgram;
 import java.lang.management.ManagementFactory;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,9 +41,8 @@ class IdleConnectionsTest {
       ingress.gateway.replyWith(new Shop.Order(1, List.of()));
       assertThat(ingress.send(ingress.request("GET", "/orders/1")).statusCode()).isEqualTo(200);
       long before = usedHeap();
-      Process clients = startIdleClients(ingress.ingress.port());
-      try {
-        awaitReady(clients);
+      try (RunningProgram clients = startIdleClients(ingress.ingress.port())) {
+        assertThat(clients.awaitOutput("(.*)\n").group(1)).isEqualTo(IdleClientsProcess.READY);
         long bytesPerConnection = (usedHeap() - before) / CONNECTION_COUNT;
         reporter.publishEntry(
             "bytes of heap per idle connection", Long.toString(bytesPerConnection));
@@ -58,8 +53,6 @@ class IdleConnectionsTest {
           assertThat(ingress.send(ingress.request("GET", "/orders/1")).statusCode()).isEqualTo(200);
         }
         assertThat(ingress.ingress.connections()).isGreaterThanOrEqualTo(CONNECTION_COUNT);
-      } finally {
-        clients.destroyForcibly().waitFor(20, SECONDS);
       }
       await().atMost(TIMEOUT.multipliedBy(4)).until(() -> ingress.ingress.connections() <= 1);
     }
@@ -120,32 +113,14 @@ class IdleConnectionsTest {
     return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
   }
 
-  private static Process startIdleClients(int port) throws Exception {
-    return new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-Xmx256m",
-            "-XX:TieredStopAtLevel=1",
-            "-cp",
-            Path.of(
-                    IdleClientsProcess.class
-                        .getProtectionDomain()
-                        .getCodeSource()
-                        .getLocation()
-                        .toURI())
-                .toString(),
-            IdleClientsProcess.class.getName(),
-            Integer.toString(port),
-            Integer.toString(CONNECTION_COUNT))
-        .redirectError(Redirect.INHERIT)
+  private static RunningProgram startIdleClients(int port) throws Exception {
+    Class<?> main = IdleClientsProcess.class;
+    Path classes = Path.of(main.getProtectionDomain().getCodeSource().getLocation().toURI());
+    return Program.java("-Xmx256m", "-XX:TieredStopAtLevel=1", "-cp", classes.toString())
+        .arguments(main.getName(), Integer.toString(port), Integer.toString(CONNECTION_COUNT))
+        .separateErrors()
+        .timeout(Duration.ofMinutes(4))
         .start();
-  }
-
-  private static void awaitReady(Process clients) throws IOException {
-    try (var out =
-        new BufferedReader(
-            new InputStreamReader(clients.getInputStream(), StandardCharsets.UTF_8))) {
-      assertThat(out.readLine()).isEqualTo(IdleClientsProcess.READY);
-    }
   }
 
   private static IngressSettings withMaxConnections(int maxConnections) {

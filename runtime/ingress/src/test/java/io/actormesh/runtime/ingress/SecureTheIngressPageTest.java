@@ -1,10 +1,9 @@
 package io.actormesh.runtime.ingress;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.actormesh.test.Program;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -109,13 +108,9 @@ class SecureTheIngressPageTest {
             + localCommand.replace("curl ", "curl -s -o /dev/null -w '%{http_code}' "));
   }
 
-  private static String shell(String script) throws Exception {
-    Process bash =
-        new ProcessBuilder("bash", "-c", script)
-            .redirectError(ProcessBuilder.Redirect.INHERIT)
-            .start();
-    String out = new String(bash.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(bash.waitFor(20, SECONDS)).isTrue();
-    return out.strip();
+  private static String shell(String script) {
+    Program.Result bash = Program.of("bash", "-c", script).separateErrors().run();
+    System.err.print(bash.errors());
+    return bash.output().strip();
   }
 }

@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.actormesh.runtime.telemetry.prometheus.MetricsExposition;
 import io.actormesh.runtime.telemetry.prometheus.PrometheusExporter;
 import io.actormesh.test.Prerequisites;
+import io.actormesh.test.Program;
 import io.actormesh.test.VirtualTime;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -77,28 +75,14 @@ class PrometheusTest {
 
   @Test
   @Tag("extended")
-  void metricsPassPromtoolLint() throws Exception {
-    Prerequisites.require(isPromtoolInstalled(), "promtool");
-    Process promtool =
-        new ProcessBuilder("promtool", "check", "metrics").redirectErrorStream(true).start();
-    promtool.getOutputStream().write(exporter.scrape("").text().getBytes(StandardCharsets.UTF_8));
-    promtool.getOutputStream().close();
-    String output = new String(promtool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(promtool.waitFor(30, TimeUnit.SECONDS)).isTrue();
-    assertThat(output).isEmpty();
-    assertThat(promtool.exitValue()).isZero();
+  void metricsPassPromtoolLint() {
+    Prerequisites.require(Program.of("promtool", "--version").succeeds(), "promtool");
+    Program promtool = Program.of("promtool", "check", "metrics").input(exporter.scrape("").text());
+
+    assertThat(promtool.run().assertSuccess()).isEmpty();
   }
 
   private Iterable<String> lines() {
     return exporter.scrape("").text().lines().toList();
-  }
-
-  private static boolean isPromtoolInstalled() throws InterruptedException {
-    try {
-      Process version = new ProcessBuilder("promtool", "--version").start();
-      return version.waitFor() == 0;
-    } catch (IOException absent) {
-      return false;
-    }
   }
 }

@@ -3,6 +3,7 @@ package io.actormesh.samples.polyglot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.actormesh.test.Program;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,8 +19,8 @@ class PolyglotAppTest {
   @Test
   @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void splitsTrafficAndLosesNoCallWhenInstanceIsKilled() throws Exception {
-    Process check = new ProcessBuilder("node", "-e", "require.resolve('@grpc/grpc-js')").start();
-    assumeTrue(check.waitFor() == 0, "gRPC for Node.js is not installed");
+    Program check = Program.of("node", "-e", "require.resolve('@grpc/grpc-js')");
+    assumeTrue(check.run().exitCode() == 0, "gRPC for Node.js is not installed");
     List<String> lines = new ArrayList<>();
 
     boolean succeeded = new PolyglotApp(Path.of("node"), lines::add).run();
