@@ -1,16 +1,17 @@
 package io.actormesh.consumers;
 
-import static java.util.concurrent.TimeUnit.MINUTES;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.samples.greeter.GreeterApp;
+import io.actormesh.test.Program;
 import io.actormesh.test.StartsJvms;
 import io.actormesh.test.UnusedPorts;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -67,24 +68,15 @@ class TutorialTest {
   }
 
   private static String run(String script, Path folder) throws Exception {
-    Path output = folder.resolve("output");
-    ProcessBuilder builder = new ProcessBuilder("bash", "-c", script).directory(folder.toFile());
-    Map<String, String> environment = builder.environment();
-    environment.keySet().removeIf(variable -> variable.startsWith("MESH_"));
-    environment.put("JAR", launcher(folder).toString());
-    environment.put("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx256m");
-    environment.merge(
-        "PATH",
-        System.getProperty("java.home") + "/bin",
-        (path, bin) -> bin + File.pathSeparator + path);
-    Process shell = builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
-    try {
-      assertThat(shell.waitFor(5, MINUTES)).as(Files.readString(output)).isTrue();
-    } finally {
-      shell.descendants().forEach(ProcessHandle::destroyForcibly);
-      shell.destroyForcibly();
-    }
-    return Files.readString(output);
+    return Program.of("bash", "-c", script)
+        .in(folder)
+        .withoutEnv("MESH_")
+        .env("JAR", launcher(folder).toString())
+        .env("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx256m")
+        .prependPath(Path.of(System.getProperty("java.home"), "bin"))
+        .timeout(Duration.ofMinutes(5))
+        .run()
+        .output();
   }
 
   private static Path launcher(Path folder) throws IOException {

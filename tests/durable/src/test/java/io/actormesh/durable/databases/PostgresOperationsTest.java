@@ -9,11 +9,11 @@ import io.actormesh.fixtures.Diaries;
 import io.actormesh.fixtures.Diary;
 import io.actormesh.fixtures.Journal;
 import io.actormesh.state.StateInternals;
+import io.actormesh.test.Program;
 import io.actormesh.test.database.PostgresServer;
 import io.actormesh.test.database.Sql;
 import io.actormesh.testkit.MeshCluster;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -95,25 +95,15 @@ class PostgresOperationsTest {
       locker.setAutoCommit(false);
       lock.execute("lock event_journal in share mode");
 
-      Process curl =
-          new ProcessBuilder(
-                  "curl",
-                  "--silent",
-                  "--noproxy",
-                  "*",
-                  "--max-time",
-                  "30",
-                  "--retry",
-                  "2",
-                  "--header",
-                  "Mesh-Deadline: 2s",
-                  "--header",
-                  "Content-Type: application/json",
-                  "--data",
-                  "{\"key\":\"a\",\"text\":\"second\"}",
-                  diaries.mesh().uri("/diary/append").toString())
-              .start();
-      String responses = new String(curl.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      String responses =
+          Program.of("curl", "--silent", "--noproxy", "*", "--max-time", "30", "--retry", "2")
+              .arguments("--header", "Mesh-Deadline: 2s")
+              .arguments("--header", "Content-Type: application/json")
+              .arguments("--data", "{\"key\":\"a\",\"text\":\"second\"}")
+              .arguments(diaries.mesh().uri("/diary/append").toString())
+              .separateErrors()
+              .run()
+              .output();
       locker.rollback();
 
       assertThat(responses).containsOnlyOnce("\"requestId\"").contains("\"status\":520");

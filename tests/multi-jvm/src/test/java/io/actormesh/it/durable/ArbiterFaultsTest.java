@@ -1,7 +1,5 @@
 package io.actormesh.it.durable;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.actormesh.it.durable.ArbiterRun.Fault;
 import io.actormesh.test.NodeNetwork;
 import io.actormesh.test.Prerequisites;
@@ -10,8 +8,7 @@ import io.actormesh.test.database.PostgresInstallation;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -51,20 +48,15 @@ class ArbiterFaultsTest {
         NodeNetwork.succeeds("ip", "link", "add", "mesh", "type", "bridge")
             && NodeNetwork.succeeds("nft", "list", "ruleset"),
         "network namespaces (Linux, root, ip, nft and unshare)");
-    List<String> command = new ArrayList<>(NodeNetwork.isolated());
-    command.addAll(
-        ArbiterMesh.java(ArbiterRun.class.getName(), Integer.toString(nodes), folder.toString()));
-    Stream.of(faults).map(Fault::name).forEach(command::add);
-    Path output = folder.resolve("run.log");
-    Process run =
-        new ProcessBuilder(command)
-            .redirectErrorStream(true)
-            .redirectOutput(output.toFile())
-            .start();
     try {
-      assertThat(run.waitFor()).as(Files.readString(output)).isZero();
+      ArbiterMesh.java(ArbiterRun.class.getName(), Integer.toString(nodes), folder.toString())
+          .arguments(Stream.of(faults).map(Fault::name).toList())
+          .prefix(NodeNetwork.isolated())
+          .log(folder.resolve("run.log"))
+          .timeout(Duration.ofMinutes(12))
+          .run()
+          .assertSuccess();
     } finally {
-      run.destroyForcibly();
       try (DirectoryStream<Path> logs = Files.newDirectoryStream(folder, "*.log")) {
         for (Path log : logs) {
           System.out.println("----- " + log.getFileName() + "\n" + Files.readString(log));

@@ -1,26 +1,23 @@
 package io.actormesh.it.durable;
 
 import static java.util.Objects.requireNonNull;
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.actormesh.fixtures.Bank;
 import io.actormesh.test.NodeNetwork;
-import java.io.IOException;
+import io.actormesh.test.Program;
+import io.actormesh.test.RunningProgram;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /**
  * Nodes of the {@link Bank} in network namespaces, with the {@code prod} profile and no discovery
@@ -37,7 +34,7 @@ final class ArbiterMesh {
   final NodeNetwork network;
   private final Path folder;
   private final String url;
-  private final Map<Integer, Process> processes = new ConcurrentHashMap<>();
+  private final Map<Integer, RunningProgram> processes = new ConcurrentHashMap<>();
 
   /** The nodes that are ready, and that no fault has been aimed at. */
   final List<Integer> healthy = new CopyOnWriteArrayList<>();
@@ -51,7 +48,7 @@ final class ArbiterMesh {
   }
 
   /** Starts nodes together, and waits until they are ready. */
-  void start(List<Integer> nodes) throws IOException {
+  void start(List<Integer> nodes) {
     for (int node : nodes) {
       processes.put(node, launch(node));
     }
@@ -64,77 +61,44 @@ final class ArbiterMesh {
     }
   }
 
-  private Process launch(int node) throws IOException {
+  private RunningProgram launch(int node) {
     String name = "n" + node + "-" + ++started;
-    List<String> command = new ArrayList<>(NodeNetwork.inNamespace(node));
-    command.addAll(
-        java(
-            "-Dactormesh.warm-up=0s",
-            "-Dactormesh.services.default.access.default=allow",
-            "-Dactormesh.admin.tls=off",
-            "-Dactormesh.admin.read=open",
-            "-Dactormesh.state.create-tables=on",
-            Bank.class.getName()));
-    ProcessBuilder builder =
-        new ProcessBuilder(command)
-            .directory(folder.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(folder.resolve(name + ".log").toFile());
-    builder.environment().keySet().removeIf(variable -> variable.startsWith("MESH_"));
-    builder
-        .environment()
-        .putAll(
-            Map.of(
-                "MESH_NODE",
-                name,
-                "MESH_PROFILE",
-                "prod",
-                "MESH_HOST",
-                NodeNetwork.address(node),
-                "MESH_PORT",
-                "7355",
-                "MESH_HTTP_PORT",
-                "8080",
-                "MESH_ADMIN_PORT",
-                "7626",
-                "MESH_ARBITER",
-                "postgresql",
-                "MESH_STATE_URL",
-                url,
-                "MESH_STATE_USER",
-                "app"));
-    return builder.start();
+    return java("-Dactormesh.warm-up=0s", "-Dactormesh.services.default.access.default=allow")
+        .arguments("-Dactormesh.admin.tls=off", "-Dactormesh.admin.read=open")
+        .arguments("-Dactormesh.state.create-tables=on", Bank.class.getName())
+        .prefix(NodeNetwork.inNamespace(node))
+        .in(folder)
+        .log(folder.resolve(name + ".log"))
+        .withoutEnv("MESH_")
+        .env("MESH_NODE", name)
+        .env("MESH_PROFILE", "prod")
+        .env("MESH_HOST", NodeNetwork.address(node))
+        .env("MESH_PORT", "7355")
+        .env("MESH_HTTP_PORT", "8080")
+        .env("MESH_ADMIN_PORT", "7626")
+        .env("MESH_ARBITER", "postgresql")
+        .env("MESH_STATE_URL", url)
+        .env("MESH_STATE_USER", "app")
+        .start();
   }
 
-  static List<String> java(String... arguments) {
-    return Stream.concat(
-            Stream.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx400m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path")),
-            Stream.of(arguments))
-        .toList();
+  static Program java(String... arguments) {
+    return Program.java("-Xmx400m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1")
+        .arguments("-cp", System.getProperty("java.class.path"))
+        .arguments(arguments);
   }
 
-  private Process process(int node) {
+  private RunningProgram process(int node) {
     return requireNonNull(processes.get(node));
   }
 
-  void signal(String signal, int node) throws IOException, InterruptedException {
+  void signal(String signal, int node) {
     healthy.remove(Integer.valueOf(node));
-    assertThat(
-            new ProcessBuilder("sh", "-c", "kill -" + signal + " " + process(node).pid())
-                .start()
-                .waitFor())
-        .isZero();
+    process(node).signal(signal);
   }
 
-  int awaitExit(int node) throws InterruptedException {
-    assertThat(process(node).waitFor(2, TimeUnit.MINUTES)).as("node %d exits", node).isTrue();
-    return process(node).exitValue();
+  int awaitExit(int node) {
+    return process(node).awaitExit().exitCode();
   }
 
   /** Waits until each healthy node could continue the mesh alone. */

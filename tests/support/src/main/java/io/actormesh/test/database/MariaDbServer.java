@@ -1,11 +1,12 @@
 package io.actormesh.test.database;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.actormesh.test.InstalledServers;
 import io.actormesh.test.Prerequisites;
+import io.actormesh.test.Program;
+import io.actormesh.test.RunningProgram;
 import io.actormesh.test.UnusedPorts;
 import java.io.File;
 import java.io.IOException;
@@ -24,9 +25,9 @@ public final class MariaDbServer {
 
   private final Path folder;
   private final int port;
-  private final Process process;
+  private final RunningProgram process;
 
-  private MariaDbServer(Path folder, int port, Process process) {
+  private MariaDbServer(Path folder, int port, RunningProgram process) {
     this.folder = folder;
     this.port = port;
     this.process = process;
@@ -36,28 +37,19 @@ public final class MariaDbServer {
    * Starts a server and waits until it accepts connections. Skips the test if MariaDB is not
    * installed.
    */
-  public static MariaDbServer start() throws IOException, InterruptedException {
+  public static MariaDbServer start() throws IOException {
     Optional<Path> program = InstalledServers.findExecutable("mariadbd", "mariadb/usr/sbin");
     Prerequisites.require(program.isPresent(), "MariaDB");
     Path folder = Files.createTempDirectory("mariadb");
     int port = UnusedPorts.next();
-    ProcessBuilder command =
-        new ProcessBuilder(
-                program.orElseThrow().toString(),
-                "--no-defaults",
-                "--user=" + System.getProperty("user.name"),
-                "--datadir=" + Files.createDirectory(folder.resolve("data")),
-                "--socket=" + folder.resolve("socket"),
-                "--bind-address=127.0.0.1",
-                "--port=" + port,
-                "--skip-grant-tables",
-                "--innodb-log-file-size=16M",
-                // These are Debian's defaults, under which "ann" and "Ann" compare as equal.
-                "--character-set-server=utf8mb4",
-                "--collation-server=utf8mb4_general_ci")
-            .redirectErrorStream(true)
-            .redirectOutput(folder.resolve("log").toFile());
-    InstalledServers.addLibraries(command, program.orElseThrow());
+    Program command =
+        InstalledServers.withLibraries(program.orElseThrow())
+            .arguments("--no-defaults", "--user=" + System.getProperty("user.name"))
+            .arguments("--datadir=" + Files.createDirectory(folder.resolve("data")))
+            .arguments("--socket=" + folder.resolve("socket"), "--bind-address=127.0.0.1")
+            .arguments("--port=" + port, "--skip-grant-tables", "--innodb-log-file-size=16M")
+            // These are Debian's defaults, under which "ann" and "Ann" compare as equal.
+            .arguments("--character-set-server=utf8mb4", "--collation-server=utf8mb4_general_ci");
     MariaDbServer server = new MariaDbServer(folder, port, command.start());
     try {
       await()
@@ -66,9 +58,8 @@ public final class MariaDbServer {
           .until(() -> Sql.count(server.url(""), "information_schema.schemata") > 0);
       return server;
     } catch (RuntimeException notStarted) {
-      String log = Files.readString(folder.resolve("log"));
       server.stop();
-      throw new AssertionError(log, notStarted);
+      throw new AssertionError(server.process.output(), notStarted);
     }
   }
 
@@ -82,8 +73,8 @@ public final class MariaDbServer {
     return "jdbc:mariadb://127.0.0.1:" + port + "/" + database;
   }
 
-  public void stop() throws IOException, InterruptedException {
-    assertThat(process.destroyForcibly().waitFor(30, SECONDS)).isTrue();
+  public void stop() throws IOException {
+    process.kill();
     try (Stream<Path> files = Files.walk(folder)) {
       files.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
     }

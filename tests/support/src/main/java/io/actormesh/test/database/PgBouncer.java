@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.actormesh.test.InstalledServers;
 import io.actormesh.test.Prerequisites;
+import io.actormesh.test.Program;
+import io.actormesh.test.RunningProgram;
 import io.actormesh.test.UnusedPorts;
 import java.io.IOException;
 import java.net.URI;
@@ -16,7 +18,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** A real PgBouncer in transaction mode, with the documented settings. */
-public record PgBouncer(Process process, String url, Path settings) implements AutoCloseable {
+public record PgBouncer(RunningProgram process, String url, Path settings)
+    implements AutoCloseable {
 
   /** Starts PgBouncer and waits until it accepts connections, or skips the test without it. */
   public static PgBouncer start(PostgresDatabase database, Path folder, int poolSize)
@@ -49,15 +52,14 @@ public record PgBouncer(Process process, String url, Path settings) implements A
       lines.add("user = nobody");
     }
     Path settings = Files.write(folder.resolve("pgbouncer.ini"), lines);
-    ProcessBuilder builder =
-        new ProcessBuilder(program.orElseThrow().toString(), settings.toString())
-            .redirectErrorStream(true)
-            .redirectOutput(folder.resolve("log").toFile());
-    InstalledServers.addLibraries(builder, program.orElseThrow());
+    Program command =
+        InstalledServers.withLibraries(program.orElseThrow())
+            .arguments(settings.toString())
+            .log(folder.resolve("log"));
     String url =
         ("jdbc:postgresql://127.0.0.1:" + port + "/" + database.name())
             + DatabasesPage.find("`(\\?prepare[^`]+)`");
-    PgBouncer started = new PgBouncer(builder.start(), url, settings);
+    PgBouncer started = new PgBouncer(command.start(), url, settings);
     try {
       await().atMost(30, SECONDS).ignoreExceptions().until(() -> Sql.count(url, "pg_class") > 0);
       return started;
@@ -74,7 +76,7 @@ public record PgBouncer(Process process, String url, Path settings) implements A
     // PgBouncer may have switched to another user.
     Files.setPosixFilePermissions(
         settings.getParent(), PosixFilePermissions.fromString("rwxr-xr-x"));
-    new ProcessBuilder("sh", "-c", "kill -HUP " + process.pid()).start().waitFor(30, SECONDS);
+    process.signal("HUP");
     await()
         .atMost(60, SECONDS)
         .ignoreExceptions()
@@ -83,7 +85,6 @@ public record PgBouncer(Process process, String url, Path settings) implements A
 
   @Override
   public void close() {
-    process.destroyForcibly();
-    await().atMost(30, SECONDS).until(() -> !process.isAlive());
+    process.kill();
   }
 }

@@ -18,7 +18,7 @@ public interface PostgresDatabase extends AutoCloseable {
    * current_database()}. A test that stops or reconfigures the server needs a {@link
    * PostgresServer} of its own.
    */
-  static PostgresDatabase create() throws IOException, InterruptedException, SQLException {
+  static PostgresDatabase create() throws IOException, SQLException {
     return SharedPostgres.createDatabase();
   }
 

@@ -1,13 +1,11 @@
 package io.actormesh.test.database;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.actormesh.test.InstalledServers;
 import io.actormesh.test.Prerequisites;
+import io.actormesh.test.Program;
+import io.actormesh.test.RunningProgram;
 import java.io.File;
 import java.io.IOException;
-import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +49,7 @@ public final class PostgresInstallation {
 
   private final Path bin;
   private final Path root;
-  private final Set<Process> supervisors = ConcurrentHashMap.newKeySet();
+  private final Set<RunningProgram> supervisors = ConcurrentHashMap.newKeySet();
   private @Nullable Path template;
 
   private PostgresInstallation(Path bin, Path root) {
@@ -105,95 +103,70 @@ public final class PostgresInstallation {
   }
 
   /** Creates a folder whose data directory has a new system identifier. */
-  Path initialize() throws IOException, InterruptedException {
+  Path initialize() throws IOException {
     Path folder = newFolder();
     run(folder, "initdb", "-D", "data", "-U", "shop", "-A", "trust", "-E", "UTF8", "-N");
     return folder;
   }
 
   /** Creates a folder with a copy of an initialized data directory, which is faster than initdb. */
-  synchronized Path copyTemplate() throws IOException, InterruptedException {
+  synchronized Path copyTemplate() throws IOException {
     if (template == null) {
       template = initialize();
     }
     Path folder = newFolder();
-    awaitSuccess(folder, List.of("cp", "-Rp", template.resolve("data").toString(), "data"));
+    program(folder, "cp", "-Rp", template.resolve("data").toString(), "data").run().assertSuccess();
     return folder;
   }
 
   /** Runs one of PostgreSQL's programs in a folder, and asserts that it succeeds. */
-  public void run(Path folder, String program, String... arguments)
-      throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(List.of(bin.resolve(program).toString()));
-    command.addAll(List.of(arguments));
-    awaitSuccess(folder, command);
+  public void run(Path folder, String program, String... arguments) {
+    program(folder, bin.resolve(program).toString()).arguments(arguments).run().assertSuccess();
   }
 
   /** Runs shell commands as the user {@code shop} of a server, and asserts that all succeed. */
-  public void runScript(Path folder, int port, String script)
-      throws IOException, InterruptedException {
+  public void runScript(Path folder, int port, String script) {
     String environment =
         "export PATH=\"$0:$PATH\" PGHOST=127.0.0.1 PGUSER=shop PGPORT=" + port + "\n";
-    awaitSuccess(folder, List.of("sh", "-ec", environment + script, bin.toString()));
+    program(folder, "sh", "-ec", environment + script, bin.toString()).run().assertSuccess();
   }
 
   /** Starts the server of a folder, and returns the process to pass to {@link #stop}. */
-  public Process startServer(Path folder, List<String> options) throws IOException {
-    List<String> command = new ArrayList<>(List.of("sh", "-c", SUPERVISOR, root.toString()));
-    command.addAll(List.of(bin.resolve("postgres").toString(), "-D", "data"));
-    command.addAll(options);
-    Process supervisor = start(folder, command);
+  public RunningProgram startServer(Path folder, List<String> options) {
+    RunningProgram supervisor =
+        program(folder, "sh", "-c", SUPERVISOR, root.toString())
+            .arguments(bin.resolve("postgres").toString(), "-D", "data")
+            .arguments(options)
+            .start();
     supervisors.add(supervisor);
     return supervisor;
   }
 
   /** Stops a server without a clean shutdown, and waits until it has exited. */
-  public void stop(Process supervisor) throws IOException, InterruptedException {
+  public void stop(RunningProgram supervisor) {
     if (supervisors.remove(supervisor) && supervisor.isAlive()) {
-      supervisor.getOutputStream().write('\n');
-      supervisor.getOutputStream().close();
+      supervisor.closeInput("\n");
     }
-    assertThat(supervisor.waitFor(30, SECONDS)).as("PostgreSQL has stopped").isTrue();
+    supervisor.awaitExit();
   }
 
   public static String log(Path folder) throws IOException {
     return Files.readString(folder.resolve("log"));
   }
 
-  static void delete(Path folder) throws IOException, InterruptedException {
-    Process rm = new ProcessBuilder("rm", "-rf", folder.toString()).start();
-    assertThat(rm.waitFor(120, SECONDS)).as("%s has been deleted", folder).isTrue();
+  static void delete(Path folder) {
+    Program.of("rm", "-rf", folder.toString()).run();
   }
 
-  private static void awaitSuccess(Path folder, List<String> command)
-      throws IOException, InterruptedException {
-    Process process = start(folder, command);
-    try {
-      assertThat(process.waitFor(120, SECONDS)).as("%s has ended", command).isTrue();
-      assertThat(process.exitValue()).as("%s: %s", command, log(folder)).isZero();
-    } finally {
-      process.destroy();
-    }
-  }
-
-  private static Process start(Path folder, List<String> command) throws IOException {
-    List<String> complete = new ArrayList<>(isRoot() ? AS_NOBODY : List.of());
-    complete.addAll(command);
-    return new ProcessBuilder(complete)
-        .directory(folder.toFile())
-        .redirectErrorStream(true)
-        .redirectOutput(Redirect.appendTo(folder.resolve("log").toFile()))
-        .start();
+  private static Program program(Path folder, String... command) {
+    return Program.of(command)
+        .prefix(isRoot() ? AS_NOBODY : List.of())
+        .in(folder)
+        .appendLog(folder.resolve("log"));
   }
 
   private void cleanUp() {
-    try {
-      for (Process supervisor : supervisors) {
-        stop(supervisor);
-      }
-      delete(root);
-    } catch (IOException | InterruptedException failed) {
-      throw new AssertionError("Failed to stop the PostgreSQL servers in " + root, failed);
-    }
+    supervisors.forEach(this::stop);
+    delete(root);
   }
 }

@@ -3,6 +3,7 @@ package io.actormesh.test.database;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.awaitility.Awaitility.await;
 
+import io.actormesh.test.RunningProgram;
 import io.actormesh.test.UnusedPorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +26,7 @@ public final class PostgresServer implements PostgresDatabase {
   private final boolean fsync;
   private final int port = UnusedPorts.next();
   private String addresses = "127.0.0.1";
-  private @Nullable Process process;
+  private @Nullable RunningProgram process;
 
   private PostgresServer(PostgresInstallation installation, Path folder, boolean fsync) {
     this.installation = installation;
@@ -38,7 +39,7 @@ public final class PostgresServer implements PostgresDatabase {
    * installed. The server does not call fsync. Its commits still survive a {@link #crash}, because
    * the operating system keeps running.
    */
-  public static PostgresServer start() throws IOException, InterruptedException {
+  public static PostgresServer start() throws IOException {
     return start(PostgresInstallation.get().copyTemplate(), false);
   }
 
@@ -54,13 +55,12 @@ public final class PostgresServer implements PostgresDatabase {
   }
 
   /** Starts a server that flushes each commit to disk, for tests that measure latency. */
-  public static PostgresServer startWithFsync() throws IOException, InterruptedException {
+  public static PostgresServer startWithFsync() throws IOException {
     return start(PostgresInstallation.get().copyTemplate(), true);
   }
 
   /** Starts an unrelated server and copies a database into it with pg_dump and pg_restore. */
-  public static PostgresServer restore(PostgresDatabase source)
-      throws IOException, InterruptedException {
+  public static PostgresServer restore(PostgresDatabase source) throws IOException {
     PostgresInstallation installation = PostgresInstallation.get();
     Path folder = installation.initialize();
     installation.run(folder, "pg_dump", "--format=custom", "--no-sync", "--file=dump", uri(source));
@@ -68,14 +68,14 @@ public final class PostgresServer implements PostgresDatabase {
     try {
       installation.run(folder, "pg_restore", "--exit-on-error", uri(restored), "dump");
       return restored;
-    } catch (IOException | InterruptedException | RuntimeException | Error failed) {
+    } catch (RuntimeException | Error failed) {
       restored.close();
       throw failed;
     }
   }
 
   /** Starts an asynchronous streaming replica of this server. */
-  public PostgresServer startStandby() throws IOException, InterruptedException {
+  public PostgresServer startStandby() throws IOException {
     Path standby = installation.newFolder();
     installation.run(
         standby,
@@ -94,12 +94,12 @@ public final class PostgresServer implements PostgresDatabase {
   }
 
   /** Runs shell commands, whose PostgreSQL programs connect to this server. */
-  public void runScript(String script) throws IOException, InterruptedException {
+  public void runScript(String script) {
     installation.runScript(folder, port, script);
   }
 
   /** Restarts the server so that it also accepts clients at an address of a test's own network. */
-  public void listenAlsoAt(String address) throws IOException, InterruptedException {
+  public void listenAlsoAt(String address) throws IOException {
     Files.writeString(
         folder.resolve("data/pg_hba.conf"),
         "host all all samenet trust\n",
@@ -149,8 +149,8 @@ public final class PostgresServer implements PostgresDatabase {
   }
 
   /** Stops the server without a clean shutdown, to simulate a crash. */
-  public void crash() throws IOException, InterruptedException {
-    Process running = process;
+  public void crash() {
+    RunningProgram running = process;
     if (running != null) {
       installation.stop(running);
       process = null;
@@ -183,11 +183,7 @@ public final class PostgresServer implements PostgresDatabase {
 
   @Override
   public void close() {
-    try {
-      crash();
-      PostgresInstallation.delete(folder);
-    } catch (InterruptedException | IOException failed) {
-      throw new AssertionError(failed);
-    }
+    crash();
+    PostgresInstallation.delete(folder);
   }
 }

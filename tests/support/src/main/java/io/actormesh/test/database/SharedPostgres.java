@@ -15,8 +15,7 @@ final class SharedPostgres {
 
   private SharedPostgres() {}
 
-  static synchronized PostgresDatabase createDatabase()
-      throws IOException, InterruptedException, SQLException {
+  static synchronized PostgresDatabase createDatabase() throws IOException, SQLException {
     if (shared == null) {
       shared = PostgresServer.start();
     }
