@@ -46,5 +46,11 @@
       <artifactId>opentelemetry-sdk-trace</artifactId>
       <optional>true</optional>
     </dependency>
+    <!-- Only CapturedLogs needs it, and the modules that use that class already depend on it. -->
+    <dependency>
+      <groupId>ch.qos.logback</groupId>
+      <artifactId>logback-classic</artifactId>
+      <optional>true</optional>
+    </dependency>
   </dependencies>
 </project>
