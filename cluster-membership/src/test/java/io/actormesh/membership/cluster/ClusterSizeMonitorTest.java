@@ -6,6 +6,7 @@ import io.actormesh.membership.Member;
 import io.actormesh.membership.MemberStatus;
 import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.NodeId;
+import io.actormesh.test.CapturedLogs;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
@@ -42,17 +43,18 @@ class ClusterSizeMonitorTest {
   void logsEachExceededSizeThresholdOnce() {
     ClusterSizeMonitor monitor =
         new ClusterSizeMonitor(Duration.ofSeconds(7), Duration.ofSeconds(5));
-    try (LogLines log = LogLines.of(ClusterSizeMonitor.class.getName())) {
+    try (CapturedLogs log = CapturedLogs.of(ClusterSizeMonitor.class).start()) {
       monitor.accept(view(9));
-      assertThat(log.count()).isZero();
+      assertThat(log.messages()).isEmpty();
       monitor.accept(view(10));
       monitor.accept(view(11));
       monitor.accept(view(9));
       monitor.accept(view(10));
-      assertThat(log.count()).isEqualTo(1);
+      assertThat(log.messages()).hasSize(1);
       monitor.accept(view(1000));
-      assertThat(log.count()).isEqualTo(2);
-      assertThat(log.hasLineContaining("1000 nodes", "15 s")).isTrue();
+      assertThat(log.messages()).hasSize(2);
+      assertThat(log.messages())
+          .anySatisfy(line -> assertThat(line).contains("1000 nodes", "15 s"));
     }
   }
 }

@@ -16,6 +16,7 @@ import io.actormesh.membership.formation.DiscoverySettings;
 import io.actormesh.membership.formation.FormationSettings;
 import io.actormesh.membership.formation.HostPort;
 import io.actormesh.membership.formation.JoinFailedException;
+import io.actormesh.test.CapturedLogs;
 import io.actormesh.test.Prerequisites;
 import io.actormesh.test.UnusedPorts;
 import java.io.IOException;
@@ -124,13 +125,11 @@ class DiscoveryTest {
         JoiningNode.create(
             "stranger", customDiscovery(name, 1), "127.0.0.1", 0, "actormesh.cluster.name = other");
     nodes.add(foreignNode.node);
-    try (LogLines formationLog = LogLines.of("io.actormesh.membership.formation")) {
+    try (CapturedLogs formationLog = CapturedLogs.of("io.actormesh.membership.formation").start()) {
       assertThat(failureOf(foreignNode.start().join()))
           .hasMessageContaining("rejects this node: actormesh.cluster.name");
       String rejecting = first.node.address.toString();
-      await()
-          .atMost(TestNode.TIMEOUT)
-          .until(() -> formationLog.hasLineContaining(rejecting, "actormesh.cluster.name is"));
+      formationLog.awaitMessage(rejecting, "actormesh.cluster.name is");
     }
   }
 

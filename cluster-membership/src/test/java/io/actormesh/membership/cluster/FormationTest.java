@@ -16,6 +16,7 @@ import io.actormesh.membership.formation.KnownMeshFile;
 import io.actormesh.membership.formation.ListedNodes;
 import io.actormesh.membership.lease.LeaseTerms;
 import io.actormesh.membership.quorum.Majority;
+import io.actormesh.test.CapturedLogs;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -277,19 +278,15 @@ class FormationTest {
     TestNode incompatibleNode = TestNode.create("stranger", mismatchedSetting);
     nodes.add(incompatibleNode);
     String key = mismatchedSetting.substring(0, mismatchedSetting.indexOf(' '));
-    try (LogLines pekkoLog = LogLines.of("org.apache.pekko.cluster");
-        LogLines formationLog = LogLines.of("io.actormesh.membership.formation")) {
+    try (CapturedLogs pekkoLog = CapturedLogs.of("org.apache.pekko.cluster").start();
+        CapturedLogs formationLog = CapturedLogs.of("io.actormesh.membership.formation").start()) {
       assertThat(failureOf(incompatibleNode.start(seeds).join()))
           .hasMessageContaining("stopped while joining")
           .hasMessageContaining("IncompatibleConfiguration");
       String rejecting = first.address.toString();
       String rejected = incompatibleNode.address.toString();
-      await()
-          .atMost(TIMEOUT)
-          .until(() -> pekkoLog.hasLineContaining(rejecting, "incompatible", rejected, key));
-      await()
-          .atMost(TIMEOUT)
-          .until(() -> formationLog.hasLineContaining(rejecting, "rejects this node", key));
+      pekkoLog.awaitMessage(rejecting, "incompatible", rejected, key);
+      formationLog.awaitMessage(rejecting, "rejects this node", key);
     }
   }
 
@@ -309,12 +306,10 @@ class FormationTest {
     TestNode second = meshNodeJoins ? mesh : plain;
     FormationMethod seeds = FormationMethod.seeds(List.of(first.address));
     TestNode.join(first.start(seeds));
-    try (LogLines log = LogLines.of("org.apache.pekko.cluster")) {
+    try (CapturedLogs log = CapturedLogs.of("org.apache.pekko.cluster").start()) {
       assertThat(failureOf(second.start(seeds).join()))
           .hasMessageContaining("IncompatibleConfiguration");
-      await()
-          .atMost(TIMEOUT)
-          .until(() -> log.hasLineContaining(mesh.address.toString(), "Pekko without Actormesh"));
+      log.awaitMessage(mesh.address.toString(), "Pekko without Actormesh");
     }
   }
 

@@ -9,6 +9,7 @@ import io.actormesh.membership.formation.HostPort;
 import io.actormesh.membership.tls.CredentialFiles;
 import io.actormesh.membership.tls.Credentials;
 import io.actormesh.membership.tls.NodeIdentities;
+import io.actormesh.test.CapturedLogs;
 import io.actormesh.test.OpenSsl;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -51,7 +52,7 @@ class TlsTest {
 
   @Test
   void nodesWithDifferentKeyTypesAndCasJoinButUntrustedNodesAreRejected() {
-    try (LogLines log = LogLines.of(RefusedPeers.class.getName());
+    try (CapturedLogs log = CapturedLogs.of(RefusedPeers.class).start();
         TestNode first = tlsNode("first", "rsa");
         TestNode second = tlsNode("second", "ec");
         TestNode plain = TestNode.create("plain");
@@ -73,10 +74,14 @@ class TlsTest {
             .withThrowableThat()
             .withMessageContaining("no response from");
       }
-      assertThat(
-              log.hasLineContaining(
-                  "CN=mesh", "none of its names [mesh]", "this node's certificate [elsewhere]"))
-          .isTrue();
+      assertThat(log.messages())
+          .anySatisfy(
+              line ->
+                  assertThat(line)
+                      .contains(
+                          "CN=mesh",
+                          "none of its names [mesh]",
+                          "this node's certificate [elsewhere]"));
     }
   }
 

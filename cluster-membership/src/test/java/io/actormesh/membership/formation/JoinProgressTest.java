@@ -1,24 +1,15 @@
 package io.actormesh.membership.formation;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.actormesh.membership.MembershipException;
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.test.CapturedLogs;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 class JoinProgressTest {
 
@@ -36,21 +27,9 @@ class JoinProgressTest {
   private static final List<HostPort> TWO_NODES =
       List.of(new HostPort("10.0.0.1", 7627), new HostPort("10.0.0.2", 7627));
 
-  private final Logger logger = (Logger) LoggerFactory.getLogger(JoinProgress.class);
-  private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+  @RegisterExtension final CapturedLogs log = CapturedLogs.of(JoinProgress.class);
+
   private final JoinProgress progress = new JoinProgress(PODS.describe());
-
-  @BeforeEach
-  void attachAppender() {
-    log.list = new CopyOnWriteArrayList<>();
-    log.start();
-    logger.addAppender(log);
-  }
-
-  @AfterEach
-  void detachAppender() {
-    logger.detachAppender(log);
-  }
 
   @Test
   void logsFailedLookupWithFixImmediatelyAndAgainAfterOneMinute() {
@@ -60,7 +39,7 @@ class JoinProgressTest {
       progress.onFailure(failure);
     }
 
-    assertThat(lines())
+    assertThat(log.messages())
         .hasSize(2)
         .allMatch(line -> line.endsWith("pods 'greeter' failed: The API is down. Fix: Start it."));
     assertThat(progress.problem().fix()).isEqualTo("Start it.");
@@ -72,11 +51,11 @@ class JoinProgressTest {
 
     progress.onWaiting(reason);
     progress.onWaiting(reason);
-    assertThat(lines()).isEmpty();
+    assertThat(log.messages()).isEmpty();
     progress.onWaiting(reason);
     progress.onWaiting(reason);
 
-    assertThat(lines()).containsExactly(reason);
+    assertThat(log.messages()).containsExactly(reason);
     assertThat(reason).contains("10.0.0.2:7627", "requires 3 nodes", "required-nodes");
   }
 
@@ -98,19 +77,6 @@ class JoinProgressTest {
       progress.onWaiting(JoinDiagnosis.formationBlocker(pair, TWO_NODES, List.of()));
     }
 
-    assertThat(lines()).isEmpty();
-  }
-
-  /** Returns the logged lines, after the background thread has written all of them. */
-  private List<String> lines() {
-    String end = UUID.randomUUID().toString();
-    NonBlockingLogger.of(JoinProgress.class).warn(end);
-    await().until(() -> messages().anyMatch(end::equals));
-    log.list.removeIf(event -> event.getFormattedMessage().equals(end));
-    return messages().toList();
-  }
-
-  private Stream<String> messages() {
-    return log.list.stream().map(ILoggingEvent::getFormattedMessage);
+    assertThat(log.messages()).isEmpty();
   }
 }

@@ -4,25 +4,21 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.UnsynchronizedAppenderBase;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.Placement;
+import io.actormesh.test.CapturedLogs;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 /** Tests that a node which is cut off stops its actors although every log statement blocks. */
 @MeshTest(nodes = 3)
@@ -71,14 +67,14 @@ class BlockedLogTest {
     await().atMost(30, SECONDS).until(() -> startEntities(mesh, owner));
     MeshNode isolated = mesh.node(owner);
 
-    try (BlockedOutput output = new BlockedOutput()) {
+    try (CapturedLogs output = CapturedLogs.root().blocking().start()) {
       mesh.network().isolate(isolated);
 
       await().atMost(30, SECONDS).untilAsserted(() -> assertThat(runningOn(owner)).isEmpty());
       await().atMost(30, SECONDS).until(() -> RUNNING.stream().anyMatch(BlockedLogTest::isSingle));
       mesh.network().heal();
       assertThat(isolated.whenTerminated()).succeedsWithin(40, SECONDS);
-      assertThat(output.blocked.getCount()).isZero();
+      assertThat(output.events()).isNotEmpty();
     }
   }
 
@@ -104,35 +100,5 @@ class BlockedLogTest {
 
   private static List<Running> runningOn(int node) {
     return RUNNING.stream().filter(actor -> actor.node() == node).toList();
-  }
-
-  /** An appender of the root logger that blocks its callers until it is closed. */
-  private static final class BlockedOutput extends UnsynchronizedAppenderBase<ILoggingEvent>
-      implements AutoCloseable {
-
-    private final Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
-    private final CountDownLatch blocked = new CountDownLatch(1);
-    private final CountDownLatch closed = new CountDownLatch(1);
-
-    BlockedOutput() {
-      start();
-      root.addAppender(this);
-    }
-
-    @Override
-    protected void append(ILoggingEvent event) {
-      blocked.countDown();
-      try {
-        closed.await();
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-      }
-    }
-
-    @Override
-    public void close() {
-      root.detachAppender(this);
-      closed.countDown();
-    }
   }
 }

@@ -3,13 +3,11 @@ package io.actormesh.testkit;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.host.instance.LocalRoundTrips;
 import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.test.CapturedLogs;
 import io.actormesh.testkit.AwkwardValues.Sample;
 import io.actormesh.testkit.AwkwardValues.Value;
 import java.util.List;
@@ -24,7 +22,6 @@ import org.apache.pekko.stream.javadsl.Source;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 /** Compares the outcomes of local and remote calls that carry {@link AwkwardValues}. */
 @Tag("extended")
@@ -174,11 +171,9 @@ class CallParityTest {
 
   @Test
   void testKitSerializesLocalCallsAndOnlyWarnsOfValuesThatNeedOneNode() throws Exception {
-    Logger logger = (Logger) LoggerFactory.getLogger(LocalRoundTrips.class);
-    ListAppender<ILoggingEvent> log = new ListAppender<>();
-    log.start();
-    logger.addAppender(log);
-    try (MeshCluster mesh = start(1, "")) {
+    CapturedLogs log = CapturedLogs.of(LocalRoundTrips.class).start();
+    try (log;
+        MeshCluster mesh = start(1, "")) {
       MeshNode node = mesh.node(0);
       for (Part part : Part.values()) {
         assertThat(outcome(node, CONTRACTS.get(0), part, Sample.ENTITY_PROXY)).contains("Ann");
@@ -192,10 +187,8 @@ class CallParityTest {
                   .<Value>ask(r -> new Get(Sample.ANONYMOUS_MEMBER, r))
                   .get(30, SECONDS))
           .isExactlyInstanceOf(AwkwardValues.Coupon.class);
-    } finally {
-      logger.detachAppender(log);
     }
-    List<String> warnings = log.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
+    List<String> warnings = log.messages();
     assertThat(warnings).hasSize(2 * Part.values().length);
     assertThat(warnings.get(0)).contains("message of cbor/put", "customer", "including(");
     assertThat(warnings.get(1)).contains("message of kryo/put", "Session.token");

@@ -6,9 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.actormesh.runtime.call.AmbientContext;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.client.MeshSharding;
@@ -17,6 +14,7 @@ import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.Placement;
+import io.actormesh.test.CapturedLogs;
 import io.actormesh.testkit.Counter.Add;
 import io.actormesh.testkit.Counter.Command;
 import io.actormesh.testkit.Counter.Count;
@@ -55,7 +53,6 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.pattern.StatusReply;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 /** Tests clients as actor references. Node 1 hosts the services, and node 0 calls them. */
 @MeshTest(nodes = 2, config = "actormesh.keyed.partitions = 4")
@@ -230,25 +227,23 @@ class ClientRefTest {
 
   @Test
   void actorReceivesFailureOnlyAsStatusReplyAndOtherFailuresAreReported() throws Exception {
-    Logger logger = (Logger) LoggerFactory.getLogger("io.actormesh.runtime.client.RefCalls");
-    ListAppender<ILoggingEvent> log = new ListAppender<>();
-    log.start();
-    logger.addAppender(log);
     BlockingQueue<Object> received = new LinkedBlockingQueue<>();
-    ActorRef<Object> actor = collecting(received);
+    CapturedLogs log = CapturedLogs.of("io.actormesh.runtime.client.RefCalls").start();
+    try (log) {
+      ActorRef<Object> actor = collecting(received);
 
-    client.ref().tell(new Increment(actor.narrow()));
-    client.ref().tell(new Add(1));
-    client.ref().<Object>unsafeUpcast().tell("not an operation");
-    client.ref().tell(new Subtract(1, actor.narrow()));
-    logger.detachAppender(log);
+      client.ref().tell(new Increment(actor.narrow()));
+      client.ref().tell(new Add(1));
+      client.ref().<Object>unsafeUpcast().tell("not an operation");
+      client.ref().tell(new Subtract(1, actor.narrow()));
+    }
 
     assertThat(received.poll(25, SECONDS))
         .isInstanceOfSatisfying(
             StatusReply.class,
             reply -> assertThat(reply.getError()).isInstanceOf(MeshFailure.class));
-    assertThat(log.list).hasSizeBetween(1, 2);
-    assertThat(log.list.get(0).getFormattedMessage()).contains("counter", "key is missing");
+    assertThat(log.messages()).hasSizeBetween(1, 2);
+    assertThat(log.messages().get(0)).contains("counter", "key is missing");
     await()
         .untilAsserted(
             () ->

@@ -10,11 +10,7 @@ import static io.actormesh.testkit.ContextServices.reply;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.AppenderBase;
 import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.TraceContext;
@@ -25,6 +21,7 @@ import io.actormesh.runtime.failure.DeadlineExceeded;
 import io.actormesh.runtime.host.MeshReplies;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.Placement;
+import io.actormesh.test.CapturedLogs;
 import io.actormesh.testkit.ContextServices.Backend;
 import io.actormesh.testkit.ContextServices.Check;
 import io.actormesh.testkit.ContextServices.Front;
@@ -41,12 +38,10 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -56,7 +51,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 
 /** Tests that a request's context follows its work, and never reaches another request's work. */
 @MeshTest(nodes = 1)
@@ -404,31 +398,20 @@ class ContextPropagationTest {
 
   @Test
   void lostContextIsReportedOnceUnlessTheCallIsDetached() throws Exception {
-    List<String> warnings = new CopyOnWriteArrayList<>();
-    AppenderBase<ILoggingEvent> appender =
-        new AppenderBase<>() {
-          @Override
-          protected void append(ILoggingEvent event) {
-            warnings.add(event.getFormattedMessage());
-          }
-        };
-    appender.start();
-    Logger logger = (Logger) LoggerFactory.getLogger(LostContexts.class);
-    logger.addAppender(appender);
-    try {
+    CapturedLogs log = CapturedLogs.of(LostContexts.class).start();
+    try (log) {
       callAfterAllOf(backend -> backend.detached(DEADLINE).askWithStatus(r -> new Check(true, r)));
       gate(id).complete("");
       callAfterAllOf(backend -> backend.ask(replyTo -> new Hold(id, replyTo)));
       callAfterAllOf(backend -> backend.ask(replyTo -> new Hold(id, replyTo)));
       // Warnings are logged in order, so this one follows any that the calls above have caused.
       new LostContexts(service -> true).check("last", "last");
-      await().until(() -> warnings.stream().anyMatch(text -> text.contains("from last")));
-    } finally {
-      logger.detachAppender(appender);
+      log.awaitMessage("from last");
     }
 
-    assertThat(warnings).hasSize(2);
-    assertThat(warnings.get(0)).contains("keyed-front", "backend/hold", "onBehalfOf", "asService");
+    assertThat(log.messages()).hasSize(2);
+    assertThat(log.messages().get(0))
+        .contains("keyed-front", "backend/hold", "onBehalfOf", "asService");
   }
 
   /** Makes a call in the callback of a future that is not the mesh's. */

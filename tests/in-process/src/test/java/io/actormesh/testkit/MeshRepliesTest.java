@@ -8,9 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.AppenderBase;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.OperationBuilder;
 import io.actormesh.runtime.contract.ServiceContract;
@@ -21,6 +18,7 @@ import io.actormesh.runtime.host.MeshReplies;
 import io.actormesh.runtime.host.instance.ExceptionLog;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.ServiceClients;
+import io.actormesh.test.CapturedLogs;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -41,14 +39,13 @@ import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.pattern.StatusReply;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 
 /** Tests replies from futures. Node 0 hosts the service {@code front}, and node 1 {@code back}. */
 @MeshTest(nodes = 2)
@@ -103,16 +100,9 @@ class MeshRepliesTest {
   private static final Duration SHORT = Duration.ofMillis(100);
   private static final HttpClient HTTP = HttpClient.newHttpClient();
 
+  @RegisterExtension final CapturedLogs log = CapturedLogs.of(ExceptionLog.class);
+
   private final MeshCluster mesh;
-  private final List<String> logged = new CopyOnWriteArrayList<>();
-  private final Logger log = (Logger) LoggerFactory.getLogger(ExceptionLog.class);
-  private final AppenderBase<ILoggingEvent> appender =
-      new AppenderBase<>() {
-        @Override
-        protected void append(ILoggingEvent event) {
-          logged.add(event.getFormattedMessage() + event.getThrowableProxy().getMessage());
-        }
-      };
 
   MeshRepliesTest(MeshCluster mesh) {
     this.mesh = mesh;
@@ -193,15 +183,16 @@ class MeshRepliesTest {
 
   @BeforeEach
   void start() {
-    appender.start();
-    log.addAppender(appender);
     mesh.awaitVisible("front", 1);
     mesh.awaitVisible("back", 1);
   }
 
-  @AfterEach
-  void stop() {
-    log.detachAppender(appender);
+  /** Returns each logged message, followed by the message of its exception. */
+  private List<String> logged() {
+    return log.events().stream()
+        .filter(event -> event.getThrowableProxy() != null)
+        .map(event -> event.getFormattedMessage() + event.getThrowableProxy().getMessage())
+        .toList();
   }
 
   @Test
@@ -282,7 +273,8 @@ class MeshRepliesTest {
   void exceptionIsLogged() {
     var unused = failure(front(0).<String>ask(r -> new Plain("unique", r)));
 
-    await().untilAsserted(() -> assertThat(logged).contains("A call to front/plain failed.unique"));
+    await()
+        .untilAsserted(() -> assertThat(logged()).contains("A call to front/plain failed.unique"));
   }
 
   @Test
@@ -315,7 +307,7 @@ class MeshRepliesTest {
         .untilAsserted(
             () -> {
               assertThat(received).containsExactly(StatusReply.error("No such product"));
-              assertThat(logged).anyMatch(line -> line.matches(".*probe.*undelivered"));
+              assertThat(logged()).anyMatch(line -> line.matches(".*probe.*undelivered"));
             });
   }
 

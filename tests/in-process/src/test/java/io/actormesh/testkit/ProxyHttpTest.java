@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
+import io.actormesh.test.CapturedLogs;
 import io.actormesh.test.UnusedPorts;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -33,7 +31,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 
 /** Tests the ingress's routes to external HTTP services. */
 @Tag("extended")
@@ -273,24 +270,16 @@ class ProxyHttpTest {
 
   @Test
   void warnsOncePerReasonThatRequestsAreNotMirrored() throws Exception {
-    Logger logger =
-        (Logger)
-            LoggerFactory.getLogger(
-                Class.forName("io.actormesh.runtime.client.layer.MirroredCalls"));
-    ListAppender<ILoggingEvent> log = new ListAppender<>();
-    log.start();
-    logger.addAppender(log);
-    try {
+    CapturedLogs log =
+        CapturedLogs.of(Class.forName("io.actormesh.runtime.client.layer.MirroredCalls")).start();
+    try (log) {
       for (int i = 0; i < 2; i++) {
         send("POST /mirrored/a");
         sendLateBody("PUT /mirrored/" + i + "/count", "late");
       }
-    } finally {
-      logger.detachAppender(log);
     }
 
-    assertThat(log.list)
-        .extracting(ILoggingEvent::getFormattedMessage)
+    assertThat(log.messages())
         .satisfiesExactly(
             post -> assertThat(post).contains("POST request to mirrored", "not idempotent"),
             put -> assertThat(put).contains("PUT request to mirrored", "streamed"));

@@ -3,9 +3,7 @@ package io.actormesh.runtime.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.fail;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
+import io.actormesh.test.CapturedLogs;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -22,20 +20,18 @@ import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.RemoteAddress;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 
 class AdminGuardTest {
 
-  private static final Logger AUDIT = (Logger) LoggerFactory.getLogger("actormesh.audit");
+  @RegisterExtension final CapturedLogs auditLog = CapturedLogs.of("actormesh.audit");
 
   @TempDir Path folder;
-  private final ListAppender<ILoggingEvent> auditLog = new ListAppender<>();
   private AdminGuard guard;
 
   @BeforeEach
@@ -55,13 +51,6 @@ class AdminGuardTest {
     guard =
         new AdminGuard(
             access, new AdminRoutes(routes, request -> fail("not called")), Runnable::run);
-    auditLog.start();
-    AUDIT.addAppender(auditLog);
-  }
-
-  @AfterEach
-  void tearDown() {
-    AUDIT.detachAppender(auditLog);
   }
 
   @Test
@@ -78,7 +67,7 @@ class AdminGuardTest {
     String mail = "/mesh/v1/consumers/mail";
     assertThat(send(HttpRequest.GET("/mesh/v1/consumers"), "g123456789abcdef"))
         .isEqualTo("grafana");
-    assertThat(auditLog.list).isEmpty();
+    assertThat(auditLog.messages()).isEmpty();
     for (HttpRequest request :
         List.of(HttpRequest.GET(mail), HttpRequest.POST(mail + "/retry?all=true"))) {
       assertThat(send(request, "g123456789abcdef")).isEqualTo("403");
@@ -88,10 +77,9 @@ class AdminGuardTest {
       assertThat(send(HttpRequest.POST(mail + action), "o123456789abcdef")).isEqualTo("403");
       assertThat(send(HttpRequest.POST(mail + action), "a123456789abcdef")).isEqualTo("ann");
     }
-    assertThat(auditLog.list)
+    assertThat(auditLog.messages())
         .hasSize(8)
         .last()
-        .extracting(ILoggingEvent::getFormattedMessage)
         .isEqualTo(
             "who=ann from=10.0.0.9 POST " + mail + "/skip?key=a%0Ab&sequenceNumber=7 status=200");
   }
@@ -105,8 +93,7 @@ class AdminGuardTest {
     assertThat(send(HttpRequest.GET(path), "g123456789abcdef")).isEqualTo("grafana");
     assertThat(send(HttpRequest.PUT(path + "?dryRun=true"), "g123456789abcdef"))
         .isEqualTo("grafana");
-    assertThat(auditLog.list)
-        .extracting(ILoggingEvent::getFormattedMessage)
+    assertThat(auditLog.messages())
         .isEqualTo(
             List.of(
                 "who=ann from=10.0.0.9 PUT /mesh/v1/policies/greeter?wait=1s status=200",

@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
+import io.actormesh.test.CapturedLogs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,7 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs every kind of access rule against every entry point, and compares the results with the table
@@ -136,15 +133,10 @@ class EntryPointAccessTest {
 
   @Test
   void logsDescribeEveryRequestAndOnlyWritersSeeCauses() throws Exception {
-    Logger logger = (Logger) LoggerFactory.getLogger("actormesh.audit");
-    ListAppender<ILoggingEvent> audit = new ListAppender<>();
-    audit.start();
-    logger.setLevel(Level.INFO);
-    logger.addAppender(audit);
-    try (EntryPoints mesh = new EntryPoints(folder, "")) {
+    try (CapturedLogs audit = CapturedLogs.of("actormesh.audit").withLevel(Level.INFO).start();
+        EntryPoints mesh = new EntryPoints(folder, "")) {
       assertThat(mesh.run("erase")).isEqualTo("OK");
-      assertThat(audit.list)
-          .extracting(ILoggingEvent::getFormattedMessage)
+      assertThat(audit.messages())
           .anySatisfy(
               line ->
                   assertThat(line)
@@ -183,9 +175,6 @@ class EntryPointAccessTest {
             .contains("MESH-NO-ROUTE", "request ID")
             .doesNotContain("127.0.0.1");
       }
-    } finally {
-      logger.detachAppender(audit);
-      logger.setLevel(null);
     }
   }
 }

@@ -8,12 +8,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.AppenderBase;
 import io.actormesh.grpc.server.LabClient.Call;
-import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.test.CapturedLogs;
 import io.actormesh.test.RecordedSpans;
 import io.actormesh.testkit.MeshCluster;
 import io.grpc.Status.Code;
@@ -27,10 +24,8 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.Queue;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -40,7 +35,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 
 /** Tests spans, sessions and service exceptions. Only node 0 hosts {@link Lab}. */
 @Tag("extended")
@@ -54,14 +48,7 @@ class GrpcTwoNodesTest {
   private static final String EXCEPTION_TEXT = "failure for a test";
   private static final String PARENT_SPAN = "b7ad6b7169203331";
   private static final RecordedSpans SPANS = new RecordedSpans();
-  private static final Queue<ILoggingEvent> LOGGED = new ConcurrentLinkedQueue<>();
-  private static final AppenderBase<ILoggingEvent> APPENDER =
-      new AppenderBase<>() {
-        @Override
-        protected void append(ILoggingEvent event) {
-          LOGGED.add(event);
-        }
-      };
+  private static final CapturedLogs LOGS = CapturedLogs.of("io.actormesh");
 
   private static MeshCluster mesh;
   private static LabClient local;
@@ -95,12 +82,7 @@ class GrpcTwoNodesTest {
     await().until(() -> !mesh.node(1).services().lookup("cart").isEmpty());
     local = new LabClient(mesh.node(0));
     remote = new LabClient(mesh.node(1));
-    APPENDER.start();
-    logger().addAppender(APPENDER);
-  }
-
-  private static Logger logger() {
-    return (Logger) LoggerFactory.getLogger("io.actormesh");
+    LOGS.start();
   }
 
   private static Behavior<Cart> newCart() {
@@ -114,7 +96,7 @@ class GrpcTwoNodesTest {
 
   @AfterAll
   static void stop() {
-    logger().detachAppender(APPENDER);
+    LOGS.close();
     local.close();
     remote.close();
     mesh.close();
@@ -211,9 +193,8 @@ class GrpcTwoNodesTest {
     assertHidden(String.valueOf(unary.status().getDescription()), id + "-unary");
     Call stream = client.call("Count", "to: 1 end: 'fail'", "x-request-id", id + "-stream");
     assertHidden(String.valueOf(stream.status().getDescription()), id + "-stream");
-    NonBlockingLogger.flush();
     // Equal exceptions are logged once in 10 s, so the entry may stem from an earlier test.
-    assertThat(LOGGED)
+    assertThat(LOGS.events())
         .filteredOn(event -> event.getThrowableProxy() != null)
         .filteredOn(event -> event.getFormattedMessage().contains("lab/count"))
         .isNotEmpty();
@@ -245,8 +226,7 @@ class GrpcTwoNodesTest {
     assertThat(response)
         .contains("request ID " + requestId)
         .doesNotContain(EXCEPTION_TEXT, "IllegalStateException");
-    assertThat(LOGGED)
-        .map(ILoggingEvent::getFormattedMessage)
+    assertThat(LOGS.messages())
         .anyMatch(line -> line.contains(requestId) && line.contains(EXCEPTION_TEXT));
   }
 }

@@ -3,6 +3,7 @@ package io.actormesh.runtime.ingress;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.actormesh.test.CapturedLogs;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,7 +34,8 @@ class HostileRequestsTest {
   private static final String GET = "GET /orders/1 HTTP/1.1\r\nHost: a\r\n";
 
   private static IngressFixture ingress;
-  private ErrorLog errors;
+
+  @RegisterExtension final CapturedLogs errors = CapturedLogs.errors();
 
   @BeforeAll
   static void open() throws Exception {
@@ -46,7 +49,6 @@ class HostileRequestsTest {
 
   @BeforeEach
   void setUp() {
-    errors = new ErrorLog();
     ingress.gateway.messages.clear();
     ingress.gateway.respondWith(
         message ->
@@ -60,8 +62,7 @@ class HostileRequestsTest {
   void assertNoLeaksOrErrors() {
     await().atMost(TIMEOUT).until(() -> ingress.ingress.connections() == 0);
     await().atMost(TIMEOUT).until(() -> ingress.ingress.inFlight() == 0);
-    errors.close();
-    assertThat(errors.entries()).isEmpty();
+    assertThat(errors.events()).isEmpty();
   }
 
   /**

@@ -18,6 +18,7 @@ import static org.awaitility.Awaitility.await;
 import io.actormesh.runtime.ingress.connection.ConnectionLimits;
 import io.actormesh.runtime.ingress.http.FrameFault;
 import io.actormesh.runtime.ingress.request.IngressSettings;
+import io.actormesh.test.CapturedLogs;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -63,7 +65,7 @@ class Http2FloodsTest {
   private static IngressFixture ingress;
   private static long initialHeap;
 
-  private ErrorLog errors;
+  @RegisterExtension final CapturedLogs errors = CapturedLogs.errors();
 
   @BeforeAll
   static void open() throws Exception {
@@ -84,7 +86,6 @@ class Http2FloodsTest {
 
   @BeforeEach
   void setUp() {
-    errors = new ErrorLog();
     ingress.observer.abortReasons.clear();
     ingress.gateway.messages.clear();
     ingress.gateway.replyWith(new Shop.Order(1, List.of()));
@@ -94,8 +95,7 @@ class Http2FloodsTest {
   void assertNoLeaksOrErrors() {
     await().atMost(TIMEOUT).until(() -> ingress.ingress.connections() == 0);
     await().atMost(TIMEOUT).until(() -> ingress.ingress.inFlight() == 0);
-    errors.close();
-    assertThat(errors.entries()).isEmpty();
+    assertThat(errors.events()).isEmpty();
   }
 
   static Stream<Arguments> attacks() {

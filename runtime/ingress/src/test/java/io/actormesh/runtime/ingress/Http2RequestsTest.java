@@ -5,6 +5,7 @@ import static io.actormesh.runtime.ingress.RawHttp2.END_STREAM;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.actormesh.test.CapturedLogs;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.stream.Stream;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,7 +29,8 @@ class Http2RequestsTest {
       RawHttp2.head("POST", "/shop/greet", "content-type", "application/json");
 
   private static IngressFixture ingress;
-  private ErrorLog errors;
+
+  @RegisterExtension final CapturedLogs errors = CapturedLogs.errors();
 
   @BeforeAll
   static void open() throws Exception {
@@ -41,7 +44,6 @@ class Http2RequestsTest {
 
   @BeforeEach
   void setUp() {
-    errors = new ErrorLog();
     ingress.gateway.messages.clear();
     ingress.gateway.replyWith(new Shop.Greeting("x"));
   }
@@ -50,8 +52,7 @@ class Http2RequestsTest {
   void assertNoLeaksOrErrors() {
     await().atMost(TIMEOUT).until(() -> ingress.ingress.connections() == 0);
     await().atMost(TIMEOUT).until(() -> ingress.ingress.inFlight() == 0);
-    errors.close();
-    assertThat(errors.entries()).isEmpty();
+    assertThat(errors.events()).isEmpty();
   }
 
   @ParameterizedTest

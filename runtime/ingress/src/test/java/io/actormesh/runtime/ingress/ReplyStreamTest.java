@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Level;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.FailureDetail;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.ingress.stream.StreamSettings;
+import io.actormesh.test.CapturedLogs;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -236,13 +238,13 @@ class ReplyStreamTest {
   @Test
   void failedNdjsonStreamSendsProblemAndIsAborted() throws Exception {
     ingress.gateway.replyWith(failingAfter(2));
-    try (ErrorLog errors = new ErrorLog();
+    try (CapturedLogs errors = CapturedLogs.errors().start();
         RawHttp connection = new RawHttp(ingress.ingress.port())) {
       connection.send(RawHttp.head("GET /feeds/a HTTP/1.1", "Host: a", "X-Request-Id: r1"));
 
       String all = connection.readUntilClosed();
 
-      assertThat(errors.entries()).noneMatch(entry -> entry.startsWith("ERROR"));
+      assertThat(errors.messages(Level.ERROR)).isEmpty();
 
       assertThat(all)
           .contains("{\"number\":2,\"text\":\"t2\"}\n{\"mesh:problem\":{\"type\":")
@@ -260,7 +262,7 @@ class ReplyStreamTest {
         java.net.http.HttpClient.newBuilder()
             .version(java.net.http.HttpClient.Version.HTTP_2)
             .build();
-    try (ErrorLog errors = new ErrorLog()) {
+    try (CapturedLogs errors = CapturedLogs.errors().start()) {
       for (java.net.http.HttpClient client : List.of(ingress.client, http2Client)) {
         assertThatThrownBy(
                 () ->
@@ -270,8 +272,8 @@ class ReplyStreamTest {
       }
       // Pekko logs asynchronously but in order, so any earlier error appears before this marker.
       ingress.system.classicSystem().log().error("end marker");
-      await().atMost(Duration.ofSeconds(20)).until(() -> !errors.entries().isEmpty());
-      assertThat(errors.entries()).singleElement().asString().endsWith("end marker");
+      await().atMost(Duration.ofSeconds(20)).until(() -> !errors.messages().isEmpty());
+      assertThat(errors.messages()).singleElement().asString().endsWith("end marker");
     }
   }
 

@@ -2,34 +2,17 @@ package io.actormesh.runtime.ingress;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.FailureDetail;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.ingress.request.SharedClientWarning;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import io.actormesh.test.CapturedLogs;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 class SharedClientWarningTest {
 
-  private static final Logger LOG = (Logger) LoggerFactory.getLogger(SharedClientWarning.class);
-
-  private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
-
-  @BeforeEach
-  void attachAppender() {
-    lines.start();
-    LOG.addAppender(lines);
-  }
-
-  @AfterEach
-  void detachAppender() {
-    LOG.detachAppender(lines);
-  }
+  @RegisterExtension final CapturedLogs log = CapturedLogs.of(SharedClientWarning.class);
 
   private static void rejectTwoClients(String settings) throws Exception {
     try (IngressFixture ingress = new IngressFixture(IngressFixture.withConfig(settings))) {
@@ -50,17 +33,15 @@ class SharedClientWarningTest {
   @Test
   void warnsOnceWhenClientsOfUntrustedProxyShareRateLimit() throws Exception {
     rejectTwoClients("");
-    assertThat(lines.list)
+    assertThat(log.messages())
         .singleElement()
-        .satisfies(
-            line ->
-                assertThat(line.getFormattedMessage())
-                    .contains("127.0.0.1", "actormesh.ingress.trusted-proxies"));
+        .asString()
+        .contains("127.0.0.1", "actormesh.ingress.trusted-proxies");
   }
 
   @Test
   void doesNotWarnForClientsOfTrustedProxy() throws Exception {
     rejectTwoClients("trusted-proxies = [127.0.0.1]");
-    assertThat(lines.list).isEmpty();
+    assertThat(log.messages()).isEmpty();
   }
 }

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.actormesh.runtime.ingress.connection.ConnectionLimits;
 import io.actormesh.runtime.ingress.request.IngressSettings;
+import io.actormesh.test.CapturedLogs;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -32,7 +34,8 @@ public class SlowClientsTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   private static IngressFixture ingress;
-  private ErrorLog errors;
+
+  @RegisterExtension final CapturedLogs errors = CapturedLogs.errors();
 
   @BeforeAll
   static void open() throws Exception {
@@ -46,7 +49,6 @@ public class SlowClientsTest {
 
   @BeforeEach
   void setUp() {
-    errors = new ErrorLog();
     ingress.gateway.replyWith(new Shop.Order(1, List.of()));
   }
 
@@ -54,8 +56,7 @@ public class SlowClientsTest {
   void assertNoLeaksOrErrors() {
     await().atMost(TIMEOUT).until(() -> ingress.ingress.connections() == 0);
     await().atMost(TIMEOUT).until(() -> ingress.ingress.inFlight() == 0);
-    errors.close();
-    assertThat(errors.entries()).isEmpty();
+    assertThat(errors.events()).isEmpty();
   }
 
   @Test

@@ -2,9 +2,6 @@ package io.actormesh.runtime.ingress;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.crypto.RSASSASigner;
 import com.nimbusds.jose.jwk.JWKSet;
@@ -15,6 +12,7 @@ import com.sun.net.httpserver.HttpsServer;
 import io.actormesh.membership.tls.CredentialFiles;
 import io.actormesh.membership.tls.Credentials;
 import io.actormesh.runtime.SuppressForbidden;
+import io.actormesh.test.CapturedLogs;
 import io.actormesh.test.OpenSsl;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -25,7 +23,6 @@ import java.time.InstantSource;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
 
 /** Tests the JWT settings for issuers that need non-default options. */
 class TokenOptionsTest {
@@ -79,22 +76,16 @@ class TokenOptionsTest {
 
   @Test
   void logsActualAndExpectedIssuerOrAudience() throws Exception {
-    Logger logger = (Logger) LoggerFactory.getLogger("io.actormesh.runtime.ingress.auth");
-    ListAppender<ILoggingEvent> log = new ListAppender<>();
-    log.start();
-    logger.addAppender(log);
-    try (IngressFixture ingress = ingress("")) {
+    try (CapturedLogs log = CapturedLogs.of("io.actormesh.runtime.ingress.auth").start();
+        IngressFixture ingress = ingress("")) {
       assertThat(status(ingress, TokenIssuer.claims().issuer("https://x/"), JWSAlgorithm.RS256))
           .isEqualTo(401);
       assertThat(status(ingress, TokenIssuer.claims().audience("other"), JWSAlgorithm.RS256))
           .isEqualTo(401);
 
-      assertThat(log.list)
-          .extracting(ILoggingEvent::getFormattedMessage)
+      assertThat(log.messages())
           .anySatisfy(line -> assertThat(line).contains("https://x/", TokenIssuer.NAME))
           .anySatisfy(line -> assertThat(line).contains("[other]", "[shop-api]"));
-    } finally {
-      logger.detachAppender(log);
     }
   }
 

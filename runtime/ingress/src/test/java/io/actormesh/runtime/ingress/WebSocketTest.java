@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Level;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.FailureDetail;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.ingress.stream.StreamSettings;
+import io.actormesh.test.CapturedLogs;
 import java.net.http.WebSocketHandshakeException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -237,14 +239,14 @@ class WebSocketTest {
                   return tick;
                 }));
 
-    try (ErrorLog errors = new ErrorLog()) {
+    try (CapturedLogs errors = CapturedLogs.errors().start()) {
       WebSocketClient client = WebSocketClient.open(ingress, "/feeds/a");
 
       assertThat(client.awaitClose()).isEqualTo(1011);
       assertThat(client.texts).hasSize(3).last().asString().contains("MESH-SERVICE-FAILED");
       assertThat(client.texts.toString()).doesNotContain("123");
       awaitStreamClosed("GET /feeds/{id} failed");
-      assertThat(errors.entries()).noneMatch(entry -> entry.startsWith("ERROR"));
+      assertThat(errors.messages(Level.ERROR)).isEmpty();
     }
   }
 

@@ -5,14 +5,12 @@ import static io.actormesh.runtime.link.LinkContract.awaitOutcome;
 import static io.actormesh.runtime.link.LongAwait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.link.frame.CloseReason;
 import io.actormesh.runtime.link.frame.FrameFields;
 import io.actormesh.runtime.link.frame.FrameType;
 import io.actormesh.runtime.link.frame.FrameWriter;
+import io.actormesh.test.CapturedLogs;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -27,7 +25,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 /** Tests peers that crash, stop responding or violate the protocol. */
 class NettyLinkFaultTest {
@@ -104,19 +101,13 @@ class NettyLinkFaultTest {
   /** An application may keep making calls while its node shuts down. */
   @Test
   void callAfterEventLoopShutdownFailsWithoutLogging() throws Exception {
-    Logger netty = (Logger) LoggerFactory.getLogger("io.netty");
-    ListAppender<ILoggingEvent> lines = new ListAppender<>();
-    lines.start();
-    netty.addAppender(lines);
-    try {
+    try (CapturedLogs log = CapturedLogs.of("io.netty").start()) {
       client.shutdownLoops();
       TestCall call = TestCall.echo("x");
       client.transport().to(server.peer()).send(call);
       awaitOutcome(call, "CLOSED not started");
-    } finally {
-      netty.detachAppender(lines);
+      assertThat(log.events()).isEmpty();
     }
-    assertThat(lines.list).isEmpty();
   }
 
   @Test

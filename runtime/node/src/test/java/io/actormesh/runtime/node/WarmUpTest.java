@@ -2,12 +2,11 @@ package io.actormesh.runtime.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.time.Timers;
 import io.actormesh.runtime.warmup.WarmUp;
+import io.actormesh.test.CapturedLogs;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -17,32 +16,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 
 /** Tests the warm-up, in which a node serves synthetic requests before it becomes ready. */
 @Tag("extended")
 class WarmUpTest {
 
-  private static final Logger LOG = (Logger) LoggerFactory.getLogger(WarmUp.class);
-
-  private final ListAppender<ILoggingEvent> log = new ListAppender<>();
-
-  @BeforeEach
-  void attachAppender() {
-    log.start();
-    LOG.addAppender(log);
-  }
-
-  @AfterEach
-  void stop() {
-    LOG.detachAppender(log);
-  }
+  @RegisterExtension final CapturedLogs log = CapturedLogs.of(WarmUp.class);
 
   @ParameterizedTest
   @ValueSource(strings = {"0", ""})
@@ -54,7 +38,7 @@ class WarmUpTest {
                 Map.of("MESH_PORT", "0", "MESH_HTTP_PORT", httpPort, "MESH_ADMIN_PORT", "0"))
             .host(Greeter.CONTRACT, Greeter::create)
             .start()) {
-      List<ILoggingEvent> events = List.copyOf(log.list);
+      List<ILoggingEvent> events = log.events();
       assertThat(events).singleElement().asString().contains("Warmed up");
       assertThat((int) events.get(0).getArgumentArray()[0]).isPositive();
 
@@ -99,7 +83,7 @@ class WarmUpTest {
     } finally {
       started.stop().toCompletableFuture().get(30, TimeUnit.SECONDS);
     }
-    assertThat(log.list).singleElement().asString().contains("Warmed up");
+    assertThat(log.events()).singleElement().asString().contains("Warmed up");
   }
 
   @Test
@@ -130,7 +114,7 @@ class WarmUpTest {
     } finally {
       started.stop().toCompletableFuture().get(30, TimeUnit.SECONDS);
     }
-    assertThat(log.list)
+    assertThat(log.events())
         .singleElement()
         .asString()
         .contains("WARN", "failed after 0 requests", "may be slow");
@@ -166,7 +150,7 @@ class WarmUpTest {
     } finally {
       started.stop().toCompletableFuture().get(30, TimeUnit.SECONDS);
     }
-    assertThat(log.list).singleElement().asString().contains("Warmed up");
+    assertThat(log.events()).singleElement().asString().contains("Warmed up");
   }
 
   private static String page(MeshNode node, String path) throws Exception {
