@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.actormesh.fixtures.Diary;
-import io.actormesh.fixtures.LogLines;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.events.Event;
 import io.actormesh.runtime.events.EventConsumer;
+import io.actormesh.test.CapturedLogs;
 import io.actormesh.testkit.MeshCluster;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -106,10 +106,10 @@ class ConsumedEntitiesTest {
 
   @Test
   void overlapThatDependsOnTheKeyIsReported() {
-    try (LogLines log = new LogLines()) {
+    try (CapturedLogs log = CapturedLogs.root().start()) {
       assertThat(append(ARCHIVE, "bob", "one")).isEqualTo(1);
 
-      log.awaitLine("The consumers of diary also receive events of archive");
+      log.awaitMessage("The consumers of diary also receive events of archive");
     }
   }
 }

@@ -5,9 +5,9 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.actormesh.fixtures.LogLines;
 import io.actormesh.runtime.events.EventConsumer;
 import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.test.CapturedLogs;
 import io.actormesh.test.database.PostgresServer;
 import io.actormesh.test.database.Sql;
 import io.actormesh.testkit.MeshCluster;
@@ -48,9 +48,9 @@ class ConsumerOutageTest {
                 .start()) {
       database.crash();
       CompletableFuture<MeshNode> starting;
-      try (LogLines log = new LogLines()) {
+      try (CapturedLogs log = CapturedLogs.root().start()) {
         starting = CompletableFuture.supplyAsync(mesh::start);
-        log.awaitLine("Failed to access the state database");
+        log.awaitMessage("Failed to access the state database");
       }
       assertThat(starting).isNotDone();
       database.startProcess();

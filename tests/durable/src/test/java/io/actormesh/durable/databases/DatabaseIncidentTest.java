@@ -3,18 +3,15 @@ package io.actormesh.durable.databases;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.actormesh.fixtures.Diaries;
+import io.actormesh.test.CapturedLogs;
 import io.actormesh.test.database.PostgresServer;
 import io.actormesh.test.database.Sql;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -22,7 +19,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.slf4j.LoggerFactory;
 
 /** Exhausts the connection limit of PostgreSQL, and verifies the findings and the log. */
 @Tag("extended")
@@ -33,12 +29,9 @@ class DatabaseIncidentTest {
 
   @Test
   void exhaustedConnectionLimitIsOneFindingWithFewStackTraces() throws Exception {
-    Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
-    ListAppender<ILoggingEvent> log = new ListAppender<>();
-    log.list = new CopyOnWriteArrayList<>();
-    log.start();
     ScheduledExecutorService load = Executors.newSingleThreadScheduledExecutor();
-    try (PostgresServer server = PostgresServer.start()) {
+    try (CapturedLogs log = CapturedLogs.root();
+        PostgresServer server = PostgresServer.start()) {
       server.execute("create role app login");
       server.execute("create database limited owner app");
       String settings =
@@ -46,7 +39,7 @@ class DatabaseIncidentTest {
               + "\nactormesh.state.user = app\nactormesh.services.diary.deadline = 5 s";
       try (Diaries diaries = new Diaries(2, settings)) {
         diaries.awaitWritable();
-        root.addAppender(log);
+        log.start();
         server.execute("alter role app connection limit 0");
         server.execute(
             "select pg_terminate_backend(pid) from pg_stat_activity where usename = 'app'");
@@ -77,7 +70,7 @@ class DatabaseIncidentTest {
                             "calls to diary are failing",
                             "too many connections",
                             "Raise the database's connection limit"));
-        assertThat(log.list.stream().filter(event -> event.getThrowableProxy() != null))
+        assertThat(log.events().stream().filter(event -> event.getThrowableProxy() != null))
             .hasSizeLessThan(failed.get() / 4);
 
         server.execute("alter role app connection limit -1");
@@ -86,7 +79,6 @@ class DatabaseIncidentTest {
       }
     } finally {
       load.shutdownNow();
-      root.detachAppender(log);
     }
   }
 

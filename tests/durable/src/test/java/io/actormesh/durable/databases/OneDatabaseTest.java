@@ -12,10 +12,10 @@ import static org.awaitility.Awaitility.await;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.fixtures.Cart;
 import io.actormesh.fixtures.Diary;
-import io.actormesh.fixtures.LogLines;
 import io.actormesh.router.keyed.HeldPartitions;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
+import io.actormesh.test.CapturedLogs;
 import io.actormesh.test.UnusedPorts;
 import io.actormesh.test.database.PostgresDatabase;
 import io.actormesh.test.database.PostgresServer;
@@ -174,10 +174,10 @@ class OneDatabaseTest {
 
     Node onCopy;
     Node onEmpty;
-    try (LogLines log = new LogLines()) {
+    try (CapturedLogs log = CapturedLogs.root().start()) {
       onCopy = start("on-copy", copy.url() + "?password=secret", "", first);
       onEmpty = start("on-empty", empty.url(), "", first);
-      log.awaitLine(copy.url() + " is not the database " + production.url());
+      log.awaitMessage(copy.url() + " is not the database " + production.url());
     }
     onCopy.awaitAdmin("/health/ready", 503, copy.url(), production.url(), "MESH_STATE_URL");
     assertThat(onCopy.admin("/health/ready").body()).doesNotContain("is joining");

@@ -7,9 +7,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.actormesh.fixtures.Diaries;
 import io.actormesh.fixtures.Diary;
-import io.actormesh.fixtures.LogLines;
 import io.actormesh.fixtures.TopicMesh.Note;
 import io.actormesh.runtime.events.Topic;
+import io.actormesh.test.CapturedLogs;
 import io.actormesh.test.database.PostgresDatabase;
 import io.actormesh.testkit.MeshCluster;
 import java.time.Duration;
@@ -39,7 +39,7 @@ class PostgresClockTest {
   @Test
   void nodeWhoseClockIsAheadWarnsAndSendsRemindersByTheDatabaseClock() throws Exception {
     try (PostgresDatabase database = PostgresDatabase.create();
-        LogLines log = new LogLines()) {
+        CapturedLogs log = CapturedLogs.root().start()) {
       shiftClock(database, -2);
       try (Diaries diaries = new Diaries(1, database.settings())) {
         get(diaries.remind("a", "expiry", Instant.now().minus(Duration.ofHours(1))));
@@ -53,7 +53,7 @@ class PostgresClockTest {
 
         await().atMost(30, SECONDS).until(() -> diaries.read("a").size() >= 2);
         assertThat(diaries.read("a")).containsOnly("tick");
-        log.awaitLine(WARNING);
+        log.awaitMessage(WARNING);
         diaries.awaitAdmin("/health/ready", WARNING);
         diaries.awaitAdmin("/mesh/v1/check", WARNING);
 

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.actormesh.fixtures.Item;
-import io.actormesh.fixtures.LogLines;
 import io.actormesh.fixtures.ViewAdmin;
 import io.actormesh.runtime.view.View;
 import io.actormesh.runtime.view.ViewStatus;
 import io.actormesh.state.StateInternals;
+import io.actormesh.test.CapturedLogs;
 import io.actormesh.test.database.DatabasesPage;
 import io.actormesh.test.database.PostgresServer;
 import io.actormesh.test.database.Sql;
@@ -85,11 +85,11 @@ class PostgresRestoreTest {
     String withoutDdl = "actormesh.state.create-tables = off";
 
     String fix;
-    try (LogLines log = new LogLines();
+    try (CapturedLogs log = CapturedLogs.root().start();
         MeshCluster mesh = start(withoutDdl)) {
       fix = ViewAdmin.awaitFix(mesh, "'view:logs:1' is ahead of the journal");
-      log.awaitLine(fix);
-      log.awaitLine("The key 'ann'");
+      log.awaitMessage(fix);
+      log.awaitMessage("The key 'ann'");
       await()
           .atMost(30, SECONDS)
           .until(() -> ViewAdmin.get(mesh.node(0), "/mesh/v1/check").contains(fix));

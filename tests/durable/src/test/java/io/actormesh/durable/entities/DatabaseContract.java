@@ -9,10 +9,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.actormesh.fixtures.Diaries;
 import io.actormesh.fixtures.Diary;
-import io.actormesh.fixtures.LogLines;
 import io.actormesh.runtime.entity.EntityReminder;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.reminder.Reminders;
+import io.actormesh.test.CapturedLogs;
 import io.actormesh.test.Stages;
 import io.actormesh.test.database.Sql;
 import java.sql.SQLException;
@@ -139,9 +139,9 @@ abstract class DatabaseContract {
         url,
         "delete from event_journal where persistence_id = 'diary|gap' and sequence_number = 3");
 
-    try (LogLines log = new LogLines()) {
+    try (CapturedLogs log = CapturedLogs.root().start()) {
       assertThat(diaries.read("gap")).containsExactly("e1", "e2", "e4");
-      log.awaitLine("Events 3 to 3 of diary|gap are missing");
+      log.awaitMessage("Events 3 to 3 of diary|gap are missing");
     }
   }
 

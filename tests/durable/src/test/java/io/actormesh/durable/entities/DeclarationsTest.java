@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.actormesh.fixtures.Diary;
-import io.actormesh.fixtures.LogLines;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.node.KeyedPlacement;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.Placement;
+import io.actormesh.test.CapturedLogs;
 import io.actormesh.test.database.Sql;
 import io.actormesh.testkit.MeshCluster;
 import java.sql.SQLException;
@@ -118,13 +118,13 @@ class DeclarationsTest {
 
   @Test
   void aStateTypeThatIsMissingFromStoringIsLoggedWithItsNameAndTheFix() {
-    try (LogLines log = new LogLines();
+    try (CapturedLogs log = CapturedLogs.root().start();
         MeshCluster cluster = startSingleNode(Placement.keyed("key").storing(Diary.Entry.class))) {
       for (int i = 0; i < 10; i++) {
         get(append(cluster, "single", "a"));
       }
 
-      log.awaitLine("Diary$Entries. Add this type to Placement.keyed(...).storing(...)");
+      log.awaitMessage("Diary$Entries. Add this type to Placement.keyed(...).storing(...)");
     }
   }
 

@@ -10,7 +10,6 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.actormesh.durable.idempotency.Purse.Style;
-import io.actormesh.fixtures.LogLines;
 import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.MeshCaller;
 import io.actormesh.runtime.client.CallOptions;
@@ -19,6 +18,7 @@ import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.Started;
 import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.test.CapturedLogs;
 import io.actormesh.test.Stages;
 import io.actormesh.test.database.Sql;
 import io.actormesh.testkit.MeshCluster;
@@ -245,10 +245,10 @@ abstract class IdempotencyContract {
 
   @Test
   void keyForAnOrdinaryOperationIsReportedOverHttpAndRejectedInJava() {
-    try (LogLines log = new LogLines()) {
+    try (CapturedLogs log = CapturedLogs.root().start()) {
       assertThat(post("open", "{\"id\":\"" + id + "\"}", "x".repeat(300)).statusCode())
           .isEqualTo(200);
-      log.awaitLine("Ignoring the Idempotency-Key header");
+      log.awaitMessage("Ignoring the Idempotency-Key header");
     }
     assertThat(metrics(0))
         .containsPattern("mesh_ingress_idempotency_keys_ignored_total\\{.*/purse/open.*} 1");

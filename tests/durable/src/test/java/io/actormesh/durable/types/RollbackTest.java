@@ -10,9 +10,9 @@ import io.actormesh.durable.types.Releases.Command;
 import io.actormesh.durable.types.Releases.Ledger;
 import io.actormesh.durable.types.Releases.Logic;
 import io.actormesh.durable.types.Releases.Profile;
-import io.actormesh.fixtures.LogLines;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.Placement;
+import io.actormesh.test.CapturedLogs;
 import io.actormesh.test.Stages;
 import io.actormesh.test.database.PostgresDatabase;
 import io.actormesh.test.database.Sql;
@@ -71,13 +71,13 @@ class RollbackTest {
       add(mesh, Releases.STATES, "removed", 1);
     }
     try (MeshCluster mesh = start(settings, Releases.Second.LOGIC);
-        LogLines log = new LogLines()) {
+        CapturedLogs log = CapturedLogs.root().start()) {
       assertThat(add(mesh, Releases.STATES, "kept", 0)).isEqualTo("State[count=3, total=5]");
       assertThat(add(mesh, Releases.STATES, "removed", 0)).isEqualTo("State[count=2, total=0]");
       assertThat(add(mesh, Releases.EVENTS, "replayed", 0)).isEqualTo("State[count=2, total=7]");
       assertThat(add(mesh, Releases.EVENTS, "resumed", 0)).isEqualTo("State[count=4, total=8]");
       assertThat(add(mesh, Releases.EVENTS, "pruned", 0)).isEqualTo("State[count=4, total=0]");
-      log.awaitLine(
+      log.awaitMessage(
           "ledger|pruned lacks [State.total], and events that it replaces have been deleted");
     }
   }

@@ -9,7 +9,6 @@ import com.typesafe.config.ConfigFactory;
 import io.actormesh.durable.upgrades.Account.Deposit;
 import io.actormesh.fixtures.Counter;
 import io.actormesh.fixtures.Journal;
-import io.actormesh.fixtures.LogLines;
 import io.actormesh.runtime.config.PekkoOverrides;
 import io.actormesh.runtime.config.StateSettings;
 import io.actormesh.runtime.contract.ServiceContract;
@@ -19,6 +18,7 @@ import io.actormesh.runtime.node.Placement;
 import io.actormesh.runtime.state.StateSerializer;
 import io.actormesh.runtime.state.StateStore;
 import io.actormesh.state.JdbcStateStore;
+import io.actormesh.test.CapturedLogs;
 import io.actormesh.test.database.PostgresDatabase;
 import io.actormesh.test.database.Sql;
 import io.actormesh.testkit.MeshCluster;
@@ -138,10 +138,10 @@ class JournalMigrationTest {
     }
 
     // Step 2: the mesh connects to the database, and the format does not change.
-    try (LogLines log = new LogLines();
+    try (CapturedLogs log = CapturedLogs.root().start();
         MeshCluster mesh =
             start(meshStore + BINDINGS + KEEP_FORMAT + "jdbc-journal.slick.db.url = old", true)) {
-      log.awaitLine("jdbc-journal.slick.db.url");
+      log.awaitMessage("jdbc-journal.slick.db.url");
       update(mesh);
       assertThat(get(mesh.entities("account").keys("", 10))).contains("ann", "bob");
     }

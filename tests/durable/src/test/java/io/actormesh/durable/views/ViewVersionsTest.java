@@ -9,7 +9,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.actormesh.fixtures.Item;
 import io.actormesh.fixtures.Item.Put;
-import io.actormesh.fixtures.LogLines;
 import io.actormesh.fixtures.ViewAdmin;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.MeshFailure;
@@ -20,6 +19,7 @@ import io.actormesh.runtime.view.ViewClient;
 import io.actormesh.runtime.view.ViewPage;
 import io.actormesh.runtime.view.ViewStatus;
 import io.actormesh.state.StateInternals;
+import io.actormesh.test.CapturedLogs;
 import io.actormesh.test.Stages;
 import io.actormesh.test.database.PostgresDatabase;
 import io.actormesh.test.database.Sql;
@@ -166,7 +166,7 @@ class ViewVersionsTest {
 
   @Test
   void buildIsRefusedIfEventsHaveBeenDeleted() throws SQLException {
-    try (LogLines log = new LogLines();
+    try (CapturedLogs log = CapturedLogs.root().start();
         MeshCluster mesh = start(1, "")) {
       for (int i = 0; i < 8; i++) {
         Item.persist(mesh, Item.TRIMMED, Item.put("all"));
@@ -186,7 +186,7 @@ class ViewVersionsTest {
 
       ViewClient<Summary> view = updated.view(V2_REPLACING_V1);
       awaitStatus(view, ViewStatus.REFUSED);
-      log.awaitLine("view items version 2 cannot be built");
+      log.awaitMessage("view items version 2 cannot be built");
       assertThat(ViewAdmin.get(updated, "/mesh/v1/check")).contains("cannot be built");
       assertThat(Stages.failure(updated.view(V2).get(Item.TRIMMED)))
           .hasMessageContaining("deleted their first events (number of keys: 1)");
