@@ -73,7 +73,6 @@
     <jqwik.version>1.9.3</jqwik.version>
     <archunit.version>1.4.1</archunit.version>
     <maven-model.version>3.9.11</maven-model.version>
-    <maven-invoker.version>3.3.0</maven-invoker.version>
     <jmh.version>1.37</jmh.version>
     <swagger-parser.version>2.1.31</swagger-parser.version>
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
@@ -309,11 +308,6 @@
         <groupId>org.apache.maven</groupId>
         <artifactId>maven-model</artifactId>
         <version>${maven-model.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.apache.maven.shared</groupId>
-        <artifactId>maven-invoker</artifactId>
-        <version>${maven-invoker.version}</version>
       </dependency>
       <!-- The baseline that the adaptive concurrency limits are compared with. -->
       <dependency>

@@ -91,10 +91,5 @@
       <artifactId>maven-model</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>org.apache.maven.shared</groupId>
-      <artifactId>maven-invoker</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 </project>

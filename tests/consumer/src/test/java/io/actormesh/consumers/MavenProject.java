@@ -2,17 +2,13 @@ package io.actormesh.consumers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.actormesh.test.Program;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
+import java.time.Duration;
 import java.util.stream.Stream;
-import org.apache.maven.shared.invoker.DefaultInvocationRequest;
-import org.apache.maven.shared.invoker.DefaultInvoker;
-import org.apache.maven.shared.invoker.InvocationRequest;
-import org.apache.maven.shared.invoker.InvocationResult;
-import org.apache.maven.shared.invoker.MavenInvocationException;
 
 /**
  * A standalone Maven project that is built in a separate process against {@link BuiltRepository}.
@@ -76,25 +72,16 @@ final class MavenProject {
    * output.
    */
   String build(String... arguments) {
-    StringBuilder output = new StringBuilder();
-    InvocationRequest request = new DefaultInvocationRequest();
-    request.setBaseDirectory(directory.toFile());
-    request.setLocalRepositoryDirectory(BuiltRepository.directory().toFile());
-    request.addArgs(List.of(arguments));
-    request.setBatchMode(true);
-    request.setNoTransferProgress(true);
-    request.setMavenOpts("-Xmx512m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
-    request.setTimeoutInSeconds(600);
-    request.setInputStream(null);
-    request.setOutputHandler(line -> output.append(line).append('\n'));
-    try {
-      InvocationResult result = new DefaultInvoker().execute(request);
-      assertThat(result.getExitCode()).as("%s", output).isZero();
-      assertThat(result.getExecutionException()).as("%s", output).isNull();
-    } catch (MavenInvocationException e) {
-      throw new IllegalStateException(e);
-    }
-    return output.toString();
+    String home = System.getProperty("maven.home");
+    return Program.of(home == null ? "mvn" : Path.of(home, "bin", "mvn").toString())
+        .arguments(
+            "-B", "--no-transfer-progress", "-Dmaven.repo.local=" + BuiltRepository.directory())
+        .arguments(arguments)
+        .in(directory)
+        .env("MAVEN_OPTS", "-Xmx512m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC")
+        .timeout(Duration.ofMinutes(10))
+        .run()
+        .assertSuccess();
   }
 
   /** Resolves a path against the project directory. */
