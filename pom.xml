@@ -89,6 +89,8 @@
     <google-java-format.version>1.28.0</google-java-format.version>
 
     <xlint>-Xlint:all,-processing,-serial,-classfile</xlint>
+    <!-- InvalidBlockTag is off because it rejects the standard Javadoc tag @hidden. -->
+    <errorprone.plugin>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:HandleTestAssertionLibraries=true -Xep:UnusedVariable:ERROR -Xep:UnusedMethod:ERROR -Xep:MissingOverride:ERROR -Xep:InvalidBlockTag:OFF</errorprone.plugin>
     <!-- The options of every test JVM. C2 compilation and heap resizing cost more than they save in a test run. Netty
          tracks every buffer for leaks. acquireAndReleaseOnly reduces the test time by about 10%; remove it to see where
          a leaked buffer was accessed. A node sets allowRestrictedHeaders at startup, which is too late if an earlier
@@ -103,7 +105,9 @@
     <test.jvm.extra/>
     <!-- The options that ./test selects for this machine. -->
     <test.jvm.machine/>
-    <test.excludedGroups>soak</test.excludedGroups>
+    <!-- Maven runs the quick suite, unless -Dtest or one of the profiles "all" and "soak" selects other tests. -->
+    <test.excludedGroups>extended,full,soak</test.excludedGroups>
+    <test.short>true</test.short>
     <test.output.redirect>true</test.output.redirect>
     <test.forks>2</test.forks>
     <!-- Set to true to skip the fat jars of the samples and benchmarks, which take 30 seconds to build and are not
@@ -584,8 +588,7 @@
             <arg>-Werror</arg>
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
-            <!-- InvalidBlockTag is off because it rejects the standard Javadoc tag @hidden. -->
-            <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:HandleTestAssertionLibraries=true -Xep:UnusedVariable:ERROR -Xep:UnusedMethod:ERROR -Xep:MissingOverride:ERROR -Xep:InvalidBlockTag:OFF</arg>
+            <arg>${errorprone.plugin}</arg>
           </compilerArgs>
           <annotationProcessorPaths>
             <path>
@@ -645,7 +648,7 @@
           <redirectTestOutputToFile>${test.output.redirect}</redirectTestOutputToFile>
           <trimStackTrace>false</trimStackTrace>
           <excludedGroups>${test.excludedGroups}</excludedGroups>
-          <argLine>${test.jvm.options} ${test.jvm.module} ${test.jvm.extra} -Djqwik.database=target/jqwik-database-${surefire.forkNumber}</argLine>
+          <argLine>${test.jvm.options} ${test.jvm.module} ${test.jvm.extra} -Dtest.short=${test.short} -Djqwik.database=target/jqwik-database-${surefire.forkNumber}</argLine>
         </configuration>
       </plugin>
     </plugins>
@@ -854,30 +857,26 @@
       </build>
     </profile>
 
-    <!-- The quick suite, which ./test runs without options. It omits the formatter and Error Prone, which take much
+    <!-- The quick suite as ./test runs it without options. It omits the formatter and Error Prone, which take much
          longer than compilation. It uses fewer test JVMs, because each one needs several seconds to load Pekko. -->
     <profile>
       <id>basic</id>
       <properties>
-        <test.excludedGroups>soak,extended</test.excludedGroups>
         <test.forks>1</test.forks>
         <spotless.check.skip>true</spotless.check.skip>
+        <errorprone.plugin/>
       </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <compilerArgs combine.self="override">
-                <arg>-parameters</arg>
-                <arg>${xlint}</arg>
-                <arg>-Werror</arg>
-              </compilerArgs>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
+    </profile>
+
+    <!-- Omits all static checks except for the warnings of javac. -->
+    <profile>
+      <id>unchecked</id>
+      <properties>
+        <enforcer.skip>true</enforcer.skip>
+        <spotless.check.skip>true</spotless.check.skip>
+        <forbiddenapis.skip>true</forbiddenapis.skip>
+        <errorprone.plugin/>
+      </properties>
     </profile>
 
     <!-- Builds for ./test: instead of running the tests, each module describes them to the runner in tests/runner. -->
@@ -913,6 +912,8 @@
                   <skip>false</skip>
                   <outputFile>${test.description}/dependencies.txt</outputFile>
                   <outputEncoding>UTF-8</outputEncoding>
+                  <!-- build-config/test-build.sh reads the time of this file as that of the module's last build. -->
+                  <regenerateFile>true</regenerateFile>
                 </configuration>
               </execution>
             </executions>
@@ -948,12 +949,70 @@
       </build>
     </profile>
 
-    <!-- Includes the long-running tests, which are tagged "soak". -->
+    <!-- Includes the slow tests, which are tagged "extended" or "full". -->
+    <profile>
+      <id>all</id>
+      <properties>
+        <test.excludedGroups>soak</test.excludedGroups>
+        <test.short>false</test.short>
+      </properties>
+    </profile>
+
+    <!-- Also includes the long-running tests, which are tagged "soak". -->
     <profile>
       <id>soak</id>
       <properties>
         <test.excludedGroups/>
+        <test.short>false</test.short>
       </properties>
+    </profile>
+
+    <!-- Runs the tests that -Dtest names in any tier, as an IDE does. -->
+    <profile>
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <test.excludedGroups/>
+        <test.short>false</test.short>
+      </properties>
+      <build>
+        <plugins>
+          <!-- Surefire cannot reject a misspelled name, because most modules rightly have no such class. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>named-test-exists</id>
+                <inherited>false</inherited>
+                <phase>validate</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <fail message="No test class is named '${test}'. Correct the value of -Dtest.">
+                      <condition>
+                        <and>
+                          <matches string="${test}" pattern="^\w+$"/>
+                          <resourcecount count="0">
+                            <fileset dir="${project.basedir}" includes="**/src/test/java/**/${test}.java"
+                                     excludes="**/target/**,**/node_modules/**"/>
+                          </resourcecount>
+                        </and>
+                      </condition>
+                    </fail>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
 
     <!-- JDK 21 and later have lint keys that JDK 17 rejects, and warn about native access unless it is enabled. -->

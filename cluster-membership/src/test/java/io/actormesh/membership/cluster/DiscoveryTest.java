@@ -75,12 +75,14 @@ class DiscoveryTest {
     formBySrvRecords();
   }
 
+  @Tag("full")
   @Test
   @ResourceLock(CPU_LOCK)
   void concurrentlyStartedNodesFormOneClusterUsingAddressRecords() throws IOException {
     formByAddressRecords();
   }
 
+  @Tag("full")
   @Test
   @ResourceLock(CPU_LOCK)
   void concurrentlyStartedNodesFormOneClusterUsingCustomDiscovery() {
@@ -105,6 +107,7 @@ class DiscoveryTest {
     formByCustomDiscovery();
   }
 
+  @Tag("full")
   @Test
   void lateNodeJoinsExistingCluster() {
     String name = "later-" + System.nanoTime();
@@ -115,6 +118,7 @@ class DiscoveryTest {
     assertThat(third.view().members()).hasSize(3);
   }
 
+  @Tag("full")
   @Test
   void nodeOfAnotherMeshIsRejectedAndLogsTheReason() {
     String name = "strange-" + System.nanoTime();
@@ -133,6 +137,7 @@ class DiscoveryTest {
     }
   }
 
+  @Tag("full")
   @Test
   void joinFailureListsDiscoveredNodesWhenTooFewAreFound() {
     String name = "few-" + System.nanoTime();
@@ -147,6 +152,7 @@ class DiscoveryTest {
         .hasMessageContaining("required-nodes");
   }
 
+  @Tag("full")
   @Test
   void joinOnlyNodeDoesNotFormCluster() {
     String name = "only-join-" + System.nanoTime();

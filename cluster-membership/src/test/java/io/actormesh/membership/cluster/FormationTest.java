@@ -89,6 +89,7 @@ class FormationTest {
         .allSatisfy(m -> await().atMost(TIMEOUT).until(() -> countEntries(m) == 5));
   }
 
+  @Tag("full")
   @Test
   void nodeReportsTriedSeedsAndStopsWhenNoSeedResponds() {
     HostPort closedPort = new HostPort("127.0.0.1", 1);
@@ -108,6 +109,7 @@ class FormationTest {
         .contains(CoordinatedShutdown.clusterJoinUnsuccessfulReason());
   }
 
+  @Tag("full")
   @Test
   void firstSeedDoesNotFormClusterWhileAnotherSeedIsUnresponsive() throws IOException {
     try (ServerSocket busy = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
@@ -124,6 +126,7 @@ class FormationTest {
     }
   }
 
+  @Tag("full")
   @Test
   void firstSeedFormsClusterImmediatelyIfOtherSeedsAreAbsent() {
     TestNode first = node("first");
@@ -132,6 +135,7 @@ class FormationTest {
         .hasSize(1);
   }
 
+  @Tag("full")
   @Test
   void joinOnlyNodeDoesNotFormClusterAsFirstSeed() {
     TestNode alone = node("alone");
@@ -172,6 +176,7 @@ class FormationTest {
     assertThat(TestNode.join(after).member(second.id())).isPresent();
   }
 
+  @Tag("full")
   @Test
   void newNodeDoesNotJoinWhileOneMemberIgnoresItsProbes() {
     TestNode first = node("first");
@@ -201,6 +206,7 @@ class FormationTest {
     assertThat(mesh.view().members()).hasSize(2);
   }
 
+  @Tag("full")
   @Test
   void failedSaveOfMemberListIsReportedAndRepeated(@TempDir Path folder) throws IOException {
     Path obstacle = Files.createDirectory(folder.resolve("members.json.new"));
@@ -225,6 +231,7 @@ class FormationTest {
     return new FormationSettings(method, TIMEOUT, Duration.ofMillis(500));
   }
 
+  @Tag("full")
   @Test
   void joinFailureReportsLookupError() {
     FormationMethod broken = new FailingCatalog();
@@ -233,6 +240,7 @@ class FormationTest {
     assertThat(failure.tried()).isEmpty();
   }
 
+  @Tag("full")
   @Test
   void joinFailsWhenNodeStopsWhileJoining() {
     TestNode node = node("impatient");
@@ -242,6 +250,7 @@ class FormationTest {
     assertThat(failureOf(join)).hasMessageContaining("stopped while joining");
   }
 
+  @Tag("full")
   @Test
   void nodesFormClusterOverIpv6() {
     Assumptions.assumeTrue(hasIpv6Loopback(), "the IPv6 loopback address ::1 is not available");
@@ -264,6 +273,7 @@ class FormationTest {
     }
   }
 
+  @Tag("full")
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -290,6 +300,7 @@ class FormationTest {
     }
   }
 
+  @Tag("full")
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void meshNodeAndPlainPekkoNodeDoNotJoinEachOther(boolean meshNodeJoins) {
@@ -313,6 +324,7 @@ class FormationTest {
     }
   }
 
+  @Tag("full")
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void releaseThatChecksAdditionalKeyIsCompatibleWithPreviousRelease(boolean newerJoins) {

@@ -83,6 +83,7 @@ class JoinAndLeaveTest {
     assertThat(TestNode.await(first.registry().publish(offering("alone"))).isComplete()).isTrue();
   }
 
+  @Tag("full")
   @Test
   void nodeWhoseClusterExtensionShutsDownRevokesNoOtherMember() {
     Membership first = startAndJoin(node("first"));
@@ -100,6 +101,7 @@ class JoinAndLeaveTest {
     }
   }
 
+  @Tag("full")
   @Test
   void nodeRestartedAtSameAddressIsNewIncarnation() {
     Membership first = startAndJoin(node("first"));
@@ -137,6 +139,7 @@ class JoinAndLeaveTest {
         .allMatch(snapshot -> snapshot.entry(crashed.id()).isEmpty());
   }
 
+  @Tag("full")
   @Test
   void unresponsiveNodeIsReportedAsUnconfirmedAfterTimeout() {
     Membership first = startAndJoin(node("first"));
@@ -153,6 +156,7 @@ class JoinAndLeaveTest {
     assertThat(selectable(first.registry().snapshot(), "lonely")).containsExactly(first.self());
   }
 
+  @Tag("full")
   @Test
   void leavingNodeIsNotSelectableEvenIfItsEntryIsReady() {
     Membership first = startAndJoin(node("first"));
@@ -176,12 +180,14 @@ class JoinAndLeaveTest {
     TestNode.await(nodes.get(1).system.getWhenTerminated());
   }
 
+  @Tag("full")
   @Test
   void leaveCompletesImmediatelyIfNodeHasNotJoined() {
     Membership membership = node("alone").start(FormationMethod.self());
     assertThat(membership.leave()).isCompleted();
   }
 
+  @Tag("full")
   @Test
   void publishFailsAfterNodeHasStopped() {
     TestNode node = node("stopping");

@@ -85,6 +85,7 @@ class TlsTest {
     }
   }
 
+  @Tag("full")
   @Test
   void renewedCertificateIsPresentedToNewConnections() throws Exception {
     openssl.replace("own.pem", "rsa.pem");

@@ -215,7 +215,7 @@ class OneMeshTest {
   }
 
   @Property(tries = 5_000, seed = "1")
-  @Tag("extended")
+  @Tag("full")
   void atMostOneMeshExists(
       @ForAll @IntRange(min = 1, max = NODES) int seeds,
       @ForAll @Size(max = 25) List<@IntRange(max = 7 * NODES - 1) Integer> events) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.test.InstalledServers;
 import io.actormesh.test.ModuleFiles;
+import io.actormesh.test.Needs;
 import io.actormesh.test.Prerequisites;
 import io.actormesh.test.Program;
 import java.io.IOException;
@@ -20,7 +21,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Exhaustive checks of the Promela models in {@code src/test/spin} with the Spin model checker. */
-@Tag("extended")
+@Tag("full")
+@Needs("spin")
 class LeaseModelTest {
 
   private static final String COUNTEREXAMPLE = "pan:1: assertion violated";

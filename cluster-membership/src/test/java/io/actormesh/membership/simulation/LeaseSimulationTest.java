@@ -196,17 +196,16 @@ class LeaseSimulationTest {
     }
   }
 
-  @Tag("extended")
+  @Tag("full")
   @ParameterizedTest
-  @CsvSource({
-    "SPLIT_OLDEST, 50",
-    "BAD_NODE, 50",
-    "QUOTA_ALL, 20",
-    "ROLLING, 20",
-    "LOSSY, 20",
-    "KILL, 200"
-  })
+  @CsvSource({"SPLIT_OLDEST, 50", "QUOTA_ALL, 20", "ROLLING, 20", "LOSSY, 20", "KILL, 200"})
   void largeMeshKeepsAllGuarantees(Scenario scenario, int size) {
     run(scenario.schedule(Simulation.seeds(1)[0], size));
+  }
+
+  @Test
+  @Tag("extended")
+  void largeMeshWithABadNodeKeepsAllGuarantees() {
+    largeMeshKeepsAllGuarantees(Scenario.BAD_NODE, 50);
   }
 }

@@ -117,6 +117,7 @@ class ReplicasTest {
             work -> Stream.of(Scenario.values()).map(scenario -> Arguments.of(work, scenario)));
   }
 
+  @Tag("full")
   @ParameterizedTest
   @MethodSource("cases")
   void goodputAndTailLatencyAreNoWorseThanWithoutLocality(Work work, Scenario scenario) {

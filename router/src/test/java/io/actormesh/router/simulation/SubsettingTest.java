@@ -26,8 +26,9 @@ class SubsettingTest {
   private static final int SERVERS = 60;
   private static final double CAPACITY = SERVERS * 800;
 
+  @Tag("full")
   @ParameterizedTest
-  @ValueSource(strings = {"adaptive", "least-request", "peak-ewma"})
+  @ValueSource(strings = {"least-request", "peak-ewma"})
   void equalCallersEachUseTwelveServers(String algorithm) {
     VirtualMesh mesh = mesh(BalanceSettings.DEFAULTS.withAlgorithm(algorithm));
     List<VirtualCaller> callers = start(mesh, 60, 0.4 * CAPACITY);
@@ -38,6 +39,12 @@ class SubsettingTest {
     assertThat(peakToMean(shares)).isLessThan(algorithm.equals("peak-ewma") ? 1.5 : 1.15);
   }
 
+  @Test
+  void equalAdaptiveCallersEachUseTwelveServers() {
+    equalCallersEachUseTwelveServers("adaptive");
+  }
+
+  @Tag("full")
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 7, 25, 200})
   void lightLoadIsEvenWithAnyNumberOfCallers(int count) {
@@ -50,6 +57,7 @@ class SubsettingTest {
     assertThat(Arrays.stream(shares).min().orElseThrow() * SERVERS / 100).isGreaterThan(0.8);
   }
 
+  @Tag("full")
   @ParameterizedTest
   @ValueSource(doubles = {0.5, 0.7, 0.9})
   void tailLatencyIsCloseToThatWithoutSubsets(double load) {
@@ -61,6 +69,7 @@ class SubsettingTest {
     assertThat(p99(with)).isLessThan(1.1 * p99(without));
   }
 
+  @Tag("full")
   @ParameterizedTest
   @ValueSource(ints = {2, 30, 100, 400})
   void batchingKeepsLoadEvenAndAddsLittleQueueing(int serviceMicros) {
@@ -77,6 +86,7 @@ class SubsettingTest {
     assertThat(p99[1] - p99[0]).isLessThan(MILLI);
   }
 
+  @Tag("full")
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 5})
   void hotCallersAmongIdlePeersOverloadNoServer(int hot) {
@@ -110,6 +120,7 @@ class SubsettingTest {
     assertThat(p99(mesh)).isLessThan(12.0 * MILLI);
   }
 
+  @Tag("full")
   @Test
   void serversReceiveCallsInProportionToTheirWeights() {
     Integer[] weights = IntStream.range(0, 90).mapToObj(i -> 1 << i % 3).toArray(Integer[]::new);
@@ -162,6 +173,7 @@ class SubsettingTest {
     assertThat(meanCalledServers(caller)).isEqualTo(12);
   }
 
+  @Tag("full")
   @Test
   void callsStayInTheirZone() {
     String[] zones =
@@ -178,6 +190,7 @@ class SubsettingTest {
     assertThat(mesh.crossZonePercent()).isLessThan(3);
   }
 
+  @Tag("full")
   @Test
   void loadIsEvenWithTenCallersInEachOfTwoUnequalZones() {
     String[] zones =
@@ -200,6 +213,7 @@ class SubsettingTest {
     assertThat(meanCalledServers(callers)).isLessThan(60);
   }
 
+  @Tag("full")
   @Test
   void joiningServerStartsSlowly() {
     VirtualMesh mesh = mesh(BalanceSettings.DEFAULTS);

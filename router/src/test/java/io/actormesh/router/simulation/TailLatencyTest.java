@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs short versions of the scenarios in {@link BalancingReport}. */
-@Tag("extended")
+@Tag("full")
 class TailLatencyTest {
 
   private static final long SEED = 1;

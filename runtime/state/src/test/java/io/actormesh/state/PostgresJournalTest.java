@@ -111,6 +111,7 @@ class PostgresJournalTest {
         .containsExactly("one", SPECIAL_CHARACTERS, "", 4L, "five");
   }
 
+  @Tag("full")
   @Test
   void rowsAndTagsMatchPluginFormat() throws Exception {
     add(notes(meshKit, "same-own"), "plain", "#a", "#" + SPECIAL_CHARACTERS);
@@ -140,6 +141,7 @@ class PostgresJournalTest {
     }
   }
 
+  @Tag("full")
   @Test
   void concurrentRecoveriesReceiveTheirOwnEvents() throws Exception {
     List<List<Object>> histories = new ArrayList<>();
@@ -186,6 +188,7 @@ class PostgresJournalTest {
     }
   }
 
+  @Tag("full")
   @Test
   void largeAtomicWriteLooksUpTheHighestSequenceNumberOnce() throws Exception {
     JournalTable table =
@@ -228,6 +231,7 @@ class PostgresJournalTest {
     assertThat(database.count("event_journal where persistence_id = 'deleted'")).isEqualTo(2);
   }
 
+  @Tag("full")
   @Test
   void writeThatTimesOutOnLockIsNotStoredLater() throws Exception {
     ActorRef<Notes.Add> actor = notes(meshKit, "locked");
@@ -252,6 +256,7 @@ class PostgresJournalTest {
     assertThat(add(notes(meshKit, "rejected"), "next")).containsExactly("next");
   }
 
+  @Tag("full")
   @Test
   void metadataAndAdapterManifestsArePreserved() throws Exception {
     Serialization serialization = SerializationExtension.get(meshKit.system());
@@ -277,6 +282,7 @@ class PostgresJournalTest {
     }
   }
 
+  @Tag("full")
   @Test
   void usesTableAndColumnNamesFromPluginConfig() throws Exception {
     database.execute(

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 
 /** Tests that PostgreSQL releases the locks of a node that has stopped sending. */
-@Tag("extended")
+@Tag("full")
 @Execution(CONCURRENT)
 class PostgresLostNodeTest {
 

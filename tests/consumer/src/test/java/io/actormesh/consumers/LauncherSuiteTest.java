@@ -21,6 +21,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -84,8 +85,9 @@ class LauncherSuiteTest {
     assertThat(PEERS).allMatch(ProbeNode::isReady);
   }
 
+  @Tag("full")
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "SPRING_BOOT")
   void servesItsUsersWhenReadyAndLosesNoCallOnSigterm(Launcher launcher) throws Exception {
     try (ProbeNode node = launch(launcher, Map.of()).awaitReady()) {
       assertIdentities(node);
@@ -107,6 +109,12 @@ class LauncherSuiteTest {
     }
   }
 
+  @Test
+  void springBootServesItsUsersWhenReadyAndLosesNoCallOnSigterm() throws Exception {
+    servesItsUsersWhenReadyAndLosesNoCallOnSigterm(Launcher.SPRING_BOOT);
+  }
+
+  @Tag("full")
   @ParameterizedTest
   @EnumSource
   void crashLosesNoState(Launcher launcher) throws Exception {
@@ -120,6 +128,7 @@ class LauncherSuiteTest {
     }
   }
 
+  @Tag("full")
   @ParameterizedTest
   @EnumSource
   void removedProdNodeExitsWith255(Launcher launcher) throws Exception {
@@ -133,6 +142,7 @@ class LauncherSuiteTest {
     assertThat(exitCodeAfterRemoval(launcher, "dev")).isZero();
   }
 
+  @Tag("full")
   @ParameterizedTest
   @EnumSource
   void drainThroughTheAdminPortLosesNoCallAndExitsWith0(Launcher launcher) throws Exception {
@@ -146,6 +156,7 @@ class LauncherSuiteTest {
     }
   }
 
+  @Tag("full")
   @ParameterizedTest
   @EnumSource
   void invalidSettingExitsWith1(Launcher launcher) throws Exception {

@@ -44,6 +44,7 @@ class SpringBootTest {
     assertServesAndShutsDown(forSpringBoot3(directory, "3.5.16"));
   }
 
+  @Tag("full")
   @Test
   void nodeRunsAsBeanInSpringBoot32WithNewerLibraries(@TempDir Path directory) throws Exception {
     String management = "management.endpoint.health.probes";
@@ -74,6 +75,7 @@ class SpringBootTest {
         .allSatisfy(block -> assertThat(text).contains(block));
   }
 
+  @Tag("full")
   @Test
   void nodeRunsAsBeanInSpringBoot4(@TempDir Path directory) throws Exception {
     assertServesAndShutsDown(MavenProject.copy("spring-boot", directory));
@@ -86,6 +88,7 @@ class SpringBootTest {
         MavenProject.copy("spring-boot", directory).replace("pom.xml", VERSION, "4.2.0"));
   }
 
+  @Tag("full")
   @ParameterizedTest
   @ValueSource(strings = {"3.5.16", "4.2.0"})
   void starterConfiguresTheNode(String version, @TempDir Path directory) throws Exception {

@@ -31,6 +31,7 @@ class StagedReleaseTest {
     }
   }
 
+  @Tag("full")
   @Test
   @Timeout(value = 28, unit = TimeUnit.MINUTES)
   void quickStartWorksWithAStagedRelease(@TempDir Path folder) throws Exception {

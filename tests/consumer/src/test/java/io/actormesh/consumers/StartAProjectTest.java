@@ -44,6 +44,7 @@ class StartAProjectTest {
     }
   }
 
+  @Tag("full")
   @Test
   void gettingStartedPagesExtendGeneratedProject(@TempDir Path folder) throws Exception {
     try (Terminal terminal = new Terminal(folder)) {
@@ -71,6 +72,7 @@ class StartAProjectTest {
     }
   }
 
+  @Tag("full")
   @Test
   void springBootPluginCanPackageProject(@TempDir Path folder) throws Exception {
     try (Terminal terminal = new Terminal(folder)) {
@@ -84,6 +86,7 @@ class StartAProjectTest {
     }
   }
 
+  @Tag("full")
   @Test
   void anyValidMavenCoordinatesProduceCompilableSources(@TempDir Path folder) throws Exception {
     try (Terminal terminal = new Terminal(folder)) {

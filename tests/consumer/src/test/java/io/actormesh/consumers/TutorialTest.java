@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands of the tutorial in one shell, on free ports, and checks their output. */
-@Tag("extended")
+@Tag("full")
 @StartsJvms
 class TutorialTest {
 

@@ -84,6 +84,7 @@ class BlockedEntitiesTest {
     }
   }
 
+  @Tag("full")
   @Test
   void serviceThatUsesUpItsShareOfTheSharedPoolIsNamed() {
     try (MeshCluster mesh = start("services.carts.deadline = 60 s")) {
@@ -115,6 +116,7 @@ class BlockedEntitiesTest {
     }
   }
 
+  @Tag("full")
   @Test
   void drainInterruptsAHandlerThatOutlastsItsTimeout() {
     try (MeshCluster mesh = start("drain.patience = 1 s")) {
@@ -126,6 +128,7 @@ class BlockedEntitiesTest {
     }
   }
 
+  @Tag("full")
   @Test
   void embeddedNodeTerminatesWithoutAnEntityThatIgnoresTheInterrupt() {
     try (MeshCluster mesh = start("drain.patience = 1 s")) {

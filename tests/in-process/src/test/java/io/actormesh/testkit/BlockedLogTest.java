@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that a node which is cut off stops its actors although every log statement blocks. */
 @MeshTest(nodes = 3)
-@Tag("extended")
+@Tag("full")
 class BlockedLogTest {
 
   sealed interface Command {}

@@ -156,6 +156,7 @@ class CallParityTest {
     softly.assertAll();
   }
 
+  @Tag("full")
   @Test
   void unserializedLocalCallHasTheRemoteOutcomeOfLosslessValue() throws Exception {
     try (MeshCluster mesh = start(1, "actormesh-testkit.serialize-local-calls = off")) {
@@ -169,6 +170,7 @@ class CallParityTest {
     }
   }
 
+  @Tag("full")
   @Test
   void testKitSerializesLocalCallsAndOnlyWarnsOfValuesThatNeedOneNode() throws Exception {
     CapturedLogs log = CapturedLogs.of(LocalRoundTrips.class).start();

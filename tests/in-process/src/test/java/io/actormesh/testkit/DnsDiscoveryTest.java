@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.test.InstalledServers;
+import io.actormesh.test.Needs;
 import io.actormesh.test.Prerequisites;
 import io.actormesh.test.Program;
 import io.actormesh.test.RunningProgram;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Tests the discovery of external services against real name servers. */
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("extended")
+@Needs("dnsmasq")
 class DnsDiscoveryTest {
 
   private static final String RECORD = "--host-record=billing.shop.test,127.0.0.1";
@@ -125,6 +127,7 @@ class DnsDiscoveryTest {
     }
   }
 
+  @Tag("full")
   @Test
   void silentServerIsSkippedAndAliasesAreFollowed() throws Exception {
     // Nothing listens on the first port.
@@ -155,6 +158,7 @@ class DnsDiscoveryTest {
     }
   }
 
+  @Tag("full")
   @Test
   void serviceTargetThatIsAnAliasIntoAnotherZoneIsResolved() throws Exception {
     // The first server returns the CNAME without an address, and forwards queries for its target.
@@ -175,6 +179,7 @@ class DnsDiscoveryTest {
     }
   }
 
+  @Tag("full")
   @Test
   void callsGoToTheLowestReachablePriorityByWeight() throws Exception {
     int lightPort = UnusedPorts.next();
@@ -219,6 +224,7 @@ class DnsDiscoveryTest {
     return Stream.of(backends).map(each -> each.requests.size()).toList();
   }
 
+  @Tag("full")
   @Test
   void referralIsSkippedInTheDiscoveryOfNodesAndOfServices(@TempDir Path folder) throws Exception {
     int adminPort = UnusedPorts.next();
@@ -270,6 +276,7 @@ class DnsDiscoveryTest {
     }
   }
 
+  @Tag("full")
   @Test
   void serviceRecordsThatExceedADatagramAreComplete() throws Exception {
     serve(

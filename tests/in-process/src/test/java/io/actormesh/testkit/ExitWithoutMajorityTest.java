@@ -59,6 +59,7 @@ class ExitWithoutMajorityTest {
     }
   }
 
+  @Tag("full")
   @ParameterizedTest
   @ValueSource(strings = {"without-majority = exit", "split-brain.strategy = keep-majority"})
   void settingMakesAnIsolatedNodeExit(String setting) {

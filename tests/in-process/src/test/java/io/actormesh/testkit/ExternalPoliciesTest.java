@@ -115,6 +115,7 @@ class ExternalPoliciesTest {
     assertThat(servers("split")).containsExactly("v1", "v2");
   }
 
+  @Tag("full")
   @Test
   void ejectsEndpointThatRespondsWithServerErrors() throws Exception {
     V2.status = 500;
@@ -142,6 +143,7 @@ class ExternalPoliciesTest {
     assertThat(V1.requests.get() + V2.requests.get()).isEqualTo(before + 3);
   }
 
+  @Tag("full")
   @Test
   void callingNodeAppliesAccessRulesLimitsAndFaults() {
     change("guarded", "access.rules = [{ deny = [anyone], operations = [DELETE] }]");
@@ -171,6 +173,7 @@ class ExternalPoliciesTest {
         .until(() -> failure(get("throttled")).detail().message().contains("(external.overload)"));
   }
 
+  @Tag("full")
   @Test
   void mirrorsIdempotentRequests() {
     change(
@@ -210,6 +213,7 @@ class ExternalPoliciesTest {
                     .contains("READY"));
   }
 
+  @Tag("full")
   @Test
   void diagnosticsShowExternalServices() throws Exception {
     assertThat(servers("shown")).isNotEmpty();
@@ -230,6 +234,7 @@ class ExternalPoliciesTest {
             "Failed to set up the external service misconfigured");
   }
 
+  @Tag("full")
   @Test
   void checkNamesTheFailingEndpointOfAProxiedServiceAndItsStatus() throws Exception {
     V2.status = 500;
@@ -259,6 +264,7 @@ class ExternalPoliciesTest {
     }
   }
 
+  @Tag("full")
   @Test
   void tapShowsCallsWithoutQuery() throws Exception {
     URI uri =

@@ -55,7 +55,7 @@ import org.junit.jupiter.api.Test;
           mirror = [{ to = "zone:other" }]
         }
         """)
-@Tag("extended")
+@Tag("full")
 class ForKeyTest {
 
   sealed interface Relay {}

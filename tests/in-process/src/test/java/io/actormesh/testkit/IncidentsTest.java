@@ -141,6 +141,7 @@ class IncidentsTest {
                 assertThat(problems(node)).singleElement(STRING).startsWith(start).contains(parts));
   }
 
+  @Tag("full")
   @Test
   void missingAccessRuleOnOneNodeIsTheCauseOfDeniedCalls() throws Exception {
     String current =
@@ -196,6 +197,7 @@ class IncidentsTest {
     }
   }
 
+  @Tag("full")
   @Test
   void serviceThatNoNodeHostsIsTheCauseOfItsCallersFailures() {
     try (MeshCluster mesh =
@@ -214,6 +216,7 @@ class IncidentsTest {
     }
   }
 
+  @Tag("full")
   @ParameterizedTest
   @ValueSource(ints = {1, 15})
   void hotKeyIsNamedAndNoDrainIsAdvised(int deadlineSeconds) {
@@ -249,6 +252,7 @@ class IncidentsTest {
     }
   }
 
+  @Tag("full")
   @Test
   void retriesCountAsAttemptsButNotAsCalls() {
     try (MeshCluster mesh =
@@ -285,6 +289,7 @@ class IncidentsTest {
     }
   }
 
+  @Tag("full")
   @Test
   void crashedNodeIsNamedAfterItsRemoval() {
     try (MeshCluster mesh = MeshCluster.builder().nodes(3).start()) {
@@ -297,6 +302,7 @@ class IncidentsTest {
     }
   }
 
+  @Tag("full")
   @Test
   void crashOfTheOnlyHostIsTheCauseOfAServiceWithoutInstances() {
     try (MeshCluster mesh =
@@ -324,6 +330,7 @@ class IncidentsTest {
     }
   }
 
+  @Tag("full")
   @Test
   void nodesWithDifferentMembershipSettingsAreReported() {
     try (MeshCluster mesh =
@@ -349,6 +356,7 @@ class IncidentsTest {
     }
   }
 
+  @Tag("full")
   @Test
   void everyExpiringCertificateHasAFindingAndAGauge(@TempDir Path folder) throws Exception {
     OpenSsl openssl = OpenSsl.in(folder);
@@ -373,6 +381,7 @@ class IncidentsTest {
     }
   }
 
+  @Tag("full")
   @Test
   void rollingUpdateUnderLoadGivesNoProblem() throws Exception {
     ExecutorService operator = Executors.newSingleThreadExecutor();

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
         actormesh.services.account.deadline = 50 s
         pekko.cluster.down-removal-margin = 1 h
         """)
-@Tag("extended")
+@Tag("full")
 class KeyedFailoverTest {
 
   @EachNode

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Tests the crash of a node while a partition is being handed off from it or to it. */
 @Timeout(value = 4, unit = TimeUnit.MINUTES)
-@Tag("extended")
+@Tag("full")
 class KeyedMoveCrashTest {
 
   private static final int NODES = 4;

@@ -113,6 +113,7 @@ class KeyedPlacementTest {
     }
   }
 
+  @Tag("full")
   @Test
   void eachKeyHasOneActorAndKeysAreSpreadOverNodes(MeshCluster mesh) throws Exception {
     List<Balance> balances = new ArrayList<>();
@@ -142,6 +143,7 @@ class KeyedPlacementTest {
     Account.assertNoOverlap();
   }
 
+  @Tag("full")
   @Test
   void explainReportsNodeAndPartitionOfKey(MeshCluster mesh) throws Exception {
     int index = payAndWait(caller(mesh), "asked").place();
@@ -211,6 +213,7 @@ class KeyedPlacementTest {
         .toCompletableFuture();
   }
 
+  @Tag("full")
   @Test
   void keysOfANodeThatCrashedAreServedByTheOthers(MeshCluster mesh) throws Exception {
     List<Balance> lost = new ArrayList<>();
@@ -234,6 +237,7 @@ class KeyedPlacementTest {
     }
   }
 
+  @Tag("full")
   @Test
   void keyWithInvalidCharacterIsBadRequest(MeshCluster mesh) throws Exception {
     assertThat(failure(pay(caller(mesh), "a\0b")))
@@ -245,6 +249,7 @@ class KeyedPlacementTest {
     assertThat(payAndWait(caller(mesh), "a?😀").account()).isEqualTo("a?😀");
   }
 
+  @Tag("full")
   @Test
   void aMissingOrOverlongKeyIsABadRequestForCallersAndOverHttp(MeshCluster mesh) throws Exception {
     MeshFailure missing = failure(pay(caller(mesh), ""));
@@ -272,6 +277,7 @@ class KeyedPlacementTest {
     return HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
   }
 
+  @Tag("full")
   @Test
   void failedEntityIsReplacedWithoutAffectingOthers(MeshCluster mesh) throws Exception {
     ServiceClient<Account.Command> client = caller(mesh);
@@ -287,6 +293,7 @@ class KeyedPlacementTest {
         .isEqualTo(new Balance("fine", 2, fine.place(), fine.incarnation()));
   }
 
+  @Tag("full")
   @Test
   void pendingCallsAreLimitedPerKey(MeshCluster mesh) throws Exception {
     ServiceClient<Account.Command> client = caller(mesh).withDeadline(Duration.ofSeconds(4));
@@ -308,6 +315,7 @@ class KeyedPlacementTest {
     assertThat(failure(stuck.get(0)).code()).isEqualTo(FailureCode.DEADLINE);
   }
 
+  @Tag("full")
   @Test
   void oneWayMessagesAreDeliveredAndIdleEntitiesArePassivated(MeshCluster mesh) throws Exception {
     ServiceClient<Account.Command> client = caller(mesh);

@@ -47,6 +47,7 @@ class KeyedShutdownTest {
     }
   }
 
+  @Tag("full")
   @Test
   void drainCompletesPromptlyIfHandoffTargetAlsoDrains() {
     try (MeshCluster mesh = mesh(2)) {
@@ -65,6 +66,7 @@ class KeyedShutdownTest {
     }
   }
 
+  @Tag("full")
   @Test
   void nodeServesPartitionUntilShardingHasReassignedIt() {
     try (MeshCluster mesh = mesh(2)) {

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("extended")
+@Tag("full")
 class MeshClusterTest {
 
   private static MeshClusterBuilder greeters(int nodes) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
  * partitions.
  */
 @MeshTest(nodes = 3)
-@Tag("extended")
+@Tag("full")
 class MeshNetworkTest {
 
   private static final ServiceContract<Greeter.Command> ON_LAST_NODE =

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests entity management and stream quotas on the smaller side of a partition. */
-@Tag("extended")
+@Tag("full")
 @Timeout(180)
 class MinorityTest {
 

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests streaming calls that fail over from east to west. */
-@Tag("extended")
+@Tag("full")
 class MultiClusterStreamsTest {
 
   /** An upper bound for the small elements in all buffers between a producer and its reader. */

@@ -155,6 +155,7 @@ class MultiClusterTest {
     assertThat(located.remainingMillis()).isBetween(1L, 15_000L);
   }
 
+  @Tag("full")
   @Test
   void deadlineMayExceedTheMaximumForHttpClients() throws Exception {
     setPolicy(clusters.east, "depot", "deadline = 10 m");
@@ -162,6 +163,7 @@ class MultiClusterTest {
     assertThat(locate(depot()).remainingMillis()).isGreaterThan(300_000);
   }
 
+  @Tag("full")
   @Test
   void callsReturnWhenALocalEndpointAppearsAndLeaveWhenItIsWithdrawn() throws Exception {
     hostInEast();
@@ -174,6 +176,7 @@ class MultiClusterTest {
     assertThat(locate(depot()).cluster()).isEqualTo("west");
   }
 
+  @Tag("full")
   @Test
   void remoteClusterIsPreferredToALastResortEndpoint() throws Exception {
     hostInEast();
@@ -183,6 +186,7 @@ class MultiClusterTest {
     awaitServedBy(Depot.CONTRACT, "west");
   }
 
+  @Tag("full")
   @Test
   void callsFailOverWhileAllLocalEndpointsAreUnhealthy() {
     awaitServedBy(TwoClusters.TWIN, "east");
@@ -194,6 +198,7 @@ class MultiClusterTest {
     awaitServedBy(TwoClusters.TWIN, "east");
   }
 
+  @Tag("full")
   @Test
   void callsFailOverWhileAllLocalEndpointsAreEjected() throws Exception {
     hostInEast();
@@ -206,6 +211,7 @@ class MultiClusterTest {
     awaitServedBy(Depot.CONTRACT, "east");
   }
 
+  @Tag("full")
   @Test
   void clustersMayUseDifferentCodecs() throws Exception {
     setPolicy(clusters.east, "depot", "codec = kryo");
@@ -219,6 +225,7 @@ class MultiClusterTest {
     assertThat(locate(depot()).text()).isEqualTo("Grüße");
   }
 
+  @Tag("full")
   @Test
   void changedClientCertificateIsUsedWithoutARestart() throws Exception {
     OpenSsl certificates = clusters.certificates;
@@ -237,6 +244,7 @@ class MultiClusterTest {
     awaitServedBy(Depot.CONTRACT, "west");
   }
 
+  @Tag("full")
   @Test
   void authorityIsReplacedWithoutARestart() throws Exception {
     OpenSsl certificates = clusters.certificates;
@@ -274,6 +282,7 @@ class MultiClusterTest {
     depot().tell(new Depot.Note("allowed")).get(30, SECONDS);
   }
 
+  @Tag("full")
   @Test
   void splitSendsAShareOfTheCallsToTheOtherCluster() throws Exception {
     hostInEast();
@@ -295,6 +304,7 @@ class MultiClusterTest {
     assertThat(Collections.frequency(servedBy, "west")).isBetween(20, 80);
   }
 
+  @Tag("full")
   @Test
   void ruleWithoutFallbackPreventsFailover() throws Exception {
     setPolicy(clusters.east, "depot", "routes = [{ to = cluster/local, fallback = none }]");
@@ -302,6 +312,7 @@ class MultiClusterTest {
     assertThat(locateFailure(depot()).code()).isEqualTo(FailureCode.NO_ROUTE);
   }
 
+  @Tag("full")
   @Test
   void failuresKeepTheirCodeAndStartedStatusAndAreNotRepeated() throws Exception {
     MeshFailure rejected = failureOf(depot().<Located>askWithStatus(Depot.Reject::new));
@@ -314,6 +325,7 @@ class MultiClusterTest {
     assertThat(clusters.received).hasSize(2);
   }
 
+  @Tag("full")
   @Test
   void limitsOfTheReceivingClusterApply() throws Exception {
     setPolicy(clusters.west, "depot", "throttle { rate = 1, burst = 1 }, max-payload = 1 KiB");
@@ -333,6 +345,7 @@ class MultiClusterTest {
     assertThat(limited.detail().limit().orElseThrow().rate()).isTrue();
   }
 
+  @Tag("full")
   @Test
   void oneWayCallIsDelivered() throws Exception {
     depot().tell(new Depot.Note("hello")).get(30, SECONDS);
@@ -340,6 +353,7 @@ class MultiClusterTest {
     await().until(() -> clusters.received.contains(new Depot.Note("hello")));
   }
 
+  @Tag("full")
   @Test
   void callFailsAtItsDeadline() throws Exception {
     MeshFailure failure =
@@ -348,6 +362,7 @@ class MultiClusterTest {
     assertThat(failure.code()).isEqualTo(FailureCode.DEADLINE);
   }
 
+  @Tag("full")
   @Test
   void cancellationReachesTheOtherCluster() throws Exception {
     setPolicy(clusters.east, "depot", "deadline = 5 m");
@@ -361,6 +376,7 @@ class MultiClusterTest {
     awaitServedBy(Depot.CONTRACT, "west");
   }
 
+  @Tag("full")
   @Test
   void contractsMayEvolveSeparately() throws Exception {
     ServiceClient<Evolved> client =
@@ -375,6 +391,7 @@ class MultiClusterTest {
         .isEqualTo(FailureCode.INCOMPATIBLE);
   }
 
+  @Tag("full")
   @Test
   void clustersThatNameEachOtherDoNotLoop() throws Exception {
     clusters.west.node(0).withdraw("spare").toCompletableFuture().get(30, SECONDS);
@@ -393,6 +410,7 @@ class MultiClusterTest {
         .contains("MESH-NO-ROUTE", "does not fail over again");
   }
 
+  @Tag("full")
   @Test
   void onlyExportedServicesAreServed() throws Exception {
     assertThat(locateFailure(clusters.east.client(TwoClusters.PRIVATE)))
@@ -406,6 +424,7 @@ class MultiClusterTest {
         .contains("The policy of private names remote cluster west");
   }
 
+  @Tag("full")
   @Test
   void onlyTheConfiguredCertificateMayCallAsACluster() throws Exception {
     byte[] call = encodedCall(Depot.CONTRACT);
@@ -430,6 +449,7 @@ class MultiClusterTest {
     }
   }
 
+  @Tag("full")
   @Test
   void malformedCallIsRejected() throws Exception {
     byte[] call = encodedCall(Depot.CONTRACT);
@@ -445,6 +465,7 @@ class MultiClusterTest {
         .contains("MESH-NOT-READABLE");
   }
 
+  @Tag("full")
   @Test
   void remoteCallerMatchesNoRuleForLocalCallers() throws Exception {
     setPolicy(
@@ -465,6 +486,7 @@ class MultiClusterTest {
     }
   }
 
+  @Tag("full")
   @Test
   void denyRuleExcludesOperationFromRemoteCallers() throws Exception {
     setPolicy(
@@ -476,6 +498,7 @@ class MultiClusterTest {
     assertThat(locateFailure(depot()).code()).isEqualTo(FailureCode.FORBIDDEN);
   }
 
+  @Tag("full")
   @Test
   void policyThatCannotTakeEffectIsRejected() throws Exception {
     assertThat(
@@ -502,6 +525,7 @@ class MultiClusterTest {
         .contains("subscribe", "actor references");
   }
 
+  @Tag("full")
   @Test
   void operationWithActorReferencesStaysLocal() throws Exception {
     assertThat(
@@ -510,6 +534,7 @@ class MultiClusterTest {
         .hasMessageContainingAll("MESH-NO-ROUTE", "actor references");
   }
 
+  @Tag("full")
   @Test
   void callToAnotherClusterIsNotHedged() throws Exception {
     setPolicy(clusters.east, "depot", "operations.locate { idempotent = on, hedge-after = p50 }");
@@ -519,6 +544,7 @@ class MultiClusterTest {
         .contains("mesh_hedges_skipped_total{operation=\"locate\",reason=\"remote_cluster\"");
   }
 
+  @Tag("full")
   @Test
   void explainMetricsAndGraphShowTheRemoteEndpoint() throws Exception {
     String endpoint = "west/127.0.0.1:" + clusters.westPort;
@@ -537,6 +563,7 @@ class MultiClusterTest {
                 assertThat(TwoClusters.admin(clusters.east, "/mesh/v1/graph")).contains(endpoint));
   }
 
+  @Tag("full")
   @Test
   void callFailsClearlyWhileTheOtherClusterIsDown() throws Exception {
     clusters.west.close();

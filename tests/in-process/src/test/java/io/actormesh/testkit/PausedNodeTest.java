@@ -74,6 +74,7 @@ class PausedNodeTest {
     assertThat(stream).succeedsWithin(TIMEOUT).isEqualTo(List.of("late"));
   }
 
+  @Tag("full")
   @Test
   void callFailsWhenNodeIsMarkedUnreachable(MeshCluster mesh) throws Exception {
     CompletableFuture<Source<String, NotUsed>> call = open(mesh);

@@ -18,6 +18,7 @@ import io.actormesh.runtime.grpc.GrpcHeaders;
 import io.actormesh.runtime.link.LinkLoops;
 import io.actormesh.test.GrpcInterop;
 import io.actormesh.test.ModuleFiles;
+import io.actormesh.test.Needs;
 import io.actormesh.test.Prerequisites;
 import io.actormesh.test.RunningProgram;
 import io.actormesh.test.TcpRelay;
@@ -44,6 +45,7 @@ import org.reactivestreams.Subscriber;
 
 /** Tests the ingress's routes to external gRPC services. */
 @Tag("extended")
+@Needs("grpc_interop")
 class ProxyGrpcTest {
 
   private static final String CONFIG =
@@ -147,6 +149,7 @@ class ProxyGrpcTest {
     assertThat(lastRequest().contains("grpc-timeout")).isFalse();
   }
 
+  @Tag("full")
   @Test
   void routesByHostAndServicePattern() throws Exception {
     String config =
@@ -168,12 +171,14 @@ class ProxyGrpcTest {
     }
   }
 
+  @Tag("full")
   @Test
   void deadlineCoversTheWholeStream() throws Exception {
     assertThat(new GrpcCall(mesh, "Quiet", "1S", null).status().get("grpc-status")).isEqualTo("4");
     await().until(() -> server.openStreams.get() == 0);
   }
 
+  @Tag("full")
   @Test
   void passesALongDeadlineAndCancellation() {
     GrpcCall call = new GrpcCall(mesh, "Quiet", "1H", null);
@@ -197,6 +202,7 @@ class ProxyGrpcTest {
         .hasSize(1);
   }
 
+  @Tag("full")
   @Test
   void accessRulesMatchTheMethodInAnySpelling() throws Exception {
     assertThat(new GrpcCall(mesh, "Purge", "", null).status().get("grpc-status")).isEqualTo("7");
@@ -204,6 +210,7 @@ class ProxyGrpcTest {
     assertThat(new GrpcCall(mesh, "Echo/x", "", null).status().get("grpc-status")).isEqualTo("12");
   }
 
+  @Tag("full")
   @Test
   void drainEndsAnOpenStreamWithAStatus() throws Exception {
     try (MeshCluster draining =
@@ -219,6 +226,7 @@ class ProxyGrpcTest {
     }
   }
 
+  @Tag("full")
   @Test
   void idleTimeoutEndsABlockedUploadButNotAQuietStream() throws Exception {
     String config =
@@ -245,6 +253,7 @@ class ProxyGrpcTest {
     await().until(() -> server.openStreams.get() == 0);
   }
 
+  @Tag("full")
   @Test
   void responseThatIsShorterThanItsContentLengthFails() throws Exception {
     HttpHeaders status = new GrpcCall(mesh, "Short", "", null).status();
@@ -252,6 +261,7 @@ class ProxyGrpcTest {
     assertThat(status.get("grpc-status")).isEqualTo("14");
   }
 
+  @Tag("full")
   @Test
   void passesTheOfficialInteropCases() throws Exception {
     Prerequisites.require(GrpcInterop.isInstalled(), "gRPC's interop tests");
@@ -281,6 +291,7 @@ class ProxyGrpcTest {
     }
   }
 
+  @Tag("full")
   @Test
   @Execution(ExecutionMode.CONCURRENT)
   void streamEndsIfItsServerIsSilentButNotIfItIsOnlyQuiet() throws Exception {

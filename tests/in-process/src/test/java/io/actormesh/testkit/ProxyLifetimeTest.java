@@ -96,6 +96,7 @@ class ProxyLifetimeTest {
     }
   }
 
+  @Tag("full")
   @Test
   void requestThatOutlastsTheDrainIsNotToldToRetry() {
     try (MeshCluster mesh = proxy("actormesh.drain.patience = 6 s")) {
@@ -112,6 +113,7 @@ class ProxyLifetimeTest {
     }
   }
 
+  @Tag("full")
   @Test
   void routeTimeoutsApplyAtAnySize() {
     try (MeshCluster mesh =
@@ -132,6 +134,7 @@ class ProxyLifetimeTest {
     }
   }
 
+  @Tag("full")
   @ParameterizedTest
   @ValueSource(strings = {"external.default", "services.app"})
   void configuredDeadlineAppliesEvenIfItEqualsTheDefault(String section) {
@@ -143,6 +146,7 @@ class ProxyLifetimeTest {
     }
   }
 
+  @Tag("full")
   @Test
   void largeRequestIsAdmittedAtTheStreamLimit() {
     try (MeshCluster mesh = proxy("actormesh.ingress.stream.max-open = 1")) {
@@ -154,6 +158,7 @@ class ProxyLifetimeTest {
     }
   }
 
+  @Tag("full")
   @Test
   @Order(1) // The longest test starts first.
   void steadyReaderReceivesTheWholeFileAlthoughWritesBlock() throws Exception {
@@ -170,6 +175,7 @@ class ProxyLifetimeTest {
     }
   }
 
+  @Tag("full")
   @Test
   void frozenEndpointIsAvoidedAlthoughItsClientsTimeOutFirst() throws IOException {
     try (ServerSocket frozen = new ServerSocket(0, 100, InetAddress.getLoopbackAddress());

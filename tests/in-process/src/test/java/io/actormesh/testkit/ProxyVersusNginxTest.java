@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.actormesh.test.InstalledServers;
+import io.actormesh.test.Needs;
 import io.actormesh.test.Prerequisites;
 import io.actormesh.test.Program;
 import io.actormesh.test.RunningProgram;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Sends the same requests to a web application through the ingress and through nginx. */
 @Tag("extended")
+@Needs("proxies")
 class ProxyVersusNginxTest {
 
   private static final String MESH =

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
           ejection { base-time = 1 s, max-time = 1 s }
         }
         """)
-@Tag("extended")
+@Tag("full")
 class QuorumEjectionTest {
 
   private static final ServiceContract<Command> CLERK = ServiceContract.of("clerk", Command.class);

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests the mesh that a test finds if the previous one has left a node paused for too long. */
-@Tag("extended")
+@Tag("full")
 @Timeout(180)
 class RemovedWhilePausedTest {
 

@@ -119,6 +119,7 @@ class SharedLimitsTest {
     assertServed(remote.withPriority(Priority.SHEDDABLE), "a");
   }
 
+  @Tag("full")
   @Test
   void hungOperationLeavesIngressPermitsOnTheSameConnection(MeshCluster mesh) throws Exception {
     int port = mesh.node(0).httpPort().orElseThrow();
@@ -135,6 +136,7 @@ class SharedLimitsTest {
     }
   }
 
+  @Tag("full")
   @Test
   void streamsOfOneServiceLeaveRoomForAnother(MeshCluster mesh) throws Exception {
     int port = mesh.node(0).httpPort().orElseThrow();
@@ -158,6 +160,7 @@ class SharedLimitsTest {
     }
   }
 
+  @Tag("full")
   @Test
   void checkAndMetricsNameAHungKey(MeshCluster mesh) throws Exception {
     ServiceClient<Command> carts = mesh.node(0).client(contract("carts"));
@@ -184,6 +187,7 @@ class SharedLimitsTest {
     assertServed(carts, "cold");
   }
 
+  @Tag("full")
   @Test
   void configuredInstanceLimitQueuesTheCallsOfOperationsThatReply(MeshCluster mesh) {
     ServiceClient<Command> narrow = mesh.node(0).client(contract("narrow"));
@@ -202,6 +206,7 @@ class SharedLimitsTest {
     calls.forEach(call -> assertThat(call).succeedsWithin(TIMEOUT));
   }
 
+  @Tag("full")
   @Test
   void configuredInstanceLimitRejectsTheCallsOfAHungOperation(MeshCluster mesh) {
     ServiceClient<Command> narrow = mesh.node(0).client(contract("narrow"));
@@ -227,6 +232,7 @@ class SharedLimitsTest {
     assertServed(narrow, "a");
   }
 
+  @Tag("full")
   @Test
   void largeRequestsToAHungOperationHaveBoundedMemory(MeshCluster mesh) {
     ServiceClient<Command> other = mesh.node(0).client(contract("other"));

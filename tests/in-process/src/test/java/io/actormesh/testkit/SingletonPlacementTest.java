@@ -67,6 +67,7 @@ class SingletonPlacementTest {
     return pay(caller(mesh)).toCompletableFuture().get(25, SECONDS);
   }
 
+  @Tag("full")
   @Test
   void callsFromAllNodesReachSameInstance(MeshCluster mesh) throws Exception {
     int incarnation = payAndWait(mesh).incarnation();
@@ -122,6 +123,7 @@ class SingletonPlacementTest {
         .toCompletableFuture();
   }
 
+  @Tag("full")
   @Test
   void limitedNumberOfCallsWaitsForFailover(MeshCluster mesh) throws Exception {
     Till.Total before = payAndWait(mesh);
@@ -161,6 +163,7 @@ class SingletonPlacementTest {
     }
   }
 
+  @Tag("full")
   @Test
   void otherServicesHaveNoFencingToken(MeshCluster mesh) {
     assertThatThrownBy(mesh.node(CALLER)::fencingToken)
@@ -168,6 +171,7 @@ class SingletonPlacementTest {
         .hasMessageContaining("Placement.single()");
   }
 
+  @Tag("full")
   @Test
   void conflictingPlacementDuplicateHostingAndWithdrawalAreRejected(MeshCluster mesh) {
     MeshNode ordinary = mesh.node(CALLER);
@@ -186,6 +190,7 @@ class SingletonPlacementTest {
         .hasStackTraceContaining("drain the node to move a singleton");
   }
 
+  @Tag("full")
   @Test
   @Timeout(120)
   void minorityNodeStopsSingletonBeforeMajorityCanStartAnother() {

@@ -115,6 +115,7 @@ class StreamLimitsTest {
         .succeedsWithin(20, SECONDS);
   }
 
+  @Tag("full")
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
   void unreadReplyStreamIsCanceledAfterTimeout(int callerIndex, MeshCluster mesh) throws Exception {
@@ -136,6 +137,7 @@ class StreamLimitsTest {
     assertThat(EndlessStreams.MATERIALIZED).hasValue(1);
   }
 
+  @Tag("full")
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
   void unreadRequestStreamIsCanceledAfterTimeout(int callerIndex, MeshCluster mesh)
@@ -174,6 +176,7 @@ class StreamLimitsTest {
     assertThat(metricValue(mesh.node(callerIndex), "mesh_call_streams_open")).isZero();
   }
 
+  @Tag("full")
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
   void cancellationRacingWithReplyDoesNotLeakStreams(int callerIndex, MeshCluster mesh) {
@@ -205,6 +208,7 @@ class StreamLimitsTest {
     assertThat(EndlessStreams.MATERIALIZED.get()).isEqualTo(EndlessStreams.REPLIED.get());
   }
 
+  @Tag("full")
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
   void streamSurvivesRestartOfInstance(int callerIndex, MeshCluster mesh) throws Exception {
@@ -224,6 +228,7 @@ class StreamLimitsTest {
     assertThat(independent.toCompletableFuture()).succeedsWithin(20, SECONDS);
   }
 
+  @Tag("full")
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
   void actorFedStreamFailsWhenActorStops(int callerIndex, MeshCluster mesh) throws Exception {
@@ -248,6 +253,7 @@ class StreamLimitsTest {
         .until(() -> faucet.<String>ask(EndlessStreams.Name::new).get(20, SECONDS) != null);
   }
 
+  @Tag("full")
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
   void withdrawalFailsReplyStreamsWithDraining(int callerIndex, MeshCluster mesh) throws Exception {
@@ -267,6 +273,7 @@ class StreamLimitsTest {
     mesh.awaitVisible("faucet", 1);
   }
 
+  @Tag("full")
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
   void withdrawalFailsRequestStreamThatIsReadAfterReply(int callerIndex, MeshCluster mesh)

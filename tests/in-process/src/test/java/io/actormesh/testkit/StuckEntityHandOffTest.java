@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Tests that partitions move while an entity is blocked, and that its key never runs twice. */
 @Timeout(180)
-@Tag("extended")
+@Tag("full")
 class StuckEntityHandOffTest {
 
   private static final ServiceContract<Command> CONTRACT =

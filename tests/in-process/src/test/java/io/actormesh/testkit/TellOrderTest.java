@@ -187,6 +187,7 @@ class TellOrderTest {
         .isEqualTo(IntStream.range(0, count).boxed().toList());
   }
 
+  @Tag("full")
   @ParameterizedTest
   @EnumSource
   void burstToSlowActorArrivesInOrderBeforeALaterAsk(Target target) throws Exception {
@@ -198,6 +199,7 @@ class TellOrderTest {
     assertInOrder(log, 201);
   }
 
+  @Tag("full")
   @ParameterizedTest
   @EnumSource
   void largeBurstArrivesInOrderFromEachNode(Target target) throws Exception {
@@ -244,6 +246,7 @@ class TellOrderTest {
     }
   }
 
+  @Tag("full")
   @ParameterizedTest
   @EnumSource
   void messageDoesNotWaitForTheReplyToAnEarlierAsk(Target target) throws Exception {
@@ -258,6 +261,7 @@ class TellOrderTest {
     }
   }
 
+  @Tag("full")
   @ParameterizedTest
   @EnumSource
   void burstsKeepTheirOrderWhileANodeJoinsAndTheHostLeaves(Target target) throws Exception {
@@ -310,6 +314,7 @@ class TellOrderTest {
     return from + count;
   }
 
+  @Tag("full")
   @Test
   void drainOfTheOnlyNodeDeliversItsBufferedMessages() {
     try (MeshCluster alone =
@@ -324,6 +329,7 @@ class TellOrderTest {
     assertInOrder(log + "singleton", 200);
   }
 
+  @Tag("full")
   @Test
   void drainOfTheSenderDeliversItsBufferedMessages() {
     tell(ref(Target.KEYED, 2, log), log, 0, 300, 5);
@@ -333,6 +339,7 @@ class TellOrderTest {
     assertInOrder(log, 300);
   }
 
+  @Tag("full")
   @ParameterizedTest
   @EnumSource(names = {"KEYED", "SINGLETON"})
   void bufferedMessageKeepsItsSendersIdentityAndOutlivesItsDeadline(Target target) {
@@ -362,6 +369,7 @@ class TellOrderTest {
     assertThat(received(log)).allMatch(each -> each.identity().equals("user" + each.number() % 7));
   }
 
+  @Tag("full")
   @Test
   void overflowFailsTheNewestMessageAndSparesOtherTargets() throws Exception {
     RecipientRef<Command> stuck = ref(Target.SINGLETON, 0, log);
@@ -380,6 +388,7 @@ class TellOrderTest {
     assertInOrder(log, 10_001);
   }
 
+  @Tag("full")
   @Test
   void burstToManyEntitiesArrivesOnce() {
     IntStream.range(0, 5000)
@@ -389,6 +398,7 @@ class TellOrderTest {
     assertThat(received(log)).extracting(Received::number).doesNotHaveDuplicates();
   }
 
+  @Tag("full")
   @Test
   void burstToStatelessServiceArrivesOnceAndIsBalanced() {
     tell(mesh.node(0).client(STATELESS).ref(), log, 0, 5000, 1);

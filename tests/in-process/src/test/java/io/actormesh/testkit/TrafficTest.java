@@ -150,6 +150,7 @@ class TrafficTest {
     assertThatIllegalArgumentException().isThrownBy(() -> mesh.node(0).weight("prices", 1));
   }
 
+  @Tag("full")
   @Test
   void ingressHeaderControlsRoutingAtLaterHop(MeshCluster mesh) throws Exception {
     for (int i = 0; i < 10; i++) {
@@ -181,6 +182,7 @@ class TrafficTest {
     assertThat(after.values().stream().filter("canary"::equals)).hasSizeBetween(85, 155);
   }
 
+  @Tag("full")
   @Test
   void sessionSticksToInstanceUntilItDrains(MeshCluster mesh) throws Exception {
     change(mesh.node(0), "routes = []");
@@ -238,6 +240,7 @@ class TrafficTest {
     return post(mesh, "/prices/price", "tea", header);
   }
 
+  @Tag("full")
   @Test
   void faultsAreInjectedByHeaderOrPolicy(MeshCluster mesh) throws Exception {
     assertThat(buy(mesh, "tea", "Mesh-Fault", "stock=refuse, prices/price=refuse"))
@@ -283,6 +286,7 @@ class TrafficTest {
         .withMessageContaining("non-idempotent operations twice: price");
   }
 
+  @Tag("full")
   @Test
   void nodeCanUseQuotaThatOtherNodesLeaveUnused(MeshCluster mesh) throws Exception {
     change(mesh.node(0), "routes = [], throttle.quota = [{ name = all, rate = 60, burst = 1 }]");
@@ -324,6 +328,7 @@ class TrafficTest {
     assertThat(adminGet(mesh, "/mesh/v1/services/prices")).contains("throttle.limits.ingress");
   }
 
+  @Tag("full")
   @Test
   void serviceSideLimitAppliesToAllCallers(MeshCluster mesh) throws Exception {
     String limit = "{ name = served, at = service, when { group = \"rack:r1\" }, rate = 1 }";
@@ -407,6 +412,7 @@ class TrafficTest {
             });
   }
 
+  @Tag("full")
   @Test
   void explainRequestReportsRouteWithoutSendingCall(MeshCluster mesh) throws Exception {
     String canary = mesh.node(2).name() + "/0";

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.actormesh.test.InstalledServers;
+import io.actormesh.test.Needs;
 import io.actormesh.test.Prerequisites;
 import io.actormesh.test.Program;
 import io.actormesh.test.RunningProgram;
@@ -29,6 +30,7 @@ import java.util.stream.Stream;
  * A real Kubernetes API on the loopback interface. Runs etcd and the API server with access control
  * and admission, but without controllers or kubelets.
  */
+@Needs("kubernetes")
 final class ApiServer implements AutoCloseable {
 
   private static final Duration START_TIMEOUT = Duration.ofMinutes(1);

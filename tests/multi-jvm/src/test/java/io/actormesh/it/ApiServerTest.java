@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  * service account.
  */
 @JvmMeshTest(ProbeNode.class)
-@Tag("extended")
+@Tag("full")
 @StartsJvms
 class ApiServerTest {
 

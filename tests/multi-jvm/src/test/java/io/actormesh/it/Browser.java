@@ -10,6 +10,7 @@ import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.ColorScheme;
 import io.actormesh.test.InstalledServers;
+import io.actormesh.test.Needs;
 import io.actormesh.test.Prerequisites;
 import java.net.URI;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import java.util.TreeSet;
  * A headless Chromium with a fresh profile. Records the errors and warnings of its pages and the
  * hosts that they send requests to. Not thread-safe.
  */
+@Needs("chromium")
 final class Browser implements AutoCloseable {
 
   private static final List<String> EXECUTABLES =

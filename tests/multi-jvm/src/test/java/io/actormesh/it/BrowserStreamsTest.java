@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests {@code EventSource} and {@code WebSocket} in Chromium. */
-@Tag("extended")
+@Tag("full")
 @Timeout(180)
 class BrowserStreamsTest {
 

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  * node, which runs in the test's JVM, and one node that hosts the service. West has two ingresses,
  * each of which is a single-node cluster, so that one survives whatever happens to the other.
  */
-@Tag("extended")
+@Tag("full")
 @StartsJvms
 class ClusterFailoverTest {
 

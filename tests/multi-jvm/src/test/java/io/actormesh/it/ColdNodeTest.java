@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
  * Measures the latency that callers observe after a fourth JVM joins, with and without slow start,
  * using round-robin balancing.
  */
-@Tag("extended")
+@Tag("full")
 @JvmMeshTest(WarmingUpService.class)
 @StartsJvms
 class ColdNodeTest {

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * effect.
  */
 @MeshTest(nodes = 2, config = "actormesh.admin.tap-bodies = on")
-@Tag("extended")
+@Tag("full")
 class CommandLineTest {
 
   sealed interface Command {}

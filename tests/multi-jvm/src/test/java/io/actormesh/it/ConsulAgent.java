@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.actormesh.test.InstalledServers;
+import io.actormesh.test.Needs;
 import io.actormesh.test.Prerequisites;
 import io.actormesh.test.Program;
 import io.actormesh.test.RunningProgram;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A real Consul agent on the loopback interface. By default, it is a server in development mode.
  */
+@Needs("consul")
 final class ConsulAgent implements AutoCloseable {
 
   private static final ObjectMapper JSON = new ObjectMapper();

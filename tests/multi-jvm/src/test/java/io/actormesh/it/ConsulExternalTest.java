@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests the discovery of external services through the HTTP API and the DNS interface of a real
  * Consul agent.
  */
-@Tag("extended")
+@Tag("full")
 class ConsulExternalTest {
 
   private static final String SETTINGS =

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests nodes that discover each other through a real Consul. Some of the nodes use HTTPS on their
  * admin ports.
  */
-@Tag("extended")
+@Tag("full")
 class ConsulFormationTest {
 
   private static final int NODES = 5;

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the dashboard's consumer pages in a real browser, with prepared API responses. */
-@Tag("extended")
+@Tag("full")
 class DashboardConsumersTest {
 
   private static final String LIST =

@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the dashboard of a real mesh in a real browser. */
-@Tag("extended")
+@Tag("full")
 @StartsJvms
 class DashboardTest {
 

@@ -109,6 +109,7 @@ class DiagnosisTest {
     }
   }
 
+  @Tag("full")
   @Test
   void detectsActiveFaultInjection() throws Exception {
     try (MeshCluster mesh = mesh("actormesh.services.flaky.faults = [{ delay = 1 s }]")) {
@@ -133,6 +134,7 @@ class DiagnosisTest {
     }
   }
 
+  @Tag("full")
   @Test
   void detectsUnmappedLinkPortWithoutCalls() throws Exception {
     Map<String, String> unmapped = Map.of("MESH_LINK_PORT", String.valueOf(UnusedPorts.next()));
@@ -181,6 +183,7 @@ class DiagnosisTest {
         .statusCode();
   }
 
+  @Tag("full")
   @Test
   void rejectsDuplicateJsonKeyAndOversizedPolicy() throws Exception {
     try (MeshCluster mesh = mesh("")) {
@@ -195,6 +198,7 @@ class DiagnosisTest {
     }
   }
 
+  @Tag("full")
   @Test
   void quotaBurstDefaultsToRate() throws Exception {
     try (MeshCluster mesh =

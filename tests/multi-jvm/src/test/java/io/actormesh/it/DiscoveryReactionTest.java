@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that requests follow a change in the real Kubernetes API or Consul agent without polling.
  */
 @JvmMeshTest(ProbeNode.class)
-@Tag("extended")
+@Tag("full")
 @StartsJvms
 class DiscoveryReactionTest {
 

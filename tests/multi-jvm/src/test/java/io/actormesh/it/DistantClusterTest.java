@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests large replies from a cluster with a round-trip time of 150 ms. */
-@Tag("extended")
+@Tag("full")
 class DistantClusterTest {
 
   public sealed interface Command {}

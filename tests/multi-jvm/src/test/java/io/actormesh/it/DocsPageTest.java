@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the {@code /docs} page of a real node in a real browser. */
-@Tag("extended")
+@Tag("full")
 class DocsPageTest {
 
   private static final String HOSTILE = "</script><img src=x onerror='window.hacked=1'>";

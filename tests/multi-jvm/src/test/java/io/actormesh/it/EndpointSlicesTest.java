@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the discovery of external services against a real API server, with the shipped RBAC. */
-@Tag("extended")
+@Tag("full")
 class EndpointSlicesTest {
 
   private static final String RESOURCES =

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the exit codes that a process supervisor sees when a node terminates. */
 @JvmMeshTest(value = ProbeNode.class, seeds = 1)
-@Tag("extended")
+@Tag("full")
 @StartsJvms
 class ExitCodeTest {
 

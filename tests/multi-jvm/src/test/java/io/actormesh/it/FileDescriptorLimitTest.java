@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Runs a node under {@code ulimit -n 1024}. */
-@Tag("extended")
+@Tag("full")
 @Timeout(180)
 class FileDescriptorLimitTest {
 

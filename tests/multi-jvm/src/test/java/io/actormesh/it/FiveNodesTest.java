@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that five nodes that start concurrently with the same seed list form one mesh. */
-@Tag("extended")
+@Tag("full")
 @StartsJvms
 class FiveNodesTest {
 

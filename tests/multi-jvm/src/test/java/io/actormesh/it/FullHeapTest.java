@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that a node reports a heap that stays nearly full. */
 @JvmMeshTest(value = LeakingNode.class, seeds = 1)
-@Tag("extended")
+@Tag("full")
 @StartsJvms
 class FullHeapTest {
 

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  * make calls.
  */
 @Timeout(value = 5, unit = MINUTES)
-@Tag("extended")
+@Tag("full")
 class GeneratedClientsTest {
 
   /** The directory into which the build downloads the generators. */

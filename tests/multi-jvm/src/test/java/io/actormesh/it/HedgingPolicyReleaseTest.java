@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a policy that enables hedging, while one node runs Preview 1. */
-@Tag("extended")
+@Tag("full")
 @JvmMeshTest(value = TallyNode.class, seeds = 2)
 @StartsJvms
 class HedgingPolicyReleaseTest {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.test.InstalledServers;
+import io.actormesh.test.Needs;
 import io.actormesh.test.Prerequisites;
 import io.actormesh.test.Program;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -39,6 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Renders the Helm chart and compares the result with the Kustomize manifests. */
 @Tag("extended")
+@Needs("helm")
 class HelmChartTest {
 
   private static final String CHECKSUM = "checksum/configuration";
@@ -63,6 +65,7 @@ class HelmChartTest {
     actual.forEach((key, object) -> assertThat(object).as(key).isEqualTo(expected.get(key)));
   }
 
+  @Tag("full")
   @ParameterizedTest
   @ValueSource(
       strings = {"resources.limits.memory=2Gi", "resources.limits.cpu=2", "resources=null"})
@@ -72,6 +75,7 @@ class HelmChartTest {
         .doesNotContain("ParallelGCThreads");
   }
 
+  @Tag("full")
   @Test
   void omitsReplicasWhenAutoscalingIsEnabled() throws Exception {
     Manifests rendered = render("greeter", List.of("--set", "autoscaling.enabled=true"));
@@ -95,6 +99,7 @@ class HelmChartTest {
     assertThat(settings(rendered).getString("actormesh.drain.patience")).isEqualTo("9s");
   }
 
+  @Tag("full")
   @Test
   void arbiterReplacesTheKubernetesLookupOnlyOnRequest() throws Exception {
     Config beside = settings(render("shop", List.of("--set", "arbiter=postgresql")));
@@ -107,6 +112,7 @@ class HelmChartTest {
     assertThat(alone.getObject("actormesh.discovery")).containsOnlyKeys("join-timeout");
   }
 
+  @Tag("full")
   @Test
   void configurationChangeChangesPodTemplate() throws Exception {
     List<String> changed = List.of("--set", "configuration=actormesh.drain.patience = 9s");
@@ -131,6 +137,7 @@ class HelmChartTest {
         .contains("/tmp", "/etc/db");
   }
 
+  @Tag("full")
   @Test
   void installsTheAlertingRulesAndTheDashboard() throws Exception {
     Path files = Path.of("../../deploy/helm/monitoring");
@@ -150,6 +157,7 @@ class HelmChartTest {
         .isEqualTo(Map.of("actormesh.json", Files.readString(files.resolve("dashboard.json"))));
   }
 
+  @Tag("full")
   @ParameterizedTest
   @ValueSource(strings = {"7", "1.5", "20261231", "20261231235959"})
   void rendersANumericVersionExactly(String version) throws Exception {
@@ -160,6 +168,7 @@ class HelmChartTest {
         .containsEntry("app.kubernetes.io/version", version);
   }
 
+  @Tag("full")
   @ParameterizedTest
   @CsvSource({
     "replicaCount: 2, replicaCount",
@@ -172,6 +181,7 @@ class HelmChartTest {
     assertThat(helmTemplate(withFile(CHART, "image: shop\n" + value), 1)).contains(message);
   }
 
+  @Tag("full")
   @Test
   void acceptsLooselyTypedValuesAlsoAsASubchart() throws Exception {
     String values =
@@ -197,6 +207,7 @@ class HelmChartTest {
         .allMatch(each -> each.only(HorizontalPodAutoscaler.class).getSpec().getMinReplicas() == 5);
   }
 
+  @Tag("full")
   @Test
   void podSettingsReachThePodAndKeepTheOtherDefaults() throws Exception {
     Manifests rendered =

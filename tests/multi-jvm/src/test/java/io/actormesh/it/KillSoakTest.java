@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
  * Repeatedly kills a node and measures how quickly callers stop routing to it, with the default
  * settings.
  */
-@Tag("extended")
+@Tag("full")
 @JvmMeshTest(value = ProbeNode.class, seeds = 1)
 @StartsJvms
 class KillSoakTest {

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * node runs in a separate JVM, because it reads the API's address from the process environment.
  */
 @JvmMeshTest(ProbeNode.class)
-@Tag("extended")
+@Tag("full")
 @StartsJvms
 class KubernetesExternalTest {
 

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests nodes in separate JVMs that discover each other as pods of the recommended Deployment. */
 @JvmMeshTest(ProbeNode.class)
-@Tag("extended")
+@Tag("full")
 @StartsJvms
 class KubernetesTest {
 

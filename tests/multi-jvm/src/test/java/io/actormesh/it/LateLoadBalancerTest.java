@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Timeout;
  * has received SIGTERM.
  */
 @JvmMeshTest(value = TallyNode.class, seeds = 3)
-@Tag("extended")
+@Tag("full")
 @StartsJvms
 class LateLoadBalancerTest {
 

@@ -1,5 +1,6 @@
 package io.actormesh.it;
 
+import io.actormesh.test.Needs;
 import io.actormesh.test.Program;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The Kubernetes objects defined in {@code deploy/kubernetes}. */
+@Needs("openssl")
 record Manifests(List<HasMetadata> objects) {
 
   private static final Path FOLDER = Path.of("../..", "deploy", "kubernetes");

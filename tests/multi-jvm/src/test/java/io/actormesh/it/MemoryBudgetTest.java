@@ -98,6 +98,7 @@ class MemoryBudgetTest {
         host, BODIES, 400, crowd -> crowd.send(request.substring(0, request.length() - 1)));
   }
 
+  @Tag("full")
   @Test
   void slowUploadsOfManyHttp2Streams() throws Exception {
     ByteArrayOutputStream frames = WireBytes.http2();
@@ -108,6 +109,7 @@ class MemoryBudgetTest {
     exhaustBudget(host, BODIES, 60, crowd -> crowd.send(frames.toByteArray()));
   }
 
+  @Tag("full")
   @Test
   void compressedBodiesOfQueuedCalls() throws Exception {
     ByteArrayOutputStream zipped = new ByteArrayOutputStream();
@@ -137,6 +139,7 @@ class MemoryBudgetTest {
     exhaustBudget(host, BUFFERS, 2500, crowd -> crowd.send(head));
   }
 
+  @Tag("full")
   @Test
   void incompleteHttp2Headers() throws Exception {
     ByteArrayOutputStream frames = WireBytes.http2();
@@ -146,36 +149,42 @@ class MemoryBudgetTest {
     exhaustBudget(host, BUFFERS, 2500, crowd -> crowd.send(frames.toByteArray()));
   }
 
+  @Tag("full")
   @Test
   void pipelinedRequests() throws Exception {
     String slow = WireBytes.post("/probe/look", "{\"millis\":10000}");
     exhaustBudget(host, BUFFERS, 200, crowd -> crowd.send(slow + WireBytes.get("/").repeat(5000)));
   }
 
+  @Tag("full")
   @Test
   void unreadResponses() throws Exception {
     String request = WireBytes.post("/bulk/download", "{\"bytes\":4000000}");
     exhaustBudget(host, BUFFERS, 200, crowd -> crowd.send(request.repeat(2)));
   }
 
+  @Tag("full")
   @Test
   void largeRepliesOverALink() throws Exception {
     String request = WireBytes.post("/bulk/download", "{\"bytes\":4000000}");
     exhaustBudget(edge, BUFFERS, 200, crowd -> crowd.send(request.repeat(2)));
   }
 
+  @Tag("full")
   @Test
   void unreadStreamsOverALink() throws Exception {
     String request = WireBytes.post("/bulk/watch", "{\"bytes\":100000}");
     exhaustBudget(edge, LINKS, 500, crowd -> crowd.send(request));
   }
 
+  @Tag("full")
   @Test
   void incompleteStreamLines() throws Exception {
     String head = WireBytes.postHead("/bulk/feed", "application/x-ndjson", 2_000_000);
     exhaustBudget(host, BUFFERS, 400, crowd -> crowd.send(head + "x".repeat(1_000_000)));
   }
 
+  @Tag("full")
   @Test
   void incompleteWebSocketFrames() throws Exception {
     exhaustBudget(
@@ -185,6 +194,7 @@ class MemoryBudgetTest {
         crowd -> sendOverWebSockets(crowd, WireBytes.webSocketFrame(0x81, 1_000_000, 1)));
   }
 
+  @Tag("full")
   @Test
   void incompleteWebSocketMessages() throws Exception {
     exhaustBudget(
@@ -194,6 +204,7 @@ class MemoryBudgetTest {
         crowd -> sendOverWebSockets(crowd, WireBytes.webSocketFrame(0x01, 1_000_000, 0)));
   }
 
+  @Tag("full")
   @Test
   void webSocketPingsWhosePongsAreNotRead() throws Exception {
     String ping = new String(WireBytes.webSocketFrame(0x89, 125, 0), StandardCharsets.ISO_8859_1);
@@ -204,6 +215,7 @@ class MemoryBudgetTest {
     }
   }
 
+  @Tag("full")
   @Test
   void idleConnections() throws Exception {
     try (NonReadingClients crowd = new NonReadingClients(host.uri("/").getPort(), 4500)) {

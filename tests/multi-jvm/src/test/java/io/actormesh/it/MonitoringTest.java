@@ -59,6 +59,7 @@ class MonitoringTest {
         .toList();
   }
 
+  @Tag("full")
   @Test
   void everyAlertFiresForItsIncidentAndNoneForADeployment(@TempDir Path folder) throws Exception {
     Path tests =
@@ -98,6 +99,7 @@ class MonitoringTest {
         .containsAll(matches("\\b(mesh_\\w+?)(_bucket)?\\b", DASHBOARD));
   }
 
+  @Tag("full")
   @Test
   void queriesFindDataAndARollingUpdateLeavesNoAlertPending(@TempDir Path folder) throws Exception {
     try (PrometheusServer prometheus = new PrometheusServer(folder, RULES);

@@ -2,6 +2,7 @@ package io.actormesh.it;
 
 import io.actormesh.membership.tls.CredentialFiles;
 import io.actormesh.membership.tls.Credentials;
+import io.actormesh.test.Needs;
 import io.actormesh.test.Program;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,6 +15,7 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 
 /** Generates and replaces node certificates and certificate authorities (CAs) in a directory. */
+@Needs("openssl")
 record NodeCertificates(Path folder) {
 
   /**

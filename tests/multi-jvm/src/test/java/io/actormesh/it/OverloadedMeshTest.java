@@ -140,6 +140,7 @@ class OverloadedMeshTest {
     }
   }
 
+  @Tag("full")
   @Test
   void overloadOfLastServiceInChainIsShedAtIngress() {
     URI ingress = nodes.get(0).uri("/first-hop/pass");
@@ -243,6 +244,7 @@ class OverloadedMeshTest {
         + (response.headers().firstValue("Retry-After").isPresent() ? ", with Retry-After" : "");
   }
 
+  @Tag("full")
   @Test
   void ingressEnforcesMaxInFlight() {
     URI ingress = nodes.get(1).uri("/calm-counter/serve");
@@ -257,6 +259,7 @@ class OverloadedMeshTest {
                     .anyMatch("503 MESH-INGRESS-LIMIT, with Retry-After"::equals));
   }
 
+  @Tag("full")
   @Test
   void callerEnforcesInFlightLimitAndStreamStaysBelowIt() throws Exception {
     ServiceClient<Counter.Command> counter = driver.client(Counter.CALM);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
  * Measures how quickly policy changes take effect in a small and a larger mesh, and checks that no
  * call fails during the changes.
  */
-@Tag("extended")
+@Tag("full")
 @JvmMeshTest(ProbeNode.class)
 @StartsJvms
 class PolicySoakTest {

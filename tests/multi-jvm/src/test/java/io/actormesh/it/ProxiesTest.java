@@ -9,6 +9,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.test.InstalledServers;
+import io.actormesh.test.Needs;
 import io.actormesh.test.Prerequisites;
 import io.actormesh.test.RunningProgram;
 import io.actormesh.test.UnusedPorts;
@@ -45,7 +46,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests the configurations in {@code docs/how-to/run-behind-a-proxy.md} with real nginx and HAProxy
  * processes in front of two nodes.
  */
-@Tag("extended")
+@Tag("full")
+@Needs("proxies")
 class ProxiesTest {
 
   private static final Path PAGE = Path.of("../../docs/how-to/run-behind-a-proxy.md");

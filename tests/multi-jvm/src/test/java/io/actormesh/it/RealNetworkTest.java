@@ -4,6 +4,7 @@ import static io.actormesh.it.NamespacedMesh.ARCHIVES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.it.Fault.Kind;
+import io.actormesh.test.Needs;
 import io.actormesh.test.NodeNetwork;
 import io.actormesh.test.Prerequisites;
 import io.actormesh.test.Program;
@@ -26,8 +27,9 @@ import org.junit.jupiter.api.io.TempDir;
  * Where namespaces cannot be created, {@link PartitionTest} and {@link RandomFaultsTest} provide
  * similar coverage.
  */
-@Tag("extended")
+@Tag("full")
 @StartsJvms
+@Needs({"iproute2", "nftables"})
 class RealNetworkTest {
 
   private static final int FAULTS = Integer.getInteger("faults", 8);

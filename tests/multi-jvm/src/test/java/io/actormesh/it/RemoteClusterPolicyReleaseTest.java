@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a policy that names a remote cluster, while one node runs the first release. */
-@Tag("extended")
+@Tag("full")
 @JvmMeshTest(value = TallyNode.class, seeds = 2)
 @StartsJvms
 class RemoteClusterPolicyReleaseTest {

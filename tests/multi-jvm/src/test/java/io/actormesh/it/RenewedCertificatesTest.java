@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * while the nodes call each other continuously.
  */
 @JvmMeshTest(value = ProbeNode.class, seeds = 1)
-@Tag("extended")
+@Tag("full")
 @StartsJvms
 class RenewedCertificatesTest {
 

@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Restarts crashed nodes at different loopback addresses with their previous data directories. */
 @Timeout(180)
-@Tag("extended")
+@Tag("full")
 class RestartAtNewAddressTest {
 
   private static final ObjectMapper JSON = new ObjectMapper();

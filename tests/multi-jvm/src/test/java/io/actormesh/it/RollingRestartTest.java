@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Timeout;
  * connections.
  */
 @JvmMeshTest(value = TallyNode.class, seeds = 4)
-@Tag("extended")
+@Tag("full")
 @StartsJvms
 class RollingRestartTest {
 

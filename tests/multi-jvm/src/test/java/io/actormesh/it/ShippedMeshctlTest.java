@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * shell completion.
  */
 @MeshTest(nodes = 1)
-@Tag("extended")
+@Tag("full")
 class ShippedMeshctlTest {
 
   private static final Path JAR = Path.of("../..", "tools", "cli", "target", "meshctl.jar");

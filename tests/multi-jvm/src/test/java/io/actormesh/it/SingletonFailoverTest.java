@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Timeout;
  * service, and the test JVM, which calls it.
  */
 @JvmMeshTest(LedgerNode.class)
-@Tag("extended")
+@Tag("full")
 @StartsJvms
 class SingletonFailoverTest {
 

@@ -79,6 +79,7 @@ class StreamFaultsTest {
     Driver.kill(driver);
   }
 
+  @Tag("full")
   @Test
   @Order(1)
   void pausedConsumerLosesNothingAndDrainFailsStreamWithDraining() throws Exception {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests stream quotas in a mesh with a node whose release does not have them. */
-@Tag("extended")
+@Tag("full")
 @JvmMeshTest(value = TallyNode.class, seeds = 1)
 @StartsJvms
 class StreamQuotaReleaseTest {

@@ -15,6 +15,7 @@ import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,8 +29,9 @@ class StuckHandlerDrainTest {
   private static final HttpClient HTTP =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
+  @Tag("full")
   @ParameterizedTest
-  @CsvSource({"stateless, 143", "keyed, 255", "single, 255"})
+  @CsvSource({"stateless, 143", "single, 255"})
   @Timeout(value = 5, unit = TimeUnit.MINUTES)
   void nodeAbandonsTheHandlerAndAnotherNodeTakesOverAfterItsExit(String service, int exitCode)
       throws Exception {
@@ -58,6 +60,12 @@ class StuckHandlerDrainTest {
       long takeover = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos) - seconds;
       System.out.println("RESULT takeover after that exit: " + takeover + " s");
     }
+  }
+
+  @Test
+  @Timeout(value = 5, unit = TimeUnit.MINUTES)
+  void nodeAbandonsAKeyedHandlerAndAnotherNodeTakesOverAfterItsExit() throws Exception {
+    nodeAbandonsTheHandlerAndAnotherNodeTakesOverAfterItsExit("keyed", 255);
   }
 
   private static boolean repliesItself(JvmNode node, String service)

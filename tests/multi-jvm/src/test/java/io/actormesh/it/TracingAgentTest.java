@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.MDC;
 
 /** Runs a node under the OpenTelemetry Java agent, without tracing settings. */
-@Tag("extended")
+@Tag("full")
 @StartsJvms
 class TracingAgentTest {
   /**

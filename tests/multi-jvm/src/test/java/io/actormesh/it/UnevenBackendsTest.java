@@ -98,6 +98,7 @@ class UnevenBackendsTest {
         .isGreaterThan(0.2);
   }
 
+  @Tag("full")
   @Test
   void panicModeUsesAllNodesAndEndsOnRecovery() throws Exception {
     int rejects = Backend.UNHANDLED;
@@ -112,6 +113,7 @@ class UnevenBackendsTest {
     assertThat(serviceStats(Backend.CONTRACT.name(), driver).path("panic").asBoolean()).isFalse();
   }
 
+  @Tag("full")
   @Test
   @Timeout(120)
   void zoneWithFewerNodesIsNotOverloaded(JvmMesh mesh) throws Exception {
@@ -133,6 +135,7 @@ class UnevenBackendsTest {
     }
   }
 
+  @Tag("full")
   @Test
   void membershipChangesMoveMinimalKeys(JvmMesh mesh) {
     Map<String, String> ring = owners(Backend.KEYED);

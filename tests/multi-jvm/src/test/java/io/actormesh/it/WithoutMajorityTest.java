@@ -61,6 +61,7 @@ class WithoutMajorityTest {
     Beacons.assertNoOverlap(mesh);
   }
 
+  @Tag("full")
   @Test
   void replacementCallsTheSurvivorAndJoinsOnceTheOthersAreDeclaredLost() throws Exception {
     List<JvmNode> nodes = start(node("a", 0), node("b", 1), node("c", 2));
@@ -82,6 +83,7 @@ class WithoutMajorityTest {
     assertThat(Beacons.awaitSingleton(replacement).node()).isEqualTo("a");
   }
 
+  @Tag("full")
   @Test
   void loneRestartedNodeAndItsGuestEnforceTheSavedAccessRules() throws Exception {
     List<JvmNode> nodes = start(node("a", 0), node("b", 1), node("c", 2));
@@ -99,6 +101,7 @@ class WithoutMajorityTest {
     }
   }
 
+  @Tag("full")
   @Test
   void nodeThatDrainsWithoutAMajorityCountsAfterItsRestart() throws Exception {
     List<JvmNode> nodes = start(node("a", 0), node("b", 1), node("c", 2));
@@ -115,6 +118,7 @@ class WithoutMajorityTest {
     assertThat(Beacons.awaitSingleton(restarted).node()).isIn("b", "c");
   }
 
+  @Tag("full")
   @Test
   void removedMinorityRestartsItsOnlyServiceWithoutAnOutage() throws Exception {
     List<JvmNode> nodes =

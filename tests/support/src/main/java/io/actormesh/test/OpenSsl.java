@@ -1,6 +1,5 @@
 package io.actormesh.test;
 
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -20,6 +19,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
 /** Generates test certificates in a directory with the {@code openssl} command, as a user would. */
+@Needs("openssl")
 public record OpenSsl(Path folder) {
 
   public static final String EC = "ec -pkeyopt ec_paramgen_curve:P-256";

@@ -1,6 +1,6 @@
 package io.actormesh.test;
 
-/** The size of a test's input in the current run. Plain Maven runs every test at its full size. */
+/** The size of a test's input in the current run. An IDE runs every test at its full size. */
 public final class Tier {
 
   private Tier() {}

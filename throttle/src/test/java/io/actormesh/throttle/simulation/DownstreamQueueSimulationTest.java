@@ -70,17 +70,9 @@ class DownstreamQueueSimulationTest {
     return Server.forwarding(MAX_CONCURRENT, pool ? Server.pool(WORKERS) : Server.sharing(WORKERS));
   }
 
+  @Tag("full")
   @ParameterizedTest
-  @CsvSource({
-    "true, 1.2",
-    "true, 2",
-    "true, 5",
-    "true, 10",
-    "false, 1.2",
-    "false, 2",
-    "false, 5",
-    "false, 10"
-  })
+  @CsvSource({"true, 2", "true, 5", "true, 10", "false, 1.2", "false, 2", "false, 5", "false, 10"})
   void goodputStaysAtCapacityUnderAnyOverload(boolean pool, double load) {
     Simulation simulation = newSimulation(serverWithDownstream(pool));
     simulation.run(10 * SECOND, t -> CAPACITY / 2);
@@ -89,6 +81,12 @@ class DownstreamQueueSimulationTest {
     assertThat(result.goodput() / CAPACITY).isGreaterThan(0.95);
   }
 
+  @Test
+  void goodputOfAPoolStaysAtCapacityUnderSlightOverload() {
+    goodputStaysAtCapacityUnderAnyOverload(true, 1.2);
+  }
+
+  @Tag("full")
   @Test
   void doesNotDriftDuringHourOfOverload() {
     Simulation simulation = newSimulation(serverWithDownstream(true));
@@ -99,8 +97,9 @@ class DownstreamQueueSimulationTest {
     assertThat(late.p99()).isLessThan(200);
   }
 
+  @Tag("full")
   @ParameterizedTest
-  @EnumSource(Distribution.class)
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "EVEN")
   void neverRejectsSlowWorkWithoutContention(Distribution distribution) {
     for (double rate : new double[] {5, 50, 500}) {
       Simulation simulation = newSimulation(Server.sharing(1_000_000));
@@ -111,12 +110,18 @@ class DownstreamQueueSimulationTest {
     }
   }
 
+  @Test
+  void neverRejectsEvenlySlowWorkWithoutContention() {
+    neverRejectsSlowWorkWithoutContention(Distribution.EVEN);
+  }
+
   /**
    * Verifies that the limit does not starve a server that has become permanently slower than its
    * learned baseline latency.
    */
+  @Tag("full")
   @ParameterizedTest
-  @ValueSource(booleans = {true, false})
+  @ValueSource(booleans = false)
   void serverStaysFullyUtilizedAfterSlowdown(boolean pool) {
     Simulation simulation = newSimulation(serverWithDownstream(pool));
     simulation.run(10 * SECOND, t -> CAPACITY / 2);
@@ -125,5 +130,10 @@ class DownstreamQueueSimulationTest {
     simulation.run(10 * SECOND, t -> CAPACITY * 2);
     Result slower = simulation.run(20 * SECOND, t -> CAPACITY * 2);
     assertThat(slower.goodput() / (CAPACITY / 4)).isGreaterThan(0.9);
+  }
+
+  @Test
+  void poolStaysFullyUtilizedAfterSlowdown() {
+    serverStaysFullyUtilizedAfterSlowdown(true);
   }
 }

@@ -255,8 +255,9 @@ class SurgeSimulationTest {
     }
   }
 
+  @Tag("full")
   @ParameterizedTest
-  @EnumSource(Slowdown.class)
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "CONSTANT")
   void thousandsOfWaitingRequestsAreNotOverload(Slowdown slowdown) {
     for (int seed = 1; seed <= 20; seed++) {
       for (double load : new double[] {0.1, 0.5, 1}) {
@@ -268,6 +269,11 @@ class SurgeSimulationTest {
             .isZero();
       }
     }
+  }
+
+  @Test
+  void thousandsOfEquallySlowRequestsAreNotOverload() {
+    thousandsOfWaitingRequestsAreNotOverload(Slowdown.CONSTANT);
   }
 
   @ParameterizedTest

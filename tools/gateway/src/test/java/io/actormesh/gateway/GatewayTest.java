@@ -92,6 +92,7 @@ class GatewayTest {
     assertThat(node.awaitEnd(JvmMesh.START_LIMIT)).isEqualTo(143);
   }
 
+  @Tag("full")
   @Test
   void reloadsAChangedFileAndOnSighup() throws Exception {
     String route = "actormesh.ingress.proxy = [{ prefix = /, respond = %d }]";
@@ -128,6 +129,7 @@ class GatewayTest {
     return node.log().contains("SIGHUP is ignored");
   }
 
+  @Tag("full")
   @ParameterizedTest
   @CsvSource({"+=, 0, is valid", "=, 1, gateway.conf:2 replaces it"})
   void checkValidatesAFileWithoutStarting(String operator, int exitCode, String message)
@@ -150,6 +152,7 @@ class GatewayTest {
     assertThat(node.log()).contains(message).doesNotContain("is ready");
   }
 
+  @Tag("full")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -170,6 +173,7 @@ class GatewayTest {
     assertThat(node.log()).contains(message).doesNotContain("\tat ");
   }
 
+  @Tag("full")
   @Test
   void readsIncludesOfAFileInTheWorkingDirectory() throws Exception {
     Files.writeString(folder.resolve("gateway.conf"), "include \"routes.conf\"");

@@ -15,6 +15,7 @@ import java.util.Optional;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -49,14 +50,9 @@ class NestedRetryTest {
     KIT.shutdownTestKit();
   }
 
+  @Tag("full")
   @ParameterizedTest
-  @CsvSource({
-    "500, FAILED",
-    "5000, FAILED",
-    "500, STOPPED",
-    "500, QUEUE_FULL",
-    "500, INSTANCE_GONE"
-  })
+  @CsvSource({"5000, FAILED", "500, STOPPED", "500, QUEUE_FULL", "500, INSTANCE_GONE"})
   void retriesIncreaseLoadOnFailingServiceByAtMost20Percent(
       int callsPerSecond, RefusalReason reason) {
     for (int i = 0; i < LAYERS; i++) {
@@ -92,6 +88,11 @@ class NestedRetryTest {
       assertThat(amplification).isBetween(1.0, 1.2);
     }
     layers.forEach(TestClients::close);
+  }
+
+  @Test
+  void retriesOfFailedCallsIncreaseLoadByAtMost20Percent() {
+    retriesIncreaseLoadOnFailingServiceByAtMost20Percent(500, RefusalReason.FAILED);
   }
 
   /** Calls the next service and propagates its failure as a nested failure, as the host does. */

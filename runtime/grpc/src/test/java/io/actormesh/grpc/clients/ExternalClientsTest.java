@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.actormesh.grpc.schema.Protoc;
 import io.actormesh.test.InstalledServers;
 import io.actormesh.test.ModuleFiles;
+import io.actormesh.test.Needs;
 import io.actormesh.test.Prerequisites;
 import io.actormesh.test.Program;
 import io.actormesh.test.RunningProgram;
@@ -37,10 +38,11 @@ import org.junit.jupiter.api.io.TempDir;
  * Python. The clients know the service only from reflection or from the downloaded {@code .proto}
  * file.
  */
-@Tag("extended")
+@Tag("full")
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
 @JvmMeshTest(value = OrdersNode.class, seeds = 2)
 @StartsJvms
+@Needs({"grpcurl", "node_grpc", "python_grpc"})
 class ExternalClientsTest {
   private static final String PROTO = "orders/v1/orders.proto";
   private static final Path SOURCES = ModuleFiles.path("src/test/resources/clients");

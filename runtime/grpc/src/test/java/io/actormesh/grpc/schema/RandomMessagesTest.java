@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the codec against protobuf's {@link DynamicMessage}, with seeded random input. */
-@Tag("extended")
+@Tag("full")
 class RandomMessagesTest {
   private final SchemaClient<AllTypes> client = SchemaClient.of("all", AllTypes.class);
   private final MethodSchema<AllTypes> echo = client.method("Echo");

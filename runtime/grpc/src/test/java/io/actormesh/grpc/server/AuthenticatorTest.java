@@ -170,6 +170,7 @@ class AuthenticatorTest {
     assertThat(response.body()).doesNotContain("secret");
   }
 
+  @Tag("full")
   @Test
   void stuckAuthenticatorAdmitsNobodyAndDelaysNobodyElse(MeshCluster mesh) throws Exception {
     var stuck =
@@ -207,6 +208,7 @@ class AuthenticatorTest {
         .contains("signature is invalid");
   }
 
+  @Tag("full")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -25,6 +25,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("extended")
 class EntryPointAccessTest {
 
+  private static final String RULE_BY_PATH =
+      """
+      ingress.access.rules = [{ deny = [anyone], routes = ["/echo/root", "GET /own/{x}", "/billing/root", "/shop.Cart/*",
+        "/.actormesh/*", "/openapi.json", "/grpc/*", "/grpc.reflection.*", "/grpc.health.*"] }]
+      """;
+
   private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
   @TempDir Path folder;
@@ -34,13 +40,6 @@ class EntryPointAccessTest {
    */
   static Stream<Arguments> rules() {
     return Stream.of(
-        Arguments.of(
-            "Ingress rule by path",
-            """
-            ingress.access.rules = [{ deny = [anyone], routes = ["/echo/root", "GET /own/{x}", "/billing/root", "/shop.Cart/*",
-              "/.actormesh/*", "/openapi.json", "/grpc/*", "/grpc.reflection.*", "/grpc.health.*"] }]
-            """,
-            List.of()),
         Arguments.of(
             "Ingress rule by operation",
             """
@@ -81,6 +80,7 @@ class EntryPointAccessTest {
         .collect(Collectors.joining());
   }
 
+  @Tag("full")
   @ParameterizedTest(name = "{0}")
   @MethodSource("rules")
   void ruleAppliesAsDocumented(String column, String rules, List<String> exemptions)
@@ -112,6 +112,11 @@ class EntryPointAccessTest {
   }
 
   @Test
+  void ingressRuleByPathAppliesAsDocumented() throws Exception {
+    ruleAppliesAsDocumented("Ingress rule by path", RULE_BY_PATH, List.of());
+  }
+
+  @Test
   void rulesSelectOnlyWhatTheyName() throws Exception {
     String rules =
         """
@@ -131,6 +136,7 @@ class EntryPointAccessTest {
     }
   }
 
+  @Tag("full")
   @Test
   void logsDescribeEveryRequestAndOnlyWritersSeeCauses() throws Exception {
     try (CapturedLogs audit = CapturedLogs.of("actormesh.audit").withLevel(Level.INFO).start();

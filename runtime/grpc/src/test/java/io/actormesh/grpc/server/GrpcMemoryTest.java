@@ -83,6 +83,7 @@ class GrpcMemoryTest {
     assertThat(startLarge(DEFAULT, "Echo", "text: 'large'").code()).isEqualTo(Code.OK);
   }
 
+  @Tag("full")
   @Test
   void compressedRequestIsChargedWithItsDecompressedSize() throws Exception {
     CallOptions gzip = DEFAULT.withCompression("gzip");
@@ -115,6 +116,7 @@ class GrpcMemoryTest {
     await().until(() -> usedBytes("hosted-calls") == 0);
   }
 
+  @Tag("full")
   @Test
   void exhaustedBufferBudgetClosesAConnectionThatDoesNotRead() throws Exception {
     List<LabClient> stalled = new ArrayList<>();

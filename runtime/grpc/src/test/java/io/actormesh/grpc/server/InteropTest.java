@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.test.GrpcInterop;
 import io.actormesh.test.ModuleFiles;
+import io.actormesh.test.Needs;
 import io.actormesh.test.Prerequisites;
 import io.actormesh.testkit.MeshCluster;
 import java.util.Map;
@@ -12,7 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs gRPC's official client against an actor, on the ingress's node and on another one. */
-@Tag("extended")
+@Tag("full")
+@Needs("grpc_interop")
 class InteropTest {
 
   @ParameterizedTest

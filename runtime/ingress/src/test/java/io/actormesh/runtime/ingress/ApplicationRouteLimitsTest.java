@@ -92,6 +92,7 @@ class ApplicationRouteLimitsTest {
     assertThat(patient.get(20, SECONDS).body()).isEqualTo("open");
   }
 
+  @Tag("full")
   @Test
   void stalledUploadTimesOut() throws Exception {
     try (RawHttp raw = new RawHttp(ingress.ingress.port())) {
@@ -110,6 +111,7 @@ class ApplicationRouteLimitsTest {
     }
   }
 
+  @Tag("full")
   @Test
   void http2ConnectionBecomesIdleAfterDownloadIsReset() throws Exception {
     HttpClient client = HttpClient.newHttpClient();
@@ -124,6 +126,7 @@ class ApplicationRouteLimitsTest {
     assertThat(client.version()).isEqualTo(HttpClient.Version.HTTP_2);
   }
 
+  @Tag("full")
   @Test
   void drainFinishesRequestsAndDownloadsAndEndsEventStreams() throws Exception {
     SampleRoutes gated = new SampleRoutes(files);

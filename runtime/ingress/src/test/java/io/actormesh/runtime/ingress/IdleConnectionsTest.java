@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
  * Tests the limit on idle connections, their memory footprint, and the order in which they are
  * evicted.
  */
-@Tag("extended")
+@Tag("full")
 class IdleConnectionsTest {
 
   private static final String GET = "GET /orders/1 HTTP/1.1\r\nHost: a\r\n\r\n";

@@ -66,6 +66,7 @@ class IngressKeySetTest {
     }
   }
 
+  @Tag("full")
   @Test
   void cooldownLimitsFetchesCausedByUnknownKeys() throws Exception {
     try (TokenIssuer issuer = new TokenIssuer();
@@ -103,6 +104,7 @@ class IngressKeySetTest {
     }
   }
 
+  @Tag("full")
   @Test
   void ingressStartsWithoutKeysWarnsAndRecovers() throws Exception {
     try (TokenIssuer issuer = new TokenIssuer()) {
@@ -156,6 +158,7 @@ class IngressKeySetTest {
     }
   }
 
+  @Tag("full")
   @Test
   void reloadsKeySetFromFile(@TempDir Path folder) throws Exception {
     Path file = folder.resolve("keys.json");

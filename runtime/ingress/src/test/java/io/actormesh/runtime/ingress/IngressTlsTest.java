@@ -92,6 +92,7 @@ class IngressTlsTest {
     }
   }
 
+  @Tag("full")
   @Test
   void servesClientThatOffersOnlyHttp10() throws Exception {
     try (SSLSocket socket = connect("TLSv1.3", "http/1.0")) {
@@ -108,6 +109,7 @@ class IngressTlsTest {
     }
   }
 
+  @Tag("full")
   @Test
   void rejectsOldTlsVersionsAndUnknownAlpnProtocols() {
     assertThatThrownBy(() -> connect("TLSv1.1", "http/1.1").close())
@@ -132,6 +134,7 @@ class IngressTlsTest {
     }
   }
 
+  @Tag("full")
   @Test
   void invalidFileKeepsPreviousCertificateAndWarns() throws Exception {
     Files.writeString(openssl.file("ingress.pem"), "not a PEM file");
@@ -163,6 +166,7 @@ class IngressTlsTest {
         .contains(files.certificate().toString(), "expires at " + certificateSnapshot().expiry());
   }
 
+  @Tag("full")
   @Test
   void invalidFrameClosesTlsConnection() throws Exception {
     try (SSLSocket socket = connect("TLSv1.3", "h2")) {
@@ -197,6 +201,7 @@ class IngressTlsTest {
     }
   }
 
+  @Tag("full")
   @Test
   void closesCleartextConnectionOnTlsPort() throws Exception {
     try (RawHttp connection = new RawHttp(ingress.ingress.port())) {
@@ -215,6 +220,7 @@ class IngressTlsTest {
     }
   }
 
+  @Tag("full")
   @ParameterizedTest
   @ValueSource(doubles = {0, 0.5, 1})
   void closesStalledHandshake(double fractionSent) throws Exception {
@@ -241,6 +247,7 @@ class IngressTlsTest {
         .hasMessageContaining("is empty");
   }
 
+  @Tag("full")
   @Test
   void servesWebSocketsOverTls() throws Exception {
     HttpClient client = HttpClient.newBuilder().sslContext(clientContext).build();

@@ -2,6 +2,7 @@ package io.actormesh.runtime.ingress;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.actormesh.test.Needs;
 import io.actormesh.test.Program;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * settings shown on that page.
  */
 @Tag("extended")
+@Needs("openssl")
 class SecureTheIngressPageTest {
 
   private static final Path PAGE = Path.of("../../docs/how-to/secure-the-ingress.md");

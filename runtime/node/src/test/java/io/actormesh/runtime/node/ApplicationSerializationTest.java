@@ -83,6 +83,7 @@ class ApplicationSerializationTest {
     }
   }
 
+  @Tag("full")
   @Test
   void everyControlMessageCanBeBoundByItsClass() {
     List<String> declared =

@@ -77,6 +77,7 @@ class DiscoveredMeshTest {
         .isInstanceOf(IOException.class);
   }
 
+  @Tag("full")
   @Test
   void metricShowsASecondMeshAmongTheSeeds() throws Exception {
     MeshNode first = startWithSeeds("");
@@ -114,6 +115,7 @@ class DiscoveredMeshTest {
     return node;
   }
 
+  @Tag("full")
   @Test
   void joinFailureNamesBothSystemsIfTheirNamesDiffer() {
     int port = UnusedPorts.next();
@@ -163,6 +165,7 @@ class DiscoveredMeshTest {
         .hasMessageContaining("7627");
   }
 
+  @Tag("full")
   @Test
   void unconfiguredDiscoveryMethodIsRejectedWithItsKey() {
     MeshNodeBuilder builder =

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests nodes whose class path excludes the ingress, the admin module and all HTTP libraries. */
-@Tag("extended")
+@Tag("full")
 class ExcludedModulesTest {
 
   private static final Pattern EXCLUDED =

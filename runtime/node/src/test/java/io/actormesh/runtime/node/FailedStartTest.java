@@ -56,6 +56,7 @@ class FailedStartTest {
     return STEPS.stream();
   }
 
+  @Tag("full")
   @ParameterizedTest
   @MethodSource("steps")
   void failedStartLeaksNoThreadsOrPorts(String step) {
@@ -63,6 +64,7 @@ class FailedStartTest {
     assertNoLeaks();
   }
 
+  @Tag("full")
   @ParameterizedTest
   @ValueSource(strings = {"join the mesh", "load the cluster-wide policies", "warm up"})
   void failedStartEndsRunningWarmUp(String step) {
@@ -107,6 +109,7 @@ class FailedStartTest {
     assertNoLeaks();
   }
 
+  @Tag("full")
   @Test
   void failingServiceFactoryFailsStartWithoutExitingJvm() {
     MeshNodeBuilder node =
@@ -122,6 +125,7 @@ class FailedStartTest {
     assertNoLeaks();
   }
 
+  @Tag("full")
   @Test
   void reassemblyLimitBelowAMaxPayloadIsReportedWithBothSettings() {
     Config limits =
@@ -132,6 +136,7 @@ class FailedStartTest {
         .hasMessageContainingAll("actormesh.link.max-reassembly", "max-payload, 9437184 bytes");
   }
 
+  @Tag("full")
   @Test
   void recordedStepsCoverWholeStartUp() {
     assertThat(STEPS)

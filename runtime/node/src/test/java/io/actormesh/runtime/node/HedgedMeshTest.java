@@ -40,7 +40,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests hedging over real links, from a node that only calls the services of two other nodes. */
-@Tag("extended")
+@Tag("full")
 class HedgedMeshTest {
 
   private static final ServiceContract<Lookup.Command> LOOKUP = Lookup.contract("lookup");

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests certificate-based node authorization while the certificates are being replaced. */
-@Tag("extended")
+@Tag("full")
 class NodeIdentityTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);

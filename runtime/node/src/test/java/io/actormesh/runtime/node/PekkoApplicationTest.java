@@ -92,6 +92,7 @@ class PekkoApplicationTest {
     }
   }
 
+  @Tag("full")
   @Test
   void applicationsReplicatorHasItsRoleAndOnlyItsData() throws Exception {
     ActorRef first = DistributedData.get(NODES.get(0).system()).replicator();
@@ -140,6 +141,7 @@ class PekkoApplicationTest {
     }
   }
 
+  @Tag("full")
   @Test
   void joinFailureNamesTheSystemNameIfSeedHasAnotherName() {
     MeshNodeBuilder other =

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests nodes that authenticate each other with mutual TLS. */
-@Tag("extended")
+@Tag("full")
 class SecuredMeshTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);

@@ -133,6 +133,7 @@ class TracingTest {
         .hasValue("00-" + traceId + "-" + request.getSpanId() + "-01");
   }
 
+  @Tag("full")
   @Test
   void unsampledTraceHasNoSpans() throws Exception {
     HttpResponse<String> response = post("/greet/Ann", "00");
@@ -160,6 +161,7 @@ class TracingTest {
         .isEqualTo(span("greeter/greet").getSpanId());
   }
 
+  @Tag("full")
   @Test
   void applicationErrorFailsAllButIngressSpan() throws Exception {
     assertThat(post("/errand/refuse", "01").statusCode()).isEqualTo(422);
@@ -180,6 +182,7 @@ class TracingTest {
     assertThat(span("POST /errand/trip").getStatus().getStatusCode()).isEqualTo(StatusCode.ERROR);
   }
 
+  @Tag("full")
   @Test
   void deadlineEndsCallerAndServerSpans() throws Exception {
     assertThat(post("/errand/ponder", "01", "Mesh-Deadline", "1s").statusCode()).isEqualTo(504);
@@ -196,6 +199,7 @@ class TracingTest {
         .isEqualTo(span("errand/note").getSpanId());
   }
 
+  @Tag("full")
   @Test
   void rejectedAttemptAndRetryShareCallSpan() throws Exception {
     // Each caller may have only one call in flight per instance, so two callers are needed: one to

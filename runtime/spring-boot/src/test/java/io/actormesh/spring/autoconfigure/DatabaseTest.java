@@ -74,6 +74,7 @@ class DatabaseTest {
     }
   }
 
+  @Tag("full")
   @Test
   void springsEmbeddedDatabaseIsReplacedAndAnH2FileWithoutTheOptionIsRejected() {
     try (var context = Applications.of(Services.class, Jdbc.class).run(SHARED)) {
@@ -95,6 +96,7 @@ class DatabaseTest {
         .hasMessageContainingAll("actormesh.state.url", "spring.datasource.url");
   }
 
+  @Tag("full")
   @Test
   void existingApplicationKeepsItsEmbeddedStoreAndIsToldAboutTheMismatch() {
     try (var context =

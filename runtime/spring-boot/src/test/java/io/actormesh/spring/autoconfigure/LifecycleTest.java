@@ -175,6 +175,7 @@ class LifecycleTest {
     }
   }
 
+  @Tag("full")
   @Test
   void nodeIsReadyOnlyWhileTheApplicationIsButAlwaysServesItsBeans() {
     try (var context =
@@ -199,6 +200,7 @@ class LifecycleTest {
             "constructor 503 1", "runner 503 2", "ready true", "closed 503 3", "destroy 4");
   }
 
+  @Tag("full")
   @Test
   void peerDoesNotCallAnApplicationThatFailsToStart() {
     try (MeshCluster mesh =
@@ -247,6 +249,7 @@ class LifecycleTest {
     assertThat(connections.isRunning()).isFalse();
   }
 
+  @Tag("full")
   @Test
   void drainOfTheNodeStopsItsCallersFirstAndEndsTheApplication() {
     try (var context =
@@ -331,6 +334,7 @@ class LifecycleTest {
     }
   }
 
+  @Tag("full")
   @ParameterizedTest
   @ValueSource(strings = {"netty", "jetty"})
   void webServerAnswersEveryStartedRequestBeforeItStops(String name) {
@@ -384,6 +388,7 @@ class LifecycleTest {
     assertThat(events).containsExactly("in flight 0");
   }
 
+  @Tag("full")
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void shardCoordinatorIsQuietUnlessItsLevelIsSet(boolean levelSet) {
@@ -410,6 +415,7 @@ class LifecycleTest {
     }
   }
 
+  @Tag("full")
   @Test
   void removalOfTheNodeEndsTheApplication() {
     try (var context = Applications.of().run()) {
@@ -420,6 +426,7 @@ class LifecycleTest {
     }
   }
 
+  @Tag("full")
   @Test
   void nodeIsReadyWithoutSpringApplicationAndSurvivesAPause() {
     try (var context = new AnnotationConfigApplicationContext()) {

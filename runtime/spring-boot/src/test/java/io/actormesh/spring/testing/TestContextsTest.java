@@ -70,6 +70,7 @@ class TestContextsTest {
   @TestPropertySource(properties = "actormesh.node.zone=other")
   class WithTheTestKit {
 
+    @Tag("full")
     @Test
     void clockAdvancesAndStateResets(
         @Autowired MeshCluster mesh, @Autowired ServiceClient<Counters.Increment> counters) {
@@ -105,6 +106,7 @@ class TestContextsTest {
 
     @MockitoBean ServiceClient<Counters.Increment> client;
 
+    @Tag("full")
     @Test
     void mockReplacesTheClient(@Autowired IntSupplier visits) {
       when(client.ask(any()))

@@ -4,13 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.runtime.telemetry.prometheus.MetricsExposition;
 import io.actormesh.runtime.telemetry.prometheus.PrometheusExporter;
+import io.actormesh.test.InstalledServers;
+import io.actormesh.test.Needs;
 import io.actormesh.test.Prerequisites;
 import io.actormesh.test.Program;
 import io.actormesh.test.VirtualTime;
+import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Needs("promtool")
 class PrometheusTest {
 
   private final CallMetrics metrics = SampleMetrics.create(new VirtualTime());
@@ -76,8 +81,10 @@ class PrometheusTest {
   @Test
   @Tag("extended")
   void metricsPassPromtoolLint() {
-    Prerequisites.require(Program.of("promtool", "--version").succeeds(), "promtool");
-    Program promtool = Program.of("promtool", "check", "metrics").input(exporter.scrape("").text());
+    Optional<Path> program = InstalledServers.findExecutable("promtool", "prometheus/usr/bin");
+    Prerequisites.require(program.isPresent(), "promtool");
+    Program promtool =
+        Program.of(program.orElseThrow(), "check", "metrics").input(exporter.scrape("").text());
 
     assertThat(promtool.run().assertSuccess()).isEmpty();
   }

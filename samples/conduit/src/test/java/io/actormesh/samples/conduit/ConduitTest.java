@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("extended")
+@Tag("full")
 @MeshTest(nodes = 2)
 class ConduitTest {
   private static final HttpClient HTTP =

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
  * Tests reading the feed as server-sent events through the ingress of a node that does not host the
  * feed.
  */
-@Tag("extended")
+@Tag("full")
 class FeedIngressTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);

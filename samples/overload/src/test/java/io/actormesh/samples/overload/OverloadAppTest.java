@@ -21,7 +21,7 @@ class OverloadAppTest {
   }
 
   @Test
-  @Tag("extended")
+  @Tag("full")
   void servesCallsAtAnyLoadAndPrefersHighPriority() {
     List<String> lines = run();
 

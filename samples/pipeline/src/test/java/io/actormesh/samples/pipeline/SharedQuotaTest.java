@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Runs the sample's workers in three JVMs, which share a quota of 100 calls per second. */
-@Tag("extended")
+@Tag("full")
 @StartsJvms
 class SharedQuotaTest {
 

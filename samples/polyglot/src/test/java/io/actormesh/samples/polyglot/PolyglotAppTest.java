@@ -1,8 +1,9 @@
 package io.actormesh.samples.polyglot;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.actormesh.test.Needs;
+import io.actormesh.test.Prerequisites;
 import io.actormesh.test.Program;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,14 +14,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Tag("extended")
+@Tag("full")
+@Needs("node_grpc")
 class PolyglotAppTest {
 
   @Test
   @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void splitsTrafficAndLosesNoCallWhenInstanceIsKilled() throws Exception {
     Program check = Program.of("node", "-e", "require.resolve('@grpc/grpc-js')");
-    assumeTrue(check.run().exitCode() == 0, "gRPC for Node.js is not installed");
+    Prerequisites.require(check.succeeds(), "gRPC for Node.js");
     List<String> lines = new ArrayList<>();
 
     boolean succeeded = new PolyglotApp(Path.of("node"), lines::add).run();

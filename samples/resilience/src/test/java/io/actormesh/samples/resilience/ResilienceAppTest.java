@@ -22,7 +22,7 @@ class ResilienceAppTest {
   }
 
   @Test
-  @Tag("extended")
+  @Tag("full")
   void callsSucceedUntilNoInstanceRemains() {
     List<String> lines = run();
 

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the view of each customer's orders and the loyalty points, through the HTTP routes. */
-@Tag("extended")
+@Tag("full")
 class CustomersTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);

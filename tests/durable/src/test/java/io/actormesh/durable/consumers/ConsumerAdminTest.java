@@ -44,7 +44,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init")
-@Tag("extended")
+@Tag("full")
 class ConsumerAdminTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(40);

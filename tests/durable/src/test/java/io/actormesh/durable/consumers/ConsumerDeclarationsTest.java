@@ -52,6 +52,7 @@ class ConsumerDeclarationsTest {
     assertThatThrownBy(() -> valid.withTimeout(Duration.ZERO)).hasMessageContaining("timeout");
   }
 
+  @Tag("full")
   @Test
   void duplicateNamesAndUnsuitableSourcesAreReportedTogether() {
     assertStartFails(
@@ -79,6 +80,7 @@ class ConsumerDeclarationsTest {
         .hasMessageContaining("require the journal of actormesh-state");
   }
 
+  @Tag("full")
   @Test
   void unsupportedDatabaseIsRejected() throws Exception {
     MariaDbServer database = MariaDbServer.start();
@@ -109,6 +111,7 @@ class ConsumerDeclarationsTest {
         .hasMessageContainingAll("'counts'", "DurableStateBehavior");
   }
 
+  @Tag("full")
   @Test
   void behaviorThatIsNotPersistentIsRejected() {
     assertStartFails(
@@ -131,6 +134,7 @@ class ConsumerDeclarationsTest {
         .hasMessageContainingAll("No event of blog", "Blog$Command");
   }
 
+  @Tag("full")
   @Test
   void serviceWithThePrefixOfTheSourceIsRejected() {
     assertStartFails(
@@ -143,6 +147,7 @@ class ConsumerDeclarationsTest {
         .hasMessageContainingAll("'mail'", "'blog|' of blog overlaps", "of diary");
   }
 
+  @Tag("full")
   @Test
   void consumerIsExcludedTogetherWithItsSource() {
     try (MeshCluster mesh =

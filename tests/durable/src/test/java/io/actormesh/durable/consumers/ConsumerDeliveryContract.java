@@ -40,6 +40,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
@@ -153,6 +154,7 @@ abstract class ConsumerDeliveryContract {
     assertThat(reader.texts("ordered-0")).contains("round 4", "#round 4");
   }
 
+  @Tag("full")
   @Test
   void handlerOfASubtypeReceivesOnlyItsEvents() {
     get(Blog.write(mesh, "mixed", "first", "+1", "third"));
@@ -181,6 +183,7 @@ abstract class ConsumerDeliveryContract {
     awaitTexts("poisoned", "before", "poison", "after");
   }
 
+  @Tag("full")
   @Test
   @SuppressWarnings("NullAway")
   void everyKindOfHandlerFailureParksTheKeyUntilItIsSkipped() {
@@ -210,6 +213,7 @@ abstract class ConsumerDeliveryContract {
     kinds.forEach(kind -> awaitTexts(kind, "next"));
   }
 
+  @Tag("full")
   @Test
   void blockedHandlerIsNotCalledAgainForItsKey() {
     CountDownLatch release = new CountDownLatch(1);
@@ -251,6 +255,7 @@ abstract class ConsumerDeliveryContract {
     awaitTexts("unreadable", "corrupt", "next");
   }
 
+  @Tag("full")
   @Test
   void callsFromCallbacksHaveTheSourcesIdentityLowPriorityAndOneTrace() {
     Queue<String> threads = new ConcurrentLinkedQueue<>();
@@ -298,6 +303,7 @@ abstract class ConsumerDeliveryContract {
         .isSorted();
   }
 
+  @Tag("full")
   @Test
   void parkedKeysAndPendingEventsFollowTheirPartitions() {
     reader.failOn("held");

@@ -74,6 +74,7 @@ class ConsumerRestartTest {
     }
   }
 
+  @Tag("full")
   @Test
   void drainFinishesTheDeliveryInFlightAndAnUndeclaredConsumerIsListed() throws Exception {
     BlogReader reader = new BlogReader();
@@ -107,6 +108,7 @@ class ConsumerRestartTest {
     }
   }
 
+  @Tag("full")
   @Test
   void changedPartitionCountIsRestoredAndAMissingTriggerIsReported() throws Exception {
     String url = "jdbc:h2:mem:watch;DB_CLOSE_DELAY=-1";

@@ -3,7 +3,7 @@ package io.actormesh.durable.consumers;
 import org.junit.jupiter.api.Tag;
 
 /** Tests the delivery of events on H2. */
-@Tag("extended")
+@Tag("full")
 class H2ConsumerDeliveryTest extends ConsumerDeliveryContract {
 
   @Override

@@ -4,7 +4,7 @@ import io.actormesh.test.database.Sql;
 import java.sql.SQLException;
 import org.junit.jupiter.api.Tag;
 
-@Tag("extended")
+@Tag("full")
 class H2RedeliveryTest extends RedeliveryContract {
 
   @Override

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 
 /** Tests the admin operations of consumers on PostgreSQL. */
-@Tag("extended")
+@Tag("full")
 class PostgresConsumerAdminTest extends ConsumerAdminTest {
   private @Nullable PostgresDatabase database;
 

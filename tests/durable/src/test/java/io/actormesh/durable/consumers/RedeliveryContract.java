@@ -35,6 +35,7 @@ import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.pattern.StatusReply;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -95,6 +96,7 @@ abstract class RedeliveryContract extends ScriptedConsumer {
             .publish(new Notice(id, cents, new LinkedHashSet<>(List.of(tags)), Instant.now()));
   }
 
+  @Tag("full")
   @ParameterizedTest
   @ValueSource(strings = {"unnamed", "step", "key", "teller", "captured"})
   void reorderedCallsTakeEffectOnce(String style) {
@@ -110,6 +112,7 @@ abstract class RedeliveryContract extends ScriptedConsumer {
     assertThat(settled().balance()).isEqualTo(3);
   }
 
+  @Tag("full")
   @Test
   void stepsMayBeAddedAndOmitted() {
     deliver(failingAfter(books("step", 5, 100)), books("step", 1, 100));
@@ -130,6 +133,7 @@ abstract class RedeliveryContract extends ScriptedConsumer {
     assertThat(settled().balance()).isEqualTo(101);
   }
 
+  @Tag("full")
   @Test
   void changedMessageCanTakeOverAPosition() {
     deliver(
@@ -149,6 +153,7 @@ abstract class RedeliveryContract extends ScriptedConsumer {
     awaitParked("script", "The step 'pay' was already used");
   }
 
+  @Tag("full")
   @ParameterizedTest
   @ValueSource(strings = {"unnamed", "step", "key", "teller", "captured"})
   void rejectionFromWhichTheHandlerRecoveredIsReplayed(String style) {
@@ -167,6 +172,7 @@ abstract class RedeliveryContract extends ScriptedConsumer {
     assertThat(settled()).isEqualTo(new Wallet.Statement(100, List.of("declined", "top-up")));
   }
 
+  @Tag("full")
   @ParameterizedTest
   @ValueSource(strings = {"unnamed", "step", "key", "teller", "captured"})
   void errorReplyParksTheKeyAndIsEvaluatedAgain(String style) {
@@ -182,6 +188,7 @@ abstract class RedeliveryContract extends ScriptedConsumer {
     assertThat(settled().balance()).isEqualTo(70);
   }
 
+  @Tag("full")
   @Test
   void operatorCanHaveAHiddenRejectionEvaluatedAgain() {
     deliver(
@@ -223,6 +230,7 @@ abstract class RedeliveryContract extends ScriptedConsumer {
     assertThat(failAfterCommit).isFalse();
   }
 
+  @Tag("full")
   @Test
   void explicitKeyOutlivesItsRetentionWhileItsEventMayBePending() throws Exception {
     deliver(books("key", 1));
@@ -244,6 +252,7 @@ abstract class RedeliveryContract extends ScriptedConsumer {
     assertThat(settled().notes()).containsExactly("notice");
   }
 
+  @Tag("full")
   @Test
   void rejectionThatFailsASubscriberIsEvaluatedAgain() {
     deliver(publishes(-30));
@@ -264,6 +273,7 @@ abstract class RedeliveryContract extends ScriptedConsumer {
         .until(() -> get(mesh.node(0).consumers().skip("wallets-from-notices", id, 1)));
   }
 
+  @Tag("full")
   @Test
   void keyBelongsToTheInheritedIdentity() {
     assertThat(
@@ -288,6 +298,7 @@ abstract class RedeliveryContract extends ScriptedConsumer {
         .satisfies(ids -> assertThat(Set.copyOf(ids)).hasSize(2));
   }
 
+  @Tag("full")
   @Test
   void requiredKeyIsEnforcedAndAReplayIsMarked() {
     for (MeshNode node : mesh.nodes()) {
@@ -319,6 +330,7 @@ abstract class RedeliveryContract extends ScriptedConsumer {
     assertThat(get(mesh.entities("orders").events(id, 1, 10))).isEmpty();
   }
 
+  @Tag("full")
   @Test
   void redeliveryDoesNotWriteErasedDataAgain() {
     deliver(failingAfter(books("unnamed", 5)));
@@ -330,6 +342,7 @@ abstract class RedeliveryContract extends ScriptedConsumer {
     assertThat(wallet().notes()).isEmpty();
   }
 
+  @Tag("full")
   @Test
   void pausedConsumerCanRedeliverAKey() throws Exception {
     deliver(books("step", 100));
@@ -349,6 +362,7 @@ abstract class RedeliveryContract extends ScriptedConsumer {
     assertThat(settled().balance()).isEqualTo(214);
   }
 
+  @Tag("full")
   @Test
   void explicitKeyTakesOverAnUnnamedCall() {
     deliver(failingAfter(books("unnamed", 5)), books("key", 5));
@@ -366,6 +380,7 @@ abstract class RedeliveryContract extends ScriptedConsumer {
     assertThat(wallet().balance()).isEqualTo(5);
   }
 
+  @Tag("full")
   @Test
   void rejectionThatTheHandlerCompensatedAndRethrewIsReplayed() {
     Attempt pay =

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests nodes whose only discovery method is the arbiter, and which have no directory. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
-@Tag("extended")
+@Tag("full")
 class ArbiterTest {
 
   private static final String POLICY = "/mesh/v1/policies/diary";

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Exhausts the connection limit of PostgreSQL, and verifies the findings and the log. */
-@Tag("extended")
+@Tag("full")
 @Timeout(180)
 class DatabaseIncidentTest {
 

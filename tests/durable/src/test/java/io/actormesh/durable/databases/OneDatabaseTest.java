@@ -202,6 +202,7 @@ class OneDatabaseTest {
     assertThat(empty.count("pg_tables where schemaname = 'public'")).isZero();
   }
 
+  @Tag("full")
   @Test
   void nodeWaitsForItsDatabaseAndNeedsNoDdlRightsOrNewTables() throws Exception {
     PostgresDatabase database = own(PostgresDatabase.create());
@@ -233,6 +234,7 @@ class OneDatabaseTest {
     second.awaitAdmin("/health/ready", 200, "ready");
   }
 
+  @Tag("full")
   @Test
   void duringAnOutageOnlyTheFirstHostStartsAndAWrongSecondOneFailsAfterward() throws Exception {
     PostgresDatabase production = own(PostgresDatabase.create());
@@ -258,6 +260,7 @@ class OneDatabaseTest {
     assertThat(other.count("pg_tables where schemaname = 'public'")).isZero();
   }
 
+  @Tag("full")
   @Test
   void nodeWithAnEmptyDatabaseIsRejectedAfterTheOnlyHostHasCrashed() throws Exception {
     PostgresDatabase production = own(PostgresDatabase.create());
@@ -276,6 +279,7 @@ class OneDatabaseTest {
     assertThat(empty.count("pg_tables where schemaname = 'public'")).isZero();
   }
 
+  @Tag("full")
   @Test
   void meshWithoutAHostAcceptsABackupAndNeedsASettingForAnEmptyDatabase(@TempDir Path directory)
       throws Exception {
@@ -318,6 +322,7 @@ class OneDatabaseTest {
     await().atMost(60, SECONDS).until(() -> cluster.state().members().size() == 1);
   }
 
+  @Tag("full")
   @Test
   void nodeWhoseDatabaseIsReplacedStopsUsingItAndResumesWhenItReturns() throws Exception {
     PostgresDatabase production = own(PostgresDatabase.create());
@@ -339,6 +344,7 @@ class OneDatabaseTest {
     node.appendToAll(2);
   }
 
+  @Tag("full")
   @Test
   void runningNodeThatFindsAnotherDatabaseLeavesItsKeysToTheOthers() throws Exception {
     PostgresDatabase production = own(PostgresDatabase.create());
@@ -357,6 +363,7 @@ class OneDatabaseTest {
     assertThat(production.count("pg_tables where schemaname = 'staging'")).isZero();
   }
 
+  @Tag("full")
   @Test
   void developmentNodesWithSeparateH2DatabasesStartWithAWarning() throws Exception {
     Node first = start("first", "jdbc:h2:mem:first-" + mesh, "");

@@ -67,6 +67,7 @@ class PostgresClockTest {
     }
   }
 
+  @Tag("full")
   @Test
   void messagesOfATopicExpireByTheDatabaseClock() throws Exception {
     Topic<Note> topic = Topic.of("hourly", Note.class).withRetention(Duration.ofHours(1));

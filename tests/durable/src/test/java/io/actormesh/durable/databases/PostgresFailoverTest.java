@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Tests a node whose JDBC URL lists a primary and its asynchronous standby. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
-@Tag("extended")
+@Tag("full")
 class PostgresFailoverTest {
 
   @Test

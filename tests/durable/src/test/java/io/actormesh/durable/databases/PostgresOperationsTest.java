@@ -85,6 +85,7 @@ class PostgresOperationsTest {
     }
   }
 
+  @Tag("full")
   @Test
   void curlDoesNotRetryWriteThatMissedItsDeadline() throws Exception {
     String url = create("late_write");
@@ -114,6 +115,7 @@ class PostgresOperationsTest {
     }
   }
 
+  @Tag("full")
   @Test
   void nodeWaitsForMissingDatabaseAndThenCreatesTables() throws Exception {
     CompletableFuture<Diaries> starting =
@@ -130,6 +132,7 @@ class PostgresOperationsTest {
     }
   }
 
+  @Tag("full")
   @Test
   void aNewNodeWithReadOnlyConnectionsIsNotReady() throws Exception {
     String url = create("readonly");
@@ -145,6 +148,7 @@ class PostgresOperationsTest {
     }
   }
 
+  @Tag("full")
   @Test
   void allTablesAreCreatedInTheSchemaOfTheConnection() throws Exception {
     String url = create("schemas");
@@ -158,6 +162,7 @@ class PostgresOperationsTest {
     assertThat(Sql.count(url, "sales.event_tag")).isPositive();
   }
 
+  @Tag("full")
   @Test
   void theScriptRunsInOneTransaction() throws Exception {
     String url = create("migrated");
@@ -167,6 +172,7 @@ class PostgresOperationsTest {
     assertThat(Sql.count(url, "actormesh_reminder")).isZero();
   }
 
+  @Tag("full")
   @Test
   void aRotatedPasswordIsReadFromItsFileAndNoCallerSeesTheUser(@TempDir Path folder)
       throws Exception {
@@ -203,6 +209,7 @@ class PostgresOperationsTest {
     }
   }
 
+  @Tag("full")
   @Test
   void twoMeshesOnOneDatabaseAreReported() throws Exception {
     String settings = Sql.settings(create("twice"));
@@ -213,6 +220,7 @@ class PostgresOperationsTest {
     }
   }
 
+  @Tag("full")
   @Test
   void aNodeThatDoesNotHostTheServiceReadsItsEventsAndWarmUpsLeaveNoGap() throws Exception {
     String url = create("tagged");

@@ -78,6 +78,7 @@ class PostgresRestoreTest {
     }
   }
 
+  @Tag("full")
   @Test
   void viewThatSurvivesARestoreIsReportedAndRepaired() throws Exception {
     server.runScript("pg_restore --clean --if-exists --dbname=shop shop.dump");
@@ -106,6 +107,7 @@ class PostgresRestoreTest {
     }
   }
 
+  @Tag("full")
   @Test
   void snapshotReplacesARowThatIsAhead() throws Exception {
     View<Log> view =

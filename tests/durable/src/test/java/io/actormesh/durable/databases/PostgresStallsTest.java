@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests stalled commits, old transactions and missing privileges. */
-@Tag("extended")
+@Tag("full")
 class PostgresStallsTest {
   private static final ServiceContract<Wallet.Command> EVENTS = Wallet.contract("events");
   private static final ServiceContract<Wallet.Command> STATES =

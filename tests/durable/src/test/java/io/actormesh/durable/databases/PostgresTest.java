@@ -95,6 +95,7 @@ class PostgresTest {
     assertThat(database.count("event_journal where persistence_id = 'cart|away'")).isEqualTo(6);
   }
 
+  @Tag("full")
   @Test
   void conflictingWriteIsRejectedAndNextActorRecoversAllEvents() throws Exception {
     addAndWait("fenced");
@@ -117,6 +118,7 @@ class PostgresTest {
     assertThat(addAndWait("fenced")).isEqualTo(new Contents(Map.of("tea", 4), 4));
   }
 
+  @Tag("full")
   @Test
   void repeatedSnapshotReadFailuresDoNotAffectOtherCarts() throws Exception {
     database.execute(
@@ -138,6 +140,7 @@ class PostgresTest {
     assertThat(addAndWait("beside-bad").changes()).isEqualTo(1);
   }
 
+  @Tag("full")
   @Test
   void unreadableEventFailsOnlyItsCartAndReportsReason() throws Exception {
     addAndWait("unreadable");

@@ -78,6 +78,7 @@ class PromotionTest {
     }
   }
 
+  @Tag("full")
   @Test
   void poolerThatKeepsItsClientConnectionsHidesNoPromotion() throws Exception {
     try (PostgresServer primary = startPrimary();
@@ -105,6 +106,7 @@ class PromotionTest {
     }
   }
 
+  @Tag("full")
   @Test
   void restoreUnderRunningNodesDiscardsTheirState() throws Exception {
     try (PostgresServer server = startPrimary();
@@ -123,6 +125,7 @@ class PromotionTest {
     }
   }
 
+  @Tag("full")
   @Test
   void restoredDataDirectoryIsDistinguishedFromARestart() throws Exception {
     try (PostgresServer server = startPrimary();

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
-@Tag("extended")
+@Tag("full")
 class CanaryPartitionsTest {
 
   @Test

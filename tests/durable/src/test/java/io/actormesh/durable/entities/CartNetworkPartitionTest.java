@@ -77,7 +77,7 @@ class CartNetworkPartitionTest {
                     .allMatch(held -> held.isPresent() && held.get().held().cardinality() >= 10));
   }
 
-  @Tag("extended")
+  @Tag("full")
   @Test
   @Timeout(value = 10, unit = TimeUnit.MINUTES)
   void acknowledgedItemsAreStoredExactlyOnceDespitePartitionAndCrashes(MeshCluster mesh)

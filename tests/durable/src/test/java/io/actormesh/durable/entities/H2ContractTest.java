@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Runs {@link DatabaseContract} on H2, along with the entity and reminder tests that do not depend
  * on the database.
  */
-@Tag("extended")
+@Tag("full")
 class H2ContractTest extends DatabaseContract {
 
   private static final String URL =

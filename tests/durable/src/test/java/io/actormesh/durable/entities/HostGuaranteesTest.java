@@ -156,6 +156,7 @@ class HostGuaranteesTest {
     assertThat(service.store().labels()).containsSequence(users);
   }
 
+  @Tag("full")
   @ParameterizedTest
   @MethodSource("keyed")
   void theCommandThatWaitsForRecoveryRunsWithItsOwnContext(Service service) {
@@ -163,6 +164,7 @@ class HostGuaranteesTest {
         .isEqualTo("ann");
   }
 
+  @Tag("full")
   @ParameterizedTest
   @MethodSource("all")
   void commandsThatTheBehaviorStashedNeverGetAnotherCallersContext(Service service) {
@@ -177,6 +179,7 @@ class HostGuaranteesTest {
     assertThat(get(whoAmI.get())).isEqualTo("ann");
   }
 
+  @Tag("full")
   @ParameterizedTest
   @MethodSource("all")
   void aCommandThatExpiresBeforeItStartsDoesNotRun(Service service) {
@@ -192,6 +195,7 @@ class HostGuaranteesTest {
     assertThat(service.store().labels()).endsWith("last").doesNotContain("expired");
   }
 
+  @Tag("full")
   @ParameterizedTest
   @MethodSource("all")
   void everyAcceptedOneWayMessageRuns(Service service) {
@@ -212,6 +216,7 @@ class HostGuaranteesTest {
     assertThat(service.store().labels()).filteredOn("one-way"::equals).hasSize(accepted);
   }
 
+  @Tag("full")
   @ParameterizedTest
   @MethodSource("all")
   void anUnhandledCommandFailsItsCall(Service service) {
@@ -221,6 +226,7 @@ class HostGuaranteesTest {
     assertThat(failure.code()).isEqualTo(FailureCode.UNHANDLED);
   }
 
+  @Tag("full")
   @ParameterizedTest
   @MethodSource("all")
   void aFailedWriteFailsItsCallWithTheCause(Service service) {
@@ -231,6 +237,7 @@ class HostGuaranteesTest {
     await().atMost(30, SECONDS).until(() -> succeeds(write(as("ann", service), "afterwards")));
   }
 
+  @Tag("full")
   @ParameterizedTest
   @MethodSource("supervised")
   void aSupervisedExceptionFailsItsCallAndTheNextCallWaitsForRecovery(Service service) {
@@ -243,6 +250,7 @@ class HostGuaranteesTest {
     assertThat(get(write(as("bob", service), "afterwards"))).isEqualTo("bob");
   }
 
+  @Tag("full")
   @ParameterizedTest
   @MethodSource("keyedAndPersistent")
   void aFailedRecoveryFailsTheWaitingCallAsNotStarted(Service service) {
@@ -259,6 +267,7 @@ class HostGuaranteesTest {
     await().atMost(30, SECONDS).until(() -> succeeds(call.get()));
   }
 
+  @Tag("full")
   @ParameterizedTest
   @MethodSource("keyed")
   void passivationWaitsForAcceptedMessages(Service service) {

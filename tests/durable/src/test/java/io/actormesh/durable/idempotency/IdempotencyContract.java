@@ -42,6 +42,7 @@ import org.apache.pekko.Done;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -118,6 +119,7 @@ abstract class IdempotencyContract {
     Sql.execute(url, "update " + keys().replace(" where ", " set status = 1 where "));
   }
 
+  @Tag("full")
   @ParameterizedTest
   @EnumSource(
       names = {
@@ -154,6 +156,7 @@ abstract class IdempotencyContract {
     assertThat(Purse.runs(id)).hasValue(10);
   }
 
+  @Tag("full")
   @Test
   void keysOfManyEntitiesAreBatchedAndIndependent() {
     for (int round = 0; round < 2; round++) {
@@ -180,6 +183,7 @@ abstract class IdempotencyContract {
     assertThat(balance()).isEqualTo(6);
   }
 
+  @Tag("full")
   @Test
   void localRemoteAndHttpCallsShareTheirKeys() {
     Set<String> tags = new LinkedHashSet<>(List.of("a", "b"));
@@ -232,6 +236,7 @@ abstract class IdempotencyContract {
     assertThat(replies).containsExactly(5L, 10L, 5L);
   }
 
+  @Tag("full")
   @ParameterizedTest
   @ValueSource(strings = {"\"\"", "actormesh:call:1", "a,b", "long"})
   void invalidHeaderIsRejected(String header) {
@@ -243,6 +248,7 @@ abstract class IdempotencyContract {
     assertThat(Purse.runs(id)).hasValue(0);
   }
 
+  @Tag("full")
   @Test
   void keyForAnOrdinaryOperationIsReportedOverHttpAndRejectedInJava() {
     try (CapturedLogs log = CapturedLogs.root().start()) {
@@ -271,6 +277,7 @@ abstract class IdempotencyContract {
         .doesNotContain("Idempotency-Key", "\"409\"", "\"410\"", "\"422\"");
   }
 
+  @Tag("full")
   @Test
   void callThatFailsBeforePersistingCanBeRepeated() {
     assertThat(failure(add(keyed("k"), id, 5, Style.THROW_ONCE)).code())
@@ -288,6 +295,7 @@ abstract class IdempotencyContract {
     assertThat(get(add(keyed("k"), id, 5, Style.RESTART_LATER_ONCE))).isEqualTo(5);
   }
 
+  @Tag("full")
   @Test
   void callThatOutlivesTheFailureOfAnotherCommandIsNotRunAgain() {
     CompletionStage<Long> first = add(keyed("k"), id, 5, Style.PERSIST_LATER);
@@ -316,6 +324,7 @@ abstract class IdempotencyContract {
         .isOne();
   }
 
+  @Tag("full")
   @Test
   void storedErrorIsNeverReportedAsACallThatTookEffect() throws SQLException {
     get(delivery().<Done>ask(replyTo -> new Purse.Tip(id, replyTo)));
@@ -325,6 +334,7 @@ abstract class IdempotencyContract {
         .isEqualTo(FailureCode.REJECTED);
   }
 
+  @Tag("full")
   @ParameterizedTest
   @EnumSource(names = {"REPLY_LATER", "PERSIST_LATER"})
   void repeatWaitsForTheFirstCall(Style style) {
@@ -361,6 +371,7 @@ abstract class IdempotencyContract {
     assertThat(Purse.runs(id)).hasValue(2);
   }
 
+  @Tag("full")
   @Test
   void canceledCallKeepsItsKey() {
     CompletableFuture<Long> first =
@@ -394,6 +405,7 @@ abstract class IdempotencyContract {
     assertThat(balance()).isEqualTo(6);
   }
 
+  @Tag("full")
   @Test
   void writeOfAnotherCommandIsNotReportedAsTheEffectOfAnUnansweredCall() throws SQLException {
     CompletionStage<Long> first = add(keyed("k"), id, 5, Style.PERSIST_LATER);
@@ -413,6 +425,7 @@ abstract class IdempotencyContract {
     assertThat(get(add(keyed("k"), id, 5, Style.PERSIST_LATER))).isEqualTo(6);
   }
 
+  @Tag("full")
   @ParameterizedTest
   @EnumSource(names = {"PLAIN", "REPLY_FIRST"})
   void keyAndReplyAreDiscardedIfTheEventsAreRejected(Style style) throws SQLException {
@@ -441,6 +454,7 @@ abstract class IdempotencyContract {
         .isEqualTo(FailureCode.REPLY_LOST);
   }
 
+  @Tag("full")
   @Test
   void meshRetriesAfterALostConnection() {
     CompletionStage<Long> call = add(remote(), id, 5, Style.REPLY_LATER);
@@ -461,6 +475,7 @@ abstract class IdempotencyContract {
     assertThat(get(add(remote(), id, 5, Style.PLAIN))).isEqualTo(10);
   }
 
+  @Tag("full")
   @Test
   void redeliveryRepeatsNoCallEvenIfTheOrderOfEntitiesChanges() {
     ServiceClient<Purse.Command> first = delivery();
@@ -489,6 +504,7 @@ abstract class IdempotencyContract {
     assertThat(balance()).isEqualTo(6);
   }
 
+  @Tag("full")
   @ParameterizedTest
   @EnumSource
   void failureOfACallWithEventsNeverBecomesASuccess(Purse.Fault fault) {
@@ -505,6 +521,7 @@ abstract class IdempotencyContract {
     assertThat(balance()).isZero();
   }
 
+  @Tag("full")
   @Test
   void redeliveryRenewsItsKeyForAWeek() throws SQLException {
     String renewed = keys() + " and expires > current_timestamp + interval '6' day";
@@ -539,6 +556,7 @@ abstract class IdempotencyContract {
     assertThat(response.body()).contains("MESH-REPLY-LOST", "reply type");
   }
 
+  @Tag("full")
   @Test
   void expiredKeyRunsAgainAndExpiredKeysAreDeleted() throws SQLException {
     ServiceClient<Purse.Command> impatient = keyed("k").withDeadline(Duration.ofSeconds(1));

@@ -60,6 +60,7 @@ class IdempotencyFailoverTest {
     }
   }
 
+  @Tag("full")
   @Test
   void hostThatDoesNotDeduplicateGetsNeitherKeysNorRetries() {
     try (MeshCluster mesh =

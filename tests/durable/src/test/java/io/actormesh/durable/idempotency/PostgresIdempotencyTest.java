@@ -37,6 +37,7 @@ class PostgresIdempotencyTest extends IdempotencyContract {
     }
   }
 
+  @Tag("full")
   @Test
   void callThatTimesOutDuringItsWriteIsAnsweredByItsRepeat() throws SQLException {
     get(add(keyed("start"), id, 0, Style.PLAIN));

@@ -163,6 +163,7 @@ class ReminderClockTest {
         });
   }
 
+  @Tag("full")
   @ParameterizedTest
   @ValueSource(strings = {"h2", "postgresql"})
   void onlyTimesStoredByAClockThatWasAheadAreCorrected(String database, MeshCluster mesh)

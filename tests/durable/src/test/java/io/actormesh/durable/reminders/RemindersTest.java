@@ -87,6 +87,7 @@ class RemindersTest {
     assertThat(received(leases, "a")).doesNotContain("late", "cancelled");
   }
 
+  @Tag("full")
   @Test
   void entityWithoutKeyFieldReceivesRemindersAndKeepsItsState(MeshCluster mesh) throws Exception {
     ServiceClient<Lease.Command> lease = mesh.client(KEYLESS).forKey("k");
@@ -101,6 +102,7 @@ class RemindersTest {
     assertThat(get(mesh.entities("keyless").erase("k"))).isPositive();
   }
 
+  @Tag("full")
   @Test
   void reminderIsRedeliveredUntilActorReplies(MeshCluster mesh) throws Exception {
     ServiceClient<Lease.Command> leases = mesh.client(Lease.CONTRACT);
@@ -113,6 +115,7 @@ class RemindersTest {
     assertThat(received(leases, "c")).filteredOn("unanswered"::equals).hasSizeBetween(2, 3);
   }
 
+  @Tag("full")
   @Test
   void periodicReminderSurvivesReplacementOfAllNodes(MeshCluster mesh) throws Exception {
     ServiceClient<Lease.Command> first = mesh.client(Lease.CONTRACT);

@@ -2,7 +2,7 @@ package io.actormesh.durable.sagas;
 
 import org.junit.jupiter.api.Tag;
 
-@Tag("extended")
+@Tag("full")
 class H2StepTest extends StepContract {
   @Override
   String databaseSettings() {

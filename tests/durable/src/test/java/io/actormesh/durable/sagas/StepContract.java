@@ -53,6 +53,7 @@ import org.apache.pekko.pattern.StatusReply;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -211,6 +212,7 @@ abstract class StepContract {
     assertThat(calls).hasSize(attempts);
   }
 
+  @Tag("full")
   @ParameterizedTest
   @CsvSource({
     "500-201, SUCCEEDED, 2",
@@ -230,6 +232,7 @@ abstract class StepContract {
         "/" + script, request -> request.POST(HttpRequest.BodyPublishers.ofString("x")));
   }
 
+  @Tag("full")
   @Test
   void externalResponseIsStoredWhole() {
     deliver(
@@ -241,12 +244,14 @@ abstract class StepContract {
     assertThat(results).containsExactly("201okb-1", "201okb-1");
   }
 
+  @Tag("full")
   @Test
   void rejectionThatFailsTheHandlerIsEvaluatedAgain() {
     deliver(clients -> reserve(clients.client(DESK).step("car"), "reject-ok"));
     assertThat(results).containsExactly("b-2", "b-2");
   }
 
+  @Tag("full")
   @Test
   void oneNameServesSeveralEntities() {
     deliver(
@@ -256,6 +261,7 @@ abstract class StepContract {
     assertThat(calls).containsExactly("a", "b");
   }
 
+  @Tag("full")
   @Test
   void secondMessageWithTheSameNameParksTheKey() {
     deliver(
@@ -267,6 +273,7 @@ abstract class StepContract {
         .contains("'car' was already used");
   }
 
+  @Tag("full")
   @Test
   void stepThatNeverStartedIsAbandonedAtItsDeadline() {
     mesh.stub(DESK, desk());
@@ -278,6 +285,7 @@ abstract class StepContract {
     assertThat(results).containsExactly(StepOutcome.NOT_STARTED, StepOutcome.NOT_STARTED);
   }
 
+  @Tag("full")
   @Test
   void limitThatIsAddedDuringAnOutageDoesNotClaimThatNothingStarted() {
     deliver(
@@ -316,6 +324,7 @@ abstract class StepContract {
     assertThat(Stages.failure(attempts.get(0)).code()).isEqualTo(FailureCode.STATE_UNAVAILABLE);
   }
 
+  @Tag("full")
   @Test
   void erasingTheSourceDeletesItsSteps() throws SQLException {
     String rows = "SELECT persistence_id FROM actormesh_idempotency_key";
@@ -325,6 +334,7 @@ abstract class StepContract {
     assertThat(ViewAdmin.select(mesh, rows)).isEmpty();
   }
 
+  @Tag("full")
   @Test
   void concurrentCallsOfOneStepRunOnce() {
     deliver(
@@ -334,6 +344,7 @@ abstract class StepContract {
     assertThat(results).containsExactly("b-1b-1", "b-1b-1");
   }
 
+  @Tag("full")
   @Test
   void limitAlsoCountsTheRepeatsOfAnIdempotentRequest() {
     deliver(
@@ -347,12 +358,14 @@ abstract class StepContract {
     assertThat(calls).hasSize(1);
   }
 
+  @Tag("full")
   @Test
   void rejectionOfALimitedStepIsFinalEvenIfItFailsTheHandler() {
     deliver(clients -> reserve(clients.client(DESK).step("car", THRICE), "reject-ok"));
     assertThat(calls).hasSize(1);
   }
 
+  @Tag("full")
   @Test
   void combinedCallsHaveNoOutcome() {
     var call = reserve(mesh.client(DESK).step("car", THRICE), "car");
@@ -360,6 +373,7 @@ abstract class StepContract {
         .hasMessageContaining("the future of one call");
   }
 
+  @Tag("full")
   @Test
   void limitOutsideADeliveryIsRefused() {
     assertThat(Stages.failure(reserve(mesh.client(DESK).step("car", THRICE), "car")))
@@ -379,6 +393,7 @@ abstract class StepContract {
         .isGreaterThan(100);
   }
 
+  @Tag("full")
   @Test
   void outagesExposeTheSagaThatTimesOutWithAReminder() {
     duringOutages(

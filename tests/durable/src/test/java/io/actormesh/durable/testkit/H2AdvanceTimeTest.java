@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Advances the time on the test kit's default database. */
-@Tag("extended")
+@Tag("full")
 class H2AdvanceTimeTest extends AdvanceTimeContract {
 
   @Override

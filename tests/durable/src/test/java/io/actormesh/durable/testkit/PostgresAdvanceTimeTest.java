@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 
 /** Advances the time on PostgreSQL. */
-@Tag("extended")
+@Tag("full")
 class PostgresAdvanceTimeTest extends AdvanceTimeContract {
 
   private @Nullable PostgresDatabase database;

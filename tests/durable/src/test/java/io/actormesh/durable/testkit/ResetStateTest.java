@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@link MeshCluster#resetState}. */
-@Tag("extended")
+@Tag("full")
 class ResetStateTest {
 
   record Row(int count) {}

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that seeded faults expose defective handlers, and that their corrected versions pass. */
-@Tag("extended")
+@Tag("full")
 @MeshTest(nodes = 2, config = "actormesh.services.default.deadline = 30 s")
 class SeededFaultsExposureTest {
 

@@ -58,6 +58,7 @@ class EmbeddedTopicTest {
     }
   }
 
+  @Tag("full")
   @Test
   void subscriptionCollectsMessagesAcrossRestartsWhileItsServiceIsExcluded() throws Exception {
     try (MeshNode node = start("news,mail")) {

@@ -3,7 +3,7 @@ package io.actormesh.durable.topics;
 import org.junit.jupiter.api.Tag;
 
 /** Runs the tests of topics on H2. */
-@Tag("extended")
+@Tag("full")
 class H2TopicsTest extends TopicDeliveryContract {
 
   @Override

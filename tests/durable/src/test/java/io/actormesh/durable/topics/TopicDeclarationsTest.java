@@ -113,6 +113,7 @@ class TopicDeclarationsTest {
     awaitFinding(mesh, "subscription mail-from-unhosted", "hosts the topic 'unhosted'");
   }
 
+  @Tag("full")
   @Test
   void serviceIsNotATopic(MeshCluster mesh) throws Exception {
     assertThat(failure(mesh.publisher(Topic.of("stranger", Note.class)).publish(new Note("a"))))
@@ -134,6 +135,7 @@ class TopicDeclarationsTest {
     awaitFinding(mesh, "subscription stranger-from-parcels", "[parcel]");
   }
 
+  @Tag("full")
   @Test
   void conflictingRetentionsAreReported(MeshCluster mesh) {
     awaitFinding(mesh, "different retentions", "PT24H", "PT48H");
@@ -155,6 +157,7 @@ class TopicDeclarationsTest {
                 .contains("p1", "Deploy a version of mail"));
   }
 
+  @Tag("full")
   @Test
   void accessRulesApplyToPublishersAndSubscribers(MeshCluster mesh) throws Exception {
     mesh.publisher(NEWS).publish(new Note("allowed")).get(30, SECONDS);
@@ -181,6 +184,7 @@ class TopicDeclarationsTest {
     assertThat(failure(publisher.publish("", new Note("a")))).hasMessageContaining("orderingKey");
   }
 
+  @Tag("full")
   @Test
   void topicsAndRelaysAreListedAsServicesButHaveNoHttpRoutes(MeshCluster mesh) throws Exception {
     var openApi =
@@ -194,6 +198,7 @@ class TopicDeclarationsTest {
         .contains("\"news\"", "\"mail-from-news\"");
   }
 
+  @Tag("full")
   @Test
   void invalidDeclarationsAreReportedTogether() {
     MeshNodeBuilder builder =

@@ -29,6 +29,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -159,6 +160,7 @@ abstract class TopicDeliveryContract {
     }
   }
 
+  @Tag("full")
   @Test
   void failingMessageDelaysOnlyItsKeyUntilItIsRetriedOrSkipped() throws Exception {
     mail.refused.addAll(List.of("fail-a1", "fail-b1", "fail-u1"));
@@ -210,6 +212,7 @@ abstract class TopicDeliveryContract {
         .doesNotContain("late-from-news");
   }
 
+  @Tag("full")
   @Test
   void redeliveryNeitherCountsNorPublishesTwice() throws Exception {
     publish(VOTES, "poll", "vote-1");
@@ -240,6 +243,7 @@ abstract class TopicDeliveryContract {
     assertThat(stored("news", "once")).isEqualTo(1);
   }
 
+  @Tag("full")
   @Test
   void lostConnectionsAndADrainNeitherFailNorDuplicateAPublish() throws Exception {
     Publisher<Note> publisher = mesh.node(2).publisher(NEWS);
@@ -260,6 +264,7 @@ abstract class TopicDeliveryContract {
     eventually(() -> assertThat(mail.received("moved-").stream().distinct()).hasSize(60));
   }
 
+  @Tag("full")
   @Test
   void retentionDeletesIdleKeysButKeepsUndeliveredMessages() throws Exception {
     mail.refused.add("brief-held2");
@@ -278,6 +283,7 @@ abstract class TopicDeliveryContract {
     eventually(() -> assertThat(stored("brief", "")).isZero());
   }
 
+  @Tag("full")
   @Test
   void publishIsRepeatableIfTheLastMessageOfARunningEntityExpires() throws Exception {
     publish(NEWS, "expiry", "expiry-1");
@@ -313,6 +319,7 @@ abstract class TopicDeliveryContract {
     assertThat(stored("news", "bulk")).isEqualTo(1);
   }
 
+  @Tag("full")
   @Test
   void recoveryDoesNotReplayMessages() throws Exception {
     publish(NEWS, "replay", "replay-1");

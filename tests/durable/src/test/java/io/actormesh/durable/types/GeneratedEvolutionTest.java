@@ -45,7 +45,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Generates two releases of a type for each kind of change, and exchanges values between them. The
  * seed, which {@code -Devolution.seed} replaces, selects the values and the surroundings.
  */
-@Tag("extended")
+@Tag("full")
 class GeneratedEvolutionTest {
   private static final long SEED = Long.getLong("evolution.seed", 4711);
 

@@ -106,6 +106,7 @@ class JournalMigrationTest {
     migrate();
   }
 
+  @Tag("full")
   @Test
   void postgresql() throws Exception {
     try (PostgresDatabase database = PostgresDatabase.create()) {
@@ -115,6 +116,7 @@ class JournalMigrationTest {
     }
   }
 
+  @Tag("full")
   @Test
   void everyKeyThatTheStoreSetsHasRule() {
     for (String database :

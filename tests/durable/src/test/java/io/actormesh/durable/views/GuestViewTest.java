@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the views of a node that starts without a majority. */
-@Tag("extended")
+@Tag("full")
 @Timeout(300)
 class GuestViewTest {
 

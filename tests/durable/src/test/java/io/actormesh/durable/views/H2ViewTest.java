@@ -8,7 +8,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 
 @MeshTest(nodes = 3)
-@Tag("extended")
+@Tag("full")
 class H2ViewTest extends ViewContract {
 
   private static MeshCluster mesh;

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the data of one key does not stop a view. */
-@Tag("extended")
+@Tag("full")
 class ViewResilienceTest {
   private static final ServiceContract<Wallet.Command> WALLETS = Wallet.contract("wallets");
   private static final ServiceContract<Query> REPORTS = ServiceContract.of("reports", Query.class);

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The creation, replacement and retirement of the versions of a view. */
-@Tag("extended")
+@Tag("full")
 class ViewVersionsTest {
 
   /** The row of version 2. {@code version} is the version from which it was read. */

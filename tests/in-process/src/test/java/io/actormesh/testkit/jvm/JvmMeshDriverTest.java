@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @JvmMeshTest(value = EchoMain.class, seeds = 1)
-@Tag("extended")
+@Tag("full")
 class JvmMeshDriverTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);

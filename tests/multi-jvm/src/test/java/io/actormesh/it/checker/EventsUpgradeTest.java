@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Adds consumers, a view, a topic and deduplication to a cluster of commit 74b6f80b in a rolling
  * update, while a client writes. The long form then rolls back, and updates again.
  */
-@Tag("extended")
+@Tag("full")
 @StartsJvms
 class EventsUpgradeTest {
 

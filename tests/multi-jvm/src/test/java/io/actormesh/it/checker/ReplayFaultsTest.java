@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks the wallets of {@link PaymentsNode} after a crash and a rolling update of three JVMs. */
-@Tag("extended")
+@Tag("full")
 @StartsJvms
 class ReplayFaultsTest {
   private static final int ORDERS = 40;

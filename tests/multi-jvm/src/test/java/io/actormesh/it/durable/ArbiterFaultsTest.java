@@ -1,6 +1,7 @@
 package io.actormesh.it.durable;
 
 import io.actormesh.it.durable.ArbiterRun.Fault;
+import io.actormesh.test.Needs;
 import io.actormesh.test.NodeNetwork;
 import io.actormesh.test.Prerequisites;
 import io.actormesh.test.StartsJvms;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 12, unit = TimeUnit.MINUTES)
 @Tag("extended")
 @StartsJvms
+@Needs({"iproute2", "nftables"})
 class ArbiterFaultsTest {
 
   @TempDir Path folder;
@@ -32,11 +34,13 @@ class ArbiterFaultsTest {
     run(2, Fault.CRASH);
   }
 
+  @Tag("full")
   @Test
   void twoNodesSurviveAllFaults() throws Exception {
     run(2, Fault.PAUSE, Fault.PARTITION, Fault.PROMOTION, Fault.SPLIT, Fault.REPLACEMENT);
   }
 
+  @Tag("full")
   @Test
   void oneOfThreeNodesContinuesAlone() throws Exception {
     run(3, Fault.PARTITION, Fault.PROMOTION, Fault.PAUSE, Fault.CRASH);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a node stores its carts in the embedded database if no database URL is configured. */
 @JvmMeshTest(CartNode.class)
-@Tag("extended")
+@Tag("full")
 @StartsJvms
 class EmbeddedStateTest {
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Tests the exit of a process whose database is replaced while it runs. */
 @JvmMeshTest(CartNode.class)
-@Tag("extended")
+@Tag("full")
 @StartsJvms
 class RejectedNodeExitTest {
 

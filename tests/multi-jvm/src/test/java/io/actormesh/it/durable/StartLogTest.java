@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @JvmMeshTest(value = CartNode.class, seeds = 1)
-@Tag("extended")
+@Tag("full")
 @StartsJvms
 class StartLogTest {
 

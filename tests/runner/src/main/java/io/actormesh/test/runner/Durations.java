@@ -1,5 +1,6 @@
 package io.actormesh.test.runner;
 
+import io.actormesh.test.selection.Tiers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -26,29 +27,30 @@ final class Durations {
     this.byLabel = byLabel;
   }
 
-  /** Parses lines that consist of the label of a class, a space and a number of seconds. */
+  /** Parses the durations of complete classes. */
   static Durations parse(List<String> lines) {
-    Map<String, Duration> byLabel = new TreeMap<>();
-    for (String line : lines) {
-      if (!line.matches("\\S+ \\d{1,6}")) {
-        throw new IllegalArgumentException(
-            "Invalid line in "
-                + FILE
-                + ": '"
-                + line
-                + "' (expected: a line such as router/MaglevTest 3)");
-      }
-      String[] fields = line.split(" ", -1);
-      byLabel.put(fields[0], Duration.ofSeconds(Long.parseLong(fields[1])));
-    }
-    return new Durations(byLabel);
+    return parse(lines, true);
   }
 
-  /** Returns the durations of the parts that a gate selects. */
-  Durations in(Gate gate) {
-    Map<String, Duration> selected = new TreeMap<>(byLabel);
-    gate.entries().forEach((label, entry) -> selected.put(label, entry.duration()));
-    return new Durations(selected);
+  /**
+   * Parses lines that consist of the label of a class and a number of seconds. If the gate runs
+   * only a part of the class, the seconds of that part follow.
+   *
+   * @param full whether to return the durations of the full suite, or those of the gate
+   */
+  static Durations parse(List<String> lines, boolean full) {
+    Map<String, Duration> byLabel = new TreeMap<>();
+    for (String line : lines) {
+      String[] fields = line.split(" ", -1);
+      if (!line.matches("\\S+( \\d{1,6}){1,2}") || byLabel.containsKey(fields[0])) {
+        throw new IllegalArgumentException(
+            "Invalid line in %s: '%s' (expected: one line per class, such as router/SubsettingTest 3)"
+                .formatted(FILE, line));
+      }
+      String seconds = fields[full ? 1 : fields.length - 1];
+      byLabel.put(fields[0], Duration.ofSeconds(Long.parseLong(seconds)));
+    }
+    return new Durations(byLabel);
   }
 
   /**
@@ -69,7 +71,8 @@ final class Durations {
       TestClass test = each.getKey();
       long seconds = Math.round(each.getValue().duration().toMillis() * recorded / measured / 1000);
       if (seconds >= MIN_RECORDED.toSeconds()
-          || test.has(TestClass.EXTENDED)
+          || test.has(Tiers.EXTENDED)
+          || test.has(Tiers.FULL)
           || byLabel.containsKey(test.label())) {
         lines.merge(test.label(), Math.max(1, seconds), Math::max);
       }

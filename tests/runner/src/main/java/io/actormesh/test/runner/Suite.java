@@ -2,6 +2,7 @@ package io.actormesh.test.runner;
 
 import static java.time.Duration.ofMinutes;
 
+import io.actormesh.test.selection.Tiers;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -17,32 +18,19 @@ import java.util.Set;
  */
 record Suite(
     Set<String> excludedTags,
-    Gate gate,
     boolean full,
     Optional<Duration> budget,
     Duration classTimeout,
     OptionalLong seed) {
 
   /** Returns the suite of {@code ./test}, or that of one of its options. */
-  static Suite named(String name, Gate gate, OptionalLong seed) {
+  static Suite named(String name, OptionalLong seed) {
+    Set<String> excluded = Tiers.excludedFrom(name);
     return switch (name) {
-      case "basic" ->
-          new Suite(
-              Set.of("soak", TestClass.EXTENDED),
-              Gate.EVERYTHING,
-              false,
-              Optional.of(ofMinutes(4)),
-              ofMinutes(10),
-              seed);
-      case "ci" ->
-          new Suite(Set.of("soak"), gate, false, Optional.of(ofMinutes(30)), ofMinutes(30), seed);
-      case "all" ->
-          new Suite(Set.of("soak"), Gate.EVERYTHING, true, Optional.empty(), ofMinutes(30), seed);
-      case "soak" ->
-          new Suite(Set.of(), Gate.EVERYTHING, true, Optional.empty(), Duration.ofHours(4), seed);
-      default ->
-          throw new IllegalArgumentException(
-              "Unknown suite: '" + name + "' (expected: basic, ci, all or soak)");
+      case "basic" -> new Suite(excluded, false, Optional.of(ofMinutes(4)), ofMinutes(10), seed);
+      case "ci" -> new Suite(excluded, false, Optional.of(ofMinutes(30)), ofMinutes(30), seed);
+      case "all" -> new Suite(excluded, true, Optional.empty(), ofMinutes(30), seed);
+      default -> new Suite(excluded, true, Optional.empty(), Duration.ofHours(4), seed);
     };
   }
 

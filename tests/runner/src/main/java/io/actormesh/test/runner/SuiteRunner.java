@@ -1,5 +1,9 @@
 package io.actormesh.test.runner;
 
+import static java.util.stream.Collectors.toSet;
+
+import io.actormesh.test.selection.TestSource;
+import io.actormesh.test.selection.TestSources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,20 +15,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.regex.Pattern;
 
 /**
  * The main class, which {@code ./test} starts in the repository's root after the build. One lane
  * runs the multi-JVM queue while the others run the light tests.
  *
- * <p>The system property {@code test.only} restricts the run to the classes whose label contains a
- * match of a regular expression. {@code test.modules} and {@code test.run} replace the directories
- * of the module descriptions and of this run.
+ * <p>The system property {@code test.only} restricts the run to the classes that {@link
+ * TestSources#testsMatching} returns. {@code test.modules} and {@code test.run} replace the
+ * directories of the module descriptions and of this run.
  */
 public final class SuiteRunner {
 
@@ -45,24 +49,36 @@ public final class SuiteRunner {
   private final Durations durations;
   private final List<TestClass> classes;
   private final Report report;
+  private final FailedClasses failed;
   private final long startNanos;
 
-  private SuiteRunner(Suite suite, Duration earlierPhases) throws IOException {
+  private SuiteRunner(Suite suite, String options, Duration earlierPhases) throws IOException {
     this.suite = suite;
     this.startNanos = System.nanoTime();
-    this.durations = Durations.parse(Files.readAllLines(Durations.FILE)).in(suite.gate());
-    Pattern only = Pattern.compile(System.getProperty("test.only", ""));
-    this.classes =
-        TestDiscovery.find(TestModule.readAll(MODULES), suite.excludedTags(), RUN).stream()
-            .filter(test -> suite.gate().includes(test) && only.matcher(test.label()).find())
+    this.durations = Durations.parse(Files.readAllLines(Durations.FILE), suite.full());
+    this.classes = find(suite, System.getProperty("test.only", ""));
+    this.report = new Report(System.out, () -> earlierPhases.plus(elapsed()), classes);
+    // Some tests write to the directory target of their working directory.
+    Files.createDirectories(RUN.resolve("target"));
+    this.failed = new FailedClasses(RUN.resolve("failed.txt"), options, classes);
+  }
+
+  private static List<TestClass> find(Suite suite, String only) throws IOException {
+    List<TestSource> sources = TestSources.read(Path.of("")).testsMatching(only);
+    Set<String> selected =
+        sources.stream().map(test -> test.module() + "/" + test.name()).collect(toSet());
+    Set<String> built = sources.stream().map(TestSource::module).collect(toSet());
+    // The other modules may be left from an earlier build, and must not be on a shared class path.
+    List<TestModule> modules = new ArrayList<>(TestModule.readAll(MODULES));
+    modules.removeIf(module -> !built.contains(module.name()));
+    List<TestClass> classes =
+        TestDiscovery.find(modules, suite.excludedTags(), RUN).stream()
+            .filter(test -> selected.contains(test.module().name() + "/" + test.name()))
             .toList();
     if (classes.isEmpty()) {
-      throw new IllegalArgumentException(
-          "No class of this suite matches '"
-              + only
-              + "' (expected: a part of a label such as router/MaglevTest). Slow classes need --all.");
+      throw new IllegalArgumentException("No compiled class of this suite matches '" + only + "'.");
     }
-    this.report = new Report(System.out, () -> earlierPhases.plus(elapsed()), classes);
+    return classes;
   }
 
   /**
@@ -81,8 +97,7 @@ public final class SuiteRunner {
     Duration earlier = phases.values().stream().reduce(Duration.ZERO, Duration::plus);
     SuiteRunner runner;
     try {
-      Gate gate = Gate.parse(Files.readString(Gate.FILE));
-      runner = new SuiteRunner(Suite.named(args[0], gate, seed), earlier);
+      runner = new SuiteRunner(Suite.named(args[0], seed), args[0] + " " + args[1], earlier);
     } catch (IllegalArgumentException invalid) {
       System.err.println(invalid.getMessage());
       System.exit(2);
@@ -93,8 +108,6 @@ public final class SuiteRunner {
   }
 
   private boolean run() throws IOException, InterruptedException, ExecutionException {
-    // Some tests write to the directory target of their working directory.
-    Files.createDirectories(RUN.resolve("target"));
     Schedule queue = schedule(true);
     Schedule light = schedule(false);
     List<Callable<Duration>> lanes = new ArrayList<>();
@@ -126,13 +139,19 @@ public final class SuiteRunner {
     for (TestClass test : classes) {
       Leaks.find(test).ifPresent(leak -> report.addFailure(test, leak));
     }
+    report.results().forEach((test, result) -> failed.add(test, !result.failures().isEmpty()));
     Files.write(RUN.resolve(Durations.FILE.getFileName()), durations.format(report.results()));
     report.printSummary(suite.budget());
     return report.passed();
   }
 
   private Lane lane(int number) {
-    return new Lane(suite, RUN.resolve("lane-" + number), report::add);
+    return new Lane(suite, RUN.resolve("lane-" + number), this::addResult);
+  }
+
+  private void addResult(TestClass test, ClassResult result) {
+    report.add(test, result);
+    failed.add(test, !result.failures().isEmpty());
   }
 
   private Schedule schedule(boolean queued) {

@@ -10,9 +10,6 @@ import java.util.Set;
  */
 record TestClass(TestModule module, String name, TestJvm jvm, Set<String> tags) {
 
-  /** The tag of the slow tests, which the quick suite omits. */
-  static final String EXTENDED = "extended";
-
   /** The tag of {@code @StartsJvms}, whose classes form the multi-JVM queue. */
   static final String STARTS_JVMS = "starts-jvms";
 
@@ -25,7 +22,7 @@ record TestClass(TestModule module, String name, TestJvm jvm, Set<String> tags) 
   /** The tag of {@code @SharesMesh}, whose classes run consecutively in one JVM. */
   static final String SHARES_MESH = "shares-mesh";
 
-  /** Returns the name for reports and recorded durations, such as {@code router/MaglevTest}. */
+  /** Returns the name for reports and recorded durations, such as {@code router/SubsettingTest}. */
   String label() {
     return module.name() + "/" + name.substring(name.lastIndexOf('.') + 1);
   }

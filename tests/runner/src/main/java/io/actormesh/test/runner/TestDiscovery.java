@@ -3,6 +3,7 @@ package io.actormesh.test.runner;
 import static io.actormesh.test.runner.TestClass.MODULE_JVM;
 import static io.actormesh.test.runner.TestClass.OPTIMIZING_JVM;
 import static io.actormesh.test.runner.TestClass.STARTS_JVMS;
+import static io.actormesh.test.selection.TestSource.TEST_NAME;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toSet;
 
@@ -19,17 +20,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /** Finds the test classes of the modules, and assigns a JVM to each of them. */
 final class TestDiscovery {
-
-  /** The file names that Surefire includes by default. */
-  private static final Pattern TEST_FILE =
-      Pattern.compile("(Test[^$]*|[^$]*(Test|Tests|TestCase))\\.class");
 
   private TestDiscovery() {}
 
@@ -72,9 +68,10 @@ final class TestDiscovery {
     }
     try (Stream<Path> files = Files.walk(root)) {
       return files
-          .filter(file -> TEST_FILE.matcher(file.getFileName().toString()).matches())
+          .filter(file -> file.toString().endsWith(".class"))
           .map(file -> root.relativize(file).toString().replace(File.separatorChar, '.'))
           .map(name -> name.substring(0, name.length() - ".class".length()))
+          .filter(name -> TEST_NAME.matcher(name.substring(name.lastIndexOf('.') + 1)).matches())
           .sorted()
           .toList();
     }

@@ -13,7 +13,6 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.launcher.Launcher;
 import org.junit.platform.launcher.LauncherDiscoveryRequest;
 import org.junit.platform.launcher.TagFilter;
@@ -63,12 +62,11 @@ public final class Worker {
       // As under Surefire, a test finds its module's files, and forks JVMs with its class path.
       System.setProperty("basedir", in.readUTF());
       System.setProperty("java.class.path", in.readUTF());
-      Cases cases = Cases.parse(in.readUTF());
       System.setOut(log);
       System.setErr(log);
       Leaks.setLevel(in.readUTF());
       Duration cpuBefore = cpuTime();
-      ClassResult result = run(className, cases);
+      ClassResult result = run(className);
       log.println("CPU time of this JVM: " + cpuTime().minus(cpuBefore).toMillis() + " ms");
       result.writeTo(out);
       out.flush();
@@ -79,22 +77,18 @@ public final class Worker {
     return ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
   }
 
-  private ClassResult run(String className, Cases cases) {
+  private ClassResult run(String className) {
     ResultListener listener = new ResultListener(log);
     try {
-      CaseSelection selection =
-          new CaseSelection(
-              className, cases, () -> launcher.discover(request(List.of(selectClass(className)))));
-      launcher.execute(request(selection.selectors()), listener, selection);
-      selection.verify();
+      launcher.execute(request(className), listener);
     } catch (RuntimeException | LinkageError e) {
       listener.runFailed(e);
     }
     return listener.result();
   }
 
-  private LauncherDiscoveryRequest request(List<DiscoverySelector> selectors) {
-    var request = LauncherDiscoveryRequestBuilder.request().selectors(selectors);
+  private LauncherDiscoveryRequest request(String className) {
+    var request = LauncherDiscoveryRequestBuilder.request().selectors(selectClass(className));
     if (!excludedTags.isEmpty()) {
       request.filters(TagFilter.excludeTags(excludedTags));
     }

@@ -97,7 +97,6 @@ final class WorkerProcess {
     out.writeUTF(module.outputOf(test.name()).toString());
     out.writeUTF(module.directory().toString());
     out.writeUTF(join(module.classPath()));
-    out.writeUTF(suite.gate().casesOf(test.label()).format());
     out.writeUTF(Leaks.level(module, suite));
     out.flush();
     return ClassResult.readFrom(in);

@@ -1,16 +1,21 @@
 package io.actormesh.test.runner;
 
-import static io.actormesh.test.runner.TestSources.ROOT;
+import static java.util.Collections.disjoint;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.actormesh.test.selection.TestSource;
+import io.actormesh.test.selection.TestSources;
+import io.actormesh.test.selection.Tiers;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,39 +30,43 @@ class GateTest {
   /** The budget of the classes that run one after another, which is a lower bound for the run. */
   private static final long QUEUE_BUDGET_SECONDS = 850;
 
+  private static final Path ROOT = Path.of("..", "..");
   private static final Pattern STARTS_JVMS = Pattern.compile("(?m)^@StartsJvms");
-  private static final Pattern SLOW = Pattern.compile("(?m)^ *@(\\S+\\.)?Tag\\(.extended");
-  private static final Pattern SOAK = Pattern.compile("(?m)^@Tag\\(.soak");
   private static final Pattern NAMED_TEST = Pattern.compile("`(\\S+/\\w+Test)`");
 
-  private final Map<String, String> sources;
-  private final Gate gate;
+  private final TestSources sources;
+  private final List<TestSource> tests;
+  private final List<TestSource> gate;
   private final Durations durations;
 
   GateTest() throws IOException {
-    sources = TestSources.read();
-    sources.values().removeIf(SOAK.asPredicate());
-    gate = Gate.parse(Files.readString(ROOT.resolve(Gate.FILE)));
-    durations = Durations.parse(Files.readAllLines(ROOT.resolve(Durations.FILE))).in(gate);
+    sources = TestSources.read(ROOT);
+    tests = sources.testsMatching("Test$");
+    gate = tests.stream().filter(test -> isIn("ci", test)).toList();
+    durations = Durations.parse(Files.readAllLines(ROOT.resolve(Durations.FILE)), false);
   }
 
   @Test
   void recordedDurationsFitTheBudget() {
-    long total = seconds(sources.keySet());
-    long queue = seconds(classesWith(STARTS_JVMS));
+    long total = seconds(labels(gate.stream()));
+    long queue = seconds(classesWithProcesses());
     System.out.printf("RESULT the gate has %d recorded seconds, %d in the queue%n", total, queue);
 
     assertThat(total)
-        .as("The recorded seconds of the gate. Move a slow test out in %s", Gate.FILE)
+        .as("The recorded seconds of the gate. Tag a slow test 'full'")
         .isLessThanOrEqualTo(BUDGET_SECONDS);
     assertThat(queue)
-        .as("The recorded seconds of the @StartsJvms classes. Move one out in %s", Gate.FILE)
+        .as("The recorded seconds of the @StartsJvms classes. Tag one of their tests 'full'")
         .isLessThanOrEqualTo(QUEUE_BUDGET_SECONDS);
   }
 
   @Test
   void everySlowClassHasARecord() {
-    assertThat(classesWith(SLOW))
+    List<String> slow = List.of(Tiers.EXTENDED, Tiers.FULL);
+
+    assertThat(tests)
+        .filteredOn(test -> isIn("all", test) && !disjoint(sources.tags(test), slow))
+        .extracting(TestSource::label)
         .isNotEmpty()
         .filteredOn(label -> !durations.labels().contains(label))
         .as("Add the durations of these classes to %s", Durations.FILE)
@@ -66,10 +75,28 @@ class GateTest {
 
   @Test
   void everyRecordNamesAClass() {
+    List<String> labels = labels(tests.stream());
+
     assertThat(durations.labels())
-        .filteredOn(label -> !sources.containsKey(label))
-        .as("Rename or remove these classes in %s and %s", Durations.FILE, Gate.FILE)
+        .filteredOn(label -> !labels.contains(label))
+        .as("Rename or remove these classes in %s", Durations.FILE)
         .isEmpty();
+  }
+
+  /** A misspelled tier would put a slow test into the quick suite. */
+  @Test
+  void everyTagOfATestNamesATier() {
+    for (TestSource test : tests) {
+      assertThat(sources.tags(test))
+          .as("The tags of %s", test.path())
+          .isSubsetOf(Tiers.EXTENDED, Tiers.FULL, Tiers.SOAK);
+    }
+  }
+
+  @Test
+  void gateRunsTheQuickStartAndTheProjectOfTheGuide() {
+    assertThat(labels(gate.stream()))
+        .contains("consumer-tests/StartAProjectTest", "consumer-tests/HotelTest");
   }
 
   @Test
@@ -82,32 +109,30 @@ class GateTest {
             .toList();
 
     assertThat(rows).isNotEmpty();
-    List<String> withProcesses = classesWith(STARTS_JVMS);
+    List<String> withProcesses = classesWithProcesses();
+    List<String> inGate = labels(gate.stream());
     for (String row : rows) {
       assertThat(NAMED_TEST.matcher(row).results().map(test -> test.group(1)))
           .as(row)
-          .allMatch(sources::containsKey, "exists")
-          .allMatch(label -> !gate.casesOf(label).names().isEmpty(), "runs in the gate")
+          .allMatch(inGate::contains, "runs in the gate")
           .anyMatch(withProcesses::contains, "has @StartsJvms");
     }
   }
 
   @Test
-  void entryContinuesOnIndentedLines() {
-    Gate parsed = Gate.parse("# A comment\na/BTest 7 first # why\n  second[1,3]\n\na/CTest 0\n");
+  void secondNumberIsTheDurationInTheGate() {
+    List<String> lines = List.of("a/PartTest 70 7", "a/WholeTest 5");
 
-    assertThat(parsed.casesOf("a/BTest").invocations())
-        .isEqualTo(Map.of("first", List.of(), "second", List.of("1", "3")));
-    assertThat(parsed.casesOf("a/DTest")).isEqualTo(Cases.ALL);
-    assertThat(parsed.includes(Fixtures.testClass("a/CTest", TestClass.EXTENDED))).isFalse();
-    assertThat(parsed.includes(Fixtures.testClass("a/CTest"))).isTrue();
+    assertThat(Durations.parse(lines, true).of("a/PartTest")).hasSeconds(70);
+    assertThat(Durations.parse(lines, false).of("a/PartTest")).hasSeconds(7);
+    assertThat(Durations.parse(lines, false).of("a/WholeTest")).hasSeconds(5);
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {"a/BTest first", "a/BTest 1\na/BTest 2", "a/BTest 1 x[0]", "a/BTest 1 * x"})
-  void invalidEntryIsRejected(String text) {
-    assertThatThrownBy(() -> Gate.parse(text)).hasMessageContaining("expected:");
+  @ValueSource(strings = {"a/BTest", "a/BTest first", "a/BTest 1\na/BTest 2", "a/BTest 3 2 1"})
+  void invalidRecordIsRejected(String text) {
+    assertThatThrownBy(() -> Durations.parse(text.lines().toList()))
+        .hasMessageContaining("expected:");
   }
 
   @Test
@@ -121,11 +146,16 @@ class GateTest {
         .containsExactly("a/NewTest 30", "a/OldTest 100");
   }
 
-  private List<String> classesWith(Pattern annotation) {
-    return sources.entrySet().stream()
-        .filter(each -> annotation.matcher(each.getValue()).find())
-        .map(Map.Entry::getKey)
-        .toList();
+  private boolean isIn(String suite, TestSource test) {
+    return disjoint(sources.classTags(test), Tiers.excludedFrom(suite));
+  }
+
+  private List<String> classesWithProcesses() {
+    return labels(gate.stream().filter(test -> STARTS_JVMS.matcher(test.text()).find()));
+  }
+
+  private static List<String> labels(Stream<TestSource> tests) {
+    return tests.map(TestSource::label).distinct().toList();
   }
 
   private long seconds(Collection<String> labels) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import io.actormesh.test.selection.Tiers;
 import io.netty.buffer.ByteBufAllocator;
 import java.io.File;
 import java.io.IOException;
@@ -12,7 +13,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -22,8 +22,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the nested classes in real test JVMs. Neither Surefire nor the runner finds them. */
 @Tag("extended")
@@ -33,7 +31,7 @@ class LaneTest {
 
   @TempDir Path directory;
 
-  private Gate gate = Gate.EVERYTHING;
+  private Set<String> excludedTags = Tiers.excludedFrom("all");
 
   @Test
   void everyOutcomeIsCountedAndTheOutputIsSaved() throws Exception {
@@ -71,15 +69,14 @@ class LaneTest {
   }
 
   @Test
-  void gateRunsTheQuickTestsAndTheSelectedCasesAndReportsUnknownOnes() throws Exception {
-    Cases cases = Cases.parse("selected numbered[2,9] renamed");
-    gate = new Gate(Map.of("m/LaneTest$Slow", new Gate.Entry(Duration.ZERO, cases)));
+  void gateRunsTheQuickAndTheExtendedTests() throws Exception {
+    excludedTags = Tiers.excludedFrom("ci");
 
     ClassResult result = run("", GENEROUS, Slow.class).get(0);
 
-    assertThat(result.passed()).isEqualTo(3);
-    assertThat(output(Slow.class)).contains("quick()", "selected()", "numbered(int)[2]");
-    assertThat(result.failures()).singleElement().asString().contains("gate.txt", "renamed", "#9");
+    assertThat(result.passed()).isEqualTo(2);
+    assertThat(result.failures()).isEmpty();
+    assertThat(output(Slow.class)).contains("quick()", "selected()");
   }
 
   @Test
@@ -101,8 +98,7 @@ class LaneTest {
     TestJvm jvm = TestJvm.of(module);
     List<TestClass> classes =
         Stream.of(types).map(type -> new TestClass(module, type.getName(), jvm, Set.of())).toList();
-    Suite suite =
-        new Suite(Set.of("soak"), gate, true, Optional.empty(), timeout, OptionalLong.empty());
+    Suite suite = new Suite(excludedTags, true, Optional.empty(), timeout, OptionalLong.empty());
     List<ClassResult> results = new ArrayList<>();
     new Lane(suite, directory.resolve("logs"), (test, result) -> results.add(result))
         .drain(new Schedule(classes, Durations.parse(List.of())));
@@ -151,14 +147,9 @@ class LaneTest {
     void selected() {}
 
     @Test
-    @Tag("extended")
-    void omitted() {}
-
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3})
-    @Tag("extended")
-    void numbered(int number) {
-      assertThat(number).isEqualTo(2);
+    @Tag("full")
+    void omitted() {
+      fail("omitted");
     }
   }
 

@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.awaitility.Awaitility.await;
 
 import io.actormesh.test.InstalledServers;
+import io.actormesh.test.Needs;
 import io.actormesh.test.Prerequisites;
 import io.actormesh.test.Program;
 import io.actormesh.test.RunningProgram;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
  * A real MariaDB server on the loopback interface. It runs from the Debian packages that {@code
  * ./test --all} unpacks.
  */
+@Needs("mariadb")
 public final class MariaDbServer {
 
   private final Path folder;

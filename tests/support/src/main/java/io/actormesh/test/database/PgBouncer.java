@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.awaitility.Awaitility.await;
 
 import io.actormesh.test.InstalledServers;
+import io.actormesh.test.Needs;
 import io.actormesh.test.Prerequisites;
 import io.actormesh.test.Program;
 import io.actormesh.test.RunningProgram;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A real PgBouncer in transaction mode, with the documented settings. */
+@Needs("pgbouncer")
 public record PgBouncer(RunningProgram process, String url, Path settings)
     implements AutoCloseable {
 

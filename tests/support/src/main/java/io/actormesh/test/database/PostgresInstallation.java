@@ -1,6 +1,7 @@
 package io.actormesh.test.database;
 
 import io.actormesh.test.InstalledServers;
+import io.actormesh.test.Needs;
 import io.actormesh.test.Prerequisites;
 import io.actormesh.test.Program;
 import io.actormesh.test.RunningProgram;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Runs PostgreSQL's programs in temporary folders. Each folder has a data directory and a log. When
  * the JVM exits or is killed, the servers stop and the folders are deleted. Thread-safe.
  */
+@Needs("postgresql")
 public final class PostgresInstallation {
 
   /**

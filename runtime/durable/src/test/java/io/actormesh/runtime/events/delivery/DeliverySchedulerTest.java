@@ -90,7 +90,7 @@ class DeliverySchedulerTest {
   }
 
   @Test
-  @Tag("extended")
+  @Tag("full")
   void backlogOfManyKeysTakesLinearWork() {
     SimulatedNode node = node(SETTINGS);
     IntStream.range(0, 100_000).forEach(i -> node.commit("k" + i, 1, false));
@@ -114,7 +114,7 @@ class DeliverySchedulerTest {
   }
 
   @Test
-  @Tag("extended")
+  @Tag("full")
   void manyParkedKeysNeitherDelayOthersNorSlowTheRecovery() {
     SimulatedNode node = node(SETTINGS);
     int parked = 30_000;

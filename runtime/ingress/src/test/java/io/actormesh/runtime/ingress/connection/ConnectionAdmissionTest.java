@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Timeout;
  * 10, the ingress admits only one connection per second from a client that already has 10 new,
  * mostly unused connections.
  */
-@Tag("extended")
+@Tag("full")
 class ConnectionAdmissionTest {
 
   private static final String GET = RawHttp.head("GET /orders/1 HTTP/1.1", "Host: a");
