@@ -10,27 +10,29 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the tests of the previous release's samples and template, unchanged, against the libraries
- * of this build. They detect a change in behavior that keeps every signature.
+ * Runs the tests of the samples and templates of the last two releases, unchanged, against the
+ * libraries of this build. They detect a change in behavior that keeps every signature.
  *
  * <p>No test is excluded. Exclude one only if it asserts a fault that has been corrected, and list
  * it here with that fault.
  */
-@Tag("extended")
+@Tag("full")
 @StartsJvms
 class PreviousReleaseProgramsTest {
 
-  private static final String RELEASE = "10c997d0";
+  private static final String PREVIEW_6 = "eac72bf0";
+  private static final String PREVIEW_5 = "10c997d0";
   private static final String RELEASE_VERSION = "0.1.0-SNAPSHOT";
   private static final String BOM = "tools/bom/pom.xml";
   private static final String TESTS_PASSED =
       "Tests run: [1-9]\\d*, Failures: 0, Errors: 0, Skipped: 0";
-  private static final List<String> SAMPLES =
+  private static final List<String> PREVIEW_5_SAMPLES =
       List.of(
           "greeter",
           "storefront",
@@ -42,8 +44,47 @@ class PreviousReleaseProgramsTest {
           "demo");
 
   @Test
-  @UsesRelease(RELEASE)
+  @UsesRelease(PREVIEW_6)
   void samplesPassTheirTests(EarlierRelease release, @TempDir Path folder) throws IOException {
+    assertSamplesPass(
+        release, folder, Stream.concat(PREVIEW_5_SAMPLES.stream(), Stream.of("conduit")).toList());
+  }
+
+  @Test
+  @UsesRelease(PREVIEW_6)
+  void springSamplePassesItsTests(EarlierRelease release, @TempDir Path folder) {
+    assertSpringSamplePasses(release, folder);
+  }
+
+  @Test
+  @UsesRelease(PREVIEW_6)
+  void projectFromTheTemplatePassesItsTests(EarlierRelease release, @TempDir Path folder)
+      throws Exception {
+    assertTemplatePasses(release, folder);
+  }
+
+  @Test
+  @UsesRelease(PREVIEW_5)
+  void samplesOfPreview5PassTheirTests(EarlierRelease release, @TempDir Path folder)
+      throws IOException {
+    assertSamplesPass(release, folder, PREVIEW_5_SAMPLES);
+  }
+
+  @Test
+  @UsesRelease(PREVIEW_5)
+  void springSampleOfPreview5PassesItsTests(EarlierRelease release, @TempDir Path folder) {
+    assertSpringSamplePasses(release, folder);
+  }
+
+  @Test
+  @UsesRelease(PREVIEW_5)
+  void projectFromTheTemplateOfPreview5PassesItsTests(EarlierRelease release, @TempDir Path folder)
+      throws Exception {
+    assertTemplatePasses(release, folder);
+  }
+
+  private static void assertSamplesPass(EarlierRelease release, Path folder, List<String> samples)
+      throws IOException {
     MavenProject sources = MavenProject.copy(release.sources(), folder);
     // An application upgrades by importing the new BOM.
     Files.copy(Path.of("../..", BOM), sources.file(BOM), REPLACE_EXISTING);
@@ -53,14 +94,14 @@ class PreviousReleaseProgramsTest {
         sources.build(
             "test",
             "--fail-at-end",
-            "--projects=tests/support,samples/" + String.join(",samples/", SAMPLES),
+            "--projects=tests/support,samples/" + String.join(",samples/", samples),
             "-Pbasic",
             "-Dtest.excludedGroups=soak",
             "-Denforcer.skip",
             // A deprecation breaks no program, but the samples treat warnings as errors.
             "-Dxlint=-Xlint:none");
 
-    assertThat(SAMPLES)
+    assertThat(samples)
         .allSatisfy(
             sample ->
                 assertThat(output)
@@ -68,20 +109,15 @@ class PreviousReleaseProgramsTest {
     assertThat(sources.file("runtime/node/target")).doesNotExist();
   }
 
-  @Test
-  @UsesRelease(RELEASE)
-  void springSamplePassesItsTests(EarlierRelease release, @TempDir Path folder) {
+  private static void assertSpringSamplePasses(EarlierRelease release, Path folder) {
     assertTestsPass(
         MavenProject.copy(release.sources().resolve("samples/spring-boot"), folder),
         RELEASE_VERSION);
   }
 
-  @Test
-  @UsesRelease(RELEASE)
-  void projectFromTheTemplatePassesItsTests(EarlierRelease release, @TempDir Path folder)
-      throws Exception {
+  private static void assertTemplatePasses(EarlierRelease release, Path folder) throws Exception {
     // Only the template exists in this version, so the project cannot use the release's libraries.
-    String version = "0.0.0-" + RELEASE;
+    String version = "0.0.0-" + release.commit();
     MavenProject.copy(release.sources(), folder.resolve("release"))
         .build(
             "install",

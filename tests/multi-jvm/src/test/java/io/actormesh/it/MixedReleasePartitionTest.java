@@ -30,24 +30,41 @@ class MixedReleasePartitionTest {
   private static final String[] THIS_BUILD = {};
 
   @Test
-  @UsesRelease("10c997d0")
+  @UsesRelease("eac72bf0")
   void majorityOfPreviousReleaseReplacesIsolatedHostWithoutOverlap(
       JvmMesh mesh, EarlierRelease release) {
     isolateHost(mesh, THIS_BUILD, release.jvmOptionsFor(Beacon.class));
   }
 
+  @Tag("full")
   @Test
-  @UsesRelease("10c997d0")
+  @UsesRelease("eac72bf0")
   void isolatedHostOfPreviousReleaseIsReplacedWithoutOverlap(JvmMesh mesh, EarlierRelease release) {
     isolateHost(mesh, release.jvmOptionsFor(Beacon.class), THIS_BUILD);
   }
 
+  @Tag("full")
+  @Test
+  @UsesRelease("10c997d0")
+  void majorityOfPreview5ReplacesIsolatedHostWithoutOverlap(JvmMesh mesh, EarlierRelease release) {
+    isolateHost(mesh, THIS_BUILD, release.jvmOptionsFor(Beacon.class));
+  }
+
+  @Tag("full")
   @Test
   @UsesRelease("de42a1c3")
   void majorityOfPreview4ReplacesIsolatedHostWithoutOverlap(JvmMesh mesh, EarlierRelease release) {
     isolateHost(mesh, THIS_BUILD, release.jvmOptionsFor(Beacon.class));
   }
 
+  @Tag("full")
+  @Test
+  @UsesRelease("10c997d0")
+  void isolatedHostOfPreview5IsReplacedWithoutOverlap(JvmMesh mesh, EarlierRelease release) {
+    isolateHost(mesh, release.jvmOptionsFor(Beacon.class), THIS_BUILD);
+  }
+
+  @Tag("full")
   @Test
   @UsesRelease("de42a1c3")
   void isolatedHostOfPreview4IsReplacedWithoutOverlap(JvmMesh mesh, EarlierRelease release) {

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * requests and policy changes continue throughout, so both cross the release boundary in each
  * direction. The short forms start with a mesh in which one node is left to upgrade.
  */
-@Tag("extended")
+@Tag("full")
 @JvmMeshTest(value = TallyNode.class, seeds = 4)
 @StartsJvms
 class ReleaseUpdateTest {
@@ -85,10 +85,18 @@ class ReleaseUpdateTest {
   private final List<JvmNode> available = new CopyOnWriteArrayList<>();
 
   @Test
-  @UsesRelease("10c997d0")
+  @UsesRelease("eac72bf0")
   @Timeout(value = 10, unit = TimeUnit.MINUTES)
   void upgradeFromPreviousReleaseAndRollbackLoseNoCallsOrPolicies(
       JvmMesh mesh, EarlierRelease release) throws Exception {
+    check(mesh, release, Scenario.UPGRADE_AND_ROLL_BACK_LAST_NODE);
+  }
+
+  @Test
+  @UsesRelease("10c997d0")
+  @Timeout(value = 10, unit = TimeUnit.MINUTES)
+  void upgradeFromPreview5AndRollbackLoseNoCallsOrPolicies(JvmMesh mesh, EarlierRelease release)
+      throws Exception {
     check(mesh, release, Scenario.UPGRADE_AND_ROLL_BACK_LAST_NODE);
   }
 
@@ -110,7 +118,7 @@ class ReleaseUpdateTest {
 
   @Tag("soak")
   @Test
-  @UsesRelease("10c997d0")
+  @UsesRelease("eac72bf0")
   @Timeout(value = 25, unit = TimeUnit.MINUTES)
   void upgradeOfFourNodesFromPreviousReleaseAndRollbackLoseNoCallsOrPolicies(
       JvmMesh mesh, EarlierRelease release) throws Exception {
@@ -122,6 +130,15 @@ class ReleaseUpdateTest {
   @UsesRelease("d3ca69f")
   @Timeout(value = 25, unit = TimeUnit.MINUTES)
   void upgradeOfFourNodesFromFirstReleaseAndRollbackLoseNoCallsOrPolicies(
+      JvmMesh mesh, EarlierRelease release) throws Exception {
+    check(mesh, release, Scenario.UPGRADE_AND_ROLL_BACK_FOUR_NODES);
+  }
+
+  @Tag("soak")
+  @Test
+  @UsesRelease("10c997d0")
+  @Timeout(value = 25, unit = TimeUnit.MINUTES)
+  void upgradeOfFourNodesFromPreview5AndRollbackLoseNoCallsOrPolicies(
       JvmMesh mesh, EarlierRelease release) throws Exception {
     check(mesh, release, Scenario.UPGRADE_AND_ROLL_BACK_FOUR_NODES);
   }

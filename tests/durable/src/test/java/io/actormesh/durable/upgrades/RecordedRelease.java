@@ -4,7 +4,8 @@ package io.actormesh.durable.upgrades;
 enum RecordedRelease {
   PREVIEW_3("ad6db57e"),
   PREVIEW_4("de42a1c3"),
-  PREVIEW_5("10c997d0");
+  PREVIEW_5("10c997d0"),
+  PREVIEW_6("eac72bf0");
 
   final String commit;
 

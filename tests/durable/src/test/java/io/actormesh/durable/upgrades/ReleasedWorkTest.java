@@ -7,6 +7,7 @@ import static io.actormesh.durable.upgrades.ParcelTracking.STOPS;
 import static io.actormesh.durable.upgrades.ParcelTracking.TRUCK;
 import static io.actormesh.durable.upgrades.RecordedRelease.PREVIEW_4;
 import static io.actormesh.durable.upgrades.RecordedRelease.PREVIEW_5;
+import static io.actormesh.durable.upgrades.RecordedRelease.PREVIEW_6;
 import static io.actormesh.test.Stages.get;
 import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.SECONDS;
@@ -52,6 +53,7 @@ class ReleasedWorkTest {
   private record Inspection(Event<ParcelCustoms.Declared> event, TraceContext trace) {}
 
   private final ParcelTracking tracking = ParcelTracking.reader();
+  private final ParcelBilling billing = new ParcelBilling(false);
   private final List<Inspection> inspections = new CopyOnWriteArrayList<>();
 
   @ParameterizedTest
@@ -106,6 +108,9 @@ class ReleasedWorkTest {
         assertThat(ParcelLabel.print(mesh))
             .isEqualTo(new UUID(10, 11) + " 2024-02-29T08:15:30Z PT36H note=null carrier=post");
       }
+      if (release.isAtLeast(PREVIEW_6)) {
+        checkStepsAndIndexedList(mesh);
+      }
     }
     if (release.isAtLeast(PREVIEW_4)) {
       // A restart is faster than the 5 s after which a running node sees the resumed consumer.
@@ -127,6 +132,9 @@ class ReleasedWorkTest {
     }
     if (release.isAtLeast(PREVIEW_5)) {
       ParcelLabel.host(node, new ParcelLabel.Changed.Label());
+    }
+    if (release.isAtLeast(PREVIEW_6)) {
+      billing.host(node);
     }
   }
 
@@ -174,6 +182,16 @@ class ReleasedWorkTest {
     Counter.Count count = get(counters.ask(replyTo -> new Counter.Increment("deleted", replyTo)));
 
     assertThat(count.value()).isOne();
+  }
+
+  /** Checks that each step keeps its first outcome, and that the view is not rebuilt. */
+  private void checkStepsAndIndexedList(MeshCluster mesh) {
+    await().atMost(30, SECONDS).until(() -> billing.outcomes.size() >= 3);
+
+    assertThat(billing.outcomes).startsWith("quoted by writer", "REJECTED", "SERVICE_FAILED");
+    assertThat(billing.calls).isEmpty();
+    assertThat(billing.parcelsAt(mesh, "port"))
+        .containsExactly(new ParcelBilling.Row(List.of("origin", "port"), "writer"));
   }
 
   private void resumePausedConsumer(MeshCluster mesh) {

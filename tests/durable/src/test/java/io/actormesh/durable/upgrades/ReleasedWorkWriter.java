@@ -6,6 +6,7 @@ import static io.actormesh.durable.upgrades.ParcelTracking.STOPS;
 import static io.actormesh.durable.upgrades.ParcelTracking.TRUCK;
 import static io.actormesh.durable.upgrades.RecordedRelease.PREVIEW_4;
 import static io.actormesh.durable.upgrades.RecordedRelease.PREVIEW_5;
+import static io.actormesh.durable.upgrades.RecordedRelease.PREVIEW_6;
 import static io.actormesh.test.Stages.get;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -39,15 +40,17 @@ import java.util.UUID;
  * class with the jars of that release. It never overwrites a dump.
  *
  * <pre>{@code
- * build-config/build-earlier-release 10c997d0
- * lib=~/.cache/actormesh/releases/10c997d0/lib
+ * build-config/build-earlier-release eac72bf0
+ * lib=~/.cache/actormesh/releases/eac72bf0/lib
  * helpers=tests/fixtures/target/classes:tests/support/target/classes
  * java -cp "tests/durable/target/test-classes:$lib/*:$helpers" \
- *   io.actormesh.durable.upgrades.ReleasedWorkWriter PREVIEW_5 \
+ *   io.actormesh.durable.upgrades.ReleasedWorkWriter PREVIEW_6 \
  *   tests/durable/src/test/resources/io/actormesh/durable/upgrades
  * }</pre>
  */
 final class ReleasedWorkWriter {
+
+  private static final ParcelBilling BILLING = new ParcelBilling(true);
 
   private ReleasedWorkWriter() {}
 
@@ -86,6 +89,11 @@ final class ReleasedWorkWriter {
       if (release.isAtLeast(PREVIEW_5)) {
         ParcelLabel.print(mesh);
       }
+      if (release.isAtLeast(PREVIEW_6)) {
+        BILLING.scan(mesh);
+        awaitRows(url, "actormesh_pending where last_error like '%after the last step%'", 1);
+        awaitRows(url, "actormesh_idempotency_key where format = 3", 1);
+      }
     }
   }
 
@@ -97,6 +105,9 @@ final class ReleasedWorkWriter {
       Instant sent = Instant.parse("2024-02-29T08:15:30Z");
       ParcelLabel.host(
           node, new ParcelLabel.Original.Label(new UUID(10, 11), sent, Duration.ofHours(36), null));
+    }
+    if (release.isAtLeast(PREVIEW_6)) {
+      BILLING.host(node);
     }
   }
 

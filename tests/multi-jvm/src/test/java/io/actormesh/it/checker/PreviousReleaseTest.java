@@ -29,7 +29,7 @@ class PreviousReleaseTest {
   private static final int REPEATED_WRITES = 25;
 
   @Test
-  @UsesRelease("10c997d0")
+  @UsesRelease("eac72bf0")
   @Timeout(value = 15, unit = TimeUnit.MINUTES)
   void updateAndRollbackLoseNoRequestOrEvent(EarlierRelease release, @TempDir Path directory)
       throws Exception {
@@ -37,6 +37,16 @@ class PreviousReleaseTest {
     update(release, directory, Tier.isFull() ? 2 : 1, true);
   }
 
+  @Tag("full")
+  @Test
+  @UsesRelease("10c997d0")
+  @Timeout(value = 15, unit = TimeUnit.MINUTES)
+  void updateFromPreview5AndRollbackLoseNoRequestOrEvent(
+      EarlierRelease release, @TempDir Path directory) throws Exception {
+    update(release, directory, 2, true);
+  }
+
+  @Tag("full")
   @Test
   @UsesRelease("de42a1c3")
   @Timeout(value = 15, unit = TimeUnit.MINUTES)
@@ -45,6 +55,7 @@ class PreviousReleaseTest {
     update(release, directory, 2, true);
   }
 
+  @Tag("full")
   @Test
   @UsesRelease("ad6db57e")
   @Timeout(value = 15, unit = TimeUnit.MINUTES)
