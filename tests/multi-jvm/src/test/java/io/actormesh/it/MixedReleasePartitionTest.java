@@ -1,6 +1,7 @@
 package io.actormesh.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.actormesh.it.Beacon.Identity;
 import io.actormesh.test.EarlierRelease;
@@ -12,6 +13,7 @@ import io.actormesh.testkit.jvm.JvmNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -29,49 +31,62 @@ class MixedReleasePartitionTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final String[] THIS_BUILD = {};
 
+  /** The reaction of the isolated host while a member runs Preview 5 or earlier. */
+  private static final Consumer<JvmNode> EXITS = host -> host.awaitEnd(TIMEOUT);
+
+  private static final Consumer<JvmNode> STAYS_READY =
+      host -> {
+        await().atMost(TIMEOUT).until(() -> host.log().contains("has no majority"));
+        assertThat(host.ready()).isTrue();
+      };
+
   @Test
   @UsesRelease("eac72bf0")
   void majorityOfPreviousReleaseReplacesIsolatedHostWithoutOverlap(
       JvmMesh mesh, EarlierRelease release) {
-    isolateHost(mesh, THIS_BUILD, release.jvmOptionsFor(Beacon.class));
+    isolateHost(mesh, THIS_BUILD, release.jvmOptionsFor(Beacon.class), STAYS_READY);
   }
 
   @Tag("full")
   @Test
   @UsesRelease("eac72bf0")
   void isolatedHostOfPreviousReleaseIsReplacedWithoutOverlap(JvmMesh mesh, EarlierRelease release) {
-    isolateHost(mesh, release.jvmOptionsFor(Beacon.class), THIS_BUILD);
+    isolateHost(mesh, release.jvmOptionsFor(Beacon.class), THIS_BUILD, STAYS_READY);
   }
 
   @Tag("full")
   @Test
   @UsesRelease("10c997d0")
   void majorityOfPreview5ReplacesIsolatedHostWithoutOverlap(JvmMesh mesh, EarlierRelease release) {
-    isolateHost(mesh, THIS_BUILD, release.jvmOptionsFor(Beacon.class));
+    isolateHost(mesh, THIS_BUILD, release.jvmOptionsFor(Beacon.class), EXITS);
   }
 
   @Tag("full")
   @Test
   @UsesRelease("de42a1c3")
   void majorityOfPreview4ReplacesIsolatedHostWithoutOverlap(JvmMesh mesh, EarlierRelease release) {
-    isolateHost(mesh, THIS_BUILD, release.jvmOptionsFor(Beacon.class));
+    isolateHost(mesh, THIS_BUILD, release.jvmOptionsFor(Beacon.class), EXITS);
   }
 
   @Tag("full")
   @Test
   @UsesRelease("10c997d0")
   void isolatedHostOfPreview5IsReplacedWithoutOverlap(JvmMesh mesh, EarlierRelease release) {
-    isolateHost(mesh, release.jvmOptionsFor(Beacon.class), THIS_BUILD);
+    isolateHost(mesh, release.jvmOptionsFor(Beacon.class), THIS_BUILD, EXITS);
   }
 
   @Tag("full")
   @Test
   @UsesRelease("de42a1c3")
   void isolatedHostOfPreview4IsReplacedWithoutOverlap(JvmMesh mesh, EarlierRelease release) {
-    isolateHost(mesh, release.jvmOptionsFor(Beacon.class), THIS_BUILD);
+    isolateHost(mesh, release.jvmOptionsFor(Beacon.class), THIS_BUILD, EXITS);
   }
 
-  private static void isolateHost(JvmMesh mesh, String[] hostOptions, String[] majorityOptions) {
+  private static void isolateHost(
+      JvmMesh mesh,
+      String[] hostOptions,
+      String[] majorityOptions,
+      Consumer<JvmNode> awaitReaction) {
     List<JvmNode> nodes =
         mesh.start(
             List.of(
@@ -85,7 +100,7 @@ class MixedReleasePartitionTest {
 
     mesh.network().isolate(host);
 
-    host.awaitEnd(TIMEOUT);
+    awaitReaction.accept(host);
     majority.forEach(node -> Beacons.awaitSuccessor(node, before.get(0)));
     Beacons.assertNoOverlap(mesh);
   }
