@@ -995,13 +995,35 @@
                 </goals>
                 <configuration>
                   <target>
-                    <fail message="No test class is named '${test}'. Correct the value of -Dtest.">
+                    <loadresource property="named.class">
+                      <string value="${test}"/>
+                      <filterchain><replaceregex pattern="#.*" replace=""/></filterchain>
+                    </loadresource>
+                    <loadresource property="named.method">
+                      <string value="${test}"/>
+                      <filterchain><replaceregex pattern="^[^#]*#?" replace="void "/></filterchain>
+                    </loadresource>
+                    <fail message="No test class is named '${named.class}'. Correct the value of -Dtest.">
                       <condition>
                         <and>
-                          <matches string="${test}" pattern="^\w+$"/>
+                          <matches string="${named.class}" pattern="^\w+$"/>
                           <resourcecount count="0">
-                            <fileset dir="${project.basedir}" includes="**/src/test/java/**/${test}.java"
+                            <fileset dir="${project.basedir}" includes="**/src/test/java/**/${named.class}.java"
                                      excludes="**/target/**,**/node_modules/**"/>
+                          </resourcecount>
+                        </and>
+                      </condition>
+                    </fail>
+                    <fail message="No test method matches '${test}'. Correct the value of -Dtest.">
+                      <condition>
+                        <and>
+                          <matches string="${test}" pattern="^\w+#\w+$"/>
+                          <!-- The method may be inherited, so it can be in any class. -->
+                          <resourcecount count="0">
+                            <fileset dir="${project.basedir}" includes="**/src/test/java/**/*.java"
+                                     excludes="**/target/**,**/node_modules/**">
+                              <contains text="${named.method}("/>
+                            </fileset>
                           </resourcecount>
                         </and>
                       </condition>

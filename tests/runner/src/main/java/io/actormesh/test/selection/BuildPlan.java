@@ -44,7 +44,7 @@ public record BuildPlan(Set<String> modules, Set<String> programs, long incomple
     if (matching.isEmpty()) {
       throw new IllegalArgumentException(
           ("No test class matches '%s' (expected: a part of a class name, a package or a folder,"
-                  + " such as SubsettingTest, durable.views or runtime/link).")
+                  + " such as RoundRobinTest, durable.views or runtime/link).")
               .formatted(only));
     }
     Set<String> excluded = Tiers.excludedFrom(suite);
