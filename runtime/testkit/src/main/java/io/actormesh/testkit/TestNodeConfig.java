@@ -4,6 +4,8 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
 import io.actormesh.membership.cluster.SplitBrain;
+import io.actormesh.runtime.codec.LocalSerialization;
+import io.actormesh.runtime.config.Edition;
 import io.actormesh.runtime.host.dispatch.HostDispatchers;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -36,7 +38,6 @@ final class TestNodeConfig {
         admin.port = 0
         drain { quiet-period = 100 ms, patience = 10 s }
       }
-      actormesh-testkit.serialize-local-calls = warn
       pekko {
         # The test's JVM outlives many meshes.
         coordinated-shutdown { run-by-jvm-shutdown-hook = off, exit-jvm = off }
@@ -91,6 +92,7 @@ final class TestNodeConfig {
             withFaultInjection(
                 withKeepMajority(
                     ConfigFactory.parseString(DEFAULTS).withFallback(ConfigFactory.load()))))
+        .withFallback(Edition.replaceableDefault(LocalSerialization.SETTING, "warn"))
         .resolve();
   }
 

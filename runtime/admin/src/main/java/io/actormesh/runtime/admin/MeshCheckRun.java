@@ -63,8 +63,10 @@ final class MeshCheckRun {
    * @param nodes the number of nodes checked
    * @param services the number of services checked
    * @param findings the findings, most severe first
+   * @param editions the defaults that the latest edition would replace
    */
-  record Result(int nodes, int services, List<MeshFinding> findings) {
+  record Result(
+      int nodes, int services, List<MeshFinding> findings, List<EditionChanges> editions) {
     Result withoutData() {
       return new Result(
           nodes,
@@ -79,7 +81,8 @@ final class MeshCheckRun {
                           StuckHandlerWarning.withoutDetails(
                               LimitHolders.withoutKey(each.explanation())),
                           each.fix()))
-              .toList());
+              .toList(),
+          editions);
     }
   }
 
@@ -87,9 +90,14 @@ final class MeshCheckRun {
     var unused = mesh.probeLinks();
     return sampler
         .get()
-        .thenCompose(before -> scheduleRound(before, 1))
-        .thenCompose(this::addExternalFailures)
-        .thenCombineAsync(consumers.list(), this::result, executor);
+        .thenCompose(
+            before ->
+                scheduleRound(before, 1)
+                    .thenCompose(this::addExternalFailures)
+                    .thenCombineAsync(
+                        consumers.list(),
+                        (snapshot, listing) -> result(snapshot, listing, before),
+                        executor));
   }
 
   private CompletionStage<MeshSnapshot> addExternalFailures(MeshSnapshot snapshot) {
@@ -110,10 +118,11 @@ final class MeshCheckRun {
             executor);
   }
 
-  private Result result(MeshSnapshot snapshot, Listing listing) {
+  private Result result(MeshSnapshot snapshot, Listing listing, MeshStats stats) {
     List<MeshFinding> findings =
         MeshCheck.of(snapshot.withConsumers(listing).withLost(history.lostNodes()));
-    return new Result(snapshot.nodes().size(), snapshot.services().size(), findings);
+    return new Result(
+        snapshot.nodes().size(), snapshot.services().size(), findings, EditionChanges.of(stats));
   }
 
   private CompletionStage<MeshSnapshot> scheduleRound(MeshStats before, int round) {

@@ -109,13 +109,14 @@ final class AccessEvaluation {
    * Returns the denial that applies when no rule matches, or {@code null} if the call is allowed.
    * Three kinds of callers are exempt from {@code access.default}: ingresses, which have separate
    * access rules; mirrored calls, whose originals were already admitted; and a service that calls
-   * itself, for example to deliver reminders. Entity management and views are exempt too.
+   * itself, for example to deliver reminders. A setting can also exempt entity management and
+   * views.
    */
   private @Nullable AccessDenial defaultDenial(String messagePrefix, String caller, String kind) {
     if (!policy.otherwise().denies(gate.prod())
         || MeshCaller.isBuiltIn(caller)
         || caller.equals(service)
-        || target.kind() == AccessTarget.Kind.STORED_DATA) {
+        || (target.kind() == AccessTarget.Kind.STORED_DATA && gate.exemptStoredData())) {
       return null;
     }
     String setting =
@@ -130,7 +131,7 @@ final class AccessEvaluation {
                 ? "cluster:" + MeshCaller.remotePath(caller)
                 : kind + caller)
             + "\"], operations = ["
-            + operation
+            + (target.kind() == AccessTarget.Kind.STORED_DATA ? '"' + operation + '"' : operation)
             + "] } to access.rules.";
     return denial(messagePrefix + reason, caller);
   }

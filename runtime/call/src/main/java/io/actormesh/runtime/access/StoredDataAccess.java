@@ -40,7 +40,8 @@ public final class StoredDataAccess {
    */
   public @Nullable String denial(String service, String operation, CallOrigin origin) {
     AccessPolicy policy = policies.of(service).current().access();
-    if (policy.rules().isEmpty() || origin.caller().equals(service)) {
+    boolean deniesByDefault = !gate.exemptStoredData() && policy.otherwise().denies(gate.prod());
+    if ((policy.rules().isEmpty() && !deniesByDefault) || origin.caller().equals(service)) {
       return null;
     }
     if (identities.size() > MAX_CERTIFICATES) {

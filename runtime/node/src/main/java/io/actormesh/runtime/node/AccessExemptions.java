@@ -71,6 +71,7 @@ final class AccessExemptions {
   }
 
   private void checkStoredData() {
+    boolean exempt = plan.features().exemptStoredData();
     List<String> keyed =
         plan.hostings().stream()
             .filter(hosting -> hosting.keyed().isPresent())
@@ -78,14 +79,18 @@ final class AccessExemptions {
             .toList();
     report(
         plan.views().stream().map(view -> view.table().service()).distinct().toList(),
-        policy -> !keyed.contains(policy.service()) && policy.access().rules().isEmpty(),
+        policy ->
+            !keyed.contains(policy.service())
+                && policy.access().rules().isEmpty()
+                && (exempt || !policy.access().otherwise().denies(isProd())),
         "This node queries views without the access rules that other nodes may have configured for"
             + " their sources",
         "Configure the same access.rules on this node, or set them in a runtime policy.");
     report(
         keyed,
         policy ->
-            policy.access().otherwise().denies(isProd())
+            exempt
+                && policy.access().otherwise().denies(isProd())
                 && !OperationNames.STORED_DATA.stream()
                     .allMatch(
                         operation ->
@@ -96,7 +101,7 @@ final class AccessExemptions {
         "Entity management and views are exempt from access.default, so every service can read and"
             + " erase the data of these services",
         "Add a rule that allows or denies anyone for the operations \"entities.*\" and"
-            + " \"views.*\".");
+            + " \"views.*\", or set actormesh.node.exempt-stored-data = off.");
   }
 
   private void checkExternalServices() {

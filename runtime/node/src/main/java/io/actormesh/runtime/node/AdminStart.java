@@ -82,6 +82,7 @@ final class AdminStart implements AdminPort {
             node.controller()::state,
             () -> hooks.databaseProblem.get(),
             () -> ConfiguredSettings.of(node.settings().cluster(), hostedPolicies()),
+            node.plan().features().editionChanges(),
             NodeSystem.clock());
 
     StatsCollector peers =

@@ -2,6 +2,7 @@ package io.actormesh.runtime.node;
 
 import io.actormesh.runtime.admin.NodeDiagnostics;
 import io.actormesh.runtime.check.ConfiguredValue;
+import io.actormesh.runtime.config.Edition;
 import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.policy.EffectivePolicy;
 import java.util.Collection;
@@ -74,7 +75,8 @@ final class ConfiguredSettings {
               boolean isSet =
                   value.level() == EffectivePolicy.Level.SERVICE
                       || (value.level() == EffectivePolicy.Level.DEFAULT
-                          && !value.origin().contains("reference.conf"));
+                          && !value.origin().contains("reference.conf")
+                          && !Edition.provided(value.origin()));
               if (isSet && !PER_NODE.contains(key)) {
                 configured.put(key, text(value.value()));
               }

@@ -57,7 +57,8 @@ class NodeConditionsTest {
                 new NodeDiagnostics(
                     List.of(new FailedCalls.Count("cart", "stock", "MESH-DEADLINE", 1, 0)),
                     "",
-                    Map.of())));
+                    Map.of(),
+                    List.of("a change"))));
   }
 
   private NodeCondition condition() {
@@ -66,7 +67,12 @@ class NodeConditionsTest {
     PolicyState state =
         new PolicyState(Map.of("greeter", policy), Map.of("greeter", List.of("no")));
     return new NodeConditions(
-            metrics, () -> state, Optional::empty, Map::of, InstantSource.fixed(NOW))
+            metrics,
+            () -> state,
+            Optional::empty,
+            Map::of,
+            List.of("a change"),
+            InstantSource.fixed(NOW))
         .snapshot();
   }
 }

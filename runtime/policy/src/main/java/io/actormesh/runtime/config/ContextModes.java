@@ -23,7 +23,7 @@ public record ContextModes(boolean nodeExplicit, Map<String, Boolean> services) 
   /** Reads the settings from a configuration that the node validates. */
   public static ContextModes of(Config config) {
     return config.hasPath("actormesh." + KEY)
-        ? read(StrictConfig.of(config, "actormesh", new Findings()))
+        ? read(StrictConfig.of(Edition.resolved(config), "actormesh", new Findings()))
         : new ContextModes(false, Map.of());
   }
 

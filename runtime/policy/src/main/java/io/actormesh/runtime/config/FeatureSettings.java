@@ -1,5 +1,6 @@
 package io.actormesh.runtime.config;
 
+import com.typesafe.config.Config;
 import java.util.List;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -7,6 +8,8 @@ import org.jetbrains.annotations.ApiStatus;
  * The sections that configure the keyed services, the external services, the remote clusters and
  * the request context.
  *
+ * @param exemptStoredData whether entity management and views are exempt from access.default
+ * @param editionChanges the defaults that the latest edition would replace on this node
  * @hidden
  */
 @ApiStatus.Internal
@@ -14,14 +17,18 @@ public record FeatureSettings(
     KeyedSettings keyed,
     ExternalServices external,
     List<RemoteClusterSettings> remoteClusters,
-    ContextModes contexts) {
+    ContextModes contexts,
+    boolean exemptStoredData,
+    List<String> editionChanges) {
 
-  static FeatureSettings read(StrictConfig root) {
+  static FeatureSettings read(StrictConfig root, Config config) {
     ExternalServices external = ExternalServices.read(root.section("external"));
     return new FeatureSettings(
         KeyedSettings.read(root.section("keyed")),
         external,
         RemoteClusterReader.read(root.section("remote-clusters")),
-        ContextModes.read(root));
+        ContextModes.read(root),
+        root.section("node").flag("exempt-stored-data"),
+        Edition.read(root, config));
   }
 }

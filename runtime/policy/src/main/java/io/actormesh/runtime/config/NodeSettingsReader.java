@@ -37,7 +37,8 @@ final class NodeSettingsReader {
   /**
    * Reads the settings and validates all other keys under {@code actormesh}, except for policies.
    */
-  static LoadedSettings read(Config config, Map<String, String> environment, Findings findings) {
+  static LoadedSettings read(Config given, Map<String, String> environment, Findings findings) {
+    Config config = Edition.resolved(given);
     Config resolved = ClusterProfile.resolved(config);
     Config merged =
         ConsulTags.withLabels(
@@ -48,7 +49,7 @@ final class NodeSettingsReader {
         new NodeSettingsReader(
                 root, environment, merged.hasPath(IngressSecurity.Auth.APPLICATION_MARKER))
             .settings();
-    FeatureSettings features = FeatureSettings.read(root);
+    FeatureSettings features = FeatureSettings.read(root, config);
     SettingsRules.check(settings, root);
     root.rejectUnknownKeys();
     return new LoadedSettings(settings, features, normalizedConfig(root, config, environment));

@@ -29,7 +29,9 @@ public record AutoLimits(Set<Setting> settings) {
     MOVING_CALLS,
     INSTANCES,
     CODEC,
-    EXECUTION
+    EXECUTION,
+    LOCALITY,
+    ALGORITHM
   }
 
   /** Returns the settings that satisfy a condition. */

@@ -1,7 +1,6 @@
 package io.actormesh.runtime.policy;
 
 import static io.actormesh.runtime.policy.PolicyKeyTypes.choice;
-import static io.actormesh.runtime.policy.PolicyKeyTypes.constant;
 import static io.actormesh.runtime.policy.PolicyKeyTypes.number;
 import static io.actormesh.runtime.policy.PolicyKeyTypes.share;
 
@@ -53,8 +52,15 @@ final class BalanceKeys {
   static final PolicyKey<ServicePolicy, Double> MIN_SHARE =
       share("balance.slow-start.min-share", p -> p.balance().slowStart().minShare());
 
-  static final PolicyKey<ServicePolicy, Mode> LOCALITY =
-      constant("balance.locality.mode", p -> p.balance().locality().mode(), Mode.class);
+  static final PolicyKey<ServicePolicy, AutoChoice<Mode>> LOCALITY =
+      AutoChoice.key(
+          "balance.locality.mode",
+          List.of(Mode.EVEN, Mode.NEAREST, Mode.OFF),
+          ConstantNames::of,
+          p ->
+              new AutoChoice<>(
+                  p.balance().locality().mode(),
+                  p.throttle().auto().has(AutoLimits.Setting.LOCALITY)));
   static final PolicyKey<ServicePolicy, List<String>> ORDER =
       new PolicyKey<>(
           "balance.locality.order",
@@ -100,7 +106,8 @@ final class BalanceKeys {
         layer.get(KEY),
         layer.get(HASH_BALANCE_FACTOR),
         new SlowStartSettings(layer.get(WINDOW), layer.get(AGGRESSION), layer.get(MIN_SHARE)),
-        new LocalitySettings(layer.get(LOCALITY), layer.get(ORDER), layer.get(MIN_ENDPOINTS)),
+        new LocalitySettings(
+            layer.get(LOCALITY).value(), layer.get(ORDER), layer.get(MIN_ENDPOINTS)),
         layer.get(SUBSET_SIZE));
   }
 }

@@ -43,6 +43,16 @@ public record ServiceModes(Encoding encoding, Threads threads, Actors actors) {
     EXACT
   }
 
+  /** Returns whether callers prefer an instance in their own JVM even if it is an actor. */
+  public static boolean prefersLocalActors(ServicePolicy policy) {
+    return !policy.throttle().auto().has(Setting.LOCALITY);
+  }
+
+  /** Returns whether calls wait for a busy actor for as long as they can meet their deadlines. */
+  public static boolean absorbsPeaks(ServicePolicy policy) {
+    return policy.throttle().auto().has(Setting.ALGORITHM);
+  }
+
   /** Resolves the modes of a policy. */
   public static ServiceModes of(ServicePolicy policy) {
     AutoLimits auto = policy.throttle().auto();

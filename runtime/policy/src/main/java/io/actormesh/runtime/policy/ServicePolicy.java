@@ -27,7 +27,8 @@ import org.jetbrains.annotations.ApiStatus;
  *     appears as {@code DISPATCHER}
  * @param instances the number of instances that this node hosts, 1 to 1024
  * @param maxPayload the maximum size of an encoded request or reply in bytes
- * @param balance the load balancing settings
+ * @param balance the load balancing settings. The locality mode {@code auto} appears as {@code
+ *     EVEN}
  * @param ejection the outlier ejection settings
  * @param traffic the rules for routing, fault injection, mirroring and priorities
  * @param access the access rules
@@ -174,7 +175,8 @@ public record ServicePolicy(
    * @param quotas the rate limits shared by all nodes
    * @param limits the limits on matching calls, enforced on each calling or serving node
    * @param weights the callers' relative shares of an overloaded instance
-   * @param algorithm the algorithm that adapts an instance's concurrency limit to its load
+   * @param algorithm the algorithm that adapts an instance's concurrency limit to its load. The
+   *     setting {@code auto} appears as {@code ADAPTIVE}
    * @param auto an opaque value that records which limits are set to {@code auto}
    */
   public record Throttle(
@@ -258,6 +260,7 @@ public record ServicePolicy(
                     case INSTANCE_STREAMS -> instanceStreams == DefaultLimits.INSTANCE_STREAMS;
                     case MOVING_CALLS -> movingCalls == DefaultLimits.JVM.movingCalls();
                     case INSTANCES, CODEC, EXECUTION -> true;
+                    case LOCALITY, ALGORITHM -> false;
                   }));
     }
 

@@ -2,7 +2,6 @@ package io.actormesh.runtime.policy;
 
 import static io.actormesh.runtime.policy.PolicyKeyTypes.MAX_CALLS;
 import static io.actormesh.runtime.policy.PolicyKeyTypes.MIB;
-import static io.actormesh.runtime.policy.PolicyKeyTypes.constant;
 import static io.actormesh.runtime.policy.PolicyKeyTypes.number;
 import static io.actormesh.runtime.policy.PolicyKeyTypes.size;
 import static io.actormesh.runtime.policy.PolicyKeyTypes.time;
@@ -89,8 +88,14 @@ final class ThrottleKeys {
       new PolicyKey<>(
           "throttle.newest-first", StrictConfig::flag, p -> p.throttle().newestFirst(), on -> on);
 
-  static final PolicyKey<ServicePolicy, LimitAlgorithm> ALGORITHM =
-      constant("throttle.algorithm", p -> p.throttle().algorithm(), LimitAlgorithm.class);
+  static final PolicyKey<ServicePolicy, AutoChoice<LimitAlgorithm>> ALGORITHM =
+      AutoChoice.key(
+          "throttle.algorithm",
+          List.of(LimitAlgorithm.values()),
+          ConstantNames::of,
+          p ->
+              new AutoChoice<>(
+                  p.throttle().algorithm(), p.throttle().auto().has(AutoLimits.Setting.ALGORITHM)));
 
   static final PolicyKey<ServicePolicy, List<QuotaRule>> QUOTAS =
       new PolicyKey<>(
@@ -147,7 +152,7 @@ final class ThrottleKeys {
         layer.get(QUOTAS),
         layer.get(LIMITS),
         layer.get(WEIGHTS),
-        layer.get(ALGORITHM),
+        layer.get(ALGORITHM).value(),
         AutoLimits.where(
             setting ->
                 switch (setting) {
@@ -160,6 +165,8 @@ final class ThrottleKeys {
                   case INSTANCES -> layer.get(PolicyKeys.INSTANCES).auto();
                   case CODEC -> layer.get(PolicyKeys.CODEC).auto();
                   case EXECUTION -> layer.get(PolicyKeys.EXECUTION).auto();
+                  case LOCALITY -> layer.get(BalanceKeys.LOCALITY).auto();
+                  case ALGORITHM -> layer.get(ALGORITHM).auto();
                 }));
   }
 }

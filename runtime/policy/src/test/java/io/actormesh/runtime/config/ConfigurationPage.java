@@ -39,6 +39,7 @@ final class ConfigurationPage {
   private static final List<Section> SECTIONS =
       List.of(
           new Section(2, "Profiles", "profile"),
+          new Section(2, "Edition", "edition"),
           new Section(2, "Node", "node|warm-up|context"),
           new Section(2, "Cluster", "cluster"),
           new Section(2, "Discovery", "discovery"),

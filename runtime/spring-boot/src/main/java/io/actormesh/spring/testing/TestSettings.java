@@ -5,6 +5,8 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigOriginFactory;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
+import io.actormesh.runtime.codec.LocalSerialization;
+import io.actormesh.runtime.config.Edition;
 import io.actormesh.spring.settings.ApplicationDatabase;
 import io.actormesh.spring.settings.SpringSettings;
 import java.util.ArrayList;
@@ -41,7 +43,6 @@ record TestSettings(boolean keepPorts, ClassLoader loader) {
         policies.directory = ""
         drain.quiet-period = 100 ms
       }
-      actormesh-testkit.serialize-local-calls = warn
       pekko.coordinated-shutdown.exit-jvm = off
       """;
 
@@ -95,7 +96,7 @@ record TestSettings(boolean keepPorts, ClassLoader loader) {
           "To isolate this test's node, these settings of the application are replaced: {}",
           new TreeSet<>(replaced));
     }
-    return result;
+    return result.withFallback(Edition.replaceableDefault(LocalSerialization.SETTING, "warn"));
   }
 
   private boolean needsEmptyStore(Config application) {
