@@ -10,6 +10,11 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public interface LocalInstance {
+  /** Returns whether the callers in this JVM should prefer the instance to those on other nodes. */
+  default boolean isPreferred() {
+    return true;
+  }
+
   /** Returns the number of queued and running calls, from all callers. */
   int calls();
 

@@ -2,7 +2,9 @@ package io.actormesh.benchmarks.scale;
 
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.benchmarks.calls.Echo;
+import io.actormesh.runtime.access.AccessGate;
 import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.codec.Codecs;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.host.Host;
 import io.actormesh.runtime.host.dispatch.HostDispatchers;
@@ -59,7 +61,10 @@ final class Servers {
             policies,
             new HostDispatchers(system, ticker),
             HostObserver.none(),
-            new HostStreams(streams, Duration.ofSeconds(1), Duration.ofSeconds(1)));
+            new HostStreams(streams, Duration.ofSeconds(1), Duration.ofSeconds(1)),
+            Codecs::builtIn,
+            AccessGate.OPEN,
+            null);
     for (int service = 0; service < services; service++) {
       host.host(contract(service), Echo::create).toCompletableFuture().get();
     }

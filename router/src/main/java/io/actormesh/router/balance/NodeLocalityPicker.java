@@ -48,6 +48,10 @@ final class NodeLocalityPicker implements Picker {
 
   @Override
   public Optional<Endpoint> pick(RoutedCall call) {
+    LocalInstance any = local.get(0).load().localInstance();
+    if (any != null && !any.isPreferred()) {
+      return outer.pick(call);
+    }
     Endpoint endpoint = local.size() == 1 ? local.get(0) : inner.pick(call).orElse(local.get(0));
     NodeDecision decision = decide(endpoint, call);
     call.onNodeDecision(decision);

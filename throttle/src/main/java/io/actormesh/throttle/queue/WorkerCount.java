@@ -19,6 +19,8 @@ import org.jetbrains.annotations.ApiStatus;
  * <p>The second worker starts when more than five requests have queued for 250 ms, or when one has
  * waited for a third of its timeout.
  *
+ * <p>Functions need none of this caution; see {@link #onSampleOfFunctions}.
+ *
  * <p>The constants were tuned with {@code WorkerCountTest}. Not thread-safe.
  *
  * @hidden
@@ -32,6 +34,7 @@ public final class WorkerCount {
   private static final double MIN_EFFICIENCY = 0.3;
   private static final long MILLIS = 1_000_000;
   private static final long FIRST_STEP_NANOS = 250 * MILLIS;
+  private static final long MIN_PARALLEL_RUN_NANOS = 100_000;
   private static final long SLOW_NANOS = 100 * MILLIS;
   private static final long MIN_STALL_NANOS = 20 * MILLIS;
   private static final long MIN_HOLD_NANOS = 1_000 * MILLIS;
@@ -126,6 +129,28 @@ public final class WorkerCount {
     } else if (window.isComplete(value, 1)) {
       step(sample.max());
     }
+  }
+
+  /**
+   * Updates the number of workers that run functions, which cost nothing to add. Each queued
+   * request gets a worker while they are blocked. While they compute, the number rises to that of
+   * the cores.
+   *
+   * @param queueAgeNanos the time for which the oldest request has queued
+   */
+  public void onSampleOfFunctions(
+      Sample sample, long queueAgeNanos, int cores, long intervalNanos) {
+    blockedShare += ((sample.blocked() ? 1 : 0) - blockedShare) / 4;
+    shrink(sample, intervalNanos);
+    boolean waiting = sample.queued() > 0 && blockedShare >= 0.5;
+    // A queue of very short requests is served faster by one worker, which handles them in batches.
+    boolean computing =
+        sample.busy() == sample.workers()
+            && queueAgeNanos >= MILLIS
+            && (shortestRunNanos >= MIN_PARALLEL_RUN_NANOS || queueAgeNanos >= MIN_STALL_NANOS);
+    int max = Math.min(sample.max(), waiting ? Integer.MAX_VALUE : computing ? cores : 1);
+    value = Math.max(value, Math.min(max, sample.workers() + sample.queued()));
+    growing = waiting && sample.workers() < sample.max();
   }
 
   private boolean isStalled(boolean urgent) {

@@ -44,7 +44,7 @@ public final class WorkScope implements AmbientContext.Guard {
   private final boolean continuation;
   private final Inheritance inheritance;
 
-  /** The message of the request if this is the scope of its handler, or else null. */
+  /** The message whose handler runs in this scope, or null. */
   private final @Nullable Object message;
 
   private final boolean logsRequest;
@@ -147,9 +147,19 @@ public final class WorkScope implements AmbientContext.Guard {
   }
 
   /** Returns the request if this is the scope of the given message's handler, or else null. */
-  @SuppressWarnings("ReferenceEquality") // An equal message may belong to another request.
   public @Nullable RequestOrigin originOf(Object handled) {
-    return handled == message ? origin : null;
+    return isHandling(handled) && !continuation ? origin : null;
+  }
+
+  /** Returns whether this is the scope of the given message's handler. */
+  @SuppressWarnings("ReferenceEquality") // An equal message may belong to another request.
+  public boolean isHandling(Object handled) {
+    return handled == message;
+  }
+
+  /** Returns a copy for the handler of a message that is not a call. */
+  public WorkScope forMessage(Object handled) {
+    return new WorkScope(origin, service, continuation, inheritance, logsRequest, handled);
   }
 
   /** Returns the innermost scope of the current thread, or null if there is none. */

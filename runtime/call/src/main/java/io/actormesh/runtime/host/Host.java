@@ -5,7 +5,6 @@ import io.actormesh.router.LocalInstance;
 import io.actormesh.runtime.access.AccessGate;
 import io.actormesh.runtime.call.OverloadPropagation;
 import io.actormesh.runtime.call.Ticker;
-import io.actormesh.runtime.codec.Codecs;
 import io.actormesh.runtime.codec.PayloadCodec;
 import io.actormesh.runtime.config.ContextModes;
 import io.actormesh.runtime.contract.ServiceContract;
@@ -57,7 +56,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -88,32 +86,6 @@ public final class Host implements InboundHandler, AutoCloseable {
   private final List<Consumer<InstanceChange>> listeners = new CopyOnWriteArrayList<>();
   private volatile OperationRouteCache routes = new OperationRouteCache(this::resolve);
   private volatile boolean draining;
-
-  /** Creates a host with no services that supports the built-in {@link Codecs}. */
-  public Host(
-      ActorSystem<?> system,
-      Ticker ticker,
-      Policies policies,
-      HostDispatchers dispatchers,
-      HostObserver observer,
-      HostStreams streams) {
-    this(
-        system,
-        ticker,
-        policies,
-        dispatchers,
-        observer,
-        streams,
-        Host::codec,
-        AccessGate.OPEN,
-        null);
-  }
-
-  private static Optional<PayloadCodec> codec(String name) {
-    return Stream.of(Codecs.compact(), Codecs.cbor(), Codecs.kryo())
-        .filter(codec -> codec.name().equals(name))
-        .findFirst();
-  }
 
   /**
    * Creates a host with no services.
@@ -185,16 +157,7 @@ public final class Host implements InboundHandler, AutoCloseable {
   public <C> CompletionStage<HostedService> host(
       ServiceContract<C> contract, Supplier<Behavior<C>> behavior) {
     ServicePolicy policy = policies.of(contract.name()).current();
-    return host(
-        contract, behavior, ServedService.alternates(environment, policy) ? 2 : policy.instances());
-  }
-
-  /**
-   * Starts hosting a service like {@link #host(ServiceContract, Supplier)}, but with the given
-   * number of instances.
-   */
-  public <C> CompletionStage<HostedService> host(
-      ServiceContract<C> contract, Supplier<Behavior<C>> behavior, int instances) {
+    int instances = ServedService.alternates(environment, policy) ? 2 : policy.instances();
     return host(
         contract, instances, ServiceContext.NO_LEASE, false, InstanceBehaviors.of(behavior));
   }
@@ -222,7 +185,7 @@ public final class Host implements InboundHandler, AutoCloseable {
       ServiceContract<C> contract,
       BooleanSupplier leaseCheck,
       Function<Instance<C>, Behavior<RunToken>> parent) {
-    return host(contract, 1, leaseCheck, true, InstanceBehaviors.ofParent(parent));
+    return host(contract, 1, leaseCheck, true, (instance, extra) -> parent.apply(instance));
   }
 
   private <C> CompletionStage<HostedService> host(

@@ -97,14 +97,17 @@ class CallCompletionPropertyTest {
               new PublishedPolicy(
                   new HostFixture.Policy().queue(QUEUE).inFlight(IN_FLIGHT).of("probe")),
               host,
-              new ServiceLifecycle("probe", 1));
+              new ServiceLifecycle("probe", 1),
+              ServiceContext.NO_LEASE,
+              false,
+              false);
       instance = new Instance<>(0, context);
       restart();
     }
 
     void restart() {
       mailbox = TestInbox.create();
-      actor = new InstanceActor(mailbox.getRef());
+      actor = new InstanceActor(mailbox.getRef(), false);
       instance.lifecycle().onActorStarted(actor);
     }
 
@@ -154,7 +157,7 @@ class CallCompletionPropertyTest {
       }
       mailbox.receiveMessage();
       instance.scheduler().onTokenReceived();
-      HostedCall<Probe.Command> call = instance.scheduler().claim();
+      HostedCall<Probe.Command> call = instance.scheduler().claim(false);
       if (call != null) {
         assertThat(claimed).doesNotContain(call);
         claimed.add(call);

@@ -33,7 +33,7 @@ class ExtraActorsTest {
   private final HostFixture fixture =
       new HostFixture(HostFixture.CONFIG, () -> Ticker.system().nowNanos() + skippedNanos.get())
           .with(new HostFixture.Policy().elastic());
-  private final Semaphore database = new Semaphore(0);
+  private final Semaphore database = new Semaphore(0, true);
   private final AtomicInteger started = new AtomicInteger();
   private final AtomicInteger stopped = new AtomicInteger();
   private volatile boolean startFails;
@@ -80,6 +80,21 @@ class ExtraActorsTest {
 
     database.release();
     assertThat(blocked.awaitReply()).isEqualTo("actor 1");
+  }
+
+  @Test
+  void theCallOfAnExtraActorSurvivesTheStopOfTheOwnActor() {
+    serveWarm();
+    FakeCall stopping = ask("block and stop");
+    awaitBlocked(1);
+    backlog().forEach(FakeCall::awaitReply);
+    FakeCall inExtraActor = block();
+
+    database.release();
+    assertThat(stopping.awaitRefusal()).isEqualTo(RefusalReason.STOPPED);
+    database.release();
+
+    assertThat(inExtraActor.awaitReply()).isNotEqualTo("actor 1");
   }
 
   @Test
@@ -232,6 +247,10 @@ class ExtraActorsTest {
   private Behavior<Probe.Command> handle(Probe.Say say, String name) {
     switch (say.text()) {
       case "block" -> database.acquireUninterruptibly();
+      case "block and stop" -> {
+        database.acquireUninterruptibly();
+        return Behaviors.stopped();
+      }
       case "throw" -> throw new IllegalStateException("expected");
       case "stop" -> {
         return Behaviors.stopped();

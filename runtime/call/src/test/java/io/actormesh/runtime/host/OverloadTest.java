@@ -86,8 +86,11 @@ class OverloadTest {
                 "",
                 new PublishedPolicy(policy.of("probe")),
                 host,
-                new ServiceLifecycle("probe", 1)));
-    actor = new InstanceActor(mailbox.getRef());
+                new ServiceLifecycle("probe", 1),
+                ServiceContext.NO_LEASE,
+                false,
+                false));
+    actor = new InstanceActor(mailbox.getRef(), false);
     instance.lifecycle().onActorStarted(actor);
   }
 
@@ -118,7 +121,7 @@ class OverloadTest {
       if (mailbox.hasMessages()) {
         var unused = mailbox.receiveMessage();
         instance.scheduler().onTokenReceived();
-        HostedCall<Probe.Command> claimed = instance.scheduler().claim();
+        HostedCall<Probe.Command> claimed = instance.scheduler().claim(false);
         now += 10 * MILLI;
         if (claimed != null) {
           assertThat(claimed.message()).isNotNull();
@@ -220,7 +223,7 @@ class OverloadTest {
     overloadPropagation.onDownstreamOverload(300, now);
     FakeCall failing = call(Priority.NORMAL);
     instance.scheduler().onTokenReceived();
-    HostedCall<Probe.Command> claimed = instance.scheduler().claim();
+    HostedCall<Probe.Command> claimed = instance.scheduler().claim(false);
     claimed.fail(RefusalMessages.failed(new IllegalStateException("no stock")), Outcome.SUCCESS);
     instance.scheduler().onTokenProcessed(claimed, actor);
     assertThat(failing.await().load().overloadLevel()).isEqualTo(300);

@@ -1,6 +1,8 @@
 package io.actormesh.runtime.codec;
 
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +38,13 @@ public final class Codecs {
   /** Returns the positional codec, which is the fastest but requires equal schemas. */
   public static PayloadCodec compact() {
     return COMPACT;
+  }
+
+  /** Returns the codec with the given name for messages without actor references, if it exists. */
+  public static Optional<PayloadCodec> builtIn(String name) {
+    return Stream.of(compact(), cbor(), kryo())
+        .filter(codec -> codec.name().equals(name))
+        .findFirst();
   }
 
   /** Returns whether the named codec can carry calls between two compatible schemas. */

@@ -14,6 +14,7 @@ import io.actormesh.runtime.host.actor.CallInterceptor;
 import io.actormesh.runtime.host.actor.RestartBackoff;
 import io.actormesh.runtime.host.instance.HostedCall;
 import io.actormesh.runtime.host.instance.Instance;
+import io.actormesh.runtime.host.instance.InstanceActor;
 import io.actormesh.runtime.host.instance.KeyedMessage;
 import io.actormesh.runtime.host.instance.KeyedMessage.Forward;
 import io.actormesh.runtime.host.instance.KeyedMessage.Passivate;
@@ -239,7 +240,7 @@ public final class KeyedActors<C> {
   private Behavior<KeyedMessage> run() {
     timers.startTimerWithFixedDelay(Tick.CHECK_IDLE, idleActors.stepInterval());
     ownership.onParentStarted(context.getSelf());
-    instance.lifecycle().onActorStarted(context.getSelf().narrow());
+    instance.lifecycle().onActorStarted(new InstanceActor(context.getSelf().narrow(), false));
     return Behaviors.receive(KeyedMessage.class)
         .onMessageEquals(RunToken.RUN, this::onToken)
         .onMessage(StopUnused.class, this::onStopUnused)
@@ -266,7 +267,7 @@ public final class KeyedActors<C> {
 
   private Behavior<KeyedMessage> onToken() {
     instance.scheduler().onTokenReceived();
-    HostedCall<C> call = instance.scheduler().claim();
+    HostedCall<C> call = instance.scheduler().claim(false);
     long batchStartNanos = call == null ? 0 : call.startedNanos();
     for (int batchSize = 1; call != null; batchSize++) {
       dispatch(call);

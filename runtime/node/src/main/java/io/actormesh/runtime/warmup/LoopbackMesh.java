@@ -14,9 +14,11 @@ import io.actormesh.router.cluster.EndpointDirectory;
 import io.actormesh.router.keyed.HeldPartitions;
 import io.actormesh.router.resilience.EjectionListener;
 import io.actormesh.router.resilience.OutlierDetector;
+import io.actormesh.runtime.access.AccessGate;
 import io.actormesh.runtime.client.ClientEnvironment;
 import io.actormesh.runtime.client.Clients;
 import io.actormesh.runtime.client.layer.CallLayers;
+import io.actormesh.runtime.codec.Codecs;
 import io.actormesh.runtime.codec.CompactCodec;
 import io.actormesh.runtime.config.KeyedSettings;
 import io.actormesh.runtime.host.Host;
@@ -91,7 +93,10 @@ final class LoopbackMesh {
             policies,
             node.dispatchers(),
             new HostMetrics(metrics),
-            new HostStreams(node.streams(), SUBSCRIBE_TIMEOUT, Duration.ZERO));
+            new HostStreams(node.streams(), SUBSCRIBE_TIMEOUT, Duration.ZERO),
+            Codecs::builtIn,
+            AccessGate.OPEN,
+            null);
     this.transport =
         NettyLinkTransport.start(
             LinkSettings.of("warm-up", () -> peer(0), HOST),

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.codec.CodecException;
 import io.actormesh.runtime.host.dispatch.RunningHandler;
+import io.actormesh.runtime.host.instance.ConcurrentBehavior;
 import io.actormesh.runtime.host.instance.HostedCall;
 import io.actormesh.runtime.host.instance.Instance;
 import io.actormesh.runtime.host.instance.InstanceActor;
@@ -13,19 +14,21 @@ import io.actormesh.runtime.link.BatchWindow;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
 import io.actormesh.throttle.Limiter;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.TypedActorContext;
-import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.StashBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs calls in the actor of a stateless or singleton instance. Each {@link RunToken} claims the
+ * Runs calls in an actor of a stateless or singleton instance. Each {@link RunToken} claims the
  * next call from the instance's queue. Deferred calls stay in that queue, where they can still
- * expire or be rejected.
+ * expire or be rejected. If an extra actor stops, only its own calls fail.
  */
-public sealed class CallInterceptor<C> extends ServiceInterceptor<C> permits ExtraActorInterceptor {
+public final class CallInterceptor<C> extends ServiceInterceptor<C> {
 
+  private final boolean extra;
   private boolean tokenDropped;
 
   /** The actor as its instance knows it, or null until the behavior has started. */
@@ -34,57 +37,68 @@ public sealed class CallInterceptor<C> extends ServiceInterceptor<C> permits Ext
   /** Whether the behavior is persistent, so that a second actor would write the same data. */
   private volatile boolean persistent;
 
-  public CallInterceptor(Instance<C> instance) {
+  /** The stash of an extra actor that may still be starting, or null. */
+  private @Nullable StashBuffer<?> initialStash;
+
+  private CallInterceptor(Instance<C> instance, boolean extra) {
     super(instance);
+    this.extra = extra;
+  }
+
+  /** Returns the behavior of an actor that passes an instance's calls to the application. */
+  public static <C> Behavior<RunToken> behavior(
+      Instance<C> instance, boolean extra, Supplier<Behavior<C>> application) {
+    Behavior<C> functions = extra ? instance.actors().functions() : null;
+    return Behaviors.<Object, C>intercept(
+            () -> new CallInterceptor<>(instance, extra),
+            functions == null ? Behaviors.setup(context -> application.get()) : functions)
+        .narrow();
   }
 
   @Override
   public Behavior<C> aroundStart(TypedActorContext<Object> context, PreStartTarget<C> target) {
     Behavior<C> started = super.aroundStart(context, target);
     if (Behavior.isAlive(started)) {
-      InstanceActor self = new InstanceActor(context.asJava().getSelf().narrow());
+      boolean copy = extra && !(started instanceof ConcurrentBehavior);
+      InstanceActor self = new InstanceActor(context.asJava().getSelf().narrow(), copy);
       actor = self;
-      onStarted(self, context.asJava());
+      initialStash = copy ? Stashes.find(started) : null;
+      if (extra) {
+        instance.actors().onExtraStarted(self);
+      } else {
+        instance.actors().onBehaviorStarted(started, PekkoInternals.innermost(started));
+        instance.lifecycle().onActorStarted(self);
+      }
     }
     return started;
   }
 
-  void onStarted(InstanceActor self, ActorContext<?> context) {
-    instance.lifecycle().onActorStarted(self);
-  }
-
-  /** Runs when the behavior has stopped itself. */
-  void onStopping() {
-    instance.lifecycle().onActorStopping();
-  }
-
-  final boolean hasStarted() {
-    return actor != null;
-  }
-
-  final InstanceActor actor() {
+  private InstanceActor actor() {
     return requireNonNull(actor);
   }
 
   @Override
-  protected final void afterBehavior(@Nullable Behavior<C> started, boolean failed) {
+  protected void afterBehavior(@Nullable Behavior<C> started, boolean failed) {
     if (!persistent && phase() != ActorPhase.PLAIN && phase() != ActorPhase.RESTARTING) {
       persistent = true;
+    }
+    if (initialStash != null) {
+      actor().setStashing(initialStash.nonEmpty());
     }
   }
 
   @Override
-  public final @Nullable String key() {
+  public @Nullable String key() {
     return null;
   }
 
   @Override
-  public final boolean isExclusive() {
+  public boolean isExclusive() {
     return instance.isLeased();
   }
 
   @Override
-  public final void onSampled(RunningHandler running) {
+  public void onSampled(RunningHandler running) {
     InstanceActor self = actor;
     if (self != null && !persistent && !isExclusive()) {
       self.onSampled(running);
@@ -142,7 +156,7 @@ public sealed class CallInterceptor<C> extends ServiceInterceptor<C> permits Ext
   }
 
   private Behavior<C> runNext(TypedActorContext<?> context, ReceiveTarget<C> target) {
-    HostedCall<C> call = instance.scheduler().claim();
+    HostedCall<C> call = instance.scheduler().claim(extra);
     C message = call == null ? null : decode(call);
     Behavior<C> next =
         call == null || message == null ? Behaviors.same() : apply(call, message, context, target);
@@ -152,16 +166,30 @@ public sealed class CallInterceptor<C> extends ServiceInterceptor<C> permits Ext
 
   private Behavior<C> apply(
       HostedCall<C> call, C message, TypedActorContext<?> context, ReceiveTarget<C> target) {
+    actor().onCallStarted(call);
     Behavior<C> next = run(call, message, context, target);
-    if (!Behavior.isAlive(next) && !isReplaceable()) {
-      onStopping();
+    if (!Behavior.isAlive(next) && extra) {
+      instance.actors().remove(actor().ref());
+    } else if (!Behavior.isAlive(next) && !isReplaceable()) {
+      instance.lifecycle().onActorStopping();
     }
     return next;
   }
 
   @Override
   protected void onReplaceable() {
-    instance.lifecycle().onReplacementStarted();
+    if (extra) {
+      instance.actors().remove(actor().ref());
+    } else {
+      instance.lifecycle().onReplacementStarted();
+    }
+  }
+
+  @Override
+  protected void onStopped() {
+    if (extra && !isReplaceable()) {
+      failOpenCalls(RefusalMessages.stopped());
+    }
   }
 
   /** Returns the message of a call. If it cannot be decoded, fails the call and returns null. */

@@ -91,9 +91,9 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
   /** Handles a mailbox message that is not a call. */
   protected Behavior<C> receiveOther(
       TypedActorContext<Object> context, Object message, ReceiveTarget<C> target) {
-    WorkScope scope = scopes.ofMessage(message, instance.context(), phase());
     @SuppressWarnings("unchecked") // Behaviors also receive messages outside their protocol.
     C command = (C) (message instanceof PipedResult piped ? piped.message() : message);
+    WorkScope scope = scopes.ofMessage(message, instance.context(), phase()).forMessage(command);
     return resume(context, observe(context, scope.call(() -> forward(context, command, target))));
   }
 

@@ -56,6 +56,7 @@ final class ServiceSupervisor<C> {
 
   private static final NonBlockingLogger LOG = NonBlockingLogger.of(ServiceSupervisor.class);
 
+  private static final String EXTRA_INFIX = "-extra-";
   private static final Duration LEASE_CHECK_INTERVAL = Duration.ofMillis(100);
 
   private final ActorContext<Command> context;
@@ -64,10 +65,11 @@ final class ServiceSupervisor<C> {
   private final List<Instance<C>> instances;
   private final InstanceBehaviors<C> behaviors;
   private final Props props;
-  private final ExtraActors<C> extras;
+  private final Map<ActorRef<?>, Instance<C>> extras = new HashMap<>();
   private final Map<ActorRef<?>, Incarnation<C>> actors = new HashMap<>();
   private final Map<Integer, RestartBackoff> backoffs = new HashMap<>();
   private boolean stopping;
+  private long extraSequence;
 
   private ServiceSupervisor(
       ActorContext<Command> context,
@@ -81,7 +83,6 @@ final class ServiceSupervisor<C> {
     this.instances = served.instances();
     this.behaviors = behaviors;
     this.props = dispatcher.withMailboxFromConfig(ServiceMailbox.PATH);
-    this.extras = new ExtraActors<>(context, behaviors, props);
   }
 
   static <C> Behavior<Command> create(
@@ -127,7 +128,7 @@ final class ServiceSupervisor<C> {
       return;
     }
     ActorRef<RunToken> actor =
-        context.spawn(behaviors.own(instance), Integer.toString(instance.id()), props);
+        context.spawn(behaviors.create(instance, false), Integer.toString(instance.id()), props);
     context.watch(actor);
     actors.put(actor, new Incarnation<>(instance, service.host().ticker().nowNanos()));
   }
@@ -141,7 +142,11 @@ final class ServiceSupervisor<C> {
 
   private Behavior<Command> onSpawnExtra(SpawnExtra spawn) {
     if (!stopping) {
-      extras.spawn(instances.get(spawn.instance()));
+      Instance<C> instance = instances.get(spawn.instance());
+      String name = instance.id() + EXTRA_INFIX + ++extraSequence;
+      ActorRef<RunToken> actor = context.spawn(behaviors.create(instance, true), name, props);
+      context.watch(actor);
+      extras.put(actor, instance);
     }
     return Behaviors.same();
   }
@@ -167,7 +172,7 @@ final class ServiceSupervisor<C> {
       }
     }
     for (Instance<C> instance : instances) {
-      if (!stopping && ExtraActors.isExtraOf(undelivered.actorName(), instance)) {
+      if (!stopping && undelivered.actorName().startsWith(instance.id() + EXTRA_INFIX)) {
         instance
             .actors()
             .current()
@@ -180,7 +185,7 @@ final class ServiceSupervisor<C> {
   private Behavior<Command> onStop() {
     stopping = true;
     actors.keySet().forEach(context::stop);
-    extras.stopAll();
+    extras.keySet().forEach(context::stop);
     return actors.isEmpty() && extras.isEmpty() ? Behaviors.stopped() : Behaviors.same();
   }
 
@@ -195,7 +200,9 @@ final class ServiceSupervisor<C> {
   }
 
   private Behavior<Command> onTerminated(Terminated signal, Refusal refusal, Throwable cause) {
-    if (extras.onTerminated(signal.getRef())) {
+    Instance<C> owner = extras.remove(signal.getRef());
+    if (owner != null) {
+      owner.actors().onExtraTerminated(signal.getRef());
       return stopping ? onStop() : Behaviors.same();
     }
     Incarnation<C> incarnation = actors.remove(signal.getRef());

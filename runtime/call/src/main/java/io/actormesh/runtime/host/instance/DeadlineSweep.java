@@ -5,11 +5,14 @@ import io.actormesh.runtime.host.refusal.RefusalMessages;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
 import io.actormesh.throttle.Limiter;
+import io.actormesh.throttle.queue.AdmissionQueue;
+import io.actormesh.throttle.queue.PeakTolerance;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A single scan of an instance's calls, which fails every call whose deadline has passed.
@@ -38,7 +41,8 @@ final class DeadlineSweep<C> implements Consumer<HostedCall<C>> {
   private final long now;
   private final AtomicLong unanswered;
   private final Predicate<HostedCall<C>> rejectIfLate;
-  private long oldestArrivalNanos;
+  private @Nullable HostedCall<C> oldest;
+  private long longestTimeoutNanos;
   private boolean callsRemain;
   private boolean urgent;
   private boolean straggler;
@@ -54,7 +58,6 @@ final class DeadlineSweep<C> implements Consumer<HostedCall<C>> {
     this.rejectIfLate = rejectIfLate;
     this.now = now;
     this.unanswered = unanswered;
-    this.oldestArrivalNanos = now;
   }
 
   @Override
@@ -75,8 +78,9 @@ final class DeadlineSweep<C> implements Consumer<HostedCall<C>> {
     if (call.state() == CallState.STARTED && !call.inbound.local()) {
       announceTimeout(call);
     }
-    if (queued && call.arrivedNanos() - oldestArrivalNanos < 0) {
-      oldestArrivalNanos = call.arrivedNanos();
+    if (queued) {
+      oldest = call.arrivedNanos() - oldestArrivalNanos() < 0 ? call : oldest;
+      longestTimeoutNanos = Math.max(longestTimeoutNanos, 2 * halfTimeoutNanos(call));
     }
   }
 
@@ -144,7 +148,13 @@ final class DeadlineSweep<C> implements Consumer<HostedCall<C>> {
    * queued.
    */
   long oldestArrivalNanos() {
-    return oldestArrivalNanos;
+    return oldest == null ? now : oldest.arrivedNanos();
+  }
+
+  /** Passes the backlog to a peak's tolerance, and returns whether a peak has just drained. */
+  boolean sample(PeakTolerance peaks, boolean hasRoom, AdmissionQueue<HostedCall<C>> queue) {
+    boolean limited = oldest != null && queue.limit(oldest) > 0;
+    return peaks.onSample(now - oldestArrivalNanos(), longestTimeoutNanos, hasRoom, limited);
   }
 
   /** Returns whether any call is still queued or running after this sweep. */

@@ -76,6 +76,12 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable, Re
   /** The guard of a deduplicated call. It is set before the behavior receives the message. */
   private @Nullable ReplyGuard guard;
 
+  /** Whether an extra actor runs this call. It is set before the call starts. */
+  boolean inExtraActor;
+
+  /** Whether the service has sent a reply or a failure, even if the caller no longer waited. */
+  volatile boolean answered;
+
   /** The timeout that was last announced to the caller, or null. Only the sweep accesses it. */
   @Nullable Refusal announcedTimeout;
 
@@ -154,7 +160,7 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable, Re
   @Override
   public boolean isAnswered() {
     Future<?> reply = pendingReply;
-    return state == CallState.COMPLETED || (reply != null && reply.isDone());
+    return answered || state == CallState.COMPLETED || (reply != null && reply.isDone());
   }
 
   /**
@@ -229,7 +235,7 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable, Re
     long queuedNanos = instance.nowNanos() - arrivedNanos();
     inbound.recordTimes(queuedNanos, 0);
     instance.traceRejected(inbound, queuedNanos, refusal);
-    var unused = inbound.refuse(refusal, loadReport());
+    var unused = inbound.refuse(instance.actors().withAdvice(refusal), loadReport());
     return true;
   }
 
@@ -453,11 +459,13 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable, Re
   }
 
   /**
-   * Completes a one-way call after the behavior has returned and any write that it started has
-   * finished.
+   * Completes a one-way call after the behavior has returned and any write or pending stage that it
+   * started has finished.
    */
   public void completeOneWay() {
-    if (STATE.compareAndSet(this, CallState.STARTED, CallState.COMPLETED)) {
+    Future<?> pending = pendingReply;
+    if ((pending == null || pending.isDone())
+        && STATE.compareAndSet(this, CallState.STARTED, CallState.COMPLETED)) {
       instance.observer().onReplied(recordServiceTime(), false);
       ServeSpan.end(span, null, false);
       release(Limiter.Outcome.SUCCESS);

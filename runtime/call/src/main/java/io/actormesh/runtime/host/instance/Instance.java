@@ -77,8 +77,8 @@ public final class Instance<C> {
     streams = new InstanceStreams(service, observer);
     load = new InstanceLoad(service);
     tokens = new TokenIssuer(service, load);
-    backlog = new InstanceBacklog(load, tokens);
     actors = new InstanceActors(id, service, load, tokens);
+    backlog = new InstanceBacklog(load, tokens, actors);
     admission = new InstanceAdmission<>(service, load, observer, queue);
     running = new RunningCalls<>(service, load, queue, admission);
     scheduler =
@@ -239,7 +239,7 @@ public final class Instance<C> {
     order.onEnded(inbound.values().order());
     observer.onRejected(refusal.reason(), inbound.priority());
     traceRejected(inbound, now - inbound.arrivedNanos(), refusal);
-    RefusalMessages.reject(inbound, refusal, loadReport(call));
+    RefusalMessages.reject(inbound, actors.withAdvice(refusal), loadReport(call));
   }
 
   private @Nullable Refusal tryAdmit(HostedCall<C> call, long now) {

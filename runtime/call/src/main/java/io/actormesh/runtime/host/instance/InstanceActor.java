@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** An actor that takes calls from an instance's queue, and the run tokens in its mailbox. */
 public final class InstanceActor {
-  final ActorRef<RunToken> ref;
+  private final ActorRef<RunToken> ref;
   private final AtomicInteger tokens = new AtomicInteger();
 
   /** Whether the actor has taken a token, and has not finished with it. */
@@ -16,8 +16,45 @@ public final class InstanceActor {
   /** The handler that the watchdog has found last, or null. It may have returned since. */
   private volatile @Nullable RunningHandler sampled;
 
-  public InstanceActor(ActorRef<RunToken> ref) {
+  /** Whether this is a copy that has yet to show that it can answer a call. */
+  private volatile boolean onTrial;
+
+  private volatile @Nullable HostedCall<?> trialCall;
+  private volatile boolean stashing;
+
+  public InstanceActor(ActorRef<RunToken> ref, boolean copy) {
     this.ref = ref;
+    this.onTrial = copy;
+  }
+
+  public ActorRef<RunToken> ref() {
+    return ref;
+  }
+
+  public void onCallStarted(HostedCall<?> call) {
+    if (onTrial) {
+      trialCall = call;
+    }
+  }
+
+  public void setStashing(boolean hasStashed) {
+    stashing = hasStashed;
+  }
+
+  /**
+   * Returns whether this is a copy that has returned from its first call without an answer. It may
+   * be stashing calls while it starts, and further calls could overflow its stash.
+   */
+  boolean isStarting() {
+    HostedCall<?> call = trialCall;
+    if (call == null || busy) {
+      return false;
+    }
+    if (call.ended() && !stashing) {
+      onTrial = false;
+      trialCall = null;
+    }
+    return onTrial;
   }
 
   /** Sends a token if the mailbox has fewer than {@code max}, and returns whether it did. */

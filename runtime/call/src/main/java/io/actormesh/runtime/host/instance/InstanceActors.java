@@ -10,22 +10,30 @@ import io.actormesh.runtime.policy.ServiceModes;
 import io.actormesh.runtime.telemetry.HardLimitUsage;
 import io.actormesh.throttle.queue.WorkerCount;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The actors of an instance. Besides its own actor, a stateless instance with {@code instances =
- * auto} has as many extra actors from the same factory as its {@link WorkerCount} demands. They all
- * take their calls from one queue. This class is thread-safe.
+ * The actors of an instance. Besides its own actor, a stateless instance has as many extra actors
+ * as its {@link WorkerCount} demands, if it consists of functions or has {@code instances = auto}.
+ * They all take their calls from one queue. A surplus actor gets no calls, but runs until the
+ * service stops, because it may have timers, children or a resource that it would close. This class
+ * is thread-safe.
  */
 public final class InstanceActors {
   private static final int MAX_ACTORS = 200;
+  private static final int CORES = Runtime.getRuntime().availableProcessors();
+  private static final int BUSY_PERMILLE = 700;
   private static final NonBlockingLogger LOG = NonBlockingLogger.of(InstanceActors.class);
 
   /** The time after which a computation holds up the queue like a wait. */
@@ -44,9 +52,13 @@ public final class InstanceActors {
   private final boolean elastic;
   private volatile boolean allStuck;
 
+  /** The behavior that the extra actors share, or null if each needs a new one. */
+  private volatile @Nullable Behavior<?> functions;
+
   // This object's lock guards the following fields.
   private final WorkerCount count = new WorkerCount();
-  private final List<InstanceActor> extras = new ArrayList<>();
+  private final Map<ActorRef<?>, InstanceActor> extras = new LinkedHashMap<>();
+  private final Set<ActorRef<?>> started = new HashSet<>();
   private @Nullable InstanceActor own;
   private Runnable spawner = () -> {};
   private int starting;
@@ -73,6 +85,44 @@ public final class InstanceActors {
     spawner = newSpawner;
   }
 
+  /** Records the behavior of the instance's own actor, with and without its interceptors. */
+  public void onBehaviorStarted(Behavior<?> behavior, Behavior<?> innermost) {
+    functions = behavior instanceof ConcurrentBehavior && !service.leased() ? behavior : null;
+    if (innermost instanceof ConcurrentBehavior && functions == null && !service.leased()) {
+      LOG.warn(
+          "Service {} runs its functions as an ordinary actor, because an interceptor such as Behaviors.supervise wraps them. Remove it, so that they run concurrently.",
+          service.name());
+    }
+  }
+
+  @SuppressWarnings("unchecked") // The behavior is that of this instance's own actor.
+  public <C> @Nullable Behavior<C> functions() {
+    return (Behavior<C>) functions;
+  }
+
+  /** Returns whether calls should stay in this JVM. An actor's work may outlast its replies. */
+  boolean isPreferredLocally() {
+    return functions != null || ServiceModes.prefersLocalActors(service.policy());
+  }
+
+  /** Names the declarations that would help, if a rejection is due to a single busy actor. */
+  Refusal withAdvice(Refusal refusal) {
+    boolean busy =
+        load.utilizationPermille() >= BUSY_PERMILLE
+            || tokens.targets().stream().anyMatch(actor -> actor.handler() != null);
+    return busy && !mayGrow() && !service.leased()
+        ? RefusalMessages.ofBusyActor(refusal, service.name())
+        : refusal;
+  }
+
+  synchronized boolean isGrowing() {
+    return count.isGrowing();
+  }
+
+  private boolean mayGrow() {
+    return elastic || functions != null;
+  }
+
   /** Sets the instance's own actor. While it is null, no actor receives calls. */
   synchronized void setOwn(@Nullable InstanceActor actor) {
     own = actor;
@@ -94,23 +144,25 @@ public final class InstanceActors {
   synchronized boolean update(boolean urgent, long now) {
     List<InstanceActor> active = tokens.targets();
     int max = maxActors(now);
-    if (elastic && !active.isEmpty()) {
+    if (mayGrow() && !active.isEmpty()) {
       int queued = tokens.runnableCalls();
-      boolean blocked = (queued > 0 || active.size() > 1) && isNextBlocked(active, queued > 0);
-      int busy = 0;
-      for (InstanceActor actor : active) {
-        busy += actor.handler() == null ? 0 : 1;
+      // The count waits for a starting copy, unless the calls cannot.
+      List<InstanceActor> ready = active.stream().filter(actor -> !actor.isStarting()).toList();
+      int workers = urgent ? active.size() : ready.size();
+      boolean blocked = (queued > 0 || active.size() > 1) && isNextBlocked(ready, queued > 0);
+      int busy = (int) ready.stream().filter(actor -> actor.handler() != null).count();
+      var sample = new WorkerCount.Sample(workers, busy, blocked, queued, urgent, max);
+      if (functions == null) {
+        count.onSample(sample, now - sampledNanos);
+      } else {
+        count.onSampleOfFunctions(sample, load.queueAgeNanos(), CORES, now - sampledNanos);
       }
-      count.onSample(
-          new WorkerCount.Sample(active.size(), busy, blocked, queued, urgent, max),
-          now - sampledNanos);
       sampledNanos = now;
       start(Math.min(queued, Math.min(max, count.value()) - 1 - extras.size()) - starting, now);
       if (active.size() != Math.min(count.value(), 1 + extras.size())) {
         direct();
       }
     }
-    load.setGrowing(count.isGrowing());
     allStuck = (active.size() >= max || count.isExhausted()) && areAllStuck();
     return count.value() > 1 && !active.isEmpty();
   }
@@ -127,7 +179,7 @@ public final class InstanceActors {
   }
 
   private int maxActors(long now) {
-    if (!elastic
+    if (!mayGrow()
         || now - notBeforeNanos < 0
         || (starting > 0 && now - startedNanos > START_TIMEOUT_NANOS)) {
       return 1 + extras.size();
@@ -145,7 +197,7 @@ public final class InstanceActors {
       startedNanos = now;
       spawner.run();
     }
-    if (actors > 0 && !logged) {
+    if (actors > 0 && functions == null && !logged) {
       logged = true;
       LOG.warn(
           "Calls to service {} are queuing behind a waiting handler, so the service gains actors."
@@ -159,7 +211,9 @@ public final class InstanceActors {
     tokens.direct(
         own == null
             ? List.of()
-            : Stream.concat(Stream.of(own), extras.stream()).limit(count.value()).toList());
+            : Stream.concat(Stream.of(own), extras.values().stream())
+                .limit(count.value())
+                .toList());
   }
 
   /** Returns the rejection for a call if all actors are stuck and no other can start, or null. */
@@ -177,26 +231,25 @@ public final class InstanceActors {
   /** Records that an extra actor can receive calls. */
   public synchronized void onExtraStarted(InstanceActor actor) {
     starting--;
-    extras.add(actor);
+    extras.put(actor.ref(), actor);
+    started.add(actor.ref());
     direct();
     tokens.issue();
   }
 
-  /** Records that an extra actor has terminated before it was ready. */
-  public synchronized void onExtraFailedToStart() {
-    starting--;
-    notBeforeNanos = service.host().ticker().nowNanos() + START_BACKOFF_NANOS;
+  /** Records that an extra actor has terminated, possibly before it was ready. */
+  public synchronized void onExtraTerminated(ActorRef<?> actor) {
+    remove(actor);
+    if (!started.remove(actor)) {
+      starting--;
+      notBeforeNanos = service.host().ticker().nowNanos() + START_BACKOFF_NANOS;
+    }
   }
 
-  /** Stops sending calls to an extra actor. */
-  public synchronized void remove(InstanceActor actor) {
+  /** Stops sending calls to an extra actor that is stopping. */
+  public synchronized void remove(ActorRef<?> actor) {
     extras.remove(actor);
     direct();
-  }
-
-  /** Removes an extra actor if it no longer receives calls, and returns whether it did. */
-  public synchronized boolean tryRetire(InstanceActor actor) {
-    return !tokens.targets().contains(actor) && extras.remove(actor);
   }
 
   /** Returns the number of actors as a limit, unless the instance has only its own. */
@@ -210,6 +263,6 @@ public final class InstanceActors {
   public Optional<ActorRef<RunToken>> current() {
     return tokens.targets().stream()
         .min(Comparator.comparing(actor -> actor.handler() != null))
-        .map(actor -> actor.ref);
+        .map(InstanceActor::ref);
   }
 }

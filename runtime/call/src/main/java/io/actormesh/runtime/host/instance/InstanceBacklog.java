@@ -14,10 +14,12 @@ final class InstanceBacklog implements LocalInstance {
 
   private final InstanceLoad load;
   private final TokenIssuer tokens;
+  private final InstanceActors actors;
   private final Slowdown slowdown = new Slowdown();
   private volatile @Nullable OperationBinding<?> latest;
 
-  InstanceBacklog(InstanceLoad load, TokenIssuer tokens) {
+  InstanceBacklog(InstanceLoad load, TokenIssuer tokens, InstanceActors actors) {
+    this.actors = actors;
     this.load = load;
     this.tokens = tokens;
   }
@@ -34,6 +36,11 @@ final class InstanceBacklog implements LocalInstance {
   }
 
   @Override
+  public boolean isPreferred() {
+    return actors.isPreferredLocally();
+  }
+
+  @Override
   public int calls() {
     return load.queued() + load.running();
   }
@@ -41,15 +48,15 @@ final class InstanceBacklog implements LocalInstance {
   @Override
   public long queueingNanos(long nowNanos) {
     int queued = load.queued();
-    List<InstanceActor> actors = tokens.targets();
-    if (actors.isEmpty() || load.freePermits() <= queued || load.queueAgeNanos() > STARVED_NANOS) {
+    List<InstanceActor> active = tokens.targets();
+    if (active.isEmpty() || load.freePermits() <= queued || load.queueAgeNanos() > STARVED_NANOS) {
       return Long.MAX_VALUE;
     }
     long run = runNanos();
     // Calls go to the first free actor, so the last one is busy only if all were. A handler that
     // has run for unusually long is expected to need as long again.
     return queued * run
-        + (actors.get(actors.size() - 1).busy && load.running() > 0
+        + (active.get(active.size() - 1).busy && load.running() > 0
             ? Math.max(run, nowNanos - load.lastStartNanos())
             : 0);
   }

@@ -12,7 +12,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,11 +62,6 @@ public final class InstanceLifecycle<C> {
   }
 
   /** Records that the instance's actor has started and can receive run tokens. */
-  public void onActorStarted(ActorRef<RunToken> actor) {
-    onActorStarted(new InstanceActor(actor));
-  }
-
-  /** Records that the instance's actor, which counts its own tokens, has started. */
   public synchronized void onActorStarted(InstanceActor actor) {
     replacingSinceNanos = null;
     actors.setOwn(actor);
@@ -98,11 +92,16 @@ public final class InstanceLifecycle<C> {
   }
 
   /**
-   * Handles the failure or termination of the actor: fails its started calls and rejects the queued
-   * calls.
+   * Handles the failure or termination of the actor: fails its started calls, but not those of the
+   * extra actors, and rejects the queued calls.
    */
   public void onActorTerminated(Refusal refusal) {
-    failStarted(refusal);
+    openCalls.forEach(
+        call -> {
+          if (!call.inExtraActor) {
+            call.fail(refusal, Outcome.IGNORED);
+          }
+        });
     onActorStopping();
   }
 
@@ -134,10 +133,6 @@ public final class InstanceLifecycle<C> {
     }
   }
 
-  private void failStarted(Refusal refusal) {
-    openCalls.forEach(call -> call.fail(refusal, Outcome.IGNORED));
-  }
-
   /**
    * Publishes a state change to the registry. {@code GONE} is published only if the instance is
    * currently registered.
@@ -163,7 +158,7 @@ public final class InstanceLifecycle<C> {
     state.set(Lifecycle.STOPPED);
     actors.setOwn(null);
     publish(InstanceChange.State.GONE);
-    failStarted(refusal);
+    openCalls.forEach(call -> call.fail(refusal, Outcome.IGNORED));
     openCalls.rejectQueued(RefusalMessages.draining(service.name()));
     AtomicLong lostCalls = new AtomicLong();
     openCalls.forEach(call -> drop(call, lostCalls));

@@ -21,7 +21,7 @@ final class InstanceLoad {
   private volatile long lastQueueTimeNanos;
   private volatile long oldestArrivedNanos;
   private volatile long lastStartNanos;
-  private volatile boolean growing;
+  private volatile boolean backlogMayWait;
   private volatile boolean straggler;
 
   InstanceLoad(ServiceContext service) {
@@ -46,13 +46,13 @@ final class InstanceLoad {
     return queueBytes;
   }
 
-  void setGrowing(boolean gainsActors) {
-    growing = gainsActors;
+  void setBacklogMayWait(boolean mayWait) {
+    backlogMayWait = mayWait;
   }
 
-  /** Returns whether the adaptive limits apply. They do not while the instance gains actors. */
+  /** Returns whether the adaptive limits apply. They do not while actors are added or in a peak. */
   boolean sheds() {
-    return !growing && !service.policy().throttle().shadow();
+    return !backlogMayWait && !service.policy().throttle().shadow();
   }
 
   int queued() {

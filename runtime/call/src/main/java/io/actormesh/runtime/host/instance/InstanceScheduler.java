@@ -4,9 +4,12 @@ import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.host.refusal.RefusalMessages;
 import io.actormesh.runtime.link.BatchWindow;
 import io.actormesh.runtime.link.Refusal;
+import io.actormesh.runtime.policy.ServiceModes;
 import io.actormesh.runtime.telemetry.HostObserver.InstanceObserver;
 import io.actormesh.runtime.tracing.Tracing;
+import io.actormesh.throttle.ConcurrencyLimiter;
 import io.actormesh.throttle.queue.AdmissionQueue;
+import io.actormesh.throttle.queue.PeakTolerance;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +29,7 @@ public final class InstanceScheduler<C> {
   private final InstanceActors actors;
   private final InstanceAdmission<C> admission;
   private final RunningCalls<C> running;
+  private final PeakTolerance peaks = new PeakTolerance();
   private final AtomicLong unanswered = new AtomicLong();
 
   InstanceScheduler(
@@ -59,13 +63,13 @@ public final class InstanceScheduler<C> {
     return tokens.window();
   }
 
-  /** Starts and returns the next queued call, or returns null if no call can run. */
-  public @Nullable HostedCall<C> claim() {
+  /** Starts the next queued call for the own or an extra actor, and returns it or else null. */
+  public @Nullable HostedCall<C> claim(boolean extra) {
     if (!tokens.checkLease()) {
       openCalls.rejectQueued(RefusalMessages.leaseNotHeld(service.name()));
       return null;
     }
-    return claimNext();
+    return claimNext(extra);
   }
 
   /**
@@ -74,14 +78,14 @@ public final class InstanceScheduler<C> {
    * before running the call.
    */
   public @Nullable HostedCall<C> claimAnother() {
-    return load.queued() == 0 ? null : claimNext();
+    return load.queued() == 0 ? null : claimNext(false);
   }
 
-  private synchronized @Nullable HostedCall<C> claimNext() {
-    return load.freePermits() > 0 ? startNext(nowNanos()) : null;
+  private synchronized @Nullable HostedCall<C> claimNext(boolean extra) {
+    return load.freePermits() > 0 ? startNext(extra, nowNanos()) : null;
   }
 
-  private @Nullable HostedCall<C> startNext(long now) {
+  private @Nullable HostedCall<C> startNext(boolean extra, long now) {
     HostedCall<C> call;
     Tracing tracing = service.host().tracing();
     boolean newestFirst = service.policy().throttle().newestFirst();
@@ -96,6 +100,7 @@ public final class InstanceScheduler<C> {
       if (tracing != null) {
         call.startSpan(tracing, service.name(), now);
       }
+      call.inExtraActor = extra;
       if (call.start(newContext(call, now), now)) {
         onStarted(call, now);
         return call;
@@ -205,8 +210,9 @@ public final class InstanceScheduler<C> {
    */
   public boolean sweep(long now) {
 
-    if (load.queued() == 0 && load.running() == 0) {
+    if (load.queued() == 0 && load.running() == 0 && !peaks.isPeak()) {
       load.setStraggler(false);
+      load.setBacklogMayWait(false);
       window().close();
       return actors.update(false, now);
     }
@@ -215,15 +221,28 @@ public final class InstanceScheduler<C> {
     load.updateOldestArrival(sweep.oldestArrivalNanos());
     load.setStraggler(sweep.hasStraggler());
     boolean hasExtraActors = actors.update(sweep.hasUrgentCall(), now);
-    if (!load.sheds() && !service.policy().throttle().shadow() && queue.liftLimits()) {
+    boolean peakDrained = sweep.sample(peaks, mayAbsorbPeak(), queue);
+    if ((actors.isGrowing() || peakDrained)
+        && !service.policy().throttle().shadow()
+        && queue.liftLimits()) {
       admission.onLimitLifted();
     }
+    load.setBacklogMayWait(actors.isGrowing() || peaks.isPeak());
     Refusal stuck = actors.checkStuck();
     if (stuck != null) {
       openCalls.rejectQueued(stuck);
     }
     tokens.resume();
     return sweep.callsRemain() || hasExtraActors;
+  }
+
+  /** Returns whether the queued calls wait only for an actor, and leave room for others. */
+  private boolean mayAbsorbPeak() {
+    int queued = load.queued();
+    return !service.keyed()
+        && ServiceModes.absorbsPeaks(service.policy())
+        && queued <= load.freePermits()
+        && queued < ConcurrencyLimiter.forAll(service.policy().throttle().queue());
   }
 
   long unanswered() {

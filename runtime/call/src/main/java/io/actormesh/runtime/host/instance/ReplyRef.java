@@ -91,6 +91,12 @@ public final class ReplyRef extends InternalActorRef implements MinimalActorRef 
     return classic instanceof ReplyRef || classic instanceof PromiseActorRef;
   }
 
+  /** Returns whether a reference has the path of a call's reply reference, on any node. */
+  public static boolean hasCallPath(org.apache.pekko.actor.typed.ActorRef<?> reference) {
+    ActorPath path = reference.path();
+    return path.name().startsWith("call$") && path.parent().equals(path.root().child("temp"));
+  }
+
   /** Returns whether the messages to a reference are serialized and sent to another node. */
   public static boolean isRemote(org.apache.pekko.actor.typed.ActorRef<?> reference) {
     return toClassic(reference) instanceof InternalActorRef target && !target.isLocal();
@@ -157,6 +163,7 @@ public final class ReplyRef extends InternalActorRef implements MinimalActorRef 
     if (message == null) {
       throw InvalidMessageException.apply("Message is null");
     }
+    call.answered = true;
     call.instance.context().crossedUsers().onReply(call.context());
     if (message instanceof Status.Failure failure) {
       // MeshReplies sends this, and so does a client's ActorRef if a delegated call has failed.

@@ -35,19 +35,11 @@ public final class ServiceContext {
   private volatile boolean draining;
   private volatile @Nullable Refusal suspension;
 
-  public ServiceContext(
-      String name,
-      String schema,
-      PublishedPolicy policy,
-      HostEnvironment host,
-      ServiceLifecycle lifecycle) {
-    this(name, schema, policy, host, lifecycle, NO_LEASE, false, false);
-  }
-
   /**
-   * Creates the context of a service that may run only while this node holds a lease.
+   * Creates the context of a service.
    *
-   * @param leaseCheck returns whether this node holds the lease and may therefore start calls
+   * @param leaseCheck returns whether this node holds the lease and may therefore start calls, or
+   *     is {@link #NO_LEASE}
    * @param keyed whether each call is delivered to the entity of its key
    * @param explicit whether the service has {@code context = explicit}
    */

@@ -266,6 +266,19 @@ class ReplyRefTest {
   }
 
   @Test
+  void callIsRecognizedByItsPathWhereItsReferenceIsUnknown() {
+    mesh.serve(this::storingReplyRefs);
+    var unused = heldCall();
+    refs.get(0).tell("done");
+    InternalActorRef ref = (InternalActorRef) Adapter.toClassic(refs.get(0));
+
+    ActorRef<?> resolved = Adapter.toTyped(ref.provider().resolveActorRef(ref.path().toString()));
+
+    assertThat(ReplyRef.hasCallPath(resolved)).isTrue();
+    assertThat(ReplyRef.hasCallPath(mesh.kit.createTestProbe("call").ref())).isFalse();
+  }
+
+  @Test
   void acceptsReplyThroughClassicApi() {
     mesh.serve(this::storingReplyRefs);
     FakeCall call = heldCall();
