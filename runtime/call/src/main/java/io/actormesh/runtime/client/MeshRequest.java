@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A request as a value. The calls of a client that is {@linkplain ServiceClient#forRequest bound}
  * to it have its identity, authorities, deadline, priority, baggage, trace and request ID, on any
- * thread and at any time. It is thread-safe, and valid only in its own JVM.
+ * thread and at any time. The deadline ends with the reply. A request is thread-safe, and valid
+ * only in its own JVM.
  *
  * <p>A handler obtains its request with {@link #of}, a Pekko HTTP route with {@code
  * RouteContext.withRequest}, and a Spring controller as a parameter of this type.
@@ -41,8 +42,9 @@ public final class MeshRequest {
   }
 
   /**
-   * Returns the request of a reply reference. If the reference does not belong to a call that this
-   * process has received, only the test kit's stubbed clients accept the result.
+   * Returns the request of a reply reference. If the reference belongs to no call, as in a command
+   * from a timer, bound clients call {@linkplain ServiceClient#asService as the service}. Clients
+   * reject the reference of a call that another process has received.
    */
   public static MeshRequest of(ActorRef<?> replyTo) {
     if (ReplyRef.toClassic(requireNonNull(replyTo, "replyTo")) instanceof ReplyRef local) {
@@ -55,8 +57,9 @@ public final class MeshRequest {
 
   /**
    * Returns the request of a one-way message. Call this method when the handler first receives the
-   * message, and keep the result with any work that you defer. Outside of a service, only the test
-   * kit's stubbed clients accept the result.
+   * message, and keep the result with any work that you defer. The result is {@link #none} if the
+   * message is not a call, but comes from a timer or another actor. Outside of a service, only the
+   * test kit's stubbed clients accept the result.
    *
    * @throws IllegalArgumentException if a service passes any other object, such as a message that
    *     it has stashed
@@ -65,6 +68,9 @@ public final class MeshRequest {
     requireNonNull(message, "message");
     WorkScope scope = WorkScope.current();
     RequestOrigin handled = scope == null ? null : scope.originOf(message);
+    if (scope != null && handled == null && scope.isHandling(message)) {
+      return NONE;
+    }
     // No caller waits for a one-way message.
     MeshRequest request =
         new MeshRequest(
@@ -130,7 +136,9 @@ public final class MeshRequest {
     if (current == null) {
       return null;
     }
-    return hasDeadline ? current.context() : WorkScope.withoutDeadline(current.context());
+    return hasDeadline && !current.isAnswered()
+        ? current.context()
+        : WorkScope.withoutDeadline(current.context());
   }
 
   /** Returns this request, or the one that a stubbed client assumes for an unknown one. */
@@ -144,13 +152,15 @@ public final class MeshRequest {
   }
 
   void requireKnown() {
-    if (unknown instanceof ActorRef<?>) {
-      throw new IllegalArgumentException(
-          "replyTo: "
-              + unknown
-              + " (expected: the reply ref of a call received through this mesh)");
-    }
-    if (unknown != null) {
+    if (unknown instanceof ActorRef<?> replyTo) {
+      // The user of such a call is unknown here, and must not silently become the service.
+      if (ReplyRef.hasCallPath(replyTo)) {
+        throw new IllegalArgumentException(
+            "replyTo: "
+                + unknown
+                + " belongs to a call that another node has received (expected: the reply ref of a call on this node). Call this service through a client instead of forwarding the message, or use asService()");
+      }
+    } else if (unknown != null) {
       throw new IllegalArgumentException(
           "message: "
               + unknown.getClass().getName()

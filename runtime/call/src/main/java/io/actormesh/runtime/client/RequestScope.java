@@ -46,6 +46,11 @@ public record RequestScope(
     return awaited.getAsBoolean();
   }
 
+  @Override
+  public boolean isAnswered() {
+    return !isAwaited();
+  }
+
   /** Runs a task with this scope and its call context set as current. */
   public void run(Runnable task, boolean explicit) {
     WorkScope.handling(this, null, explicit).run(task);
