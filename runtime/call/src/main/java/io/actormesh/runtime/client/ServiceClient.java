@@ -7,6 +7,9 @@ import java.time.Duration;
 import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.japi.function.Function2;
+import org.apache.pekko.japi.function.Function3;
+import org.apache.pekko.japi.function.Function4;
 import org.apache.pekko.pattern.StatusReply;
 
 /**
@@ -39,11 +42,58 @@ public interface ServiceClient<C> {
   <R> MeshFuture<R> ask(Function<ActorRef<R>, ? extends C> message);
 
   /**
+   * Sends a request that a constructor creates from a value and the reply ref, as in {@code
+   * ask(Greet::new, "Ann")}. The compiler infers the reply type if the message has only one
+   * constructor.
+   */
+  default <A, R> MeshFuture<R> ask(Function2<A, ActorRef<R>, ? extends C> message, A first) {
+    return this.<R>ask(replyTo -> MessageConstructors.invoke(() -> message.apply(first, replyTo)));
+  }
+
+  /** Sends a request with two values; see {@link #ask(Function2, Object)}. */
+  default <A, B, R> MeshFuture<R> ask(
+      Function3<A, B, ActorRef<R>, ? extends C> message, A first, B second) {
+    return this.<R>ask(
+        replyTo -> MessageConstructors.invoke(() -> message.apply(first, second, replyTo)));
+  }
+
+  /** Sends a request with three values; see {@link #ask(Function2, Object)}. */
+  default <A, B, D, R> MeshFuture<R> ask(
+      Function4<A, B, D, ActorRef<R>, ? extends C> message, A first, B second, D third) {
+    return this.<R>ask(
+        replyTo -> MessageConstructors.invoke(() -> message.apply(first, second, third, replyTo)));
+  }
+
+  /**
    * Sends a request whose reply is a {@link StatusReply} and unwraps the reply. The future
    * completes with the success value, or fails with a {@link io.actormesh.runtime.failure.Rejected}
    * that contains the service's error message.
    */
   <R> MeshFuture<R> askWithStatus(Function<ActorRef<StatusReply<R>>, ? extends C> message);
+
+  /** Sends a request like {@link #ask(Function2, Object)}, and unwraps its {@link StatusReply}. */
+  default <A, R> MeshFuture<R> askWithStatus(
+      Function2<A, ActorRef<StatusReply<R>>, ? extends C> message, A first) {
+    return this.<R>askWithStatus(
+        replyTo -> MessageConstructors.invoke(() -> message.apply(first, replyTo)));
+  }
+
+  /** Sends a request with two values; see {@link #askWithStatus(Function2, Object)}. */
+  default <A, B, R> MeshFuture<R> askWithStatus(
+      Function3<A, B, ActorRef<StatusReply<R>>, ? extends C> message, A first, B second) {
+    return this.<R>askWithStatus(
+        replyTo -> MessageConstructors.invoke(() -> message.apply(first, second, replyTo)));
+  }
+
+  /** Sends a request with three values; see {@link #askWithStatus(Function2, Object)}. */
+  default <A, B, D, R> MeshFuture<R> askWithStatus(
+      Function4<A, B, D, ActorRef<StatusReply<R>>, ? extends C> message,
+      A first,
+      B second,
+      D third) {
+    return this.<R>askWithStatus(
+        replyTo -> MessageConstructors.invoke(() -> message.apply(first, second, third, replyTo)));
+  }
 
   /**
    * Sends a one-way message. The future completes when the serving node has accepted the message,
@@ -168,8 +218,9 @@ public interface ServiceClient<C> {
 
   /**
    * Returns a client whose calls are made on behalf of the call to which {@code replyTo} belongs.
-   * The calls inherit that call's context, and keep its deadline even after the reply. It is short
-   * for {@code forRequest(MeshRequest.of(replyTo))}.
+   * The calls inherit that call's context, and its deadline until the reply has been sent. If the
+   * reference belongs to no call, as in a command from a timer, they are made {@linkplain
+   * #asService as the service}. It is short for {@code forRequest(MeshRequest.of(replyTo))}.
    */
   ServiceClient<C> onBehalfOf(ActorRef<?> replyTo);
 

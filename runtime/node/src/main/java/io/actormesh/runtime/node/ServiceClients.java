@@ -64,6 +64,14 @@ public interface ServiceClients {
   }
 
   /**
+   * Returns a builder for a service whose handlers are functions. Each function receives these
+   * clients, bound to its request.
+   */
+  default <C> ServiceHandlers<C> handlers(ServiceContract<C> contract) {
+    return new ServiceHandlers<>(contract, this);
+  }
+
+  /**
    * Returns a flow that limits a stream to a mesh-wide quota, in which each element costs one
    * permit. See {@link #throttle(String, Rate, ToLongFunction)} for the details.
    *

@@ -1,0 +1,66 @@
+package io.actormesh.runtime.node;
+
+import static java.util.Objects.requireNonNull;
+
+import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.client.MeshRequest;
+import io.actormesh.runtime.context.WorkScope;
+import io.actormesh.runtime.host.instance.ExceptionLog;
+import io.actormesh.runtime.host.instance.HostedCall;
+import io.actormesh.runtime.host.refusal.RefusalMessages;
+import io.actormesh.runtime.host.refusal.RelayedFailures;
+import io.actormesh.throttle.Limiter;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.japi.function.Function2;
+
+/** Runs the functions of {@link ServiceHandlers}, so that a failure affects only its own call. */
+final class FunctionCalls {
+
+  private static final ExceptionLog LOG = new ExceptionLog(Ticker.system());
+
+  private FunctionCalls() {}
+
+  /** Returns the stage of a function, or a failed stage if the function throws or returns null. */
+  static <R> CompletionStage<? extends R> invoke(
+      Callable<? extends CompletionStage<? extends R>> function) {
+    try {
+      return requireNonNull(function.call(), "The function returned null (expected: a stage)");
+    } catch (Exception | StackOverflowError | LinkageError | AssertionError thrown) {
+      return CompletableFuture.failedFuture(thrown);
+    }
+  }
+
+  /** Runs the function of a one-way message, whose call stays open until its stage completes. */
+  static <M> void consume(
+      String target,
+      M message,
+      ServiceClients clients,
+      Function2<M, ServiceClients, ? extends CompletionStage<?>> handler) {
+    WorkScope scope = WorkScope.current();
+    HostedCall<?> call =
+        scope != null && scope.originOf(message) instanceof HostedCall<?> hosted ? hosted : null;
+    MeshRequest request = call == null ? MeshRequest.none() : MeshRequest.ofMessage(message);
+    CompletableFuture<Void> ended = new CompletableFuture<>();
+    if (call != null) {
+      call.setPendingReply(ended);
+    }
+    var unused =
+        FunctionCalls.<Object>invoke(() -> handler.apply(message, clients.forRequest(request)))
+            .whenComplete(
+                (value, failure) -> {
+                  if (failure != null) {
+                    Throwable cause = RelayedFailures.unwrap(failure);
+                    LOG.log("A call to " + target + " failed", cause);
+                    if (call != null) {
+                      call.fail(RefusalMessages.failed(cause), Limiter.Outcome.IGNORED);
+                    }
+                  }
+                  ended.complete(null);
+                  if (call != null) {
+                    call.completeOneWay();
+                  }
+                });
+  }
+}
