@@ -26,7 +26,7 @@ record Accounts(ServiceClient<Users.Command> users, ServiceClient<Claims.Command
   /** Returns the account with a unique key, such as {@code username:ann}. */
   CompletionStage<Optional<Account>> find(String key) {
     return claims
-        .<Claim>ask(r -> new Claims.Get(key, r))
+        .ask(Claims.Get::new, key)
         .thenCompose(claim -> get(claim.owner()))
         .thenApply(
             owner -> Optional.of(owner).filter(it -> it.details().uniqueKeys().contains(key)));
@@ -50,7 +50,7 @@ record Accounts(ServiceClient<Users.Command> users, ServiceClient<Claims.Command
   }
 
   private CompletionStage<Boolean> claim(String key, String id) {
-    return claims.<Claim>ask(r -> new Claims.Get(key, r)).thenCompose(read -> take(key, read, id));
+    return claims.ask(Claims.Get::new, key).thenCompose(read -> take(key, read, id));
   }
 
   private CompletionStage<Boolean> take(String key, Claim read, String id) {

@@ -2,7 +2,6 @@ package io.actormesh.samples.conduit;
 
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.client.MeshRequest;
-import io.actormesh.runtime.host.MeshReplies;
 import io.actormesh.runtime.node.ServiceClients;
 import io.actormesh.samples.conduit.Api.AddComment;
 import io.actormesh.samples.conduit.Api.CurrentUser;
@@ -25,50 +24,69 @@ import io.actormesh.samples.conduit.Api.Unfollow;
 import io.actormesh.samples.conduit.Api.UpdateUser;
 import io.actormesh.samples.conduit.Articles.Deleted;
 import io.actormesh.samples.conduit.Articles.Uncommented;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** The stateless service in front of the entities. */
-record Conduit(ServiceClients clients, Credentials credentials) {
-  Behavior<Api> behavior() {
-    return Behaviors.receive(Api.class)
-        .onMessage(Register.class, m -> user(m.replyTo(), s -> s.register(m.user())))
-        .onMessage(Login.class, m -> user(m.replyTo(), s -> s.login(m.user())))
-        .onMessage(CurrentUser.class, m -> user(m.replyTo(), s -> s.currentUser()))
-        .onMessage(UpdateUser.class, m -> user(m.replyTo(), s -> s.update(m.user())))
-        .onMessage(GetProfile.class, m -> user(m.replyTo(), s -> s.profile(m.name())))
-        .onMessage(Follow.class, m -> user(m.replyTo(), s -> s.follow(m.name(), true)))
-        .onMessage(Unfollow.class, m -> user(m.replyTo(), s -> s.follow(m.name(), false)))
-        .onMessage(Search.class, m -> blog(m.replyTo(), s -> s.search(m)))
-        .onMessage(Feed.class, m -> blog(m.replyTo(), s -> s.feed(m)))
-        .onMessage(Publish.class, m -> blog(m.replyTo(), s -> s.publish(m.article())))
-        .onMessage(Read.class, m -> blog(m.replyTo(), s -> s.article(m.slug())))
-        .onMessage(Edit.class, m -> blog(m.replyTo(), s -> s.edit(m.slug(), m.article())))
-        .onMessage(Delete.class, m -> blog(m.replyTo(), s -> s.remove(m.slug(), new Deleted())))
-        .onMessage(Favorite.class, m -> blog(m.replyTo(), s -> s.favorite(m.slug(), true)))
-        .onMessage(Unfavorite.class, m -> blog(m.replyTo(), s -> s.favorite(m.slug(), false)))
-        .onMessage(GetComments.class, m -> blog(m.replyTo(), s -> s.comments(m.slug())))
-        .onMessage(AddComment.class, m -> blog(m.replyTo(), s -> s.addComment(m)))
-        .onMessage(
+record Conduit(Credentials credentials) {
+
+  Behavior<Api> behavior(ServiceClients clients) {
+    return clients
+        .handlers(Api.CONTRACT)
+        .onAsync(
+            Register.class, Register::replyTo, (m, c) -> user(m.replyTo(), c).register(m.user()))
+        .onAsync(Login.class, Login::replyTo, (m, c) -> user(m.replyTo(), c).login(m.user()))
+        .onAsync(
+            CurrentUser.class, CurrentUser::replyTo, (m, c) -> user(m.replyTo(), c).currentUser())
+        .onAsync(
+            UpdateUser.class, UpdateUser::replyTo, (m, c) -> user(m.replyTo(), c).update(m.user()))
+        .onAsync(
+            GetProfile.class, GetProfile::replyTo, (m, c) -> user(m.replyTo(), c).profile(m.name()))
+        .onAsync(
+            Follow.class, Follow::replyTo, (m, c) -> user(m.replyTo(), c).follow(m.name(), true))
+        .onAsync(
+            Unfollow.class,
+            Unfollow::replyTo,
+            (m, c) -> user(m.replyTo(), c).follow(m.name(), false))
+        .onAsync(Search.class, Search::replyTo, (m, c) -> blog(m.replyTo(), c).search(m))
+        .onAsync(Feed.class, Feed::replyTo, (m, c) -> blog(m.replyTo(), c).feed(m))
+        .onAsync(
+            Publish.class, Publish::replyTo, (m, c) -> blog(m.replyTo(), c).publish(m.article()))
+        .onAsync(Read.class, Read::replyTo, (m, c) -> blog(m.replyTo(), c).article(m.slug()))
+        .onAsync(
+            Edit.class, Edit::replyTo, (m, c) -> blog(m.replyTo(), c).edit(m.slug(), m.article()))
+        .onAsync(
+            Delete.class,
+            Delete::replyTo,
+            (m, c) -> blog(m.replyTo(), c).remove(m.slug(), new Deleted()))
+        .onAsync(
+            Favorite.class,
+            Favorite::replyTo,
+            (m, c) -> blog(m.replyTo(), c).favorite(m.slug(), true))
+        .onAsync(
+            Unfavorite.class,
+            Unfavorite::replyTo,
+            (m, c) -> blog(m.replyTo(), c).favorite(m.slug(), false))
+        .onAsync(
+            GetComments.class,
+            GetComments::replyTo,
+            (m, c) -> blog(m.replyTo(), c).comments(m.slug()))
+        .onAsync(
+            AddComment.class, AddComment::replyTo, (m, c) -> blog(m.replyTo(), c).addComment(m))
+        .onAsync(
             DeleteComment.class,
-            m -> blog(m.replyTo(), s -> s.remove(m.slug(), new Uncommented(m.id()))))
-        .onMessage(GetTags.class, m -> blog(m.replyTo(), s -> s.tags()))
+            DeleteComment::replyTo,
+            (m, c) -> blog(m.replyTo(), c).remove(m.slug(), new Uncommented(m.id())))
+        .onAsync(GetTags.class, GetTags::replyTo, (m, c) -> blog(m.replyTo(), c).tags())
         .build();
   }
 
-  private <R> Behavior<Api> user(
-      ActorRef<R> replyTo, Function<UserRequest, CompletionStage<R>> work) {
+  private UserRequest user(ActorRef<?> replyTo, ServiceClients clients) {
     String me = MeshRequest.of(replyTo).context().map(CallContext::identity).orElse("");
-    MeshReplies.reply(
-        replyTo, work.apply(new UserRequest(clients.onBehalfOf(replyTo), credentials, me)));
-    return Behaviors.same();
+    return new UserRequest(clients, credentials, me);
   }
 
-  private <R> Behavior<Api> blog(
-      ActorRef<R> replyTo, Function<BlogRequest, CompletionStage<R>> work) {
-    return user(replyTo, user -> work.apply(new BlogRequest(user.clients(), user)));
+  private BlogRequest blog(ActorRef<?> replyTo, ServiceClients clients) {
+    return new BlogRequest(clients, user(replyTo, clients));
   }
 }

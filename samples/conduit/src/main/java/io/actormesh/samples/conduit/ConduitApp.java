@@ -26,7 +26,7 @@ public final class ConduitApp {
         .host(Articles.CONTRACT, keyed("slug").storing(Articles.Change.class), Articles::new)
         .view(Users.AUTHORS)
         .view(Articles.SUMMARIES)
-        .hostWith(Api.CONTRACT, clients -> new Conduit(clients, new Credentials(secret)).behavior())
+        .hostWith(Api.CONTRACT, new Conduit(new Credentials(secret))::behavior)
         .expose(Api.CONTRACT, Api::routes)
         .errorResponses(ApiError::respond);
   }

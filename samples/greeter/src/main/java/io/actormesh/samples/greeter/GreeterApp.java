@@ -3,7 +3,6 @@ package io.actormesh.samples.greeter;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.samples.greeter.Greeter.Greet;
-import io.actormesh.samples.greeter.Greeter.Greeting;
 
 /** A node that hosts the greeter, exposes it over HTTP, and greets each name in the arguments. */
 public final class GreeterApp {
@@ -12,14 +11,13 @@ public final class GreeterApp {
   public static void main(String[] args) {
     MeshNode node =
         MeshNode.builder()
-            .config(ConfigFactory.parseString("actormesh.context = explicit"))
+            .config(ConfigFactory.parseString("actormesh.edition = 2027"))
             .host(Greeter.CONTRACT, Greeter::create)
             .expose(Greeter.CONTRACT, http -> http.get("/greet/{name}", Greet.class))
             .start();
     var greeter = node.client(Greeter.CONTRACT).asService();
     for (String name : args) {
-      var greeting = greeter.<Greeting>ask(r -> new Greet(name, r));
-      System.out.println(greeting.join().text());
+      System.out.println(greeter.ask(Greet::new, name).join().text());
     }
   }
 }

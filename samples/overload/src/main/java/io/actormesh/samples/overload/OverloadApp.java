@@ -72,7 +72,7 @@ public final class OverloadApp {
       LockSupport.parkNanos(startNanos + i * 1_000_000_000L / perSecond - System.nanoTime());
       calls.add(
           client
-              .<Ticket>ask(Buy::new)
+              .ask(Buy::new)
               .handle((ticket, failure) -> outcomes.merge(outcome(failure), 1, Integer::sum)));
     }
     calls.forEach(CompletableFuture::join);

@@ -4,12 +4,10 @@ import com.google.protobuf.StringValue;
 import io.actormesh.grpc.client.GrpcClient;
 import io.actormesh.grpc.client.GrpcMethod;
 import io.actormesh.runtime.contract.ServiceContract;
-import io.actormesh.runtime.host.MeshReplies;
 import io.actormesh.runtime.node.ServiceClients;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.pattern.StatusReply;
 
 /** An actor that gets its greetings from the external gRPC service {@code translator}. */
@@ -29,18 +27,15 @@ public final class Greeter {
   private Greeter() {}
 
   public static Behavior<Command> create(ServiceClients clients) {
-
-    return Behaviors.receive(Command.class)
-        .onMessage(Greet.class, greet -> onGreet(greet, clients))
+    return clients
+        .handlers(CONTRACT)
+        .onStatusAsync(Greet.class, Greet::replyTo, Greeter::greet)
         .build();
   }
 
-  private static Behavior<Command> onGreet(Greet greet, ServiceClients clients) {
-    ServiceClients bound = clients.onBehalfOf(greet.replyTo());
-    GrpcClient translator = GrpcClient.of(bound.external("translator"));
+  private static CompletableFuture<Greeting> greet(Greet greet, ServiceClients clients) {
+    GrpcClient translator = GrpcClient.of(clients.external("translator"));
     CompletableFuture<StringValue> text = translator.call(TRANSLATE, StringValue.of(greet.name()));
-    MeshReplies.replyWithStatus(
-        greet.replyTo(), text.thenApply(reply -> new Greeting(reply.getValue())));
-    return Behaviors.same();
+    return text.thenApply(reply -> new Greeting(reply.getValue()));
   }
 }

@@ -63,7 +63,7 @@ public final class ResilienceApp {
     for (int i = 0; i < minCalls || keepGoing.getAsBoolean(); i++) {
       String outcome;
       try {
-        Answer answer = client.<Answer>ask(Ask::new).join();
+        Answer answer = client.ask(Ask::new).join();
         outcome = answer.by() + (answer.attempt() == 1 ? "" : ", attempt " + answer.attempt());
       } catch (CompletionException failed) {
         outcome =

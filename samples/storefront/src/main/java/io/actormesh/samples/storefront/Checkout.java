@@ -1,11 +1,8 @@
 package io.actormesh.samples.storefront;
 
 import io.actormesh.runtime.contract.ServiceContract;
-import io.actormesh.runtime.host.MeshReplies;
 import io.actormesh.runtime.node.ServiceClients;
-import io.actormesh.samples.storefront.Inventory.Reserved;
 import io.actormesh.samples.storefront.Orders.Step;
-import io.actormesh.samples.storefront.Pricing.Price;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +11,6 @@ import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.pattern.StatusReply;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,30 +60,29 @@ public record Checkout(PlaceOrder order, ServiceClients clients) {
   private static final Logger LOG = LoggerFactory.getLogger(Checkout.class);
 
   public static Behavior<Command> create(ServiceClients clients) {
-    return Behaviors.receive(Command.class)
-        .onMessage(
+    return clients
+        .handlers(CONTRACT)
+        .onStatusAsync(
             PlaceOrder.class,
-            order -> new Checkout(order, clients.onBehalfOf(order.replyTo())).start())
+            PlaceOrder::replyTo,
+            (order, bound) -> new Checkout(order, bound).start())
         .build();
   }
 
   /** Replies after the final step is recorded, so that the client finds it in the history. */
-  private Behavior<Command> start() {
-    MeshReplies.replyWithStatus(
-        order.replyTo(),
-        clients
-            .client(Inventory.CONTRACT)
-            .<Reserved>askWithStatus(r -> new Inventory.Reserve(order.orderId(), order.lines(), r))
-            .exceptionallyCompose(failure -> reject("Failed to reserve the items", failure))
-            .thenCompose(reserved -> place(reserved.warehouse())));
-    return Behaviors.same();
+  private CompletionStage<Receipt> start() {
+    return clients
+        .client(Inventory.CONTRACT)
+        .askWithStatus(Inventory.Reserve::new, order.orderId(), order.lines())
+        .exceptionallyCompose(failure -> reject("Failed to reserve the items", failure))
+        .thenCompose(reserved -> place(reserved.warehouse()));
   }
 
   private CompletionStage<Receipt> place(String warehouse) {
     CompletionStage<Done> written = write(Step.RESERVED, warehouse);
     return clients
         .client(Pricing.CONTRACT)
-        .<Price>askWithStatus(r -> new Pricing.Quote(order.lines(), r))
+        .askWithStatus(Pricing.Quote::new, order.lines())
         .thenCombine(
             written, (price, done) -> new Receipt(order.orderId(), warehouse, price.cents()))
         .exceptionallyCompose(this::cancel)

@@ -3,7 +3,6 @@ package io.actormesh.samples.storefront;
 import io.actormesh.runtime.contract.OperationBuilder;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.events.Event;
-import io.actormesh.runtime.host.MeshReplies;
 import io.actormesh.runtime.node.ServiceClients;
 import io.actormesh.runtime.view.View;
 import io.actormesh.runtime.view.ViewClient;
@@ -13,9 +12,9 @@ import io.actormesh.samples.storefront.Orders.Step;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.pattern.StatusReply;
 
 /**
@@ -67,21 +66,19 @@ public final class CustomerOrders {
   }
 
   public static Behavior<Command> create(ServiceClients clients) {
-    return Behaviors.receive(Command.class)
-        .onMessage(
-            ListOrders.class, list -> onList(clients.onBehalfOf(list.replyTo()).view(VIEW), list))
+    return clients
+        .handlers(CONTRACT)
+        .onStatusAsync(ListOrders.class, ListOrders::replyTo, CustomerOrders::list)
         .build();
   }
 
-  private static Behavior<Command> onList(ViewClient<OrderRow> view, ListOrders list) {
-    MeshReplies.replyWithStatus(
-        list.replyTo(),
-        list.including()
-            .map(order -> view.awaiting(order, MAX_WAIT))
-            .orElse(view)
-            .where("customer", list.customer())
-            .orderByDescending("createdAt")
-            .page(PAGE_SIZE, list.cursor().orElse("")));
-    return Behaviors.same();
+  private static CompletionStage<ViewPage<OrderRow>> list(ListOrders list, ServiceClients clients) {
+    ViewClient<OrderRow> view = clients.view(VIEW);
+    return list.including()
+        .map(order -> view.awaiting(order, MAX_WAIT))
+        .orElse(view)
+        .where("customer", list.customer())
+        .orderByDescending("createdAt")
+        .page(PAGE_SIZE, list.cursor().orElse(""));
   }
 }

@@ -25,7 +25,7 @@ record NextRelease(int sale, long millis) {
       return delegate;
     }
     Executor delayed = CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS);
-    return (request, sku) -> delegate.find(request, sku).thenApplyAsync(this::discounted, delayed);
+    return (clients, sku) -> delegate.find(clients, sku).thenApplyAsync(this::discounted, delayed);
   }
 
   private Product discounted(Product product) {

@@ -1,16 +1,14 @@
 package io.actormesh.samples.storefront;
 
-import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.contract.OperationBuilder;
 import io.actormesh.runtime.contract.ServiceContract;
-import io.actormesh.runtime.host.MeshReplies;
+import io.actormesh.runtime.node.ServiceClients;
 import io.actormesh.samples.storefront.Catalog.Product;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.pattern.StatusReply;
 
 /**
@@ -37,24 +35,25 @@ public record Pricing(Products products) {
   /** The catalog operation that pricing depends on. */
   @FunctionalInterface
   public interface Products {
-    CompletionStage<Product> find(MeshRequest request, String sku);
+    CompletionStage<Product> find(ServiceClients clients, String sku);
   }
 
   private static final long MAX_ORDER_CENTS = 1_000_000;
 
-  public static Behavior<Command> create(Products products) {
-    Pricing pricing = new Pricing(products);
-    return Behaviors.receive(Command.class).onMessage(Quote.class, pricing::onQuote).build();
+  public static Behavior<Command> create(ServiceClients clients, Products products) {
+    return clients
+        .handlers(CONTRACT)
+        .onStatusAsync(Quote.class, Quote::replyTo, new Pricing(products)::quote)
+        .build();
   }
 
-  private Behavior<Command> onQuote(Quote quote) {
+  private CompletionStage<Price> quote(Quote quote, ServiceClients clients) {
     CompletionStage<Long> sum = CompletableFuture.completedStage(0L);
     for (Line line : quote.lines()) {
-      CompletionStage<Product> product = products.find(MeshRequest.of(quote.replyTo()), line.sku());
+      CompletionStage<Product> product = products.find(clients, line.sku());
       sum = sum.thenCombine(product, (cents, found) -> cents + found.cents() * line.quantity());
     }
-    MeshReplies.replyWithStatus(quote.replyTo(), sum.thenApply(Pricing::toPrice));
-    return Behaviors.same();
+    return sum.thenApply(Pricing::toPrice);
   }
 
   private static Price toPrice(long cents) {

@@ -1,7 +1,6 @@
 package io.actormesh.samples.storefront;
 
 import com.typesafe.config.ConfigFactory;
-import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.Placement;
@@ -26,7 +25,7 @@ public final class StorefrontApp {
   /** Creates a node builder with all services and HTTP routes of the shop. */
   static MeshNodeBuilder shop() {
     return MeshNode.builder()
-        .config(ConfigFactory.parseString("actormesh.context = explicit"))
+        .config(ConfigFactory.parseString("actormesh.edition = 2027"))
         .host(Catalog.CONTRACT, Catalog::create)
         .host(Inventory.CONTRACT, StorefrontApp::inventory)
         .host(Orders.CONTRACT, Placement.keyed("id").storing(Orders.Reported.class), Orders::create)
@@ -91,11 +90,11 @@ public final class StorefrontApp {
   }
 
   private static Behavior<Pricing.Command> pricing(ServiceClients clients) {
-    ServiceClient<Catalog.Command> catalog = clients.client(Catalog.CONTRACT);
     return Pricing.create(
+        clients,
         NextRelease.of(System.getenv())
             .decorate(
-                (request, sku) ->
-                    catalog.forRequest(request).askWithStatus(r -> new Catalog.Find(sku, r))));
+                (bound, sku) ->
+                    bound.client(Catalog.CONTRACT).askWithStatus(Catalog.Find::new, sku)));
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.actormesh.samples.storefront.Catalog.Product;
 import io.actormesh.samples.storefront.Pricing.Price;
 import io.actormesh.samples.storefront.Pricing.Quote;
+import io.actormesh.testkit.MeshStubs;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -21,7 +22,7 @@ class PricingTest {
 
   private final TestProbe<StatusReply<Price>> customer = KIT.createTestProbe();
   private final ActorRef<Pricing.Command> pricing =
-      KIT.spawn(Pricing.create((request, sku) -> find(sku)));
+      KIT.spawn(Pricing.create(MeshStubs.clients(), (clients, sku) -> find(sku)));
 
   @AfterAll
   static void shutDown() {

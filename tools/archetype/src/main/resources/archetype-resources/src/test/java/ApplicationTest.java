@@ -39,7 +39,7 @@ class ApplicationTest {
   void repliesToOtherServices(MeshCluster mesh) throws Exception {
     Greeter.Greeting greeting =
         mesh.client(Greeter.CONTRACT)
-            .<Greeter.Greeting>ask(replyTo -> new Greeter.Greet("Bo", replyTo))
+            .ask(Greeter.Greet::new, "Bo")
             .get(5, TimeUnit.SECONDS);
     assertThat(greeting.text()).isEqualTo("Hello, Bo!");
   }
@@ -57,7 +57,7 @@ class ApplicationTest {
 
   private static boolean isActive(MeshCluster mesh, Instant started) throws Exception {
     return mesh.client(Trials.CONTRACT)
-        .<Boolean>ask(replyTo -> new Trials.Check(started, replyTo))
+        .ask(Trials.Check::new, started)
         .get(5, TimeUnit.SECONDS);
   }
 }
