@@ -1,10 +1,9 @@
 package io.actormesh.benchmarks.application;
 
+import com.typesafe.config.ConfigFactory;
 import io.actormesh.benchmarks.application.HotelData.Offer;
 import io.actormesh.benchmarks.calls.Backend;
-import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
-import io.actormesh.runtime.host.MeshReplies;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.ServiceClients;
@@ -12,14 +11,13 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
- * The hotel search on Actormesh, with the default settings. Arguments: the cluster port of the
- * seed, the cluster port and the HTTP port of this node, and the {@link Tier}s that it hosts.
+ * The hotel search on Actormesh, as functions with the defaults of edition 2027. Arguments: the
+ * cluster port of the seed, the cluster port and the HTTP port of this node, and the {@link Tier}s
+ * that it hosts.
  */
 public final class MeshHotelSearch {
 
@@ -77,6 +75,7 @@ public final class MeshHotelSearch {
   public static void main(String[] arguments) throws IOException {
     MeshNodeBuilder node =
         MeshNode.builder()
+            .config(ConfigFactory.parseString("actormesh.edition = 2027"))
             .environment(
                 Map.of(
                     "MESH_SEEDS",
@@ -103,81 +102,92 @@ public final class MeshHotelSearch {
               .expose(FRONT, http -> http.get("/hotels", FindHotels.class));
       case MIDDLE ->
           node.hostWith(SEARCH, MeshHotelSearch::search)
-              .host(AVAILABILITY, () -> handler(MeshHotelSearch::filterVacant));
+              .hostWith(AVAILABILITY, MeshHotelSearch::availability);
       case BACK ->
-          node.host(GEO, () -> handler(MeshHotelSearch::locate))
-              .host(PRICING, () -> handler(MeshHotelSearch::quote))
-              .host(PROFILES, () -> handler(MeshHotelSearch::describe));
+          node.hostWith(GEO, MeshHotelSearch::geo)
+              .hostWith(PRICING, MeshHotelSearch::pricing)
+              .hostWith(PROFILES, MeshHotelSearch::profiles);
     };
   }
 
   private static Behavior<FindHotels> front(ServiceClients clients) {
-    ServiceClient<Search> search = clients.client(SEARCH);
-    ServiceClient<FilterVacant> availability = clients.client(AVAILABILITY);
-    ServiceClient<Describe> profiles = clients.client(PROFILES);
-    return handler(
-        find -> {
-          CompletionStage<HotelIds> found =
-              search.ask(
-                  to ->
-                      new Search(
-                          find.latitude(), find.longitude(), find.arrival(), find.departure(), to));
-          CompletionStage<HotelIds> vacant =
-              found.thenCompose(
-                  hotels ->
-                      availability.ask(
-                          to ->
-                              new FilterVacant(
-                                  hotels.ids(), find.arrival(), find.departure(), to)));
-          CompletionStage<Hotels> described =
-              vacant.thenCompose(hotels -> profiles.ask(to -> new Describe(hotels.ids(), to)));
-          MeshReplies.reply(find.replyTo(), described);
-        });
+    return clients
+        .handlers(FRONT)
+        .onAsync(FindHotels.class, FindHotels::replyTo, MeshHotelSearch::findHotels)
+        .build();
+  }
+
+  private static CompletionStage<Hotels> findHotels(FindHotels find, ServiceClients clients) {
+    return clients
+        .client(SEARCH)
+        .<HotelIds>ask(
+            to ->
+                new Search(find.latitude(), find.longitude(), find.arrival(), find.departure(), to))
+        .thenCompose(
+            found ->
+                clients
+                    .client(AVAILABILITY)
+                    .ask(FilterVacant::new, found.ids(), find.arrival(), find.departure()))
+        .thenCompose(vacant -> clients.client(PROFILES).ask(Describe::new, vacant.ids()));
   }
 
   private static Behavior<Search> search(ServiceClients clients) {
-    ServiceClient<Locate> geo = clients.client(GEO);
-    ServiceClient<Quote> pricing = clients.client(PRICING);
-    return handler(
-        search -> {
-          CompletionStage<HotelIds> near =
-              geo.ask(to -> new Locate(search.latitude(), search.longitude(), to));
-          CompletionStage<Offers> quoted =
-              near.thenCompose(
-                  hotels ->
-                      pricing.ask(
-                          to -> new Quote(hotels.ids(), search.arrival(), search.departure(), to)));
-          MeshReplies.reply(search.replyTo(), quoted.thenApply(MeshHotelSearch::hotelIds));
-        });
+    return clients
+        .handlers(SEARCH)
+        .onAsync(Search.class, Search::replyTo, MeshHotelSearch::searchNearby)
+        .build();
   }
 
-  private static HotelIds hotelIds(Offers quoted) {
-    return new HotelIds(quoted.offers().stream().map(Offer::hotelId).toList());
+  private static CompletionStage<HotelIds> searchNearby(Search search, ServiceClients clients) {
+    return clients
+        .client(GEO)
+        .ask(Locate::new, search.latitude(), search.longitude())
+        .thenCompose(
+            near ->
+                clients
+                    .client(PRICING)
+                    .ask(Quote::new, near.ids(), search.arrival(), search.departure()))
+        .thenApply(quoted -> new HotelIds(quoted.offers().stream().map(Offer::hotelId).toList()));
   }
 
-  private static void filterVacant(FilterVacant request) {
-    request.replyTo().tell(new HotelIds(request.ids()));
+  private static Behavior<FilterVacant> availability(ServiceClients clients) {
+    return clients
+        .handlers(AVAILABILITY)
+        .on(
+            FilterVacant.class,
+            FilterVacant::replyTo,
+            (filter, bound) -> new HotelIds(filter.ids()))
+        .build();
   }
 
-  private static void locate(Locate request) {
-    request.replyTo().tell(new HotelIds(HotelData.near(request.latitude(), request.longitude())));
+  private static Behavior<Locate> geo(ServiceClients clients) {
+    return clients
+        .handlers(GEO)
+        .on(
+            Locate.class,
+            Locate::replyTo,
+            (at, bound) -> new HotelIds(HotelData.near(at.latitude(), at.longitude())))
+        .build();
   }
 
-  private static void quote(Quote request) {
-    request
-        .replyTo()
-        .tell(new Offers(HotelData.offers(request.ids(), request.arrival(), request.departure())));
+  private static Behavior<Quote> pricing(ServiceClients clients) {
+    return clients
+        .handlers(PRICING)
+        .on(
+            Quote.class,
+            Quote::replyTo,
+            (quote, bound) ->
+                new Offers(HotelData.offers(quote.ids(), quote.arrival(), quote.departure())))
+        .build();
   }
 
-  private static void describe(Describe request) {
-    request.replyTo().tell(new Hotels(HotelData.profiles(request.ids())));
-  }
-
-  private static <M> Behavior<M> handler(Consumer<M> onMessage) {
-    return Behaviors.receiveMessage(
-        message -> {
-          onMessage.accept(message);
-          return Behaviors.same();
-        });
+  private static Behavior<Describe> profiles(ServiceClients clients) {
+    return clients
+        .handlers(PROFILES)
+        .on(
+            Describe.class,
+            Describe::replyTo,
+            (describe, bound) -> new Hotels(HotelData.profiles(describe.ids())))
+        .build();
   }
 }

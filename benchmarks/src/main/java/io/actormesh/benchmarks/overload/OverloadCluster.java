@@ -102,6 +102,7 @@ final class OverloadCluster implements AutoCloseable {
       Weight weight =
           observer
               .client(OverloadNode.memoryService(name))
+              .asService()
               .<Weight>ask(Weigh::new)
               .get(30, TimeUnit.SECONDS);
       bytes += weight.heapBytes();

@@ -31,6 +31,7 @@ public final class OverloadNode {
       """
       pekko.loglevel = WARNING
       actormesh {
+        edition = 2027
         ingress {
           accept-priority = on
           auth.api-keys.keys {

@@ -1,5 +1,6 @@
 package io.actormesh.benchmarks.peers;
 
+import com.typesafe.config.ConfigFactory;
 import com.zaxxer.hikari.HikariDataSource;
 import io.actormesh.benchmarks.calls.Backend;
 import io.actormesh.benchmarks.calls.Backends;
@@ -18,7 +19,6 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.apache.catalina.startup.Tomcat;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.context.support.AnnotationConfigWebApplicationContext;
@@ -110,14 +110,14 @@ public final class JdbcBenchmark {
       ServiceContract<Query> contract = ServiceContract.of("queries", Query.class);
       return MeshNode.builder()
           .environment(Map.of("MESH_PORT", "0", "MESH_HTTP_PORT", "0", "MESH_ADMIN_PORT", "0"))
-          .host(
+          .config(ConfigFactory.parseString("actormesh.edition = 2027"))
+          .hostWith(
               contract,
-              () ->
-                  Behaviors.receiveMessage(
-                      call -> {
-                        call.replyTo().tell(query());
-                        return Behaviors.same();
-                      }))
+              clients ->
+                  clients
+                      .handlers(contract)
+                      .on(Query.class, Query::replyTo, (call, bound) -> query())
+                      .build())
           .expose(contract, http -> http.get("/query", Query.class))
           .start()
           .httpPort()
