@@ -62,7 +62,7 @@ class HotelTest {
   private static Reception.Welcome checkIn(MeshCluster mesh, String name, String key) {
     return mesh.client(Reception.CONTRACT)
         .withIdempotencyKey(key)
-        .<Reception.Welcome>askWithStatus(replyTo -> new Reception.CheckIn(name, 1, replyTo))
+        .askWithStatus(Reception.CheckIn::new, name, 1)
         .join();
   }
 

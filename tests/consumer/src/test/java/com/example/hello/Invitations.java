@@ -7,7 +7,6 @@ import java.util.List;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.stream.javadsl.Source;
 
 /** A service that streams greetings, at a rate that all nodes share. */
@@ -20,15 +19,16 @@ public final class Invitations {
   private Invitations() {}
 
   public static Behavior<Invite> create(ServiceClients clients) {
-    var greeter = clients.client(Greeter.CONTRACT).asService();
-    return Behaviors.receiveMessage(
-        invite -> {
-          Source<Greeter.Greeting, NotUsed> greetings =
-              Source.from(invite.names())
-                  .via(clients.throttle("invitations", Rate.perSecond(2)))
-                  .mapAsync(4, name -> greeter.ask(replyTo -> new Greeter.Greet(name, replyTo)));
-          invite.replyTo().tell(greetings);
-          return Behaviors.same();
-        });
+    return clients
+        .handlers(CONTRACT)
+        .on(Invite.class, Invite::replyTo, Invitations::invite)
+        .build();
+  }
+
+  private static Source<Greeter.Greeting, NotUsed> invite(Invite invite, ServiceClients clients) {
+    var greeter = clients.client(Greeter.CONTRACT);
+    return Source.from(invite.names())
+        .via(clients.throttle("invitations", Rate.perSecond(2)))
+        .mapAsync(4, name -> greeter.ask(Greeter.Greet::new, name));
   }
 }

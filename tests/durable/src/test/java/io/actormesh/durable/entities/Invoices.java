@@ -1,22 +1,15 @@
 package io.actormesh.durable.entities;
 
-import io.actormesh.runtime.client.MeshRequest;
-import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.OperationBuilder;
 import io.actormesh.runtime.contract.ServiceContract;
-import io.actormesh.runtime.host.MeshReplies;
 import io.actormesh.runtime.node.ServiceClients;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import javax.sql.DataSource;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.pattern.StatusReply;
 
 /** The service of docs/how-to/jdbc-and-other-services.md. */
@@ -47,42 +40,24 @@ final class Invoices {
   static final ServiceContract<Customers> CUSTOMERS =
       ServiceContract.of("customers", Customers.class);
 
-  private final ServiceClient<Catalog> catalog;
-  private final ServiceClient<Customers> customers;
   private final DataSource database;
-  private final Executor jdbcThreads;
 
-  private Invoices(ServiceClients clients, DataSource database, Executor jdbcThreads) {
-    this.catalog = clients.client(CATALOG);
-    this.customers = clients.client(CUSTOMERS);
+  Invoices(DataSource database) {
     this.database = database;
-    this.jdbcThreads = jdbcThreads;
   }
 
-  static Behavior<Command> create(
-      ServiceClients clients, DataSource database, Executor jdbcThreads) {
-    Invoices invoices = new Invoices(clients, database, jdbcThreads);
-    return Behaviors.receive(Command.class)
-        .onMessage(Issue.class, invoices::onIssue)
-        .onMessage(Show.class, invoices::onShow)
+  Behavior<Command> behavior(ServiceClients clients) {
+    return clients
+        .handlers(CONTRACT)
+        .on(Issue.class, Issue::replyTo, this::issue)
+        .onStatus(Show.class, Show::replyTo, this::show)
         .build();
   }
 
-  private Behavior<Command> onIssue(Issue issue) {
-    MeshRequest request = MeshRequest.of(issue.replyTo());
-    CompletionStage<Long> price =
-        catalog.forRequest(request).askWithStatus(r -> new GetPrice(issue.sku(), r));
-    CompletionStage<Integer> discount =
-        customers.forRequest(request).ask(r -> new GetDiscount(issue.customer(), r));
-    CompletionStage<Invoice> stored =
-        price
-            .thenCombine(discount, (cents, percent) -> cents * (100 - percent) / 100)
-            .thenApplyAsync(cents -> insert(new Invoice(issue.id(), cents)), jdbcThreads);
-    MeshReplies.reply(issue.replyTo(), stored);
-    return Behaviors.same();
-  }
-
-  private Invoice insert(Invoice invoice) {
+  private Invoice issue(Issue issue, ServiceClients clients) throws SQLException {
+    var price = clients.client(CATALOG).askWithStatus(GetPrice::new, issue.sku());
+    var discount = clients.client(CUSTOMERS).ask(GetDiscount::new, issue.customer());
+    Invoice invoice = new Invoice(issue.id(), price.join() * (100 - discount.join()) / 100);
     try (Connection connection = database.getConnection();
         PreparedStatement insert =
             connection.prepareStatement("INSERT INTO invoices (id, cents) VALUES (?, ?)")) {
@@ -90,26 +65,20 @@ final class Invoices {
       insert.setLong(2, invoice.cents());
       insert.executeUpdate();
       return invoice;
-    } catch (SQLException e) {
-      throw new CompletionException(e);
     }
   }
 
-  private Behavior<Command> onShow(Show show) {
+  private Invoice show(Show show, ServiceClients clients) throws SQLException {
     try (Connection connection = database.getConnection();
         PreparedStatement select =
             connection.prepareStatement("SELECT cents FROM invoices WHERE id = ?")) {
       select.setString(1, show.id());
       try (ResultSet row = select.executeQuery()) {
-        StatusReply<Invoice> reply =
-            row.next()
-                ? StatusReply.success(new Invoice(show.id(), row.getLong("cents")))
-                : StatusReply.error("Invoice not found: " + show.id());
-        show.replyTo().tell(reply);
+        if (!row.next()) {
+          throw new StatusReply.ErrorMessage("Invoice not found: " + show.id());
+        }
+        return new Invoice(show.id(), row.getLong("cents"));
       }
-    } catch (SQLException e) {
-      MeshReplies.fail(show.replyTo(), e);
     }
-    return Behaviors.same();
   }
 }

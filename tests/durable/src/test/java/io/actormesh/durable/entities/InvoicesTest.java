@@ -19,8 +19,6 @@ import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.testkit.MeshCluster;
 import java.sql.Connection;
 import java.sql.Statement;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.pattern.StatusReply;
@@ -33,7 +31,6 @@ class InvoicesTest {
 
   @Test
   void storesInvoiceAndReportsFailuresOfItsDependencies() throws Exception {
-    ExecutorService jdbcThreads = Executors.newFixedThreadPool(10);
     try (HikariDataSource database = new HikariDataSource()) {
       database.setJdbcUrl("jdbc:h2:mem:invoices");
       try (Connection connection = database.getConnection();
@@ -41,10 +38,7 @@ class InvoicesTest {
         statement.execute("CREATE TABLE invoices (id VARCHAR(64) PRIMARY KEY, cents BIGINT)");
       }
       try (MeshCluster mesh =
-          MeshCluster.builder()
-              .nodes(1)
-              .each((node, index) -> host(node, database, jdbcThreads))
-              .start()) {
+          MeshCluster.builder().nodes(1).each((node, index) -> host(node, database)).start()) {
         ServiceClient<Invoices.Command> invoices = mesh.client(Invoices.CONTRACT);
 
         assertThat(issue(invoices, "1", "mug")).isEqualTo(new Invoice("1", 810));
@@ -57,14 +51,11 @@ class InvoicesTest {
         assertThat(show(invoices, "1")).isEqualTo(new Invoice("1", 810));
         assertThatThrownBy(() -> show(invoices, "2")).hasMessageContaining("Invoice not found: 2");
       }
-    } finally {
-      jdbcThreads.shutdownNow();
     }
   }
 
-  private static void host(
-      MeshNodeBuilder node, HikariDataSource database, ExecutorService jdbcThreads) {
-    node.hostWith(Invoices.CONTRACT, clients -> Invoices.create(clients, database, jdbcThreads));
+  private static void host(MeshNodeBuilder node, HikariDataSource database) {
+    node.hostWith(Invoices.CONTRACT, new Invoices(database)::behavior);
     node.host(Invoices.CATALOG, InvoicesTest::catalog);
     node.host(Invoices.CUSTOMERS, InvoicesTest::customers);
   }

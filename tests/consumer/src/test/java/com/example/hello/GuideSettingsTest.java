@@ -1,0 +1,75 @@
+package com.example.hello;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Level;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import io.actormesh.runtime.config.Finding;
+import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.test.CapturedLogs;
+import io.actormesh.testkit.MeshCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Verifies that the guide's configuration causes no warning, except for cluster TLS. */
+@Tag("extended")
+class GuideSettingsTest {
+
+  @Test
+  void productionSettingsWarnOnlyAboutClusterTls(@TempDir Path folder) throws IOException {
+    Path keys = Files.writeString(folder.resolve("api-keys"), "frontend " + "0".repeat(64));
+    Path tokens = Files.writeString(folder.resolve("tokens"), "admin write " + "t".repeat(48));
+    Config options =
+        ConfigFactory.parseMap(
+            Map.of(
+                "actormesh.node.version",
+                "1.0-SNAPSHOT",
+                "actormesh.admin.tls",
+                "off",
+                "actormesh.admin.token-file",
+                tokens.toString(),
+                "actormesh.ingress.auth.api-keys.file",
+                keys.toString()));
+
+    var warnings =
+        Application.node(MeshNode.builder())
+            .config(options.withFallback(ConfigFactory.parseString(applicationConf())))
+            .environment(
+                Map.of(
+                    "MESH_PROFILE", "prod",
+                    "MESH_NODE", "a",
+                    "MESH_HOST", "10.0.0.6",
+                    "MESH_LINK_PORT", "7356",
+                    "MESH_ARBITER", "postgresql",
+                    "MESH_STATE_URL", "jdbc:postgresql://db:5432/hello"))
+            .validate();
+
+    assertThat(warnings).extracting(Finding::path).containsExactly("actormesh.cluster.tls.enabled");
+  }
+
+  /** The node denies calls by default, as in production, so that it reports any exemption. */
+  @Test
+  void nodeReportsNoExemptionAndNoInferredUser() throws IOException {
+    try (CapturedLogs logs = CapturedLogs.of("io.actormesh.runtime.node").start();
+        MeshCluster mesh =
+            MeshCluster.builder()
+                .nodes(1)
+                .config(applicationConf() + "actormesh.services.default.access.default = deny")
+                .each((node, index) -> Application.node(node))
+                .start()) {
+      assertThat(mesh.node(0).ready()).isTrue();
+      assertThat(logs.messages(Level.WARN)).isEmpty();
+    }
+  }
+
+  private static String applicationConf() throws IOException {
+    String page = Files.readString(Path.of("../../docs/getting-started/calls.md"));
+    return page.replaceFirst("(?s).*```hocon\n(.*?)```.*", "$1");
+  }
+}
