@@ -31,55 +31,80 @@ class MixedReleasePartitionTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final String[] THIS_BUILD = {};
 
-  /** The reaction of the isolated host while a member runs Preview 5 or earlier. */
-  private static final Consumer<JvmNode> EXITS = host -> host.awaitEnd(TIMEOUT);
-
-  private static final Consumer<JvmNode> STAYS_READY =
-      host -> {
-        await().atMost(TIMEOUT).until(() -> host.log().contains("has no majority"));
-        assertThat(host.ready()).isTrue();
-      };
-
   @Test
   @UsesRelease("eac72bf0")
   void majorityOfPreviousReleaseReplacesIsolatedHostWithoutOverlap(
       JvmMesh mesh, EarlierRelease release) {
-    isolateHost(mesh, THIS_BUILD, release.jvmOptionsFor(Beacon.class), STAYS_READY);
+    isolateHost(
+        mesh,
+        THIS_BUILD,
+        release.jvmOptionsFor(Beacon.class),
+        MixedReleasePartitionTest::awaitMinority);
   }
 
   @Tag("full")
   @Test
   @UsesRelease("eac72bf0")
   void isolatedHostOfPreviousReleaseIsReplacedWithoutOverlap(JvmMesh mesh, EarlierRelease release) {
-    isolateHost(mesh, release.jvmOptionsFor(Beacon.class), THIS_BUILD, STAYS_READY);
+    isolateHost(
+        mesh,
+        release.jvmOptionsFor(Beacon.class),
+        THIS_BUILD,
+        MixedReleasePartitionTest::awaitMinority);
   }
 
   @Tag("full")
   @Test
   @UsesRelease("10c997d0")
   void majorityOfPreview5ReplacesIsolatedHostWithoutOverlap(JvmMesh mesh, EarlierRelease release) {
-    isolateHost(mesh, THIS_BUILD, release.jvmOptionsFor(Beacon.class), EXITS);
+    isolateHost(
+        mesh,
+        THIS_BUILD,
+        release.jvmOptionsFor(Beacon.class),
+        MixedReleasePartitionTest::awaitExit);
   }
 
   @Tag("full")
   @Test
   @UsesRelease("de42a1c3")
   void majorityOfPreview4ReplacesIsolatedHostWithoutOverlap(JvmMesh mesh, EarlierRelease release) {
-    isolateHost(mesh, THIS_BUILD, release.jvmOptionsFor(Beacon.class), EXITS);
+    isolateHost(
+        mesh,
+        THIS_BUILD,
+        release.jvmOptionsFor(Beacon.class),
+        MixedReleasePartitionTest::awaitExit);
   }
 
   @Tag("full")
   @Test
   @UsesRelease("10c997d0")
   void isolatedHostOfPreview5IsReplacedWithoutOverlap(JvmMesh mesh, EarlierRelease release) {
-    isolateHost(mesh, release.jvmOptionsFor(Beacon.class), THIS_BUILD, EXITS);
+    isolateHost(
+        mesh,
+        release.jvmOptionsFor(Beacon.class),
+        THIS_BUILD,
+        MixedReleasePartitionTest::awaitExit);
   }
 
   @Tag("full")
   @Test
   @UsesRelease("de42a1c3")
   void isolatedHostOfPreview4IsReplacedWithoutOverlap(JvmMesh mesh, EarlierRelease release) {
-    isolateHost(mesh, release.jvmOptionsFor(Beacon.class), THIS_BUILD, EXITS);
+    isolateHost(
+        mesh,
+        release.jvmOptionsFor(Beacon.class),
+        THIS_BUILD,
+        MixedReleasePartitionTest::awaitExit);
+  }
+
+  /** Waits for the reaction of an isolated host while a member runs Preview 5 or earlier. */
+  private static void awaitExit(JvmNode host) {
+    host.awaitEnd(TIMEOUT);
+  }
+
+  private static void awaitMinority(JvmNode host) {
+    await().atMost(TIMEOUT).until(() -> host.log().contains("has no majority"));
+    assertThat(host.ready()).isTrue();
   }
 
   private static void isolateHost(
