@@ -44,7 +44,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests services whose handlers are functions. */
-@MeshTest(nodes = 1, config = "actormesh.edition = 2027")
+@MeshTest(
+    nodes = 1,
+    config = "actormesh { edition = 2027, services.bounded.throttle.instance-in-flight = 2 }")
 @Tag("extended")
 class ServiceHandlersTest {
 
@@ -207,6 +209,42 @@ class ServiceHandlersTest {
 
     assertThat(calls).extracting(CompletableFuture::join).containsOnly("true");
     assertThat(FACTORY_CALLS).hasValue(1);
+  }
+
+  @Test
+  void limitBoundsFunctionsThatRunLongAfterTheirDeadline() {
+    var bounded = ServiceContract.of("bounded", Who.class);
+    AtomicInteger started = new AtomicInteger();
+    CompletableFuture<String> query = new CompletableFuture<>();
+    var node = mesh.node(0);
+    node.host(
+            bounded,
+            () ->
+                node.handlers(bounded)
+                    .on(
+                        Who.class,
+                        Who::replyTo,
+                        (who, bound) -> {
+                          started.incrementAndGet();
+                          return query.join();
+                        })
+                    .build())
+        .toCompletableFuture()
+        .join();
+    var client = mesh.client(bounded).withDeadline(Duration.ofMillis(300));
+
+    try {
+      await()
+          .atMost(TIMEOUT)
+          .during(Duration.ofSeconds(2))
+          .until(
+              () -> {
+                var unused = client.ask(Who::new);
+                return started.get() == 2;
+              });
+    } finally {
+      query.complete("done");
+    }
   }
 
   @Test

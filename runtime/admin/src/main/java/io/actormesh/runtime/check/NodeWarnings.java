@@ -1,5 +1,6 @@
 package io.actormesh.runtime.check;
 
+import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.telemetry.LimitHolders;
 import io.actormesh.runtime.telemetry.StuckHandlerWarning;
 import java.util.Set;
@@ -70,14 +71,7 @@ final class NodeWarnings {
       case "limits" ->
           about(
               HOLDING_SERVICE,
-              new MeshFinding(
-                  FindingCode.CAPACITY,
-                  Severity.INFO,
-                  node,
-                  text,
-                  LimitHolders.namesKey(text)
-                      ? "An entity handles one call at a time, so more nodes or a drain do not help. Speed up its handler, spread its work over several keys, or limit the rate per key with a quota."
-                      : "Find out why the holder's calls are slow or numerous. If they are legitimate, add capacity or raise the limit."));
+              new MeshFinding(FindingCode.CAPACITY, Severity.INFO, node, text, capacityFix(text)));
       case "access" ->
           Symptom.of(
               new MeshFinding(
@@ -111,6 +105,16 @@ final class NodeWarnings {
                   warning,
                   "See the node's log for details."));
     };
+  }
+
+  private static String capacityFix(String warning) {
+    if (LimitHolders.namesKey(warning)) {
+      return "An entity handles one call at a time, so more nodes or a drain do not help. Speed up its handler, spread its work over several keys, or limit the rate per key with a quota.";
+    }
+    // The adaptive limit is not a setting that an operator could raise.
+    return warning.startsWith("The limit overload ")
+        ? FailureCode.OVERLOADED.fix()
+        : "Find out why the holder's calls are slow or numerous. If they are legitimate, add capacity or raise the limit.";
   }
 
   private static Symptom about(Pattern service, MeshFinding finding) {

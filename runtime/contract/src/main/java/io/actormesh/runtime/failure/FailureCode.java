@@ -80,7 +80,7 @@ public enum FailureCode {
       503,
       NO,
       "The service is overloaded and is shedding load.",
-      "Retry after the suggested delay. If a stateless actor blocks, write its handlers as functions (ServiceClients.handlers), or raise its instances if it may be copied. Otherwise add nodes, or give important calls a higher priority."),
+      "Retry after the suggested delay. If a stateless actor blocks, write its handlers as functions (ServiceClients.handlers), or, if it may be copied, raise its instances and restart. Otherwise add nodes to a stateless or keyed service, or give important calls a higher priority."),
   NO_CREDIT(
       "MESH-NO-CREDIT",
       503,

@@ -31,8 +31,9 @@ import org.apache.pekko.pattern.StatusReply;
  * }</pre>
  *
  * <p>A stateless service runs its functions concurrently, so they must be thread-safe. They may
- * block. An entity or a singleton runs one at a time. An exception or a failed stage fails only its
- * call, as with {@link MeshReplies}, so a function rejects a request by throwing a declared error.
+ * block. An entity or a singleton runs one at a time, but does not wait for a returned stage. An
+ * exception or a failed stage fails only its call, as with {@link MeshReplies}, so a function
+ * rejects a request by throwing a declared error.
  *
  * <p>Each method throws an {@link IllegalArgumentException} if the class is not an operation of the
  * right kind, or already has a handler.
@@ -184,7 +185,9 @@ public final class ServiceHandlers<C> {
                   : " is one-way (expected: an operation with a reply). Use onOneWay"));
     }
     if (handlers.containsKey(operation)) {
-      throw new IllegalArgumentException(subject + " already has a handler. Remove one of the two");
+      throw new IllegalArgumentException(
+          subject
+              + " (expected: a message without a handler). It already has a handler, so remove one of the two");
     }
     return operation;
   }

@@ -83,7 +83,7 @@ final class AdmissionLayer implements CallLayer {
                   + "% of calls are sent ("
                   + rejection.limit()
                   + ")."
-              : "The service is overloaded, so the call was rejected before it was sent. If it is a stateless actor that blocks, write its handlers as functions (ServiceClients.handlers), or raise its instances.";
+              : "The service is overloaded, so the call was rejected before it was sent.";
     };
   }
 

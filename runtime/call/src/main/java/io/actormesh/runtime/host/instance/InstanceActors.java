@@ -105,7 +105,7 @@ public final class InstanceActors {
     return functions != null || ServiceModes.prefersLocalActors(service.policy());
   }
 
-  /** Names the declarations that would help, if a rejection is due to a single busy actor. */
+  /** Names the setting that would help, if a rejection is due to a single busy actor. */
   Refusal withAdvice(Refusal refusal) {
     boolean busy =
         load.utilizationPermille() >= BUSY_PERMILLE
@@ -188,7 +188,9 @@ public final class InstanceActors {
         service.policy().execution() == ExecutionModel.BLOCKING
             ? service.host().dispatchers().blockingPool(service.name())
             : null;
-    return pool == null || pool.isVirtual() ? MAX_ACTORS : pool.threads();
+    int max = pool == null || pool.isVirtual() ? MAX_ACTORS : pool.threads();
+    // An overdue call loses its permit, although its function may still occupy a dependency.
+    return functions == null ? max : (int) Math.min(max, load.permits().limit());
   }
 
   private void start(int actors, long now) {

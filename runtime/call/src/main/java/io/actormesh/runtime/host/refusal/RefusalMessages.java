@@ -157,15 +157,15 @@ public final class RefusalMessages {
         .withLimit(OVERLOAD, limit);
   }
 
-  /** Adds the remedies for a busy actor to a rejection, if it is one for lack of capacity. */
+  /** Names a busy actor as the cause of a rejection, if it is one for lack of capacity. */
   public static Refusal ofBusyActor(Refusal shed, String service) {
     if (shed.reason() != RefusalReason.OVERLOADED && shed.reason() != RefusalReason.QUEUE_FULL) {
       return shed;
     }
     String advice =
-        "; its actor handles one call at a time, so write its handlers as functions (ServiceClients.handlers) or, if the actor may be copied, raise actormesh.services."
+        "; its actor is busy with one call at a time (actormesh.services."
             + service
-            + ".instances";
+            + ".instances)";
     return new Refusal(
         shed.reason(),
         shed.detail() + advice,
