@@ -111,7 +111,11 @@ class ConfiguredPoliciesTest {
                     AutoLimits.Setting.CODEC,
                     AutoLimits.Setting.EXECUTION)));
     assertThat(policies.of("other").current().throttle().auto())
-        .isEqualTo(AutoLimits.where(any -> true));
+        .isEqualTo(
+            AutoLimits.where(
+                setting ->
+                    setting != AutoLimits.Setting.LOCALITY
+                        && setting != AutoLimits.Setting.ALGORITHM));
   }
 
   @ParameterizedTest
