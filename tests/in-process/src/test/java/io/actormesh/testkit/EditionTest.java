@@ -169,6 +169,7 @@ class EditionTest {
     assertThat(check.findValuesAsText("code")).doesNotContain("CHECK-CONFIGURATION");
   }
 
+  @Tag("full")
   @Test
   void overloadedActorNamesTheDeclarationsAndHarmsNoOtherService() {
     ServiceClient<Where> slow = client(0, SLOW);

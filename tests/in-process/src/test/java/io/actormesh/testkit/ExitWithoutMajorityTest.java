@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the nodes that must not outlast a partition. */
-@Tag("extended")
+@Tag("full")
 @Timeout(240)
 class ExitWithoutMajorityTest {
 
@@ -59,7 +59,6 @@ class ExitWithoutMajorityTest {
     }
   }
 
-  @Tag("full")
   @ParameterizedTest
   @ValueSource(strings = {"without-majority = exit", "split-brain.strategy = keep-majority"})
   void settingMakesAnIsolatedNodeExit(String setting) {

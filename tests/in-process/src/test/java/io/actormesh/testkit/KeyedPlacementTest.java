@@ -54,7 +54,7 @@ import org.junit.jupiter.api.Timeout;
           keyed { idle-after = 3 s, calls-per-key = 4 }
         }
         """)
-@Tag("extended")
+@Tag("full")
 class KeyedPlacementTest {
 
   private static final int CALLER = 3;
@@ -113,7 +113,6 @@ class KeyedPlacementTest {
     }
   }
 
-  @Tag("full")
   @Test
   void eachKeyHasOneActorAndKeysAreSpreadOverNodes(MeshCluster mesh) throws Exception {
     List<Balance> balances = new ArrayList<>();
@@ -143,7 +142,6 @@ class KeyedPlacementTest {
     Account.assertNoOverlap();
   }
 
-  @Tag("full")
   @Test
   void explainReportsNodeAndPartitionOfKey(MeshCluster mesh) throws Exception {
     int index = payAndWait(caller(mesh), "asked").place();
@@ -213,7 +211,6 @@ class KeyedPlacementTest {
         .toCompletableFuture();
   }
 
-  @Tag("full")
   @Test
   void keysOfANodeThatCrashedAreServedByTheOthers(MeshCluster mesh) throws Exception {
     List<Balance> lost = new ArrayList<>();
@@ -237,7 +234,6 @@ class KeyedPlacementTest {
     }
   }
 
-  @Tag("full")
   @Test
   void keyWithInvalidCharacterIsBadRequest(MeshCluster mesh) throws Exception {
     assertThat(failure(pay(caller(mesh), "a\0b")))
@@ -249,7 +245,6 @@ class KeyedPlacementTest {
     assertThat(payAndWait(caller(mesh), "a?😀").account()).isEqualTo("a?😀");
   }
 
-  @Tag("full")
   @Test
   void aMissingOrOverlongKeyIsABadRequestForCallersAndOverHttp(MeshCluster mesh) throws Exception {
     MeshFailure missing = failure(pay(caller(mesh), ""));
@@ -277,7 +272,6 @@ class KeyedPlacementTest {
     return HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
   }
 
-  @Tag("full")
   @Test
   void failedEntityIsReplacedWithoutAffectingOthers(MeshCluster mesh) throws Exception {
     ServiceClient<Account.Command> client = caller(mesh);
@@ -293,7 +287,6 @@ class KeyedPlacementTest {
         .isEqualTo(new Balance("fine", 2, fine.place(), fine.incarnation()));
   }
 
-  @Tag("full")
   @Test
   void pendingCallsAreLimitedPerKey(MeshCluster mesh) throws Exception {
     ServiceClient<Account.Command> client = caller(mesh).withDeadline(Duration.ofSeconds(4));
@@ -315,7 +308,6 @@ class KeyedPlacementTest {
     assertThat(failure(stuck.get(0)).code()).isEqualTo(FailureCode.DEADLINE);
   }
 
-  @Tag("full")
   @Test
   void oneWayMessagesAreDeliveredAndIdleEntitiesArePassivated(MeshCluster mesh) throws Exception {
     ServiceClient<Account.Command> client = caller(mesh);

@@ -12,6 +12,9 @@ import io.actormesh.testkit.OrdinaryActors.Work;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntSupplier;
@@ -23,6 +26,7 @@ import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.eventstream.EventStream;
 import org.apache.pekko.actor.typed.javadsl.BehaviorBuilder;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.Routers;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -219,6 +223,41 @@ class OrdinaryActorsTest {
 
     await().atMost(TIMEOUT).until(() -> events.get() > 0);
     assertThat(List.of(setups.get(), events.get())).containsOnly(1);
+  }
+
+  @Tag("full")
+  @ParameterizedTest
+  @EnumSource(names = {"PEKKO", "EDITION"})
+  void jobsOnExecutorsAreSpreadAcrossThreeReplicas(Platform platform) {
+    List<AtomicInteger> jobs = new CopyOnWriteArrayList<>();
+    Supplier<Behavior<Command>> replica =
+        () ->
+            Behaviors.setup(
+                context -> {
+                  ExecutorService executor = Executors.newFixedThreadPool(2);
+                  AtomicInteger accepted = new AtomicInteger();
+                  jobs.add(accepted);
+                  return replying(
+                          () -> {
+                            executor.execute(() -> block(100));
+                            return accepted.incrementAndGet();
+                          })
+                      .onSignal(PostStop.class, signal -> run(executor::shutdownNow))
+                      .build();
+                });
+
+    if (platform == Platform.PEKKO) {
+      joinAll(host(platform, () -> Routers.pool(3, replica.get())).send(180, 22));
+    } else {
+      try (MeshCluster mesh =
+          MeshCluster.builder().nodes(3).config("actormesh.edition = 2027").start()) {
+        joinAll(OrdinaryActors.inMesh(mesh, replica).send(180, 22));
+      }
+    }
+
+    assertThat(jobs)
+        .hasSize(3)
+        .allSatisfy(accepted -> assertThat(accepted).hasValueBetween(20, 110));
   }
 
   @ParameterizedTest

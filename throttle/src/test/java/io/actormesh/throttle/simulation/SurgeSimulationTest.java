@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how an instance's queue and default limit tell a surge from harmless changes. */
-@Tag("extended")
+@Tag("full")
 class SurgeSimulationTest {
 
   private static final int SEEDS = Tier.seeds(5);
@@ -255,7 +255,6 @@ class SurgeSimulationTest {
     }
   }
 
-  @Tag("full")
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "CONSTANT")
   void thousandsOfWaitingRequestsAreNotOverload(Slowdown slowdown) {
