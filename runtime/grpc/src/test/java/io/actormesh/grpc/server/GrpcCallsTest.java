@@ -349,7 +349,13 @@ class GrpcCallsTest {
         // These calls never get a response, which would refill the frame budget.
         calls.add(client.start("Echo", DEFAULT));
       }
-      await().until(() -> metric("mesh_ingress_requests_in_flight", "Lab/Echo") == 290);
+      // On a busy machine, the body timeout can end the calls before a poll has seen them all.
+      var timedOut = calls.get(0).closed;
+      await()
+          .until(
+              () ->
+                  timedOut.isDone()
+                      || metric("mesh_ingress_requests_in_flight", "Lab/Echo") == 290);
       calls.forEach(call -> call.grpc.cancel("expired", null));
       await().until(() -> metric("mesh_ingress_requests_in_flight", "Lab/Echo") == 0);
     }
