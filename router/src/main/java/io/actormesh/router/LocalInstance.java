@@ -10,7 +10,7 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public interface LocalInstance {
-  /** Returns whether the callers in this JVM should prefer the instance to those on other nodes. */
+  /** Returns whether local callers should prefer this instance to remote instances. */
   default boolean isPreferred() {
     return true;
   }

@@ -16,7 +16,7 @@ public final class InstanceActor {
   /** The handler that the watchdog has found last, or null. It may have returned since. */
   private volatile @Nullable RunningHandler sampled;
 
-  /** Whether this is a copy that has yet to show that it can answer a call. */
+  /** Whether this actor is a copy that has not yet completed its first call. */
   private volatile boolean onTrial;
 
   private volatile @Nullable HostedCall<?> trialCall;
