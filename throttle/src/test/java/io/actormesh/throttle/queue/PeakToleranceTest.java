@@ -10,14 +10,15 @@ class PeakToleranceTest {
   private static final long TIMEOUT = 8_000 * MILLIS;
 
   private final PeakTolerance peaks = new PeakTolerance();
+  private long nowNanos;
 
   @Test
   void peakWaitsAlthoughItActivatesALimitAndReportsItsEndOnce() {
     assertThat(isPeak(10, true, false)).isTrue();
     assertThat(isPeak(6_900, true, true)).isTrue();
 
-    assertThat(peaks.onSample(0, 0, true, false)).isTrue();
-    assertThat(peaks.onSample(0, 0, true, false)).isFalse();
+    assertThat(peaks.onSample(0, 0, true, false, nowNanos)).isTrue();
+    assertThat(peaks.onSample(0, 0, true, false, nowNanos)).isFalse();
     assertThat(peaks.isPeak()).isFalse();
   }
 
@@ -28,7 +29,11 @@ class PeakToleranceTest {
     assertThat(isPeak(7_000, true, false)).isFalse();
     assertThat(isPeak(100, true, false)).isFalse();
 
-    assertThat(peaks.onSample(0, 0, true, false)).isFalse();
+    assertThat(peaks.onSample(0, 0, true, false, nowNanos)).isFalse();
+    nowNanos += 900 * MILLIS;
+    assertThat(isPeak(10, true, false)).as("the next backlog of the same overload").isFalse();
+
+    nowNanos += 1_000 * MILLIS;
     assertThat(isPeak(10, true, false)).isTrue();
   }
 
@@ -44,7 +49,7 @@ class PeakToleranceTest {
   }
 
   private boolean isPeak(long ageMillis, boolean hasRoom, boolean limited) {
-    var unused = peaks.onSample(ageMillis * MILLIS, TIMEOUT, hasRoom, limited);
+    var unused = peaks.onSample(ageMillis * MILLIS, TIMEOUT, hasRoom, limited, nowNanos);
     return peaks.isPeak();
   }
 }

@@ -154,7 +154,7 @@ final class DeadlineSweep<C> implements Consumer<HostedCall<C>> {
   /** Passes the backlog to a peak's tolerance, and returns whether a peak has just drained. */
   boolean sample(PeakTolerance peaks, boolean hasRoom, AdmissionQueue<HostedCall<C>> queue) {
     boolean limited = oldest != null && queue.limit(oldest) > 0;
-    return peaks.onSample(now - oldestArrivalNanos(), longestTimeoutNanos, hasRoom, limited);
+    return peaks.onSample(now - oldestArrivalNanos(), longestTimeoutNanos, hasRoom, limited, now);
   }
 
   /** Returns whether any call is still queued or running after this sweep. */
