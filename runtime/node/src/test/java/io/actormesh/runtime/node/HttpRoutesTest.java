@@ -69,6 +69,7 @@ class HttpRoutesTest {
       ServiceContract.of("mirror", Command.class);
   private static final HttpClient CLIENT =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+  private static final CompletableFuture<ServiceClient<Command>> BOUND = new CompletableFuture<>();
   private static final RecordedSpans SPANS = new RecordedSpans();
   private static final Map<String, String> ENVIRONMENT =
       Map.of("MESH_NODE", "edge", "MESH_PORT", "0", "MESH_ADMIN_PORT", "0", "MESH_HTTP_PORT", "0");
@@ -162,6 +163,14 @@ class HttpRoutesTest {
         path(
             "long",
             () -> withRequestTimeout(Duration.ofSeconds(630), () -> reply(describe(mirror)))),
+        path(
+            "accept",
+            () ->
+                context.withRequest(
+                    request -> {
+                      BOUND.complete(mirror.forRequest(request));
+                      return complete("accepted");
+                    })),
         path("limited", () -> reply(mirror.ask(Limited::new))),
         path("twice", page::twice),
         path("me", page::whoAmI),
@@ -212,6 +221,18 @@ class HttpRoutesTest {
     assertThat(send(as("ann", "/long")).body()).startsWith("ann ingress@edge HIGH 10min");
     assertThat(send(as("ann", "/long").header("Mesh-Deadline", "20s")).body())
         .startsWith("ann ingress@edge HIGH 0min");
+  }
+
+  @Test
+  void boundClientKeepsItsUserButNotTheDeadlineAfterTheResponse() throws Exception {
+    assertThat(send(as("ann", "/accept").header("Mesh-Deadline", "20s")).body())
+        .isEqualTo("accepted");
+
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(describe(BOUND.join()).toCompletableFuture().join())
+                    .startsWith("ann ingress@edge HIGH 59min"));
   }
 
   @Test
