@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *
  *   @Test
  *   void greets(MeshCluster mesh) throws Exception {
- *     assertThat(mesh.client(Greeter.CONTRACT).<Greeting>ask(r -> new Greet("Ann", r)).get())
+ *     assertThat(mesh.client(Greeter.CONTRACT).ask(Greet::new, "Ann").get())
  *         .isEqualTo(new Greeting("Hello, Ann"));
  *   }
  * }

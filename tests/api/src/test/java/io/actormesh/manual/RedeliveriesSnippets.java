@@ -31,7 +31,7 @@ final class RedeliveriesSnippets {
         clients
             .client(Account.CONTRACT)
             .step("refund")
-            .<Long>ask(replyTo -> new Deposit(event.key(), event.value().cents(), replyTo))
+            .ask(Deposit::new, event.key(), event.value().cents())
             .thenCompose(
                 balance ->
                     clients.publisher(REFUNDS).step("notify").publish(new Refunded(event.key())));

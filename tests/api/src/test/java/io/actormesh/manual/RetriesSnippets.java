@@ -26,14 +26,11 @@ final class RetriesSnippets {
 
   @SuppressWarnings("FutureReturnValueIgnored")
   static void calls(ServiceClient<Command> client, ActorRef<?> replyTo) {
-    client
-        .onBehalfOf(replyTo)
-        .withDeadline(Duration.ofMillis(800))
-        .<Product>askWithStatus(r -> new Find("mug", r));
+    client.onBehalfOf(replyTo).withDeadline(Duration.ofMillis(800)).askWithStatus(Find::new, "mug");
 
     client
         .onBehalfOf(replyTo)
-        .<Product>askWithStatus(r -> new Find("mug", r))
+        .askWithStatus(Find::new, "mug")
         .exceptionally(failure -> lastKnown("mug"));
   }
 

@@ -4,7 +4,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.actormesh.manual.ExposeAServiceSnippets.Greeter;
 import io.actormesh.manual.ExposeAServiceSnippets.Greeter.Greet;
-import io.actormesh.manual.ExposeAServiceSnippets.Greeter.Greeting;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.testkit.MeshCluster;
 import io.actormesh.testkit.MeshTest;
@@ -41,8 +40,6 @@ final class TestAServiceSnippets {
   void pause(MeshCluster mesh, ServiceClient<Greeter.Command> greeter) {
     mesh.pause(mesh.node(1));
 
-    await()
-        .ignoreExceptions()
-        .until(() -> greeter.<Greeting>ask(r -> new Greet("Cy", r)).get() != null);
+    await().ignoreExceptions().until(() -> greeter.ask(Greet::new, "Cy").get() != null);
   }
 }

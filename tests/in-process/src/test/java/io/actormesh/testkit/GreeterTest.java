@@ -20,7 +20,7 @@ class GreeterTest {
   void greetsFromAnyNode(MeshCluster mesh) throws Exception {
     var greeter = mesh.node(2).client(Greeter.CONTRACT);
 
-    Greeting greeting = greeter.<Greeting>ask(r -> new Greet("Ann", r)).get(5, SECONDS);
+    Greeting greeting = greeter.ask(Greet::new, "Ann").get(5, SECONDS);
 
     assertThat(greeting.text()).startsWith("Hello, Ann");
   }
@@ -31,8 +31,7 @@ class GreeterTest {
     mesh.awaitVisible("greeter", 2);
 
     for (int i = 0; i < 20; i++) {
-      Greeting greeting =
-          mesh.client(Greeter.CONTRACT).<Greeting>ask(r -> new Greet("Bo", r)).get(5, SECONDS);
+      Greeting greeting = mesh.client(Greeter.CONTRACT).ask(Greet::new, "Bo").get(5, SECONDS);
       assertThat(greeting.text()).startsWith("Hello, Bo");
     }
   }

@@ -77,7 +77,7 @@ class StreamsTest {
         mesh.node(from)
             .client(Feed.CONTRACT)
             .asService()
-            .<Source<Item, NotUsed>>ask(r -> new Feed.Count(5_000, r))
+            .ask(Feed.Count::new, 5_000)
             .thenCompose(source -> source.runWith(Sink.seq(), reader))
             .get(20, SECONDS);
 
@@ -113,7 +113,7 @@ class StreamsTest {
         mesh.node(from)
             .client(Feed.CONTRACT)
             .asService()
-            .<Long>askWithStatus(r -> new Feed.Sum(items, r))
+            .askWithStatus(Feed.Sum::new, items)
             .get(20, SECONDS);
 
     assertThat(sum).isEqualTo(5_000L * 5_001 / 2);

@@ -43,8 +43,7 @@ class EventConsumersGuideTest {
         (event, clients) ->
             clients
                 .client(Timeline.CONTRACT)
-                .<Done>ask(
-                    replyTo -> new Timeline.Add(event.key(), event.value().text(), replyTo)));
+                .ask(Timeline.Add::new, event.key(), event.value().text()));
   }
 
   private static CompletionStage<Done> add(ServiceClients clients, String key, String text) {

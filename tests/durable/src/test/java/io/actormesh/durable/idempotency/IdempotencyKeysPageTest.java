@@ -82,9 +82,7 @@ class IdempotencyKeysPageTest {
 
   private static final io.actormesh.runtime.node.EventHandler<Deposited> CHARGE_FEE =
       (event, clients) ->
-          clients
-              .client(Account.CONTRACT)
-              .<Long>ask(replyTo -> new Deposit("bank", event.value().fee(), replyTo));
+          clients.client(Account.CONTRACT).ask(Deposit::new, "bank", event.value().fee());
 
   /** The replies that the consumer's handler has received. It fails after the first one. */
   private static final List<Object> REPLIES = new CopyOnWriteArrayList<>();

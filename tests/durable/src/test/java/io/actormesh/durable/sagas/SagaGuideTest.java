@@ -86,7 +86,7 @@ class SagaGuideTest {
   @Test
   void unconfirmedBookingIsRefundedAfterSevenDays(MeshCluster mesh) {
     get(book(mesh.client(WALLETS), "ann", "top-up", 100));
-    get(mesh.client(Booking.CONTRACT).<Stage>ask(replyTo -> new Place("b-1", "ann", 30, replyTo)));
+    get(mesh.client(Booking.CONTRACT).ask(Place::new, "b-1", "ann", 30L));
 
     mesh.advance(Duration.ofDays(6));
     assertThat(balance(mesh, "ann")).isEqualTo(70);

@@ -221,7 +221,7 @@ class SeededFaultsExposureTest {
     var visits = mesh.client(Visits.CONTRACT);
     for (int i = 1; i <= 20; i++) {
       String visit = "visit-" + i;
-      assertThat(visits.<Integer>ask(r -> new AddIfAbsent("hal", visit, r)).join()).isEqualTo(i);
+      assertThat(visits.ask(AddIfAbsent::new, "hal", visit).join()).isEqualTo(i);
     }
   }
 

@@ -64,8 +64,7 @@ class TopicsPageTest {
       node.host(Mail.CONTRACT, Mail::create)
           .subscribe(
               Subscription.fromNow(PLACED, Mail.CONTRACT),
-              (message, mail) ->
-                  mail.<Done>ask(replyTo -> new Mail.Confirm(message.value(), replyTo)));
+              (message, mail) -> mail.ask(Mail.Confirm::new, message.value()));
     }
   }
 

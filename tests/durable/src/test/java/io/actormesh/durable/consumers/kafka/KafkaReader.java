@@ -51,7 +51,7 @@ record KafkaReader(Consumer<String, String> consumer, ServiceClient<Accounts.Com
       accounts
           .asService()
           .withIdempotencyKey(record.topic() + "/" + record.partition() + "/" + record.offset())
-          .<Long>ask(replyTo -> new Accounts.Deposit(record.key(), cents, replyTo))
+          .ask(Accounts.Deposit::new, record.key(), cents)
           .toCompletableFuture()
           .get();
     } catch (ExecutionException e) {
