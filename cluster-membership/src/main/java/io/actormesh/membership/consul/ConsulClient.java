@@ -40,7 +40,7 @@ public final class ConsulClient {
     this.http = new ConsulHttp(settings, executor);
   }
 
-  /** Returns warnings about the TLS certificates, one sentence each. */
+  /** Returns warnings about the TLS certificates and the token file, one sentence each. */
   public List<String> warnings() {
     return http.warnings();
   }

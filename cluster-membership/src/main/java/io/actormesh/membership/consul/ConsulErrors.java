@@ -75,7 +75,7 @@ final class ConsulErrors {
   static ConsulException unreadableToken(IOException failure) {
     return new ConsulException(
         Kind.FORBIDDEN,
-        "Failed to read actormesh.consul.token-file: " + failure,
+        "Failed to read actormesh.consul.token-file: " + failure.getMessage(),
         "Set it to a file that contains the ACL token and is readable by the node.");
   }
 

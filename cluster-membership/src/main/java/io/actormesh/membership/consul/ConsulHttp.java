@@ -1,22 +1,23 @@
 package io.actormesh.membership.consul;
 
+import io.actormesh.membership.secrets.CredentialFile;
+import io.actormesh.membership.secrets.CredentialFileException;
+import io.actormesh.membership.secrets.ReloadingFile;
 import io.actormesh.membership.tls.ReloadingHttpClient;
 import io.actormesh.runtime.time.Timers;
-import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 
 /** Sends HTTP requests with the ACL token to the Consul agent. Every request has a timeout. */
 final class ConsulHttp {
@@ -26,10 +27,18 @@ final class ConsulHttp {
   private final ConsulSettings settings;
   private final Executor executor;
   private final ReloadingHttpClient client;
+  private final Optional<ReloadingFile<String>> tokenFile;
 
   ConsulHttp(ConsulSettings settings, Executor executor) {
     this.settings = settings;
     this.executor = executor;
+    this.tokenFile =
+        settings
+            .tokenFile()
+            .map(
+                file ->
+                    new ReloadingFile<>(
+                        "actormesh.consul.token-file", file, CredentialFile::token));
     this.client =
         ReloadingHttpClient.of("actormesh.consul", settings.tls(), this::builder, executor);
   }
@@ -43,9 +52,11 @@ final class ConsulHttp {
         .executor(executor);
   }
 
-  /** Returns warnings about the TLS certificates. */
+  /** Returns warnings about the TLS certificates and the token file. */
   List<String> warnings() {
-    return client.warnings();
+    return Stream.concat(
+            client.warnings().stream(), tokenFile.flatMap(ReloadingFile::warning).stream())
+        .toList();
   }
 
   URI address() {
@@ -123,15 +134,14 @@ final class ConsulHttp {
 
   /** Returns the current ACL token, reading the token file if one is configured. */
   Optional<String> token() {
-    Optional<Path> file = settings.tokenFile();
-    if (file.isEmpty()) {
+    if (tokenFile.isEmpty()) {
       return settings.token();
     }
     try {
       // This blocking read is acceptable, because the file is small, local and usually in the page
       // cache.
-      return Optional.of(Files.readString(file.get()).strip());
-    } catch (IOException e) {
+      return Optional.of(tokenFile.get().read());
+    } catch (CredentialFileException e) {
       throw ConsulErrors.unreadableToken(e);
     }
   }

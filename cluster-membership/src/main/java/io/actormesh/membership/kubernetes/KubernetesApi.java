@@ -4,6 +4,9 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.actormesh.membership.MembershipException;
+import io.actormesh.membership.secrets.CredentialFile;
+import io.actormesh.membership.secrets.CredentialFileException;
+import io.actormesh.membership.secrets.ReloadingFile;
 import io.actormesh.membership.tls.CredentialFiles;
 import io.actormesh.membership.tls.Credentials;
 import io.actormesh.membership.tls.TlsFileException;
@@ -52,11 +55,14 @@ final class KubernetesApi {
   record ResourceList<T>(List<T> items, String version) {}
 
   private final KubernetesSettings settings;
+  private final ReloadingFile<String> token;
   private final Executor executor;
   private volatile @Nullable HttpClient client;
 
   KubernetesApi(KubernetesSettings settings, Executor executor) {
     this.settings = settings;
+    this.token =
+        new ReloadingFile<>("the service account token", settings.token(), CredentialFile::token);
     this.executor = executor;
   }
 
@@ -208,9 +214,9 @@ final class KubernetesApi {
   /** Reads the service account token. The token is not cached, because Kubernetes rotates it. */
   private String token() {
     try {
-      return Files.readString(settings.token()).strip();
-    } catch (IOException e) {
-      throw KubernetesErrors.unreadableFile("token", settings.token(), e.toString());
+      return token.read();
+    } catch (CredentialFileException e) {
+      throw KubernetesErrors.unreadableFile("token", settings.token(), e.problem());
     }
   }
 

@@ -1,5 +1,6 @@
 package io.actormesh.membership.tls;
 
+import io.actormesh.membership.secrets.CredentialFile;
 import io.actormesh.membership.tls.TlsFileException.Part;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -37,7 +38,8 @@ record PemBlock(String label, String headers, ByteString der) {
   static List<PemBlock> read(Part part, Path file) throws TlsFileException {
     String text;
     try {
-      text = Files.readString(file, StandardCharsets.ISO_8859_1);
+      // The decoding is lenient, because the caller also accepts binary formats.
+      text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
     } catch (IOException unreadable) {
       throw new TlsFileException(
           part, file, "does not exist or is not readable", "Set it to the path of a PEM file");
@@ -45,6 +47,7 @@ record PemBlock(String label, String headers, ByteString der) {
     if (text.isBlank()) {
       throw new TlsFileException(part, file, "is empty", "Set it to the path of a PEM file");
     }
+    text = new CredentialFile(file, text).content();
     List<PemBlock> blocks = new ArrayList<>();
     Matcher matcher = BLOCK.matcher(text);
     while (matcher.find()) {

@@ -1,5 +1,6 @@
 package io.actormesh.membership.tls;
 
+import io.actormesh.membership.secrets.CredentialFile;
 import java.nio.file.Path;
 
 /**
@@ -36,8 +37,8 @@ public final class TlsFileException extends Exception {
   private final String fix;
 
   TlsFileException(Part part, Path file, String problem, String fix) {
-    super("the file " + file.toAbsolutePath() + " " + problem);
-    this.problem = "the file " + file.toAbsolutePath() + " " + problem;
+    super("the file " + CredentialFile.describe(file) + " " + problem);
+    this.problem = String.valueOf(getMessage());
     this.part = part;
     this.fix = fix;
   }
