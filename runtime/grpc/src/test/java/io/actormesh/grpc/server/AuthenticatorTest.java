@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
@@ -70,6 +71,8 @@ class AuthenticatorTest {
   public record Watch(ActorRef<Source<String, NotUsed>> replyTo) implements Command {}
 
   private static final ServiceContract<Command> WHO = ServiceContract.of("who", Command.class);
+  private static final CountDownLatch STORE_FULL = new CountDownLatch(32);
+  private static final CompletableFuture<Optional<HttpCaller>> STORE = new CompletableFuture<>();
   private static final CountDownLatch BLOCKED = new CountDownLatch(1);
   private static final CountDownLatch INTERRUPTED = new CountDownLatch(1);
   private static final HttpClient HTTP =
@@ -121,6 +124,11 @@ class AuthenticatorTest {
       case "throws" -> throw new AssertionError("secret");
       case "hangs" -> new CompletableFuture<>();
       case "blocks" -> block();
+      case "stored" -> {
+        STORE_FULL.countDown();
+        yield completedFuture(
+            await().until(() -> STORE.getNow(Optional.empty()), Optional::isPresent));
+      }
       default -> completedFuture(Optional.empty());
     };
   }
@@ -187,6 +195,32 @@ class AuthenticatorTest {
         .allSatisfy(
             each -> assertThat(each.get(30, SECONDS).body()).contains("MESH-AUTHENTICATOR-FAILED"));
     assertThat(INTERRUPTED.await(30, SECONDS)).isTrue();
+  }
+
+  @Tag("full")
+  @Test
+  void hungSessionStoreDelaysNoRequestWithAToken(MeshCluster mesh) throws Exception {
+    var waiting =
+        Stream.generate(
+                () ->
+                    HTTP.sendAsync(
+                        HttpRequest.newBuilder(mesh.uri("/who/ask"))
+                            .header("Cookie", "stored")
+                            .header("Content-Type", "application/json")
+                            .POST(HttpRequest.BodyPublishers.noBody())
+                            .build(),
+                        HttpResponse.BodyHandlers.ofString()))
+            .limit(40)
+            .toList();
+    assertThat(STORE_FULL.await(30, SECONDS)).isTrue();
+
+    assertThat(
+            ask(mesh, "Authorization", "Token " + token("0123456789abcdef".repeat(2))).statusCode())
+        .isEqualTo(200);
+
+    STORE.complete(Optional.of(HttpCaller.of("stored")));
+    assertThat(waiting)
+        .allSatisfy(each -> assertThat(each.get(30, SECONDS).statusCode()).isEqualTo(200));
   }
 
   @Test

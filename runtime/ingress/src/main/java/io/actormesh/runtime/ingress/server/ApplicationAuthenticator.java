@@ -13,13 +13,13 @@ import io.actormesh.runtime.time.LogThrottle;
 import io.actormesh.runtime.time.Timers;
 import java.net.http.HttpHeaders;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
@@ -29,35 +29,26 @@ import java.util.function.Function;
 final class ApplicationAuthenticator {
   private static final NonBlockingLogger LOG = NonBlockingLogger.of(ApplicationAuthenticator.class);
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
-  private static final int THREADS = 32;
 
   private final Function<HttpHeaders, CompletionStage<Optional<HttpCaller>>> function;
   private final Timers timers;
   private final LogThrottle failureLog;
 
-  /**
-   * The pool. Its queue holds only requests that are in flight, and its threads end when they are
-   * idle.
-   */
-  private final ThreadPoolExecutor pool =
-      new ThreadPoolExecutor(
-          THREADS,
-          THREADS,
-          10,
-          TimeUnit.SECONDS,
-          new LinkedBlockingQueue<>(),
-          task -> {
-            Thread thread = new Thread(task, "actormesh-authenticator");
-            thread.setDaemon(true);
-            return thread;
-          });
+  /** The threads, which end when they are idle. Only requests that are in flight wait for one. */
+  private final Bulkheads pool =
+      new Bulkheads(
+          Executors.newCachedThreadPool(
+              task -> {
+                Thread thread = new Thread(task, "actormesh-authenticator");
+                thread.setDaemon(true);
+                return thread;
+              }));
 
   ApplicationAuthenticator(
       Function<HttpHeaders, CompletionStage<Optional<HttpCaller>>> function, Timers timers) {
     this.function = function;
     this.timers = timers;
     this.failureLog = new LogThrottle(Duration.ofSeconds(1), timers.nowNanos());
-    pool.allowCoreThreadTimeOut(true);
   }
 
   /** Authenticates a request. The stage never fails. */
@@ -73,7 +64,8 @@ final class ApplicationAuthenticator {
                 return returned.completeExceptionally(failure);
               }
             });
-    pool.execute(task);
+    Set<String> shape = shapeOf(headers);
+    pool.execute(shape, task);
     return timers
         .orTimeout(
             returned.thenCompose(stage -> stage).thenApply(ApplicationAuthenticator::toResult),
@@ -82,10 +74,25 @@ final class ApplicationAuthenticator {
             failure -> {
               if (!returned.isDone()) {
                 task.cancel(true);
-                pool.remove(task);
+                pool.remove(shape, task);
               }
               return reject(StageFailures.unwrap(failure), requestId);
             });
+  }
+
+  /**
+   * Returns the kinds of credentials that a request may have: the names of its headers and cookies,
+   * and the form of its token. Requests of the same shape are likely to wait for the same store.
+   */
+  private static Set<String> shapeOf(HttpHeaders headers) {
+    Set<String> shape = new HashSet<>(headers.map().keySet());
+    for (String cookie : headers.firstValue("cookie").orElse("").split(";", -1)) {
+      shape.add("cookie " + cookie.split("=", 2)[0].strip());
+    }
+    String token = headers.firstValue("authorization").orElse("");
+    long dots = token.chars().filter(c -> c == '.').count();
+    shape.add("token " + token.substring(0, token.indexOf(' ') + 1) + (dots == 2));
+    return shape;
   }
 
   private static AuthenticationResult toResult(Optional<HttpCaller> found) {
