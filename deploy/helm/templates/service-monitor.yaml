@@ -1,4 +1,8 @@
 {{- if .Values.serviceMonitor.enabled }}
+{{- $tls := .Values.serviceMonitor.tlsConfig | default dict }}
+{{- if and $tls.insecureSkipVerify (or $tls.ca $tls.caFile) }}
+{{- fail "serviceMonitor.tlsConfig: a CA has no effect while insecureSkipVerify is true. Set insecureSkipVerify to false" }}
+{{- end }}
 # Makes the Prometheus Operator scrape every node.
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor

@@ -44,13 +44,13 @@ class ConsulSecurityTest {
 
       assertThat(lookupFailure(agent, restrictedToken))
           .satisfies(forbidden("service:read of \"probe\""));
-      assertThat(lookupFailure(agent, "")).satisfies(forbidden("service:read", "node:read"));
+      assertThat(lookupFailure(agent, "none")).satisfies(forbidden("service:read", "node:read"));
       assertThat(lookupFailure(agent, "nobody-s")).satisfies(forbidden("ACL not found"));
       assertThat(lookUp(agent, agent.createToken("sees", RULES))).isEmpty();
 
       assertStartFailureNamesMissingPermission(agent, restrictedToken);
 
-      ConsulClient untrusting = client(agent, "root", "");
+      ConsulClient untrusting = client(agent, "root", "none");
       assertThat(lookupFailure(untrusting).kind()).isEqualTo(Kind.UNAVAILABLE);
       agent.kill();
       ConsulException unavailable = lookupFailure(agent, "root");

@@ -174,6 +174,8 @@ class HelmChartTest {
     "replicaCount: 2, replicaCount",
     "autoscaling: { minReplicas: 2 }, minReplicas",
     "nodeSelector: [ssd], nodeSelector",
+    "admin: { tokenSecret: a }, tokenSecret",
+    "'serviceMonitor: { enabled: true, tlsConfig: { caFile: a } }', insecureSkipVerify",
     "version: 20261231.10, in quotes",
     "version: 12345678901234567890, in quotes"
   })

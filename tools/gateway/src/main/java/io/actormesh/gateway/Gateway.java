@@ -2,6 +2,7 @@ package io.actormesh.gateway;
 
 import com.typesafe.config.ConfigException;
 import io.actormesh.runtime.config.ConfigurationException;
+import io.actormesh.runtime.config.SecretValues;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.StartException;
 import java.io.File;
@@ -41,7 +42,9 @@ public final class Gateway {
         } else {
           start(new File(argument));
         }
-      } catch (ConfigException | ConfigurationException | StartException e) {
+      } catch (ConfigException e) {
+        exit(START_FAILED, SecretValues.messageOf(e));
+      } catch (ConfigurationException | StartException e) {
         exit(START_FAILED, String.valueOf(e.getMessage()));
       }
     }
@@ -58,6 +61,7 @@ public final class Gateway {
     WatchedFiles watched = new WatchedFiles();
     GatewayFile settings = GatewayFile.read(file, watched::add);
     MeshNodeBuilder node = settings.node();
+    settings.requireAccessRules();
     settings
         .discardedLists()
         .forEach(warning -> LoggerFactory.getLogger(Gateway.class).warn("{}", warning));

@@ -103,6 +103,18 @@ record GatewayFile(Config settings, String file) {
     return node;
   }
 
+  /** Fails if a later definition discards access rules. */
+  void requireAccessRules() {
+    List<Finding> discarded =
+        discardedLists().stream()
+            .filter(each -> each.path().contains("access.rules"))
+            .map(each -> Finding.error(each.path(), each.origin(), each.problem(), each.fix()))
+            .toList();
+    if (!discarded.isEmpty()) {
+      throw new ConfigurationException(discarded);
+    }
+  }
+
   /** Returns the certificates and keys that the settings name. */
   Stream<File> tlsFiles() {
     return tlsFiles("", ConfigFactory.load(settings).getValue("actormesh"));

@@ -98,6 +98,14 @@ class GatewayFileTest {
   }
 
   @Test
+  void discardedAccessRuleStopsTheStart() throws IOException {
+    GatewayFile file =
+        read("actormesh.ingress.access.rules = [RULE]\nactormesh.ingress.access.rules = [RULE]");
+
+    assertThatThrownBy(file::requireAccessRules).hasMessageContaining("access.rules");
+  }
+
+  @Test
   void ruleOutsideOfTheRootSectionFailsTheCheck() throws IOException {
     assertThatThrownBy(read("ingress.access.rules = [RULE]")::strictNode)
         .hasMessageContaining("Did you mean actormesh.ingress?");

@@ -1,8 +1,10 @@
 package io.actormesh.runtime.admin;
 
+import io.actormesh.membership.secrets.CredentialFile;
+import io.actormesh.membership.secrets.CredentialFileException;
+import io.actormesh.membership.secrets.ReloadingFile;
+import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.failure.FailureCode;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -22,12 +24,13 @@ public final class AdminAccess {
   /** The minimum length of a token. Shorter tokens are too easy to guess. */
   public static final int MIN_TOKEN_LENGTH = 16;
 
+  private static final String TOKEN_FILE = "actormesh.admin.token-file";
   private static final String SCHEME = "Bearer ";
   private static final Pattern LOOPBACK_ORIGIN =
       Pattern.compile("https?://(localhost|127(\\.\\d+){3}|\\[::1])(:\\d+)?");
 
   private final Optional<String> token;
-  private final Optional<Path> tokenFile;
+  private final Optional<ReloadingFile<List<AdminToken>>> tokenFile;
   private final boolean open;
   private final boolean openToReaders;
 
@@ -35,7 +38,8 @@ public final class AdminAccess {
       Optional<String> token, Optional<Path> tokenFile, boolean open, boolean readRequiresToken) {
     boolean noTokens = token.isEmpty() && tokenFile.isEmpty();
     this.token = token;
-    this.tokenFile = tokenFile;
+    this.tokenFile =
+        tokenFile.map(file -> new ReloadingFile<>(TOKEN_FILE, file, AdminToken::parseAll));
     this.open = open && noTokens;
     this.openToReaders = noTokens || !readRequiresToken;
   }
@@ -54,6 +58,32 @@ public final class AdminAccess {
   public static AdminAccess of(
       Optional<String> token, Optional<Path> tokenFile, boolean open, boolean readRequiresToken) {
     return new AdminAccess(token, tokenFile, open, readRequiresToken);
+  }
+
+  /** Returns an error if the token file is malformed, or if it leaves the port without a token. */
+  public static List<Finding> check(Optional<String> token, Optional<Path> tokenFile) {
+    try {
+      if (tokenFile.isPresent()) {
+        CredentialFile file = CredentialFile.read(tokenFile.get());
+        if (AdminToken.parseAll(file).isEmpty() && token.isEmpty()) {
+          throw file.invalid("contains no token");
+        }
+      }
+      return List.of();
+    } catch (CredentialFileException e) {
+      return List.of(
+          Finding.error(TOKEN_FILE, "", e.problem(), "Set it to a file with one token per line"));
+    }
+  }
+
+  /** Reads the token file, so that a failed reload is reported without a request. May block. */
+  public void refresh() {
+    tokenFile.ifPresent(ReloadingFile::refresh);
+  }
+
+  /** Returns a warning if the token file has become unusable. */
+  public List<String> warnings() {
+    return tokenFile.flatMap(ReloadingFile::warning).stream().toList();
   }
 
   /**
@@ -161,33 +191,28 @@ public final class AdminAccess {
   private List<AdminToken> tokens() {
     return Stream.concat(
             token.map(AdminToken::withFullAccess).stream(),
-            tokenFile.stream()
-                .flatMap(AdminAccess::lines)
-                .flatMap(line -> AdminToken.parse(line).stream()))
+            tokenFile.stream().flatMap(AdminAccess::tokensOf))
         .toList();
   }
 
-  private static Stream<String> lines(Path file) {
+  private static Stream<AdminToken> tokensOf(ReloadingFile<List<AdminToken>> file) {
     try {
-      return Files.readAllLines(file).stream();
-    } catch (IOException e) {
+      return file.read().stream();
+    } catch (CredentialFileException neverValid) {
       return Stream.empty();
     }
   }
 
   private String noTokenMessage() {
-    return tokenFile
-        .map(
-            file ->
-                "The file "
-                    + file
-                    + " (actormesh.admin.token-file) is unreadable or contains no valid token of at"
-                    + " least "
-                    + MIN_TOKEN_LENGTH
-                    + " characters.")
-        .orElse(
-            "This node rejects changes because no admin token is configured. Set"
-                + " actormesh.admin.token-file or MESH_ADMIN_TOKEN.");
+    return tokenFile.isPresent()
+        ? "The file of tokens ("
+            + TOKEN_FILE
+            + ") is unreadable or contains no valid token of at least "
+            + MIN_TOKEN_LENGTH
+            + " characters."
+        : "This node rejects changes because no admin token is configured. Set "
+            + TOKEN_FILE
+            + " or MESH_ADMIN_TOKEN.";
   }
 
   private static Optional<String> header(HttpRequest request, String name) {

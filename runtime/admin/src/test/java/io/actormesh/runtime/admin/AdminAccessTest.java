@@ -102,9 +102,55 @@ class AdminAccessTest {
     assertRejected(access, request, 401, "MESH-BAD-CREDENTIALS");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"####################", "#old write fedcba9876543210", "  # fedcba9876543210"})
+  void commentIsNotAToken(String comment) throws IOException {
+    Path file =
+        Files.writeString(folder.resolve("tokens"), comment + "\nops write " + TOKEN + " # Ann");
+    AdminAccess access = AdminAccess.of(Optional.empty(), Optional.of(file), false, true);
+    String lastWord = comment.substring(comment.lastIndexOf(' ') + 1);
+
+    assertRejected(access, requestWithHeader("Authorization", "Bearer " + lastWord), 401, "MESH-");
+    assertThat(rejection(access, requestWithHeader("Authorization", "Bearer " + TOKEN))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "bob all fedcba9876543210",
+        "bob write fedcba",
+        "deployment-pipeline #write fedcba9876543210",
+        "--------------------",
+        "//bob write fedcba9876543210",
+        "bob write ${TOKEN_OF_THE_USER_BOB}"
+      })
+  void malformedLineIsReportedByNumberAndKeepsTheLastValidTokens(String line) throws IOException {
+    Path file = Files.writeString(folder.resolve("tokens"), TOKEN);
+    AdminAccess access = AdminAccess.of(Optional.empty(), Optional.of(file), false, true);
+    access.refresh();
+    Files.writeString(file, "# The tokens\n" + line);
+
+    assertThat(rejection(access, requestWithHeader("Authorization", "Bearer " + TOKEN))).isEmpty();
+    assertThat(access.warnings())
+        .singleElement()
+        .asString()
+        .contains("tokens:2")
+        .doesNotContain("fedcba");
+    assertThat(AdminAccess.check(Optional.empty(), Optional.of(file)))
+        .singleElement()
+        .asString()
+        .contains("tokens:2");
+
+    Files.writeString(file, "#" + TOKEN);
+    assertThat(rejection(access, requestWithHeader("Authorization", "Bearer " + TOKEN)))
+        .isPresent();
+    assertThat(access.warnings()).isEmpty();
+  }
+
   @Test
   void tokenHasNameAndRole() throws IOException {
-    String lines = "grafana read r123456789abcdef\nann operate o123456789abcdef\nbob all b12345678";
+    String lines = "grafana read r123456789abcdef\nann operate o123456789abcdef";
     Path file = Files.writeString(folder.resolve("roles"), lines);
     AdminAccess access = AdminAccess.of(Optional.empty(), Optional.of(file), false, true);
     HttpRequest reader = requestWithHeader("Authorization", "Bearer r123456789abcdef");

@@ -66,7 +66,7 @@ class IngressApiKeysTest {
 
   @Test
   void reloadsKeyFileWithoutRestart(@TempDir Path folder) throws Exception {
-    Path file = Files.writeString(folder.resolve("keys"), "# none yet\n");
+    Path file = Files.writeString(folder.resolve("keys"), "# The first key\nold " + hash("k0"));
     try (IngressFixture ingress =
         new IngressFixture(
             IngressFixture.withConfig(

@@ -1,8 +1,10 @@
 package io.actormesh.runtime.ingress;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.crypto.MACSigner;
 import com.nimbusds.jose.crypto.RSASSASigner;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.RSAKey;
@@ -21,6 +23,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -72,6 +76,80 @@ class TokenOptionsTest {
       assertThat(status(ingress, TokenIssuer.claims().audience("other"), JWSAlgorithm.RS256))
           .isEqualTo(401);
     }
+  }
+
+  @Test
+  void requiredClaimsAdmitOnlyAccessTokensOfTheClient() throws Exception {
+    try (IngressFixture ingress =
+        ingress(
+            "allow-missing-audience = on, required-claims { token_use = access, client_id = [web, app] }")) {
+      JWTClaimsSet.Builder claims =
+          TokenIssuer.claims().audience(List.of()).claim("client_id", "app");
+
+      assertThat(status(ingress, claims, JWSAlgorithm.RS256)).isEqualTo(401);
+      assertThat(status(ingress, claims.claim("token_use", "id"), JWSAlgorithm.RS256))
+          .isEqualTo(401);
+      assertThat(status(ingress, claims.claim("token_use", "access"), JWSAlgorithm.RS256))
+          .isEqualTo(200);
+      assertThat(status(ingress, claims.claim("client_id", "other"), JWSAlgorithm.RS256))
+          .isEqualTo(401);
+    }
+  }
+
+  @Test
+  void defaultSizeAdmitsTwoHundredGroups() throws Exception {
+    List<String> groups = IntStream.range(0, 200).mapToObj(i -> new UUID(i, i).toString()).toList();
+    try (IngressFixture ingress = ingress("roles-claim = groups")) {
+      assertThat(status(ingress, TokenIssuer.claims().claim("groups", groups), JWSAlgorithm.RS256))
+          .isEqualTo(200);
+    }
+  }
+
+  @Test
+  void unusableRolesClaimIsLogged() throws Exception {
+    try (CapturedLogs log = CapturedLogs.of("io.actormesh.runtime.ingress.auth").start();
+        IngressFixture ingress = ingress("roles-claim = realm.rols")) {
+      assertThat(status(ingress, TokenIssuer.claims(), JWSAlgorithm.RS256)).isEqualTo(200);
+
+      log.awaitMessage("realm.rols", "roles-claim");
+    }
+  }
+
+  @Test
+  void secretFileIsRotatedAndSurvivesAFailedReload() throws Exception {
+    String first = "1".repeat(32);
+    String second = "2".repeat(32);
+    Path file = Files.writeString(folder.resolve("secrets"), first);
+    try (IngressFixture ingress =
+        new IngressFixture(
+            IngressFixture.withConfig(
+                "auth { api-keys.keys.a.sha256 = \""
+                    + first
+                    + second
+                    + "\", api-keys.reload = 100 ms, jwt.secret-file = \""
+                    + file
+                    + "\" }"))) {
+      ingress.gateway.replyWith(new Shop.Order(1, List.of()));
+      assertThat(status(ingress, second)).isEqualTo(401);
+
+      Files.writeString(file, first + "\r\n" + second);
+      await().until(() -> status(ingress, second) == 200);
+      Files.writeString(file, "short");
+      await().until(() -> ingress.ingress.warnings().toString().contains("secrets:1"));
+      assertThat(status(ingress, first)).isEqualTo(200);
+
+      Files.writeString(file, "#" + first + "\n" + second);
+      await().until(() -> status(ingress, first) == 401);
+      assertThat(status(ingress, second)).isEqualTo(200);
+    }
+  }
+
+  private static int status(IngressFixture ingress, String secret) throws Exception {
+    String token =
+        TokenIssuer.token(TokenIssuer.claims(), JWSAlgorithm.HS256, "any", new MACSigner(secret));
+    return ingress
+        .send(ingress.request("GET", "/orders/1").header("Authorization", "Bearer " + token))
+        .statusCode();
   }
 
   @Test

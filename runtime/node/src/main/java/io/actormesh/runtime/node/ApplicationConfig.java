@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigResolveOptions;
 import io.actormesh.runtime.config.ConfigurationException;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.MissingReferenceConf;
+import io.actormesh.runtime.config.SecretValues;
 import io.actormesh.runtime.config.StraySettings;
 import io.actormesh.runtime.contract.TypeConversion;
 import io.actormesh.runtime.view.View;
@@ -143,7 +144,7 @@ final class ApplicationConfig {
   }
 
   private static Finding toFinding(ConfigException e) {
-    String message = String.valueOf(e.getMessage());
+    String message = SecretValues.messageOf(e);
     if (e.origin() == null) {
       return Finding.error("configuration", "", message, "");
     }

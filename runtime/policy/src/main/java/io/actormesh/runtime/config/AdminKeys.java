@@ -1,6 +1,5 @@
 package io.actormesh.runtime.config;
 
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 
@@ -30,7 +29,7 @@ final class AdminKeys {
         admin.integer("port", 0, 65_535),
         host,
         token(admin),
-        admin.optionalString("token-file", TextRule.PATH).map(Path::of),
+        Protection.file(admin, "token-file", "token"),
         admin.choice("read", Map.of("open", false, "token", true, "auto", prod)),
         admin.flag("tap-bodies"),
         admin.choice(
@@ -53,8 +52,9 @@ final class AdminKeys {
   }
 
   private static Optional<String> token(StrictConfig admin) {
-    Optional<String> token = admin.optionalString("token", TextRule.LINE.asSecret());
-    if (token.filter(text -> text.length() < MIN_TOKEN_LENGTH).isPresent()) {
+    Optional<String> token =
+        Protection.read(admin, "token", TextRule.LINE.asSecret(), "token-file");
+    if (token.filter(text -> text.strip().length() < MIN_TOKEN_LENGTH).isPresent()) {
       admin.reject(
           "token",
           "the token is too short (expected: at least " + MIN_TOKEN_LENGTH + " characters)",

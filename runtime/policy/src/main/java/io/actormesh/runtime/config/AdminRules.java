@@ -1,5 +1,7 @@
 package io.actormesh.runtime.config;
 
+import java.util.Optional;
+
 /**
  * Validates the admin port settings. The port must be secured if other machines can reach it, and
  * other nodes must have a port at which to contact this node during discovery.
@@ -20,6 +22,7 @@ final class AdminRules {
     rules.checkContactPortConfigured();
     rules.checkTlsCertificate();
     rules.checkTokenRequiredInProd();
+    rules.checkTokenForReads();
   }
 
   /**
@@ -68,6 +71,19 @@ final class AdminRules {
           "Set actormesh.admin.certificate-file and actormesh.admin.key-file, or set the same keys"
               + " under actormesh.ingress.tls to use one certificate for both ports. Set"
               + " actormesh.admin.tls = off only if a proxy in front of the port terminates TLS");
+    }
+  }
+
+  private void checkTokenForReads() {
+    NodeSettings.Admin admin = settings.admin();
+    if (root.text("admin.read").equals(Optional.of("token"))
+        && admin.token().isEmpty()
+        && admin.tokenFile().isEmpty()
+        && root.isValid("admin.token", "admin.token-file")) {
+      root.reject(
+          "admin.read",
+          "reads require a token, but no admin token is configured",
+          "Set actormesh.admin.token-file or actormesh.admin.token (MESH_ADMIN_TOKEN)");
     }
   }
 

@@ -12,6 +12,10 @@ import java.util.OptionalInt;
 /** Reads the certificate settings of the ingress and the admin port. */
 final class CertificateKeys {
 
+  /** The files of a client. */
+  static final List<String> CLIENT_FILES =
+      List.of("authority-file", "certificate-file", "key-file");
+
   private final Duration reloadInterval;
   private final Duration warnBefore;
   private final Optional<NodeSettings.IngressTls> ingress;
@@ -37,10 +41,10 @@ final class CertificateKeys {
 
   /** Reads the TLS settings of an HTTPS client: its optional certificate and trusted CAs. */
   static ClientFiles client(StrictConfig section) {
-    Optional<String> certificate = section.optionalString("certificate-file", TextRule.PATH);
-    Optional<String> key = section.optionalString("key-file", TextRule.PATH);
+    Optional<String> certificate = Protection.read(section, "certificate-file", TextRule.PATH);
+    Optional<String> key = Protection.read(section, "key-file", TextRule.PATH);
     checkPair(section, certificate, key);
-    Optional<String> authority = section.optionalString("authority-file", TextRule.PATH);
+    Optional<String> authority = Protection.read(section, "authority-file", TextRule.PATH);
     return new ClientFiles(credentials(certificate, key, authority), reloadInterval(section));
   }
 
@@ -69,7 +73,8 @@ final class CertificateKeys {
 
   /** Reports an error unless the certificate and the private key are both set or both empty. */
   static void checkPair(StrictConfig section, Optional<String> certificate, Optional<String> key) {
-    if (certificate.isPresent() != key.isPresent()) {
+    if (certificate.isPresent() != key.isPresent()
+        && section.isValid("certificate-file", "key-file")) {
       section.reject(
           certificate.isPresent() ? "key-file" : "certificate-file",
           "certificate-file and key-file must be set together, but this one is empty",
@@ -120,8 +125,8 @@ final class CertificateKeys {
 
   /** Returns the certificate and key files of a section, or empty unless both are configured. */
   Optional<NodeSettings.IngressTls> readFiles(StrictConfig section) {
-    Optional<String> certificate = section.optionalString("certificate-file", TextRule.PATH);
-    Optional<String> key = section.optionalString("key-file", TextRule.PATH);
+    Optional<String> certificate = Protection.read(section, "certificate-file", TextRule.PATH);
+    Optional<String> key = Protection.read(section, "key-file", TextRule.PATH);
     checkPair(section, certificate, key);
     return certificate.isPresent() && key.isPresent()
         ? Optional.of(

@@ -60,7 +60,10 @@ final class ConfigSection {
         Finding.error(
             path,
             ValueOrigin.describe(value.origin(), path),
-            "invalid value " + ParseResult.render(value) + " (expected: a section)",
+            SecretValues.conceal(
+                path,
+                value,
+                "invalid value " + ParseResult.render(value) + " (expected: a section)"),
             "Use the form " + path + " { ... }"));
     return new ConfigSection(empty, path, findings, true, elementOrigin);
   }
@@ -228,12 +231,19 @@ final class ConfigSection {
 
   void reject(String key, String problem, String fix) {
     enclosingSection(key).rejected.add(leaf(key));
-    findings.add(Finding.error(path(key), origin(key), problem, fix));
+    findings.add(
+        Finding.error(
+            path(key), origin(key), SecretValues.conceal(path(key), raw(key), problem), fix));
+  }
+
+  void warn(String key, String problem, String fix) {
+    findings.add(Finding.warning(path(key), origin(key), problem, fix));
   }
 
   void rejectName(String name, String problem, String fix) {
     rejected.add(name);
-    findings.add(Finding.error(pathOf(name), originOf(name), problem, fix));
+    String concealed = SecretValues.conceal(pathOf(name), valueByName(name), problem);
+    findings.add(Finding.error(pathOf(name), originOf(name), concealed, fix));
   }
 
   void rejectMissing(String key) {

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -15,6 +16,7 @@ final class Environment {
   private static final String PREFIX = "MESH_";
   private static final String HTTP_PORT = "MESH_HTTP_PORT";
   private static final String LABELS = "MESH_LABELS";
+  private static final Set<String> PROTECTIVE = Set.of("MESH_ADMIN_TOKEN", "MESH_PROFILE");
 
   /** The configuration key for each supported variable. */
   static final Map<String, String> KEYS =
@@ -48,13 +50,15 @@ final class Environment {
     for (Map.Entry<String, String> variable : new TreeMap<>(environment).entrySet()) {
       if (variable.getKey().startsWith(PREFIX)) {
         result =
-            parseVariable(variable.getKey(), variable.getValue(), findings).withFallback(result);
+            parseVariable(variable.getKey(), variable.getValue(), config, findings)
+                .withFallback(result);
       }
     }
     return result;
   }
 
-  private static Config parseVariable(String name, String rawValue, Findings findings) {
+  private static Config parseVariable(
+      String name, String rawValue, Config config, Findings findings) {
     String value = unquoted(rawValue.strip());
     String key = KEYS.get(name);
     if (key == null) {
@@ -62,9 +66,14 @@ final class Environment {
           Finding.error(name, "environment", "unknown environment variable", suggestFix(name)));
       return ConfigFactory.empty();
     }
-    // Many tools pass an unset variable as an empty one, so empty values are ignored. The exception
-    // is MESH_HTTP_PORT, where an empty value disables the ingress.
-    if (value.isBlank() && !name.equals(HTTP_PORT)) {
+    // Many tools pass an unset variable as an empty one, so an empty value is ignored unless it has
+    // a
+    // meaning, or would leave the node unprotected. The reader of the key reports the latter.
+    boolean unprotected =
+        PROTECTIVE.contains(name)
+            && config.hasPath(key)
+            && ValueOrigin.isReference(config.getValue(key));
+    if (value.isBlank() && !name.equals(HTTP_PORT) && !unprotected) {
       return ConfigFactory.empty();
     }
     Object parsed = name.equals(LABELS) ? parseLabels(value, findings) : value;

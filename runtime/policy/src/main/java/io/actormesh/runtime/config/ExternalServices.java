@@ -56,10 +56,17 @@ public record ExternalServices(ExternalSettings defaults, Map<String, ExternalSe
 
   private static ExternalSettings read(String service, InheritingSection section) {
     CertificateKeys.checkPair(
-        section.own(),
-        section.optionalString("certificate-file", TextRule.PATH),
-        section.optionalString("key-file", TextRule.PATH));
+        section.own(), section.file("certificate-file"), section.file("key-file"));
     boolean secure = section.of("scheme").choice("scheme", Map.of("http", false, "https", true));
+    if (!secure
+        && section.of("scheme").isValid("scheme")
+        && !service.equals(InheritingSection.DEFAULT)) {
+      Protection.rejectUnused(
+          section.own(),
+          CertificateKeys.CLIENT_FILES,
+          "this file is set, but the service is called in cleartext",
+          "Set " + section.own().path("scheme") + " = https, or remove this setting");
+    }
     int port = section.integer("port", 0, 65_535);
     int maxInFlight = section.of("max-in-flight").integerOrAuto("max-in-flight", 1_000_000, 0);
     return new ExternalSettings(

@@ -1,5 +1,7 @@
 package io.actormesh.runtime.config;
 
+import io.actormesh.membership.secrets.CredentialFile;
+import io.actormesh.membership.secrets.CredentialFileException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -123,6 +125,12 @@ public record IngressSecurity(
     public ApiKey {
       roles = Set.copyOf(roles);
     }
+
+    /** Returns whether a lowercase hash is that of no text, or of a line feed alone. */
+    public static boolean isOfEmptyKey(String sha256) {
+      return sha256.equals("e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855")
+          || sha256.equals("01ba4719c80b6fe911b091a7c05124b64eeece964e09c058ef8f9805daca546b");
+    }
   }
 
   /**
@@ -146,6 +154,8 @@ public record IngressSecurity(
    * @param scheme the word that precedes the token in the {@code Authorization} header
    * @param secret the shared key, which replaces {@code keys} and makes the issuer and the
    *     audiences optional
+   * @param secretFile a file with shared keys, which replaces {@code secret}
+   * @param requiredClaims the accepted values of further claims, by the claim's name or path
    * @hidden
    */
   public record Jwt(
@@ -163,11 +173,24 @@ public record IngressSecurity(
       Optional<Path> authorities,
       boolean allowMissingAudience,
       String scheme,
-      Optional<SecretKey> secret) {
+      Optional<SecretKey> secret,
+      Optional<Path> secretFile,
+      Map<String, List<String>> requiredClaims) {
 
     public Jwt {
+      requiredClaims = Map.copyOf(requiredClaims);
       audiences = Set.copyOf(audiences);
       algorithms = Set.copyOf(algorithms);
+    }
+
+    /** Returns whether tokens are signed with a shared secret instead of the issuer's key. */
+    public boolean hasSecret() {
+      return secret.isPresent() || secretFile.isPresent();
+    }
+
+    /** Returns the secrets of the secret file, one for each line. */
+    public List<SecretKey> secretsOf(CredentialFile file) throws CredentialFileException {
+      return JwtKeys.secrets(file, algorithms);
     }
   }
 

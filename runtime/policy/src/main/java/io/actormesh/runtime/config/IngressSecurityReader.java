@@ -13,12 +13,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /** Reads {@code actormesh.ingress.auth}, {@code access} and {@code cors}. */
 final class IngressSecurityReader {
 
   private static final TextRule SHA_256 =
       TextRule.of("a SHA-256 hash as 64 hexadecimal digits", "[0-9a-fA-F]{64}");
+
+  /** The form of a variable's name that no generated key has, so that a message can show it. */
+  private static final Pattern CONVENTIONAL_VARIABLE = Pattern.compile("[A-Z]+([0-9]?_[A-Z0-9]+)*");
+
   private static final TextRule ROLE =
       TextRule.of(
           "a role name of at most 128 characters, without whitespace or commas",
@@ -127,10 +132,19 @@ final class IngressSecurityReader {
           keySection.has("roles") ? new TreeSet<>(keySection.stringList("roles", ROLE)) : Set.of();
       keys.put(identity, new IngressSecurity.ApiKey(hash, roles));
     }
+    Optional<Path> file = Protection.file(apiKeys, "file", "keys");
+    boolean disabled = Protection.isNone(apiKeys, "file");
+    if (keys.isEmpty() && file.isEmpty() && apiKeys.isValid("file") && !disabled && !application) {
+      Protection.rejectUnused(
+          apiKeys,
+          List.of("header"),
+          "this setting is for API keys, but no key is configured",
+          "Set api-keys.keys or api-keys.file, or remove this setting");
+    }
     return new IngressSecurity.ApiKeys(
         apiKeys.string("header", TextRule.HEADER),
         keys,
-        apiKeys.optionalString("file", TextRule.PATH).map(Path::of),
+        file,
         apiKeys.duration("reload", Duration.ofMillis(100), Duration.ofHours(1)));
   }
 
@@ -147,15 +161,27 @@ final class IngressSecurityReader {
       return "";
     }
     if (hashed) {
-      return key.string("sha256", SHA_256).toLowerCase(Locale.ROOT);
+      String hash = key.string("sha256", SHA_256).toLowerCase(Locale.ROOT);
+      if (IngressSecurity.ApiKey.isOfEmptyKey(hash)) {
+        key.reject(
+            "sha256",
+            "this is the hash of an empty key",
+            "Check the variable in the command that has printed the hash");
+      }
+      return hash;
     }
     String variable = key.string("environment", TextRule.VARIABLE_NAME);
     String value = environment.get(variable);
-    if (value == null || value.isEmpty()) {
+    if (value == null || value.isBlank() || Protection.isGuessable(value)) {
+      // A substitution puts the key itself in place of the variable's name.
+      String name =
+          CONVENTIONAL_VARIABLE.matcher(variable).matches() ? variable : SecretValues.HIDDEN;
       key.reject(
           "environment",
-          "the environment variable " + variable + " is not set or is empty",
-          "Set the variable to the API key");
+          "the environment variable "
+              + name
+              + " is not set or is empty, or contains a comment or an unexpanded variable",
+          "Set this to the name of a variable, and the variable to the API key");
       return "";
     }
     return sha256(value);
@@ -188,8 +214,16 @@ final class IngressSecurityReader {
           "Set either allow or deny");
     }
     List<String> callers = rule.stringList(allow ? "allow" : "deny", CALLER);
-    return new IngressSecurity.Rule(
-        rule.path("routes"), allow, callers, rule.stringList("routes", ROUTE));
+    List<String> routes = rule.stringList("routes", ROUTE);
+    if (!allow
+        && rule.isValid("allow", "deny", "routes")
+        && (callers.isEmpty() || routes.isEmpty())) {
+      rule.reject(
+          callers.isEmpty() ? "deny" : "routes",
+          "the list is empty, so the rule denies nothing",
+          "Complete the list, or remove the rule");
+    }
+    return new IngressSecurity.Rule(rule.path("routes"), allow, callers, routes);
   }
 
   /**

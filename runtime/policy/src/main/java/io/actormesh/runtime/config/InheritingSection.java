@@ -35,6 +35,11 @@ record InheritingSection(StrictConfig own, StrictConfig defaults) {
     return of(key).optionalString(key, rule);
   }
 
+  /** Reads the path of a certificate or key. */
+  Optional<String> file(String key) {
+    return Protection.read(of(key), key, TextRule.PATH);
+  }
+
   List<String> stringList(String key, TextRule rule) {
     return of(key).stringList(key, rule);
   }
@@ -43,9 +48,7 @@ record InheritingSection(StrictConfig own, StrictConfig defaults) {
   ClientFiles clientFiles(Duration minReloadInterval) {
     return new ClientFiles(
         CertificateKeys.credentials(
-            optionalString("certificate-file", TextRule.PATH),
-            optionalString("key-file", TextRule.PATH),
-            optionalString("authority-file", TextRule.PATH)),
+            file("certificate-file"), file("key-file"), file("authority-file")),
         duration("reload-interval", minReloadInterval, Duration.ofDays(1)));
   }
 }

@@ -38,7 +38,7 @@ public final class NearestKey {
   }
 
   /** Returns the Levenshtein distance: the number of inserted, deleted and replaced characters. */
-  static int distance(String from, String to) {
+  public static int distance(String from, String to) {
     int[] previous = new int[to.length() + 1];
     for (int column = 0; column <= to.length(); column++) {
       previous[column] = column;

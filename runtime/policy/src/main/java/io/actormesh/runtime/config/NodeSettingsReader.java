@@ -285,9 +285,9 @@ final class NodeSettingsReader {
   private static NodeSettings.Tls tls(StrictConfig tls) {
     return new NodeSettings.Tls(
         tls.flag("enabled"),
-        tls.optionalString("key-file", TextRule.PATH).map(Path::of),
-        tls.optionalString("certificate-file", TextRule.PATH).map(Path::of),
-        tls.optionalString("authority-file", TextRule.PATH).map(Path::of),
+        Protection.file(tls, "key-file"),
+        Protection.file(tls, "certificate-file"),
+        Protection.file(tls, "authority-file"),
         CertificateKeys.reloadInterval(tls),
         CertificateKeys.warnBefore(tls),
         CertificateKeys.identities(tls));

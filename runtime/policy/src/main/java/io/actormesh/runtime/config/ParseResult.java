@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  */
 record ParseResult<T>(@Nullable T valueOrNull, String problem, String fix) {
 
-  private static final Pattern URL_CREDENTIALS = Pattern.compile("//[^\"]{0,1024}@");
   private static final int MAX_RENDERED_LENGTH = 60;
   private static final Pattern TRAILING_COMMAS = Pattern.compile("(?<=[^,\\s])[,\\s]+$");
 
@@ -129,9 +128,12 @@ record ParseResult<T>(@Nullable T valueOrNull, String problem, String fix) {
 
   /** Renders a value for an error message, truncated to 60 characters. */
   static String render(ConfigValue value) {
-    // A mistyped URL can still contain a password.
-    String text =
-        URL_CREDENTIALS.matcher(value.render(ConfigRenderOptions.concise())).replaceAll("//***@");
+    String written = value.render(ConfigRenderOptions.concise());
+    // A section, a pasted key and a mistyped URL can all contain a secret.
+    if (written.contains("{\"") || written.contains("-----BEGIN")) {
+      return SecretValues.HIDDEN;
+    }
+    String text = SecretValues.redactUrl(written);
     return text.length() <= MAX_RENDERED_LENGTH
         ? text
         : text.substring(0, MAX_RENDERED_LENGTH) + "...";

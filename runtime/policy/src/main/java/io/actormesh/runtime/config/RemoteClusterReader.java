@@ -68,10 +68,7 @@ final class RemoteClusterReader {
         tls,
         Set.copyOf(section.stringList("exports", TextRule.NAME)),
         section.optionalString("client-name", TextRule.LINE).orElse(""),
-        section
-            .optionalString("client-authority-file", TextRule.PATH)
-            .map(Path::of)
-            .or(() -> tls.files().authorities()));
+        section.file("client-authority-file").map(Path::of).or(() -> tls.files().authorities()));
   }
 
   private static void checkComplete(RemoteClusterSettings cluster, InheritingSection section) {
@@ -87,7 +84,7 @@ final class RemoteClusterReader {
     }
     List<String> missing =
         Stream.of("certificate-file", "key-file")
-            .filter(key -> section.optionalString(key, TextRule.PATH).isEmpty())
+            .filter(key -> section.file(key).isEmpty())
             .toList();
     if (calls || missing.size() == 1) {
       missing.forEach(

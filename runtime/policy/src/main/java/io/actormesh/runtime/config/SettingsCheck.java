@@ -3,6 +3,7 @@ package io.actormesh.runtime.config;
 import static java.util.Map.Entry.comparingByValue;
 
 import com.typesafe.config.Config;
+import io.actormesh.membership.secrets.CredentialFile;
 import io.actormesh.runtime.memory.DefaultLimits;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +46,6 @@ public final class SettingsCheck {
     check.checkSeedsReachable();
     check.checkConnectionLimit();
     check.checkTlsFilesReadable();
-    check.checkTokenFileReadable();
     check.checkProdRecommendations();
     check.checkMetricLabelCollisions();
     return List.copyOf(check.findings);
@@ -212,26 +212,11 @@ public final class SettingsCheck {
   }
 
   private void checkReadable(String key, Path file) {
-    checkReadable(key, file, "Set it to the path of a PEM file");
-  }
-
-  private void checkReadable(String key, Path file, String fix) {
     if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
-      String problem = "the file " + file.toAbsolutePath() + " does not exist or is not readable";
-      findings.add(Finding.error(key, "", problem, fix));
+      String problem =
+          "the file " + CredentialFile.describe(file) + " does not exist or is not readable";
+      findings.add(Finding.error(key, "", problem, "Set it to the path of a PEM file"));
     }
-  }
-
-  private void checkTokenFileReadable() {
-    settings
-        .admin()
-        .tokenFile()
-        .ifPresent(
-            file ->
-                checkReadable(
-                    "actormesh.admin.token-file",
-                    file,
-                    "Set it to the path of a file with one token per line"));
   }
 
   private void checkProdRecommendations() {

@@ -203,7 +203,7 @@ final class SettingsRules {
 
   private void checkTlsFile(String key, boolean present) {
     boolean enabled = settings.tls().enabled();
-    if (enabled && !present) {
+    if (enabled && !present && root.isValid(key)) {
       root.reject(
           key,
           "this file is required when cluster TLS is enabled",

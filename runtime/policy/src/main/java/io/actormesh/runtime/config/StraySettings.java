@@ -22,6 +22,9 @@ public final class StraySettings {
   /** The maximum edit distance of a typo. A larger distance would match unrelated names. */
   private static final int MAX_TYPO_DISTANCE = 2;
 
+  private static final List<String> PROTECTIVE =
+      List.of("ingress.auth", "ingress.access", "ingress.tls", "cluster.tls", "admin.token-file");
+
   private StraySettings() {}
 
   /**
@@ -38,6 +41,13 @@ public final class StraySettings {
           ValueOrigin.describe(Objects.requireNonNull(settings.root().get(name)).origin(), name);
       if (isMistyped(name)) {
         findings.add(Finding.error(name, origin, "unknown section", "Did you mean " + ROOT + "?"));
+      } else if (PROTECTIVE.stream().anyMatch(path -> isMisplaced(name, path, application))) {
+        findings.add(
+            Finding.error(
+                name,
+                origin,
+                "this section enables protection, but is outside actormesh",
+                "Did you mean " + ROOT + "." + name + "?"));
       } else if (known.containsKey(name)) {
         String suggestion = "Did you mean " + ROOT + "." + name + "?";
         findings.add(
@@ -49,6 +59,13 @@ public final class StraySettings {
       }
     }
     return findings;
+  }
+
+  /** Ignores a section that is also set in its proper place, for example through a substitution. */
+  private static boolean isMisplaced(String name, String path, Config application) {
+    return path.startsWith(name + ".")
+        && application.hasPath(path)
+        && ValueOrigin.isReference(application.getValue(ROOT + "." + path));
   }
 
   private static boolean isMistyped(String name) {

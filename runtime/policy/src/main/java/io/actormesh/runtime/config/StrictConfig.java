@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigList;
+import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueType;
 import java.time.Duration;
@@ -84,6 +85,22 @@ public final class StrictConfig {
     return has(key) && !section.isReferenceKey(key);
   }
 
+  /** Returns the value of a key without validating it, or empty unless it is a string. */
+  Optional<String> text(String key) {
+    ConfigValue value = section.value(key);
+    return value != null && value.unwrapped() instanceof String text
+        ? Optional.of(text)
+        : Optional.empty();
+  }
+
+  /** Returns whether the value is a blank string, or a list or section without elements. */
+  boolean isEmpty(String key) {
+    ConfigValue value = section.value(key);
+    return text(key).filter(String::isBlank).isPresent()
+        || (value instanceof ConfigList list && list.isEmpty())
+        || (value instanceof ConfigObject object && object.isEmpty());
+  }
+
   /** Returns whether the key has a non-null value. */
   public boolean has(String key) {
     return section.value(key) != null;
@@ -139,6 +156,11 @@ public final class StrictConfig {
   /** Reports an error for a key of this section. */
   public void reject(String key, String problem, String fix) {
     section.reject(key, problem, fix);
+  }
+
+  /** Reports a warning for a key of this section. */
+  void warn(String key, String problem, String fix) {
+    section.warn(key, problem, fix);
   }
 
   /** Reports a conflict between two keys. The error is attributed to the key that the user set. */
@@ -308,6 +330,32 @@ public final class StrictConfig {
   /** Reads a section that maps user-defined names to a string or a list of strings. */
   public Map<String, List<String>> stringListMap(String name, TextRule nameRule, TextRule rule) {
     return readMap(name, nameRule, value -> ParseResult.stringOrList(value, rule), List.of());
+  }
+
+  /**
+   * Reads a section that maps dotted paths to a string or a list of strings. A path may be one
+   * quoted name or nested sections. Invalid values are reported and omitted from the result.
+   */
+  Map<String, List<String>> stringListsByPath(String name, TextRule rule) {
+    ConfigSection child = section.child(name);
+    Map<String, List<String>> values = new TreeMap<>();
+    for (String entryName : child.names()) {
+      ConfigValue value = requireNonNull(child.valueByName(entryName));
+      child.declareName(entryName);
+      if (value instanceof ConfigObject nested && !nested.isEmpty()) {
+        new StrictConfig(child)
+            .stringListsByPath(entryName, rule)
+            .forEach((path, list) -> values.put(entryName + "." + path, list));
+        continue;
+      }
+      ParseResult<List<String>> result = ParseResult.stringOrList(value, rule);
+      if (result.isValid()) {
+        values.put(entryName, result.orElse(List.of()));
+      } else {
+        child.rejectName(entryName, result.problem(), result.fix());
+      }
+    }
+    return values;
   }
 
   /**

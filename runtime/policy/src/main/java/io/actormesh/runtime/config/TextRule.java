@@ -68,7 +68,10 @@ public record TextRule(String expected, Predicate<String> matches, boolean secre
           "(https?://[^/\\s?#]+)?/[^\\s?#]*|https?://[^/\\s?#]+");
 
   /** A file system path. */
-  static final TextRule PATH = new TextRule("a file system path", text -> !text.isEmpty());
+  static final TextRule PATH =
+      new TextRule(
+          "a file system path",
+          text -> text.matches("[^\\p{Cntrl}]+") && !text.contains("-----BEGIN"));
 
   /** An application version in a format that Pekko can compare. */
   static final TextRule VERSION =

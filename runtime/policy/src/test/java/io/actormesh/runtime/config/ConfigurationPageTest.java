@@ -50,7 +50,10 @@ class ConfigurationPageTest {
 
     assertThat(NodeSettings.load(asUser, Map.of(), findings)).isNotNull();
     assertThat(ConfiguredPolicies.load(asUser, findings)).isNotNull();
+    // A user's empty value must not disable a protection, although it is the default.
     assertThat(findings.list())
+        .filteredOn(
+            finding -> !finding.problem().matches("the value is empty.*|this setting is for.*"))
         .extracting(Finding::path)
         .containsExactly("actormesh.cluster.protocol-version");
   }

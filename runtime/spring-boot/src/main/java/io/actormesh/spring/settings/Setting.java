@@ -20,7 +20,7 @@ record Setting(List<Object> path, @Nullable Object defaultValue, boolean text) {
 
   /** Matches the keys whose text can look like a number. */
   private static final Pattern EXACT_TEXT =
-      Pattern.compile("actormesh\\.node\\..*|.*\\.(password|token|app-version)");
+      Pattern.compile("actormesh\\.node\\..*|.*\\.(password|token|secret|app-version)");
 
   private static final Pattern DURATION =
       Pattern.compile("\\d+ ?(ms|s|m|h|d|(milli)?seconds?|minutes?|hours?|days?)");

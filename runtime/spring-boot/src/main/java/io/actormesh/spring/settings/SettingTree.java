@@ -24,7 +24,16 @@ record SettingTree(List<Object> path, Kind kind, @Nullable Object defaults) {
 
   /** The sections whose keys are names, and whose values are the user's text. */
   private static final Set<String> TEXT_MAPS =
-      Set.of("labels", "headers", "resource", "when", "split", "query", "set", "add");
+      Set.of(
+          "labels",
+          "headers",
+          "resource",
+          "when",
+          "split",
+          "query",
+          "set",
+          "add",
+          "required-claims");
 
   /** The fields of list elements that consist of several words. They have no defaults. */
   private static final List<String> FIELDS =

@@ -131,6 +131,7 @@ public final class SpringSettings {
     }
     Optional<Setting> setting = names.ofVariable(variable);
     if (setting.isEmpty()) {
+      ProtectiveVariables.rejectIfMisspelled(variable);
       LOG.warn(
           "The environment variable {} matches no setting, and is ignored (expected: a key of"
               + " docs/reference/configuration.md, as in ACTORMESH_SERVICES_CART_DEADLINE)",

@@ -44,7 +44,8 @@ public final class SpanExport implements SpanProcessor {
   private boolean failing;
 
   private SpanExport(TracingSettings settings, SpanExporter exporter, OutputStats stats) {
-    this.destination = settings.endpoint();
+    // The URL may contain a password or a token.
+    this.destination = settings.endpoint().replaceFirst("//[^/]*@", "//").split("\\?", 2)[0];
     this.exporter = exporter;
     this.stats = stats;
     this.timeout = settings.exportTimeout();

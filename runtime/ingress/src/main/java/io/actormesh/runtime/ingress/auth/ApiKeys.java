@@ -1,5 +1,7 @@
 package io.actormesh.runtime.ingress.auth;
 
+import io.actormesh.membership.secrets.CredentialFile;
+import io.actormesh.membership.secrets.CredentialFileException;
 import io.actormesh.runtime.config.IngressSecurity;
 import io.actormesh.runtime.ingress.auth.ApiKeyTable.Entry;
 import java.io.IOException;
@@ -57,7 +59,13 @@ final class ApiKeys {
         .forEach((identity, key) -> configured.add(new Entry(identity, key.sha256(), key.roles())));
     ApiKeys keys = new ApiKeys(List.copyOf(configured), settings.file().orElse(null));
     if (keys.file != null) {
-      keys.use(Stamp.of(keys.file), ApiKeyFile.read(keys.file));
+      Stamp stamp = Files.exists(keys.file) ? Stamp.of(keys.file) : null;
+      CredentialFile file = CredentialFile.read(keys.file);
+      List<Entry> entries = ApiKeyFile.parse(file);
+      if (entries.isEmpty() && configured.isEmpty()) {
+        throw file.invalid("contains no API key");
+      }
+      keys.use(stamp, entries);
     }
     return keys;
   }
@@ -78,8 +86,12 @@ final class ApiKeys {
     try {
       poll(file);
     } catch (IOException | RuntimeException e) {
-      reloadError = e.toString();
-      LOG.warn("Failed to reload the API keys; keeping the previous keys: {}", e.toString());
+      String reason =
+          e instanceof CredentialFileException invalid ? invalid.problem() : e.toString();
+      if (!reason.equals(reloadError)) {
+        LOG.warn("Failed to reload the API keys; keeping the previous keys: {}", reason);
+      }
+      reloadError = reason;
     }
   }
 
@@ -96,14 +108,14 @@ final class ApiKeys {
     if (stamp.equals(loadedStamp)) {
       reloadError = null;
     } else if (stable) {
-      List<Entry> entries = ApiKeyFile.read(path);
+      List<Entry> entries = ApiKeyFile.parse(CredentialFile.read(path));
       if (stamp.equals(Stamp.of(path))) {
         use(stamp, entries);
       }
     }
   }
 
-  private synchronized void use(Stamp stamp, List<Entry> entries) {
+  private synchronized void use(@Nullable Stamp stamp, List<Entry> entries) {
     List<Entry> all = new ArrayList<>(configured);
     all.addAll(entries);
     table = new ApiKeyTable(all);

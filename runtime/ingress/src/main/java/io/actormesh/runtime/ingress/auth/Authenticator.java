@@ -1,5 +1,8 @@
 package io.actormesh.runtime.ingress.auth;
 
+import com.nimbusds.jose.KeySourceException;
+import io.actormesh.membership.secrets.CredentialFile;
+import io.actormesh.membership.secrets.CredentialFileException;
 import io.actormesh.membership.tls.CredentialFiles;
 import io.actormesh.membership.tls.Credentials;
 import io.actormesh.membership.tls.TlsFileException;
@@ -8,12 +11,15 @@ import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.IngressSecurity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.text.ParseException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -21,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Authenticates requests by API key or JWT. Thread-safe. Only {@link #refresh} may block. */
 public final class Authenticator {
+
+  private static final Duration SECRET_FILE_INTERVAL = Duration.ofMillis(2500);
 
   /** The scheme of tokens, followed by a space. */
   private final String tokenPrefix;
@@ -86,28 +94,47 @@ public final class Authenticator {
           Finding.error(
               "actormesh.ingress.auth.api-keys.file",
               "",
-              "failed to read the file: " + e,
+              String.valueOf(e.getMessage()),
               "Each line must contain an identity, the SHA-256 hash of its key and, optionally,"
                   + " roles"));
     }
     settings
         .jwt()
-        .filter(jwt -> jwt.secret().isEmpty())
-        .map(IngressSecurity.Jwt::keys)
-        .filter(uri -> "file".equals(uri.getScheme()) && !Files.isReadable(Path.of(uri)))
+        .filter(jwt -> !jwt.hasSecret() && "file".equals(jwt.keys().getScheme()))
+        .flatMap(Authenticator::problemOfKeyFile)
         .ifPresent(
-            uri ->
+            problem ->
                 findings.add(
                     Finding.error(
                         "actormesh.ingress.auth.jwt.jwks",
                         "",
-                        "the file " + Path.of(uri) + " does not exist or is not readable",
+                        problem,
                         "Set it to the path or URL of a JSON Web Key Set (JWKS)")));
     settings
         .jwt()
         .flatMap(IngressSecurity.Jwt::authorities)
         .ifPresent(file -> checkAuthorities(file, findings));
     return findings;
+  }
+
+  private static Optional<String> problemOfKeyFile(IngressSecurity.Jwt jwt) {
+    try {
+      Path path = Path.of(jwt.keys());
+      Path directory = Path.of("").toAbsolutePath();
+      // Only the path as it was written shows whether it is a misplaced secret.
+      CredentialFile file =
+          CredentialFile.read(path.startsWith(directory) ? directory.relativize(path) : path);
+      try {
+        if (!Jwks.of(Jwks.parse(file.content()), jwt.algorithms()).isEmpty()) {
+          return Optional.empty();
+        }
+      } catch (ParseException | KeySourceException malformed) {
+        throw file.invalid("is not a valid key set");
+      }
+      throw file.invalid("has no key that supports " + new TreeSet<>(jwt.algorithms()));
+    } catch (CredentialFileException e) {
+      return Optional.of(e.problem());
+    }
   }
 
   private static void checkAuthorities(Path file, List<Finding> findings) {
@@ -129,7 +156,8 @@ public final class Authenticator {
             .map(
                 jwt -> jwt.cooldown().compareTo(jwt.refresh()) < 0 ? jwt.cooldown() : jwt.refresh())
             .orElse(keys);
-    return keys.compareTo(tokens) < 0 ? keys : tokens;
+    boolean hasSecretFile = settings.jwt().flatMap(IngressSecurity.Jwt::secretFile).isPresent();
+    return Collections.min(List.of(keys, tokens, hasSecretFile ? SECRET_FILE_INTERVAL : keys));
   }
 
   /**
@@ -215,7 +243,8 @@ public final class Authenticator {
   }
 
   private AuthenticationResult checkApiKey(String key) {
-    AuthenticatedCaller caller = apiKeys == null ? null : apiKeys.table().find(key);
+    AuthenticatedCaller caller =
+        apiKeys == null || key.isBlank() ? null : apiKeys.table().find(key);
     return caller == null
         ? AuthenticationResult.rejected(CredentialRejection.UNKNOWN_KEY)
         : new AuthenticationResult.Identified(caller);

@@ -37,6 +37,7 @@ public enum CredentialRejection {
   /** The token's {@code aud} claim contains none of the configured audiences. */
   AUDIENCE("audience", "The token has an invalid audience (aud claim)."),
   /** The token's identity claim is missing, is invalid or belongs to an API key. */
+  CLAIM("claim", "The token lacks a required claim value."),
   IDENTITY("identity", "The token's identity claim is missing or invalid."),
   /**
    * The token cannot be verified because the issuer's keys have never been fetched successfully.

@@ -38,14 +38,16 @@ final class Jwks {
 
   private final List<Signer> signers;
 
-  /** Returns the set of one shared secret, which matches any key ID. */
-  static Jwks ofSecret(SecretKey secret, Set<String> algorithms) {
+  /** Returns the set of shared secrets, which match any key ID. */
+  static Jwks ofSecrets(List<SecretKey> secrets, Set<String> algorithms) {
     try {
-      JWSVerifier verifier = new MACVerifier(secret.getEncoded());
-      return new Jwks(
-          algorithms.stream()
-              .map(name -> new Signer(null, JWSAlgorithm.parse(name), verifier))
-              .toList());
+      List<Signer> signers = new ArrayList<>();
+      for (SecretKey secret : secrets) {
+        JWSVerifier verifier = new MACVerifier(secret.getEncoded());
+        algorithms.forEach(
+            name -> signers.add(new Signer(null, JWSAlgorithm.parse(name), verifier)));
+      }
+      return new Jwks(List.copyOf(signers));
     } catch (JOSEException e) {
       throw new IllegalArgumentException("Invalid " + SigningKeys.SECTION + ".secret", e);
     }

@@ -9,8 +9,6 @@ import io.actormesh.runtime.time.LogThrottle;
 import java.text.ParseException;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Arrays;
-import java.util.Collection;
 import java.util.Date;
 import java.util.List;
 import java.util.Map;
@@ -30,18 +28,29 @@ final class JwtVerifier {
 
   private static final Logger LOG = LoggerFactory.getLogger(JwtVerifier.class);
   private static final int MAX_LOGGED_LENGTH = 256;
+  private static final String DEFAULT_ROLES_CLAIM = "roles";
 
   private final Ticker ticker;
   private final LogThrottle issuerLog;
   private final LogThrottle audienceLog;
+  private final LogThrottle claimLog;
+  private final LogThrottle rolesLog;
   private final Jwt settings;
   private final SigningKeys keys;
   private final InstantSource clock;
+
+  /**
+   * Whether a token has had the roles claim, after which its absence means that a user has no
+   * roles.
+   */
+  private volatile boolean rolesSeen;
 
   JwtVerifier(Jwt settings, SigningKeys keys, InstantSource clock, Ticker ticker) {
     this.ticker = ticker;
     this.issuerLog = LogThrottle.oncePerMinute(ticker.nowNanos());
     this.audienceLog = LogThrottle.oncePerMinute(ticker.nowNanos());
+    this.claimLog = LogThrottle.oncePerMinute(ticker.nowNanos());
+    this.rolesLog = LogThrottle.oncePerMinute(ticker.nowNanos());
     this.settings = settings;
     this.keys = keys;
     this.clock = clock;
@@ -97,15 +106,38 @@ final class JwtVerifier {
     if (rejection != null) {
       return AuthenticationResult.rejected(rejection);
     }
-    Object identity = findClaim(claims, settings.identityClaim());
+    Object identity = Claims.find(claims.getClaims(), settings.identityClaim());
     if (!(identity instanceof String name) || !Identity.isValid(name)) {
+      logUnusable(
+          claimLog,
+          "Rejected a token",
+          "identity-claim",
+          settings.identityClaim(),
+          "a name",
+          claims);
       return AuthenticationResult.rejected(CredentialRejection.IDENTITY);
     }
-    Set<String> scopes = stringValues(claims.getClaim("scope"));
-    scopes.addAll(stringValues(claims.getClaim("scp")));
+    Set<String> scopes = Claims.names(claims.getClaim("scope"));
+    scopes.addAll(Claims.names(claims.getClaim("scp")));
     return new AuthenticationResult.Identified(
-        new AuthenticatedCaller(
-            name, stringValues(findClaim(claims, settings.rolesClaim())), scopes));
+        new AuthenticatedCaller(name, roles(claims), scopes));
+  }
+
+  private Set<String> roles(JWTClaimsSet claims) {
+    Object claim = Claims.find(claims.getClaims(), settings.rolesClaim());
+    boolean expected = !rolesSeen && !settings.rolesClaim().equals(DEFAULT_ROLES_CLAIM);
+    if (claim == null ? expected : !Claims.isListOfNames(claim)) {
+      logUnusable(
+          rolesLog,
+          "Found no roles in a token",
+          "roles-claim",
+          settings.rolesClaim(),
+          "an array of names, a string or an object",
+          claims);
+    } else if (claim != null && !rolesSeen) {
+      rolesSeen = true;
+    }
+    return Claims.names(claim);
   }
 
   private @Nullable CredentialRejection validateClaims(JWTClaimsSet claims) {
@@ -114,13 +146,25 @@ final class JwtVerifier {
       return CredentialRejection.ISSUER;
     }
     List<String> audience = claims.getAudience();
-    boolean anyAudience = settings.secret().isPresent() && settings.audiences().isEmpty();
+    boolean anyAudience = settings.hasSecret() && settings.audiences().isEmpty();
     if (!anyAudience
         && (audience.isEmpty()
             ? !settings.allowMissingAudience()
             : audience.stream().noneMatch(settings.audiences()::contains))) {
       logMismatch(audienceLog, "aud", audience, "audience", settings.audiences());
       return CredentialRejection.AUDIENCE;
+    }
+    for (Map.Entry<String, List<String>> required : settings.requiredClaims().entrySet()) {
+      Object actual = Claims.find(claims.getClaims(), required.getKey());
+      if (!Claims.hasAnyOf(actual, required.getValue())) {
+        logMismatch(
+            claimLog,
+            required.getKey(),
+            actual,
+            "required-claims." + required.getKey(),
+            required.getValue());
+        return CredentialRejection.CLAIM;
+      }
     }
     Date expiry = claims.getExpirationTime();
     if (expiry == null) {
@@ -143,43 +187,38 @@ final class JwtVerifier {
   private void logMismatch(
       LogThrottle limiter, String claim, @Nullable Object actual, String key, Object expected) {
     if (limiter.isDue(ticker.nowNanos())) {
-      String text = String.valueOf(actual).replaceAll("\\p{Cntrl}", "?");
       LOG.warn(
           "Rejected a token whose {} claim is '{}', because {}.{} is '{}'",
           claim,
-          text.substring(0, Math.min(text.length(), MAX_LOGGED_LENGTH)),
+          loggable(actual),
           SigningKeys.SECTION,
           key,
           expected);
     }
   }
 
-  /**
-   * Returns the claim with the given name or, failing that, the nested claim at the given
-   * dot-separated path.
-   */
-  private static @Nullable Object findClaim(JWTClaimsSet claims, String path) {
-    Object direct = claims.getClaim(path);
-    if (direct != null || path.indexOf('.') < 0) {
-      return direct;
+  private void logUnusable(
+      LogThrottle limiter,
+      String effect,
+      String key,
+      String path,
+      String expected,
+      JWTClaimsSet claims) {
+    if (limiter.isDue(ticker.nowNanos())) {
+      LOG.warn(
+          "{}, because its claim '{}' is missing or unusable (expected: {}). Check {}.{}. The token has the claims {}",
+          effect,
+          path,
+          expected,
+          SigningKeys.SECTION,
+          key,
+          loggable(new TreeSet<>(claims.getClaims().keySet())));
     }
-    Object found = claims.getClaims();
-    for (String name : path.split("\\.", -1)) {
-      found = found instanceof Map<?, ?> object ? object.get(name) : null;
-    }
-    return found;
   }
 
-  /** Returns the values of a claim that is either a list or a space-separated string. */
-  private static Set<String> stringValues(@Nullable Object claim) {
-    Set<String> values = new TreeSet<>();
-    if (claim instanceof String text) {
-      values.addAll(Arrays.asList(text.strip().split("\\s+", -1)));
-    } else if (claim instanceof Collection<?> list) {
-      list.forEach(value -> values.add(String.valueOf(value)));
-    }
-    values.remove("");
-    return values;
+  private static String loggable(@Nullable Object value) {
+    String text = String.valueOf(value).replaceAll("\\p{Cntrl}", "?");
+    return text.substring(0, Math.min(text.length(), MAX_LOGGED_LENGTH));
   }
 
   private static boolean isUnsigned(String text) {

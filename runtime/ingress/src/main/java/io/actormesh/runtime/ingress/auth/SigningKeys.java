@@ -9,13 +9,18 @@ import com.nimbusds.jose.jwk.source.JWKSetSource;
 import com.nimbusds.jose.jwk.source.JWKSource;
 import com.nimbusds.jose.jwk.source.JWKSourceBuilder;
 import com.nimbusds.jose.proc.SecurityContext;
+import io.actormesh.membership.secrets.CredentialFile;
+import io.actormesh.membership.secrets.CredentialFileException;
+import io.actormesh.membership.secrets.ReloadingFile;
 import io.actormesh.runtime.config.IngressSecurity.Jwt;
+import io.actormesh.runtime.config.SecretValues;
 import io.actormesh.runtime.time.Timers;
 import java.io.IOException;
-import java.net.MalformedURLException;
 import java.net.URL;
+import java.nio.file.Path;
 import java.text.ParseException;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -45,16 +50,31 @@ final class SigningKeys {
 
   private final Jwt settings;
   private final Executor blocking;
+  private final String location;
+  private final @Nullable ReloadingFile<Jwks> secretFile;
   private final JWKSource<SecurityContext> source;
   private volatile @Nullable Jwks current;
   private volatile @Nullable String failure;
   private CompletableFuture<Boolean> download = CompletableFuture.completedFuture(true);
 
-  SigningKeys(Jwt settings, InstantSource clock, Executor blocking) throws MalformedURLException {
+  SigningKeys(Jwt settings, InstantSource clock, Executor blocking) throws IOException {
     this.settings = settings;
     this.blocking = blocking;
+    this.location = SecretValues.redactUrl(settings.keys().toString());
+    ReloadingFile.Parser<Jwks> parser =
+        file -> Jwks.ofSecrets(settings.secretsOf(file), settings.algorithms());
+    this.secretFile =
+        settings
+            .secretFile()
+            .map(file -> new ReloadingFile<>(SECTION + ".secret-file", file, parser))
+            .orElse(null);
     this.current =
-        settings.secret().map(secret -> Jwks.ofSecret(secret, settings.algorithms())).orElse(null);
+        secretFile != null
+            ? secretFile.read()
+            : settings
+                .secret()
+                .map(secret -> Jwks.ofSecrets(List.of(secret), settings.algorithms()))
+                .orElse(null);
     long timeToLive = settings.refresh().toMillis();
 
     this.source =
@@ -73,11 +93,14 @@ final class SigningKeys {
 
   /** Returns a warning if the last download failed or has no usable key. */
   Optional<String> warning() {
+    if (secretFile != null) {
+      return secretFile.warning();
+    }
     Jwks keys = current;
     if (failure == null && keys != null && keys.isEmpty()) {
       return Optional.of(
           "The key set at "
-              + settings.keys()
+              + location
               + " has no key that supports "
               + settings.algorithms()
               + ", so all tokens are rejected.");
@@ -89,12 +112,7 @@ final class SigningKeys {
     return Optional.ofNullable(failure)
         .map(
             reason ->
-                "The key set at "
-                    + settings.keys()
-                    + " is unavailable, so "
-                    + effect
-                    + ": "
-                    + reason);
+                "The key set at " + location + " is unavailable, so " + effect + ": " + reason);
   }
 
   /**
@@ -121,11 +139,13 @@ final class SigningKeys {
 
   private boolean query(JWKSelector selector) {
     try {
-      if (settings.secret().isEmpty()) {
+      if (secretFile != null) {
+        current = secretFile.read();
+      } else if (!settings.hasSecret()) {
         source.get(selector, null);
       }
       return true;
-    } catch (KeySourceException | RuntimeException failedOrRateLimited) {
+    } catch (KeySourceException | CredentialFileException | RuntimeException failedOrRateLimited) {
       return false;
     }
   }
@@ -149,16 +169,17 @@ final class SigningKeys {
         JWKSetCacheRefreshEvaluator evaluator, long nowMillis, SecurityContext context)
         throws KeySourceException {
       try {
-        JWKSet downloaded = Jwks.parse(retriever.retrieveResource(url).getContent());
+        String content = retriever.retrieveResource(url).getContent();
+        JWKSet downloaded = Jwks.parse(new CredentialFile(Path.of("jwks"), content).content());
         current = Jwks.of(downloaded, settings.algorithms());
         if (failure != null) {
-          LOG.info("The key set at {} is available again", settings.keys());
+          LOG.info("The key set at {} is available again", location);
         }
         failure = null;
         warning().ifPresent(text -> LOG.warn("{}", text));
         return downloaded;
       } catch (IOException | ParseException | KeySourceException | RuntimeException e) {
-        failure = String.valueOf(e.getMessage());
+        failure = SecretValues.redactUrl(String.valueOf(e.getMessage()));
         warning().ifPresent(text -> LOG.warn("{}", text));
         throw new KeySourceException(e);
       }

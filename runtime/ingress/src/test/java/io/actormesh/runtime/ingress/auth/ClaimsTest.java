@@ -1,0 +1,27 @@
+package io.actormesh.runtime.ingress.auth;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.nimbusds.jose.util.JSONObjectUtils;
+import java.text.ParseException;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ClaimsTest {
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          resource_access.shop.api.roles | {"resource_access": {"shop": {}, "shop.api": {"roles": ["a", "b"]}}} | [a, b]
+          https://shop.example/user.roles | {"https://shop.example/user": {"roles": "a b"}} | [a, b]
+          urn:project:roles | {"urn:project:roles": {"a": {"1": "shop.example"}}} | [a]
+          roles | {"roles": {"a": true, "b": false, "c": null, "d": {}}} | [a]
+          roles.a | {"roles": ["a"]} | []
+          """)
+  void rolesAreFoundInTheFormsOfCommonIssuers(String path, String json, String roles)
+      throws ParseException {
+    assertThat(Claims.names(Claims.find(JSONObjectUtils.parse(json), path))).hasToString(roles);
+  }
+}
