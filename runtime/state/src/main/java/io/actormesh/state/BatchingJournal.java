@@ -69,6 +69,7 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
   private final IdempotencyWrites keys = IdempotencyWrites.get(context().system());
   private final EventOrigins origins = EventOrigins.of(context().system());
   private final CommitListeners listeners = CommitListeners.of(context().system());
+  private final RecentCommits commits = RecentCommits.of(context().system());
   private final BatchQueue<Insert> writes;
   private final EventDeletion deletion;
 
@@ -180,7 +181,11 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
     CompletableFuture<?> stored =
         writes
             .add(id, rows)
-            .thenRun(() -> listeners.onCommitted(id, rows, serialization))
+            .thenRun(
+                () -> {
+                  commits.onEvent(rows.get(rows.size() - 1).row());
+                  listeners.onCommitted(id, rows, serialization);
+                })
             .toCompletableFuture();
     writesInFlight.put(id, stored);
     var unused = stored.whenComplete((done, failure) -> writesInFlight.remove(id, stored));

@@ -37,6 +37,7 @@ final class CheckedDurableStore implements DurableStateUpdateStore<Object> {
   private final Function<String, Future<Optional<Row>>> rows;
   private final Serialization serialization;
   private final KeptFields keptFields;
+  private final RecentCommits commits;
   private final ExecutionContext executor;
 
   /** The last state that was read or written, or null unless it has unknown fields. */
@@ -54,6 +55,7 @@ final class CheckedDurableStore implements DurableStateUpdateStore<Object> {
       Function<String, Future<Optional<Row>>> rows,
       Serialization serialization,
       KeptFields keptFields,
+      RecentCommits commits,
       ExecutionContext executor) {
     this.jdbc = jdbc;
     this.breaker = breaker;
@@ -61,6 +63,7 @@ final class CheckedDurableStore implements DurableStateUpdateStore<Object> {
     this.rows = rows;
     this.serialization = serialization;
     this.keptFields = keptFields;
+    this.commits = commits;
     this.executor = executor;
   }
 
@@ -104,7 +107,14 @@ final class CheckedDurableStore implements DurableStateUpdateStore<Object> {
     } catch (RuntimeException notSerializable) {
       return Futures.failed(notSerializable);
     }
-    return breaker.run(() -> unresolved.track(id, jdbc.upsertObject(id, revision, written, tag)));
+    return breaker
+        .run(() -> unresolved.track(id, jdbc.upsertObject(id, revision, written, tag)))
+        .map(
+            done -> {
+              commits.onState(id, revision);
+              return done;
+            },
+            executor);
   }
 
   @Override
@@ -116,6 +126,7 @@ final class CheckedDurableStore implements DurableStateUpdateStore<Object> {
   @SuppressWarnings("deprecation") // The interface still declares this deprecated method.
   public Future<Done> deleteObject(String id) {
     stored = null;
+    commits.onErased(id);
     return breaker.run(() -> jdbc.deleteObject(id));
   }
 }

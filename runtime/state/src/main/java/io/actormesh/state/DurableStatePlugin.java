@@ -60,6 +60,7 @@ public final class DurableStatePlugin implements DurableStateStoreProvider {
         this::findRow,
         jdbc.serialization(),
         keptFields,
+        RecentCommits.of(system),
         system.dispatcher());
   }
 

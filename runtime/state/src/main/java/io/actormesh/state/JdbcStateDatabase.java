@@ -43,6 +43,7 @@ final class JdbcStateDatabase implements StateDatabase {
   private final SqlTemplate journal;
   private final ConsumerErasure consumerErasure;
   private final CommitListeners listeners;
+  private final RecentCommits commits;
   private final PositionCheck positions;
   private final ConsumerStore consumers;
   private final ViewStore views;
@@ -86,6 +87,8 @@ final class JdbcStateDatabase implements StateDatabase {
     this.consumerErasure =
         new ConsumerErasure(new ConsumerTables(database, journal, settings), journal);
     this.listeners = CommitListeners.of(system.classicSystem());
+    this.commits = RecentCommits.of(system.classicSystem());
+    markers.ifPresent(verifying -> verifying.watch(commits));
     this.positions = new PositionCheck(database, journal);
     this.consumers =
         new JdbcConsumerStore(system.classicSystem(), database, pool, settings, positions);
@@ -176,6 +179,7 @@ final class JdbcStateDatabase implements StateDatabase {
     Work<Integer> all =
         transaction -> consumerErasure.erase(transaction, persistenceId, handled, entity);
     int deleted = run(connection -> Connections.inTransaction(connection, all));
+    commits.onErased(persistenceId);
     listeners.onErased(persistenceId);
     return deleted;
   }
@@ -201,6 +205,7 @@ final class JdbcStateDatabase implements StateDatabase {
 
   @Override
   public boolean clear() {
+    commits.clear();
     return run(connection -> StateDeletion.clear(connection, entities));
   }
 
@@ -208,6 +213,14 @@ final class JdbcStateDatabase implements StateDatabase {
   public List<String> warnings() {
     List<String> warnings = new ArrayList<>(serverWarnings());
     warnings.addAll(run(positions::warnings));
+    settings
+        .passwordFile()
+        .map(StateDriver::passwordFile)
+        .ifPresent(
+            file -> {
+              file.refresh();
+              file.warning().ifPresent(warnings::add);
+            });
     markers.ifPresent(verifying -> warnings.addAll(verifying.warnings()));
     return warnings;
   }

@@ -5,6 +5,8 @@ import com.typesafe.config.ConfigFactory;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import io.actormesh.membership.arbiter.ArbiterStore;
+import io.actormesh.runtime.config.DatabaseUrl;
+import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.StateSettings;
 import io.actormesh.runtime.controller.PolicyArchive;
 import io.actormesh.runtime.state.HistoryGate;
@@ -13,6 +15,8 @@ import io.actormesh.runtime.state.ReminderStore;
 import io.actormesh.runtime.state.StateDatabase;
 import io.actormesh.runtime.state.StateStore;
 import io.actormesh.runtime.state.StoreMarkers;
+import java.sql.Driver;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -82,25 +86,48 @@ public final class JdbcStateStore implements StateStore {
   }
 
   @Override
-  public List<String> validate(StateSettings settings) {
+  public List<Finding> validate(StateSettings settings) {
     String url = url(settings);
     Optional<Database> database = Database.of(url);
     if (database.isEmpty()) {
-      return List.of(
+      return invalidUrl(
           "'"
               + settings
               + "' is not the JDBC URL of a supported database. Supported databases: "
               + Database.names());
     }
+    Driver driver;
     try {
-      Class.forName(database.get().driver());
-      return List.of();
-    } catch (ClassNotFoundException e) {
-      return List.of(
+      driver =
+          Class.forName(database.get().driver())
+              .asSubclass(Driver.class)
+              .getConstructor()
+              .newInstance();
+    } catch (ReflectiveOperationException e) {
+      return invalidUrl(
           "the JDBC driver "
               + database.get().driver()
               + " is not on the class path. Add the dependency "
               + database.get().artifact());
+    }
+    return UrlParameters.check(database.get(), url, driver);
+  }
+
+  private static List<Finding> invalidUrl(String problem) {
+    return List.of(Finding.error("actormesh.state.url", "", problem, ""));
+  }
+
+  @Override
+  public Optional<String> unmetRequirement(StateSettings settings) {
+    String url = url(settings);
+    if (DatabaseUrl.parameters(url).keySet().stream().noneMatch(DatabaseUrl::isSecurityParameter)) {
+      return Optional.empty();
+    }
+    try {
+      Connections.open(url, settings).close();
+      return Optional.empty();
+    } catch (SQLException e) {
+      return ConnectFailures.unmet(e);
     }
   }
 

@@ -42,6 +42,7 @@ final class JdbcStoreMarkers implements StoreMarkers {
   private final AtomicReference<@Nullable Runnable> trusted = new AtomicReference<>();
 
   private volatile long renewedMillis;
+  private volatile @Nullable RecentCommits commits;
 
   private JdbcStoreMarkers(
       String storeId, String url, StateSettings settings, String node, HistoryGate gate) {
@@ -139,11 +140,29 @@ final class JdbcStoreMarkers implements StoreMarkers {
       if (session == null) {
         return connection;
       }
-      gate.observe(session.history(), PostgresHistory.positions(connection, session.history()));
+      observe(connection, session.history());
       return HistoryConnection.wrap(session, gate);
     } catch (SQLException | RuntimeException e) {
       connection.close();
       throw e;
+    }
+  }
+
+  /** Sets the writes that must have survived a restart of the server. */
+  void watch(RecentCommits recent) {
+    commits = recent;
+  }
+
+  private void observe(Connection connection, DatabaseHistory history) throws SQLException {
+    HistoryGate.Positions positions = PostgresHistory.positions(connection, history);
+    DatabaseHistory before = gate.state().history();
+    RecentCommits recent = commits;
+    boolean restarted = before != null && !history.isSameAs(before) && history.isRestartOf(before);
+    // A restored server can have a longer log than the original, so its position proves nothing.
+    boolean lost = restarted && recent != null && !recent.existIn(connection);
+    gate.observe(history, lost ? new HistoryGate.Positions(0, positions.flushed()) : positions);
+    if (recent != null && !gate.state().open()) {
+      recent.clear();
     }
   }
 

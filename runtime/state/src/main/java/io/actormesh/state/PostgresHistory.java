@@ -20,10 +20,15 @@ final class PostgresHistory {
           + tables(ReminderTable.NAME)
           + ", coalesce(host(inet_server_addr()) || ':' || inet_server_port(), '')";
 
+  /** After the crash of one backend, the server recovers without replacing its main process. */
+  private static final String RECOVERY =
+      "CASE WHEN pg_is_in_recovery() THEN 'standby' ELSE coalesce(pg_last_wal_replay_lsn()::text, 'none') END";
+
   /** The name of a WAL file starts with the timeline, which the control file reports too late. */
   private static final String LINEAGE =
       ", (SELECT system_identifier::text FROM pg_control_system()), CASE WHEN pg_is_in_recovery()"
-          + " THEN '0' ELSE left(pg_walfile_name(pg_current_wal_lsn()), 8) END";
+          + " THEN '0' ELSE left(pg_walfile_name(pg_current_wal_lsn()), 8) END, "
+          + RECOVERY;
 
   /**
    * The end of a crash recovery, if there was one. Asynchronous commits may be lost in any crash.
@@ -33,7 +38,9 @@ final class PostgresHistory {
           + " ELSE coalesce(pg_last_wal_replay_lsn(), pg_current_wal_lsn()) - '0/0'::pg_lsn END,"
           + " pg_current_wal_flush_lsn() - '0/0'::pg_lsn";
 
-  /** The errors of servers that do not provide the functions of {@link #LINEAGE}. */
+  private static final String NO_POSITIONS = ", 0, 0";
+
+  /** The errors of servers that do not provide one of the log functions. */
   private static final Set<String> UNSUPPORTED = Set.of("0A000", "42501", "42883", "55000");
 
   private static final String CHANGED = "actormesh: history changed";
@@ -52,7 +59,7 @@ final class PostgresHistory {
       if (!UNSUPPORTED.contains(String.valueOf(e.getSQLState()))) {
         throw e;
       }
-      return read(connection, host, ", '', '0'");
+      return read(connection, host, ", '', '0', ''");
     }
   }
 
@@ -72,7 +79,8 @@ final class PostgresHistory {
                     Long.parseLong(row.getString(5), 16),
                     row.getString(1),
                     row.getString(2),
-                    name(host, row.getString(3))))
+                    name(host, row.getString(3)),
+                    row.getString(6)))
         .get(0);
   }
 
@@ -102,15 +110,34 @@ final class PostgresHistory {
 
   /** Returns a statement that aborts its transaction on any other history. */
   static String guard(DatabaseHistory history) {
-    String expected = (history.process() + " " + history.tables()).replace("'", "''");
-    return ("SELECT (CASE " + fingerprint(ReminderTable.NAME) + " WHEN '" + expected + "'")
-        + (" THEN '1' ELSE '" + CHANGED + "' END)::int");
+    return guard(history, !history.recovery().isEmpty());
+  }
+
+  private static String guard(DatabaseHistory history, boolean withRecovery) {
+    String expected =
+        history.process() + " " + history.tables() + (withRecovery ? " " + history.recovery() : "");
+    return ("SELECT (CASE "
+            + fingerprint(ReminderTable.NAME)
+            + (withRecovery ? " || ' ' || " + RECOVERY : ""))
+        + (" WHEN '" + expected.replace("'", "''") + "' THEN '1' ELSE '" + CHANGED + "' END)::int");
   }
 
   /** Returns the positions of a history, and fails if the connection sees another one. */
   static HistoryGate.Positions positions(Connection connection, DatabaseHistory history)
       throws SQLException {
-    String sql = guard(history) + (history.timeline() == 0 ? ", 0, 0" : POSITIONS);
+    try {
+      return positions(
+          connection, guard(history) + (history.timeline() == 0 ? NO_POSITIONS : POSITIONS));
+    } catch (SQLException e) {
+      if (!UNSUPPORTED.contains(String.valueOf(e.getSQLState()))) {
+        throw e;
+      }
+      return positions(connection, guard(history, false) + NO_POSITIONS);
+    }
+  }
+
+  private static HistoryGate.Positions positions(Connection connection, String sql)
+      throws SQLException {
     try {
       return Jdbc.query(
               connection, sql, row -> new HistoryGate.Positions(row.getLong(2), row.getLong(3)))

@@ -4,6 +4,7 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Set;
 
 /**
  * The settings of connections to PostgreSQL. Each timeout is a maximum, so a shorter timeout of the
@@ -77,9 +78,13 @@ final class PostgresSession {
    * a session setting would apply to other clients and miss this one, so the limits are set in each
    * transaction instead, at the cost of one round trip. Closes the connection if it fails.
    */
-  static Connection withLimits(Connection connection) throws SQLException {
+  static Connection withLimits(Connection connection, Set<String> urlParameters)
+      throws SQLException {
     try {
       if (!isDirect(connection)) {
+        if (!urlParameters.contains("prepareThreshold")) {
+          disableNamedStatements(connection);
+        }
         return withTransactionLimits(connection);
       }
       Jdbc.execute(connection, SESSION_LIMITS);
@@ -100,6 +105,15 @@ final class PostgresSession {
       return false;
     }
     return Jdbc.exists(connection, "SELECT 1 WHERE pg_backend_pid() = " + announced);
+  }
+
+  /** Stops naming prepared statements, which a pooler may send to another client's session. */
+  private static void disableNamedStatements(Connection connection) {
+    try {
+      connection.getClass().getMethod("setPrepareThreshold", int.class).invoke(connection, 0);
+    } catch (ReflectiveOperationException otherDriver) {
+      // Only PostgreSQL's own driver has this setting.
+    }
   }
 
   /** Intercepts the start of transactions, because the JDBC plugin also starts some. */

@@ -100,13 +100,18 @@ final class Primaries {
       }
     }
     if (selected == null) {
-      throw failures.size() == 1
-          ? failures.get(0)
-          : new SQLException(
-              failures.stream().map(SqlErrors::describe).collect(Collectors.joining(". ")),
-              failures.get(0).getSQLState());
+      throw failures.size() == 1 ? failures.get(0) : combine(failures);
     }
     return selected;
+  }
+
+  private static SQLException combine(List<SQLException> failures) {
+    SQLException all =
+        new SQLException(
+            failures.stream().map(SqlErrors::describe).collect(Collectors.joining(". ")),
+            failures.get(0).getSQLState());
+    failures.forEach(all::addSuppressed);
+    return all;
   }
 
   /** Returns a warning for each former primary in the URL that accepts writes. */

@@ -1,7 +1,9 @@
 package io.actormesh.state;
 
-import java.io.IOException;
-import java.nio.file.Files;
+import io.actormesh.membership.secrets.CredentialFile;
+import io.actormesh.membership.secrets.CredentialFileException;
+import io.actormesh.membership.secrets.ReloadingFile;
+import io.actormesh.runtime.config.DatabaseUrl;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Driver;
@@ -9,8 +11,10 @@ import java.sql.DriverManager;
 import java.sql.DriverPropertyInfo;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +29,11 @@ public final class StateDriver implements Driver {
 
   /** The connection property that names the password file. */
   static final String PASSWORD_FILE = "actormeshPasswordFile";
+
+  private static final String PASSWORD_SETTING = "actormesh.state.password-file";
+
+  /** The password files with their last valid content. A pool can pass only strings to a driver. */
+  private static final Map<Path, ReloadingFile<String>> PASSWORD_FILES = new ConcurrentHashMap<>();
 
   private static final String PREFIX = "jdbc:actormesh:";
 
@@ -65,19 +74,27 @@ public final class StateDriver implements Driver {
     if (properties.remove(PASSWORD_FILE) instanceof String file) {
       properties.setProperty("password", readPassword(Path.of(file)));
     }
-    Connection connection = DriverManager.getConnection(url, properties);
+    Connection connection;
+    try {
+      connection = DriverManager.getConnection(url, properties);
+    } catch (SQLException e) {
+      throw ConnectFailures.translate(url, e);
+    }
     return Database.of(url).equals(Optional.of(Database.POSTGRESQL))
-        ? PostgresSession.withLimits(connection)
+        ? PostgresSession.withLimits(connection, DatabaseUrl.parameters(url).keySet())
         : connection;
+  }
+
+  static ReloadingFile<String> passwordFile(Path file) {
+    return PASSWORD_FILES.computeIfAbsent(
+        file, path -> new ReloadingFile<>(PASSWORD_SETTING, path, CredentialFile::password));
   }
 
   private static String readPassword(Path file) throws SQLException {
     try {
-      // Editors and shells end the file with a line break, which is not part of the password.
-      return Files.readString(file).lines().findFirst().orElse("");
-    } catch (IOException e) {
-      throw new SQLException(
-          "Failed to read actormesh.state.password-file " + file + ": " + e, "28000", e);
+      return passwordFile(file).read();
+    } catch (CredentialFileException e) {
+      throw new SQLException("Failed to read " + PASSWORD_SETTING + ": " + e.problem(), "28000", e);
     }
   }
 

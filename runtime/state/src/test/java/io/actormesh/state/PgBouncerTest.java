@@ -51,8 +51,8 @@ class PgBouncerTest {
     try (PostgresServer database = PostgresServer.start()) {
       database.execute(DatabasesPage.find("```sql\n(ALTER ROLE [^`]+)```"));
       try (PgBouncer pool = PgBouncer.start(database, folder, 3);
-          ConsumerFixture db = new ConsumerFixture(pool.url())) {
-        assertThat(statementTimeout(pool.url())).isEqualTo("8s");
+          ConsumerFixture db = new ConsumerFixture(pool.plainUrl())) {
+        assertThat(statementTimeout(pool.plainUrl())).isEqualTo("8s");
         RegisteredConsumer consumer =
             db.register("mail", new EventSource("cart", "cart|", 64), true);
         addToAll(pool.url());

@@ -132,9 +132,7 @@ public record StoredState(List<StoredType> types, Optional<StateStore> store, bo
               "Set it (MESH_STATE_URL) to a database that all nodes share, such as"
                   + " jdbc:postgresql://db:5432/shop"));
     }
-    for (String problem : store.get().validate(settings.state())) {
-      findings.add(Finding.error("actormesh.state.url", "", problem, ""));
-    }
+    findings.addAll(store.get().validate(settings.state()));
   }
 
   /** Returns whether another service stores a class that this service stores. */

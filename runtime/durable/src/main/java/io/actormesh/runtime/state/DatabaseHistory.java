@@ -4,7 +4,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The identity of a sequence of commits. A database loses no commit while it keeps its server
- * process and its tables. The component names are part of the wire format.
+ * process and its tables, and runs no crash recovery. The component names are part of the wire
+ * format.
  *
  * @param database the ID that the database shares with its backups and standbys, or an empty string
  * @param system the ID that the server shares with its standbys, or an empty string
@@ -12,13 +13,29 @@ import org.jspecify.annotations.Nullable;
  * @param process the identity of the server process
  * @param tables the identity of the tables, which a restore creates anew
  * @param server the name of the server, for messages
+ * @param recovery the end of the server's last crash recovery, which the server process can
+ *     outlive, or an empty string if the server or the reporting node does not provide it
  */
 public record DatabaseHistory(
-    String database, String system, long timeline, String process, String tables, String server) {
+    String database,
+    String system,
+    long timeline,
+    String process,
+    String tables,
+    String server,
+    String recovery) {
+
+  public DatabaseHistory {
+    // Nodes of earlier releases omit this field.
+    recovery = recovery == null ? "" : recovery;
+  }
 
   /** Returns whether both values describe the same commits. */
   public boolean isSameAs(@Nullable DatabaseHistory other) {
-    return other != null && process.equals(other.process) && tables.equals(other.tables);
+    return other != null
+        && process.equals(other.process)
+        && tables.equals(other.tables)
+        && (recovery.isEmpty() || other.recovery.isEmpty() || recovery.equals(other.recovery));
   }
 
   /** Returns whether at most the server process differs from the other history. */

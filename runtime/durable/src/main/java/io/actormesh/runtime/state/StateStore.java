@@ -2,10 +2,12 @@ package io.actormesh.runtime.state;
 
 import com.typesafe.config.Config;
 import io.actormesh.membership.arbiter.ArbiterStore;
+import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.StateSettings;
 import io.actormesh.runtime.controller.PolicyArchive;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -17,11 +19,14 @@ import org.apache.pekko.actor.typed.ActorSystem;
  */
 public interface StateStore {
 
+  /** Returns the errors and warnings about these settings, without connecting to the database. */
+  List<Finding> validate(StateSettings settings);
+
   /**
-   * Returns the problems that prevent the store from working with these settings, each with its
-   * fix. The list is empty if the settings are valid.
+   * Returns the reason why the database does not meet a security parameter of its URL, or empty if
+   * it does or is unreachable. This method blocks.
    */
-  List<String> validate(StateSettings settings);
+  Optional<String> unmetRequirement(StateSettings settings);
 
   /** Returns the configuration that makes Pekko Persistence use this store. */
   Config persistenceConfig(StateSettings settings);

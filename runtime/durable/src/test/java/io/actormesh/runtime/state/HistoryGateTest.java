@@ -14,7 +14,7 @@ class HistoryGateTest {
   private final HistoryGate gate = new HistoryGate();
 
   private static DatabaseHistory history(String database, long timeline, String process) {
-    return new DatabaseHistory(database, "system", timeline, process, "tables", "db:5432");
+    return new DatabaseHistory(database, "system", timeline, process, "tables", "db:5432", "");
   }
 
   @BeforeEach
@@ -41,6 +41,20 @@ class HistoryGateTest {
     assertThat(gate.onLossReported(RESTARTED))
         .isEqualTo(new HistoryGate.State(1, RESTARTED, false));
     assertThat(gate.onLossReported(RESTARTED).epoch()).isEqualTo(1);
+  }
+
+  @Test
+  void crashRecoveryWithinOneServerProcessCountsAsARestart() {
+    HistoryGate fresh = new HistoryGate();
+    fresh.observe(recovered("0/1"), new HistoryGate.Positions(50, 100));
+    fresh.observe(recovered("0/2"), new HistoryGate.Positions(0, 120));
+
+    assertThat(fresh.state()).isEqualTo(new HistoryGate.State(1, recovered("0/2"), false));
+    assertThat(recovered("0/2").isSameAs(FIRST)).as("the report of an older node").isTrue();
+  }
+
+  private static DatabaseHistory recovered(String position) {
+    return new DatabaseHistory("shop", "system", 1, "first", "tables", "db:5432", position);
   }
 
   @Test

@@ -18,10 +18,7 @@ record ArbiterFeature(Membership membership) implements Feature {
     }
     store(plan)
         .ifPresentOrElse(
-            store ->
-                store
-                    .validate(plan.settings().state())
-                    .forEach(problem -> findings.add(Finding.error(KEY, "", problem, ""))),
+            store -> findings.addAll(store.validate(plan.settings().state())),
             () ->
                 findings.add(
                     Finding.error(

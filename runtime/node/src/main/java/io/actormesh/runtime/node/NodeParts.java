@@ -20,6 +20,7 @@ import io.actormesh.runtime.codec.LocalSerialization;
 import io.actormesh.runtime.config.HostNameCheck;
 import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.config.PortMappingCheck;
+import io.actormesh.runtime.config.StartRejectedException;
 import io.actormesh.runtime.context.LostContexts;
 import io.actormesh.runtime.controller.MeshMember;
 import io.actormesh.runtime.controller.PolicyController;
@@ -86,6 +87,7 @@ final class NodeParts {
    */
   NodeParts(NodePlan plan, StartedParts started) {
     this.plan = plan;
+    requireSecureDatabase(plan);
     List<String> warnings = new ArrayList<>(NodeDirectories.takeOver(plan.settings()));
     Stream.concat(
             PortMappingCheck.check(plan.settings()).stream(),
@@ -144,6 +146,21 @@ final class NodeParts {
     this.hosting =
         new ServiceHosting(
             plan, host(), registry(), nodeClients, singletons, durable, health, state::isLeaving);
+  }
+
+  /** Fails if the database is reachable, but does not meet a security parameter of its URL. */
+  private static void requireSecureDatabase(NodePlan plan) {
+    Optional<String> unmet =
+        plan.state()
+            .store()
+            .or(() -> ArbiterFeature.store(plan))
+            .flatMap(store -> store.unmetRequirement(plan.settings().state()));
+    if (unmet.isPresent()) {
+      throw new StartRejectedException(
+          "This node cannot use its database " + plan.settings().state() + ".",
+          List.of(unmet.get() + "."),
+          null);
+    }
   }
 
   private static Externals externals(

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.config;
 
-import java.nio.file.Files;
+import io.actormesh.membership.secrets.CredentialFile;
+import io.actormesh.membership.secrets.CredentialFileException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -43,31 +44,50 @@ final class StateKeys {
   }
 
   private static DatabaseUrl url(StrictConfig state) {
-    Optional<String> text = state.optionalString("url", SECRET);
-    Optional<DatabaseUrl> url = text.flatMap(DatabaseUrl::parse);
-    if (text.isPresent() && url.isEmpty()) {
-      state.reject(
-          "url",
-          "invalid database URL (the value is not shown, because it may contain a password)",
-          "Use the form jdbc:postgresql://db:5432/shop or postgres://user:password@db:5432/shop,"
-              + " and percent-encode special characters in the user name and password");
+    DatabaseUrl none = new DatabaseUrl("", "", "");
+    try {
+      return state
+          .optionalString("url", SECRET)
+          .filter(text -> state.isValid("url"))
+          .map(DatabaseUrl::parse)
+          .orElse(none);
+    } catch (IllegalArgumentException invalid) {
+      state.reject("url", String.valueOf(invalid.getMessage()), "");
+      return none;
     }
-    return url.orElseGet(() -> new DatabaseUrl("", "", ""));
+  }
+
+  private static int countLines(CredentialFile file) throws CredentialFileException {
+    var unused = file.password();
+    return file.lines().size();
   }
 
   private static Optional<Path> passwordFile(StrictConfig state) {
-    Optional<Path> file = state.optionalString("password-file", TextRule.PATH).map(Path::of);
+    Optional<Path> file =
+        state
+            .optionalString("password-file", TextRule.PATH)
+            .filter(any -> state.isValid("password-file"))
+            .map(Path::of);
     if (file.isPresent() && !state.isBlank("password")) {
       state.rejectEither(
           "password-file",
           "password",
           "password and password-file are mutually exclusive",
           "Remove one of them");
-    } else if (file.isPresent() && !Files.isReadable(file.get())) {
-      state.reject(
-          "password-file",
-          "the file '" + file.get() + "' does not exist or is not readable",
-          "Set it to the path of a file that contains the password");
+    } else if (file.isPresent()) {
+      Protection.content(
+              state,
+              "password-file",
+              file.get(),
+              StateKeys::countLines,
+              "Set it to the path of a file that contains the password")
+          .filter(lines -> lines > 1)
+          .ifPresent(
+              lines ->
+                  state.warn(
+                      "password-file",
+                      "the file has " + lines + " lines, of which only the first is used",
+                      "Remove the others"));
     }
     return file;
   }

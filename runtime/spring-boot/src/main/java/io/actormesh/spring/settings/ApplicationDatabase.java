@@ -7,9 +7,12 @@ import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigValueFactory;
 import io.actormesh.runtime.config.DatabaseUrl;
 import io.actormesh.runtime.node.StartException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -130,6 +133,8 @@ public record ApplicationDatabase(DatabaseUrl url, List<String> unapplied) {
   /** The use of Spring JDBC, which is optional. */
   private static final class Jdbc {
 
+    private static final String PROPERTIES = "dataSourceProperties";
+
     static Optional<ApplicationDatabase> read(DataSource source) {
       SimpleDriverDataSource copy;
       try {
@@ -139,13 +144,22 @@ public record ApplicationDatabase(DatabaseUrl url, List<String> unapplied) {
         return Optional.empty();
       }
       BeanWrapper pool = new BeanWrapperImpl(source);
-      List<String> unapplied =
-          Stream.of("schema", "dataSourceProperties", "connectionInitSql")
-              .filter(
-                  name ->
-                      pool.isReadableProperty(name)
-                          && !ObjectUtils.isEmpty(pool.getPropertyValue(name)))
-              .toList();
+      List<String> unapplied = new ArrayList<>();
+      for (String name : List.of("schema", "connectionInitSql")) {
+        if (pool.isReadableProperty(name) && !ObjectUtils.isEmpty(pool.getPropertyValue(name))) {
+          unapplied.add(name);
+        }
+      }
+      Map<String, String> protective = new TreeMap<>();
+      if (pool.isReadableProperty(PROPERTIES)
+          && pool.getPropertyValue(PROPERTIES) instanceof Map<?, ?> properties) {
+        properties.forEach(
+            (name, value) -> protective.put(String.valueOf(name), String.valueOf(value)));
+        protective.keySet().removeIf(name -> !DatabaseUrl.isSecurityParameter(name));
+        if (protective.size() < properties.size()) {
+          unapplied.add(PROPERTIES);
+        }
+      }
       return Optional.ofNullable(copy.getUrl())
           .map(
               url ->
@@ -153,7 +167,8 @@ public record ApplicationDatabase(DatabaseUrl url, List<String> unapplied) {
                       url,
                       requireNonNullElse(copy.getUsername(), ""),
                       requireNonNullElse(copy.getPassword(), "")))
-          .map(url -> new ApplicationDatabase(url, unapplied));
+          .map(
+              url -> new ApplicationDatabase(url.withDefaults(protective), List.copyOf(unapplied)));
     }
   }
 }

@@ -30,6 +30,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Changes the history of the database under running nodes, whose user has no special rights. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
@@ -144,6 +146,71 @@ class PromotionTest {
 
       awaitHealth(mesh, "has been restored");
       assertRepeatedCommandsAreStored(mesh, server);
+    }
+  }
+
+  @Tag("full")
+  @Test
+  void restoredServerWithALongerLogIsDetectedByItsData() throws Exception {
+    try (PostgresServer server = startPrimary();
+        MeshCluster mesh = start(server.url())) {
+      bookOnAll(mesh, "kept");
+      server.runScript("pg_basebackup --pgdata=backup --checkpoint=fast --no-sync");
+      bookOnAll(mesh, "lost");
+      assertConsistent(mesh, server);
+
+      server.crash();
+      // Each switch skips the rest of a log file, as a new base backup does.
+      server.runScript(
+          """
+          chmod 700 backup
+          for i in 1 2 3; do
+            echo "CREATE TABLE filler$i (); SELECT pg_switch_wal();" | postgres --single -F -D backup postgres
+          done
+          rm -r data && mv backup data
+          """);
+      server.startProcess();
+
+      awaitHealth(mesh, "has been restored");
+      assertRepeatedCommandsAreStored(mesh, server);
+    }
+  }
+
+  @Tag("full")
+  @Test
+  void asynchronousCommitsThatTheCrashOfOneBackendLosesAreDetected() throws Exception {
+    try (PostgresServer server = startPrimary()) {
+      server.execute("ALTER ROLE app SET synchronous_commit = off");
+      try (MeshCluster mesh = start(server.url())) {
+        bookOnAll(mesh, "kept");
+        assertConsistent(mesh, server);
+        server.execute("CHECKPOINT");
+        // A stopped log writer flushes nothing, however long the test takes.
+        server.runScript(
+            "kill -STOP $(psql -Atc \"SELECT pid FROM pg_stat_activity WHERE backend_type = 'walwriter'\" postgres)");
+        bookOnAll(mesh, "lost");
+
+        server.runScript(
+            "kill -KILL $(psql -Atc \"SELECT pid FROM pg_stat_activity WHERE backend_type = 'walwriter'\" postgres)");
+
+        awaitHealth(mesh, "may have lost commits");
+        bookOnAll(mesh, "lost");
+        awaitStored(server, "accounts|", "lost");
+        assertConsistent(mesh, server);
+      }
+    }
+  }
+
+  @Tag("full")
+  @ParameterizedTest
+  @ValueSource(strings = {"pg_last_wal_replay_lsn", "pg_current_wal_flush_lsn"})
+  void nodesWorkWithoutALogFunction(String function) throws Exception {
+    try (PostgresServer server = startPrimary()) {
+      server.execute("REVOKE EXECUTE ON FUNCTION " + function + " FROM PUBLIC");
+      try (MeshCluster mesh = start(server.url())) {
+        bookOnAll(mesh, "first");
+        awaitStored(server, "accounts|", "first");
+      }
     }
   }
 

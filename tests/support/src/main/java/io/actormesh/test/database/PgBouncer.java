@@ -14,6 +14,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -58,17 +59,24 @@ public record PgBouncer(RunningProgram process, String url, Path settings)
         InstalledServers.withLibraries(program.orElseThrow())
             .arguments(settings.toString())
             .log(folder.resolve("log"));
-    String url =
-        ("jdbc:postgresql://127.0.0.1:" + port + "/" + database.name())
-            + DatabasesPage.find("`(\\?prepare[^`]+)`");
+    String url = "jdbc:postgresql://127.0.0.1:" + port + "/" + database.name();
     PgBouncer started = new PgBouncer(command.start(), url, settings);
     try {
-      await().atMost(30, SECONDS).ignoreExceptions().until(() -> Sql.count(url, "pg_class") > 0);
+      await().atMost(30, SECONDS).ignoreExceptions().until(() -> started.count("pg_class") > 0);
       return started;
     } catch (RuntimeException failed) {
       started.close();
       throw failed;
     }
+  }
+
+  /** Returns the URL for clients other than a node, which do not detect the pooler. */
+  public String plainUrl() {
+    return url + "?prepareThreshold=0";
+  }
+
+  private long count(String table) throws SQLException {
+    return Sql.count(plainUrl(), table);
   }
 
   /** Sends the next transactions to another server, without closing the connections of clients. */
@@ -82,7 +90,7 @@ public record PgBouncer(RunningProgram process, String url, Path settings)
     await()
         .atMost(60, SECONDS)
         .ignoreExceptions()
-        .until(() -> Sql.count(url, "pg_database where inet_server_port() = " + server.port()) > 0);
+        .until(() -> count("pg_database where inet_server_port() = " + server.port()) > 0);
   }
 
   @Override
