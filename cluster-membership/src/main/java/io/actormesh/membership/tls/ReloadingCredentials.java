@@ -125,17 +125,25 @@ public final class ReloadingCredentials {
 
   /** Returns warnings about failed reloads and expiring certificates, one sentence each. */
   public List<String> warnings() {
-    List<String> all = new ArrayList<>();
+    return problems().stream().map(TlsWarning::text).toList();
+  }
+
+  /** Returns the {@link #warnings} with the certificates that they concern. */
+  public List<TlsWarning> problems() {
+    List<TlsWarning> all = new ArrayList<>();
     String error = reloadError;
     if (error != null) {
       all.add(
-          "Failed to reload the TLS files for "
-              + purpose
-              + ": "
-              + error
-              + ". The previous credentials remain in use"
-              + current.expiry().map(expiry -> " (valid until " + expiry + ")").orElse("")
-              + ".");
+          new TlsWarning(
+              "Failed to reload the TLS files for "
+                  + purpose
+                  + ": "
+                  + error
+                  + ". The previous credentials remain in use"
+                  + current.expiry().map(expiry -> " (valid until " + expiry + ")").orElse("")
+                  + ".",
+              null,
+              false));
     }
     all.addAll(expiryWarnings());
     return all;
@@ -204,19 +212,19 @@ public final class ReloadingCredentials {
   }
 
   private void warnOfExpiry() {
-    List<String> expiryWarnings = expiryWarnings();
+    List<TlsWarning> expiryWarnings = expiryWarnings();
     Instant now = clock.instant();
     Instant before = lastWarnedAt;
     if (!expiryWarnings.isEmpty()
         && (before == null || now.isAfter(before.plus(WARNING_INTERVAL)))) {
       lastWarnedAt = now;
       expiryWarnings.forEach(
-          each -> LOG.warn("{} Replace the file; it is reloaded without a restart.", each));
+          each -> LOG.warn("{} Replace the file; it is reloaded without a restart.", each.text()));
     }
   }
 
-  private List<String> expiryWarnings() {
-    List<String> all = new ArrayList<>();
+  private List<TlsWarning> expiryWarnings() {
+    List<TlsWarning> all = new ArrayList<>();
     Credentials credentials = current;
     credentials
         .identity()
@@ -225,22 +233,28 @@ public final class ReloadingCredentials {
         .ifPresent(
             expiry ->
                 all.add(
-                    "The certificate "
-                        + files.certificate().get()
-                        + " expires at "
-                        + expiry
-                        + "."));
+                    new TlsWarning(
+                        "The certificate "
+                            + files.certificate().get()
+                            + " expires at "
+                            + expiry
+                            + ".",
+                        expiry,
+                        false)));
     longestLivedAuthority(credentials)
         .filter(this::expiresSoon)
         .map(authority -> authority.getNotAfter().toInstant())
         .ifPresent(
             expiry ->
                 all.add(
-                    "The longest-lived CA certificate in "
-                        + files.authorities().get()
-                        + " expires at "
-                        + expiry
-                        + "."));
+                    new TlsWarning(
+                        "The longest-lived CA certificate in "
+                            + files.authorities().get()
+                            + " expires at "
+                            + expiry
+                            + ".",
+                        expiry,
+                        true)));
     return all;
   }
 

@@ -114,6 +114,11 @@ public final class AdminServer {
           }
           """);
 
+  /** Pekko HTTP would log a malformed Authorization header with its token. */
+  private static final Config NO_HEADER_LOGGING =
+      ConfigFactory.parseString("illegal-header-warnings = off, error-logging-verbosity = simple")
+          .atPath("pekko.http.server.parsing");
+
   private AdminServer(ServerBinding binding, MountedHandlers handlers, Readiness readiness) {
     this.binding = binding;
     this.handlers = handlers;
@@ -153,7 +158,10 @@ public final class AdminServer {
     return tls.map(engines -> builder.enableHttps(ConnectionContext.httpsServer(engines::get)))
         .orElse(builder)
         .withSettings(
-            ServerSettings.create(RELAXED_PARSING.withFallback(system.settings().config()))
+            ServerSettings.create(
+                    RELAXED_PARSING
+                        .withFallback(NO_HEADER_LOGGING)
+                        .withFallback(system.settings().config()))
                 .withRemoteAddressAttribute(true)
                 .withMaxConnections(maxConnections(system))
                 // HEAD is handled like GET, but the response has no body.

@@ -6,8 +6,6 @@ import io.actormesh.runtime.check.MeshSnapshot;
 import io.actormesh.runtime.check.ServiceSnapshot;
 import io.actormesh.runtime.events.admin.ConsumerAdmin;
 import io.actormesh.runtime.events.admin.ConsumerAdmin.Listing;
-import io.actormesh.runtime.telemetry.LimitHolders;
-import io.actormesh.runtime.telemetry.StuckHandlerWarning;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.time.Instant;
@@ -66,27 +64,10 @@ final class MeshCheckRun {
    * @param editions the defaults that the latest edition would replace
    */
   record Result(
-      int nodes, int services, List<MeshFinding> findings, List<EditionChanges> editions) {
-    Result withoutData() {
-      return new Result(
-          nodes,
-          services,
-          findings.stream()
-              .map(
-                  each ->
-                      new MeshFinding(
-                          each.code(),
-                          each.severity(),
-                          each.about(),
-                          StuckHandlerWarning.withoutDetails(
-                              LimitHolders.withoutKey(each.explanation())),
-                          each.fix()))
-              .toList(),
-          editions);
-    }
-  }
+      int nodes, int services, List<MeshFinding> findings, List<EditionChanges> editions) {}
 
-  CompletionStage<Result> run() {
+  /** Runs the check, with or without the entity keys and stacks of warnings. */
+  CompletionStage<Result> run(boolean detailed) {
     var unused = mesh.probeLinks();
     return sampler
         .get()
@@ -96,7 +77,7 @@ final class MeshCheckRun {
                     .thenCompose(this::addExternalFailures)
                     .thenCombineAsync(
                         consumers.list(),
-                        (snapshot, listing) -> result(snapshot, listing, before),
+                        (snapshot, listing) -> result(snapshot, listing, before, detailed),
                         executor));
   }
 
@@ -118,9 +99,9 @@ final class MeshCheckRun {
             executor);
   }
 
-  private Result result(MeshSnapshot snapshot, Listing listing, MeshStats stats) {
+  private Result result(MeshSnapshot snapshot, Listing listing, MeshStats stats, boolean detailed) {
     List<MeshFinding> findings =
-        MeshCheck.of(snapshot.withConsumers(listing).withLost(history.lostNodes()));
+        MeshCheck.of(snapshot.withConsumers(listing).withLost(history.lostNodes()), detailed);
     return new Result(
         snapshot.nodes().size(), snapshot.services().size(), findings, EditionChanges.of(stats));
   }

@@ -18,7 +18,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
@@ -73,10 +72,15 @@ final class MeshRoutes {
         view("/mesh/v1/policies/{name}/differences", this::differences),
         statistics("/mesh/v1/graph", (scope, stats) -> GraphPage.of(mesh, scope, stats)),
         statistics("/mesh/v1/top", TopPage::of),
-        redacted("/mesh/v1/check", meshCheck::run, result -> result.withoutData()),
+        AdminRoute.redactedView(
+            "/mesh/v1/check",
+            (request, name) ->
+                meshCheck
+                    .run(AdminGuard.seesData(request))
+                    .thenApplyAsync(MeshRoutes::ok, executor)),
         statistics("/mesh/v1/traffic", (scope, stats) -> TrafficPage.of(mesh, scope, stats)),
         document("/mesh/v1/timeline", () -> Map.of("events", history.timeline())),
-        redacted("/mesh/v1/failures", history::failures, RecentFailuresPage::withoutData));
+        AdminRoute.redactedView("/mesh/v1/failures", (request, name) -> failures(request)));
   }
 
   private AdminRoute document(String path, Supplier<Object> body) {
@@ -87,15 +91,11 @@ final class MeshRoutes {
     return view(path, (request, name) -> withStats(request, body.andThen(MeshRoutes::ok)));
   }
 
-  private <T> AdminRoute redacted(
-      String path, Supplier<CompletionStage<T>> body, UnaryOperator<T> withoutData) {
-    return AdminRoute.redactedView(
-        path,
-        (request, name) ->
-            body.get()
-                .thenApplyAsync(
-                    page -> ok(AdminGuard.seesData(request) ? page : withoutData.apply(page)),
-                    executor));
+  private CompletionStage<HttpResponse> failures(HttpRequest request) {
+    return history
+        .failures()
+        .thenApplyAsync(
+            page -> ok(AdminGuard.seesData(request) ? page : page.withoutData()), executor);
   }
 
   private HttpResponse explain(HttpRequest request, String name) {

@@ -130,7 +130,7 @@ final class MeshSnapshots {
         certificates,
         condition.policies(),
         condition.refusedPolicies(),
-        node.warnings().stream().map(each -> each.check() + ": " + each.reason()).toList(),
+        node.warnings().stream().map(HealthWarning::toReported).toList(),
         condition.diagnostics().databaseProblem());
   }
 

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.admin;
 
+import io.actormesh.runtime.telemetry.NodeWarning;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
@@ -12,9 +13,9 @@ public final class ReadinessChecks {
   private final List<WarningSource> warningSources = new CopyOnWriteArrayList<>();
   private volatile boolean started;
 
-  private record WarningSource(String name, Supplier<List<String>> source) {
+  private record WarningSource(String name, Supplier<List<NodeWarning>> source) {
     Stream<HealthWarning> warnings() {
-      return source.get().stream().map(reason -> new HealthWarning(name, reason));
+      return source.get().stream().map(warning -> HealthWarning.of(name, warning));
     }
   }
 
@@ -27,9 +28,9 @@ public final class ReadinessChecks {
    * Adds a source of warnings. Warnings are reported but do not affect readiness.
    *
    * @param name the name under which the warnings are reported
-   * @param source supplies the current warnings, one sentence each; must not block or throw
+   * @param source supplies the current warnings; must not block or throw
    */
-  public void addWarningSource(String name, Supplier<List<String>> source) {
+  public void addWarningSource(String name, Supplier<List<NodeWarning>> source) {
     warningSources.add(new WarningSource(name, source));
   }
 

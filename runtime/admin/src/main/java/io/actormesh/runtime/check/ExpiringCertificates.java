@@ -1,5 +1,6 @@
 package io.actormesh.runtime.check;
 
+import io.actormesh.runtime.telemetry.NodeWarning;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -34,19 +35,21 @@ final class ExpiringCertificates {
     // Preview 1 reports a certificate named "links" but never warns about its expiry.
     Duration leadTime = certificate.getKey().equals("links") ? WARNING_PERIOD : Duration.ZERO;
     return !expiry.isAfter(now.plus(leadTime))
-        || node.reported().warnings().stream().anyMatch(text -> isAbout(text, certificate));
+        || node.reported().warnings().stream()
+            .anyMatch(each -> isAbout(each.warning(), certificate));
   }
 
   /** Returns whether this check reports the certificate that a node's warning is about. */
-  static boolean reports(String warning, NodeSnapshot node) {
+  static boolean reports(NodeWarning warning, NodeSnapshot node) {
     return node.reported().certificates().entrySet().stream()
         .anyMatch(certificate -> isAbout(warning, certificate));
   }
 
   /** A CA and another certificate can expire in the same second. */
-  private static boolean isAbout(String warning, Map.Entry<String, Instant> certificate) {
-    return warning.contains("expires at " + certificate.getValue())
-        && warning.contains(" CA certificate ") == certificate.getKey().endsWith(" CA");
+  private static boolean isAbout(NodeWarning warning, Map.Entry<String, Instant> certificate) {
+    return certificate.getValue().equals(warning.expiry())
+        && (warning.kind() == NodeWarning.Kind.EXPIRING_AUTHORITY)
+            == certificate.getKey().endsWith(" CA");
   }
 
   private static String formatDuration(Duration remaining) {

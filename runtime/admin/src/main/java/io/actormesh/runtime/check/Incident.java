@@ -2,7 +2,7 @@ package io.actormesh.runtime.check;
 
 import io.actormesh.runtime.call.MeshCaller;
 import io.actormesh.runtime.failure.FailureCode;
-import io.actormesh.runtime.telemetry.LimitHolders;
+import io.actormesh.runtime.telemetry.NodeWarning;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -155,22 +155,28 @@ record Incident(ServiceSnapshot service, List<String> callers) {
       case CONTRACTS -> own && symptom.finding().severity() == Severity.ERROR;
       case NO_ENDPOINT -> own && service.ready() == 0;
       case STUCK, HANDOFF, FAULTS -> own && DELAYS.contains(code());
-      case CAPACITY -> own && LimitHolders.namesKey(symptom.finding().explanation());
+      case CAPACITY -> own && symptom.kind() == NodeWarning.Kind.BUSY_KEY;
       default -> false;
     };
   }
 
   /** Returns whether a symptom is a consequence of the failures. */
-  boolean explains(Symptom symptom) {
+  boolean explains(Symptom symptom, MeshSnapshot snapshot) {
     boolean affected =
         symptom.services().contains(service.name())
             || callers.stream().anyMatch(symptom.services()::contains);
     return switch (symptom.code()) {
       case SLOW, CAPACITY -> affected;
-      case NO_ENDPOINT -> affected && symptom.finding().explanation().contains("panic mode");
+      case NO_ENDPOINT -> affected && isInPanicMode(symptom, snapshot);
       case LIMITS -> callers.contains(MeshCaller.ingress(symptom.node()));
       default -> false;
     };
+  }
+
+  private static boolean isInPanicMode(Symptom symptom, MeshSnapshot snapshot) {
+    return snapshot.services().stream()
+        .anyMatch(
+            each -> symptom.services().contains(each.name()) && each.panic() && each.ready() > 0);
   }
 
   /** Returns the sentences that describe the failed calls and their callers. */

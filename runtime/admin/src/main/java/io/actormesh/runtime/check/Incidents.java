@@ -47,7 +47,9 @@ final class Incidents {
         (cause, caused) -> findings.add(withHolders(finding(cause, caused), caused, symptoms)));
     symptoms.stream()
         .filter(symptom -> !byCause.containsKey(symptom))
-        .filter(symptom -> incidents.stream().noneMatch(incident -> incident.explains(symptom)))
+        .filter(
+            symptom ->
+                incidents.stream().noneMatch(incident -> incident.explains(symptom, snapshot)))
         .filter(
             symptom ->
                 symptom.code() != FindingCode.NO_ENDPOINT

@@ -34,13 +34,18 @@ public final class MeshCheck {
 
   /** Runs all checks and returns the findings, most severe first. */
   public static List<MeshFinding> of(MeshSnapshot snapshot) {
+    return of(snapshot, true);
+  }
+
+  /** Runs all checks, with the private details of warnings or only with their summaries. */
+  public static List<MeshFinding> of(MeshSnapshot snapshot, boolean detailed) {
     List<Symptom> symptoms =
         Stream.of(
                 MissingMajority.of(snapshot),
                 CHECKS.stream().flatMap(check -> check.apply(snapshot)).map(Symptom::of),
                 LostNodes.of(snapshot),
                 SlowNodes.of(snapshot),
-                NodeWarnings.of(snapshot))
+                NodeWarnings.of(snapshot, detailed))
             .flatMap(Function.identity())
             .toList();
     return mergeNodes(Incidents.of(snapshot, symptoms))

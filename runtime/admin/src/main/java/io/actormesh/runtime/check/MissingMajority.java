@@ -12,8 +12,6 @@ final class MissingMajority {
   /** The name of the health warning. Nodes exchange it as text, so it must not change. */
   static final String CHECK = "majority";
 
-  private static final String PREFIX = CHECK + ": ";
-
   private static final String IMPACT =
       " Stateless services, the ingress and proxy routes keep working there, with the last policies."
           + " Singletons, entities, consumers, topics and policy changes are unavailable.";
@@ -81,8 +79,8 @@ final class MissingMajority {
 
   private static Optional<String> cause(NodeSnapshot node) {
     return node.reported().warnings().stream()
-        .filter(warning -> warning.startsWith(PREFIX))
-        .map(warning -> warning.substring(PREFIX.length()))
+        .filter(warning -> warning.check().equals(CHECK))
+        .map(warning -> warning.warning().summary())
         .findFirst();
   }
 }

@@ -62,7 +62,7 @@ public record NodeSnapshot(
       Map<String, Instant> certificates,
       Map<String, Long> policies,
       Map<String, List<String>> rejectedPolicies,
-      List<String> warnings,
+      List<ReportedWarning> warnings,
       String databaseProblem) {
 
     /** The placeholder for a node that did not respond. */
@@ -76,7 +76,7 @@ public record NodeSnapshot(
         Map<String, Instant> certificates,
         Map<String, Long> policies,
         Map<String, List<String>> rejectedPolicies,
-        List<String> warnings) {
+        List<ReportedWarning> warnings) {
       this(responded, clockAhead, certificates, policies, rejectedPolicies, warnings, "");
     }
 

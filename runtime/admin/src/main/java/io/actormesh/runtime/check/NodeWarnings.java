@@ -1,11 +1,7 @@
 package io.actormesh.runtime.check;
 
 import io.actormesh.runtime.failure.FailureCode;
-import io.actormesh.runtime.telemetry.LimitHolders;
-import io.actormesh.runtime.telemetry.StuckHandlerWarning;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Converts the warnings of individual nodes into findings. */
@@ -14,111 +10,98 @@ final class NodeWarnings {
   /** The checks whose warnings only repeat a database outage. */
   private static final Set<String> USE_DATABASE = Set.of("state", "consumers", "topics", "views");
 
-  // Nodes of all releases exchange their warnings as text.
-  private static final Pattern STUCK_SERVICE =
-      Pattern.compile(" of service (\\S+) ha(?:s|ve) been stuck");
-  private static final Pattern MOVING_SERVICE =
-      Pattern.compile("partition \\d+ of (\\S+) is overdue");
-  private static final Pattern HOLDING_SERVICE =
-      Pattern.compile("(?s).* ([^ /]+)(?:/\\S+)? holds ");
+  private final String node;
+  private final ReportedWarning reported;
+  private final String text;
 
-  private NodeWarnings() {}
+  private NodeWarnings(NodeSnapshot node, ReportedWarning reported, boolean detailed) {
+    this.node = "node " + node.name();
+    this.reported = reported;
+    this.text = detailed ? reported.warning().details() : reported.warning().summary();
+  }
 
-  static Stream<Symptom> of(MeshSnapshot snapshot) {
+  static Stream<Symptom> of(MeshSnapshot snapshot, boolean detailed) {
     return snapshot.nodes().stream()
         .flatMap(
             node ->
                 node.reported().warnings().stream()
-                    .filter(warning -> !checkOf(warning).equals(MissingMajority.CHECK))
-                    .filter(warning -> !ExpiringCertificates.reports(warning, node))
-                    .filter(
-                        warning ->
-                            node.reported().databaseProblem().isEmpty()
-                                || !USE_DATABASE.contains(checkOf(warning)))
-                    .map(warning -> symptom("node " + node.name(), warning)));
+                    .filter(warning -> !isReportedElsewhere(warning, node))
+                    .map(warning -> new NodeWarnings(node, warning, detailed).symptom()));
   }
 
-  private static String checkOf(String warning) {
-    return warning.substring(0, Math.max(0, warning.indexOf(": ")));
+  private static boolean isReportedElsewhere(ReportedWarning reported, NodeSnapshot node) {
+    return reported.check().equals(MissingMajority.CHECK)
+        || ExpiringCertificates.reports(reported.warning(), node)
+        || (!node.reported().databaseProblem().isEmpty()
+            && USE_DATABASE.contains(reported.check()));
   }
 
-  private static Symptom symptom(String node, String warning) {
-    String check = checkOf(warning);
-    String text = warning.substring(warning.indexOf(' ') + 1);
-    return switch (check) {
-      case StuckHandlerWarning.CHECK ->
-          about(
-              STUCK_SERVICE,
-              new MeshFinding(
-                  FindingCode.STUCK,
-                  Severity.WARNING,
-                  node,
-                  text,
-                  StuckHandlerWarning.isExclusive(text)
-                      ? "The entity or singleton is unavailable until its handler returns. End what the handler waits for, or restart "
-                          + node
-                          + "."
-                      : "The actor and its thread stay occupied, so its calls need another actor or instance. Give the blocking call a timeout."));
-      case "handoff" ->
-          about(
-              MOVING_SERVICE,
-              new MeshFinding(
-                  FindingCode.HANDOFF,
-                  Severity.WARNING,
-                  node,
-                  text,
-                  "CHECK-STUCK shows the blocked handler once its timeout has passed. If it does not return, restart the node."));
-      case "limits" ->
-          about(
-              HOLDING_SERVICE,
-              new MeshFinding(FindingCode.CAPACITY, Severity.INFO, node, text, capacityFix(text)));
-      case "access" ->
-          Symptom.of(
-              new MeshFinding(
-                  FindingCode.ACCESS,
-                  Severity.INFO,
-                  node,
-                  text,
-                  "Add the rule, unless the exemption is intended."));
-      case "ambient", "context" ->
-          Symptom.of(
-              new MeshFinding(
-                  FindingCode.CONTEXT,
-                  check.equals("ambient") ? Severity.INFO : Severity.WARNING,
-                  node,
-                  text,
-                  "Bind each call with onBehalfOf(replyTo) or asService(), and set actormesh.context = explicit."));
-      case "heap" ->
-          Symptom.of(
-              new MeshFinding(
-                  FindingCode.HEAP,
-                  Severity.WARNING,
-                  node,
-                  text,
-                  "Take a heap dump with 'jcmd <pid> GC.heap_dump <file>', and restart the node. If the dump shows no leak, raise -Xmx."));
-      default ->
-          Symptom.of(
-              new MeshFinding(
-                  FindingCode.WARNING,
-                  Severity.WARNING,
-                  node,
-                  warning,
-                  "See the node's log for details."));
+  private Symptom symptom() {
+    return switch (reported.warning().kind()) {
+      case STUCK_ENTITY_OR_SINGLETON ->
+          ofService(
+              FindingCode.STUCK,
+              Severity.WARNING,
+              "The entity or singleton is unavailable until its handler returns. End what the handler waits for, or restart "
+                  + node
+                  + ".");
+      case STUCK_ACTOR ->
+          ofService(
+              FindingCode.STUCK,
+              Severity.WARNING,
+              "The actor and its thread stay occupied, so its calls need another actor or instance. Give the blocking call a timeout.");
+      case OVERDUE_HANDOFF ->
+          ofService(
+              FindingCode.HANDOFF,
+              Severity.WARNING,
+              "CHECK-STUCK shows the blocked handler once its timeout has passed. If it does not return, restart the node.");
+      case BUSY_KEY ->
+          ofService(
+              FindingCode.CAPACITY,
+              Severity.INFO,
+              "An entity handles one call at a time, so more nodes or a drain do not help. Speed up its handler, spread its work over several keys, or limit the rate per key with a quota.");
+      // The adaptive limit is not a setting that an operator could raise.
+      case ADAPTIVE_LIMIT ->
+          ofService(FindingCode.CAPACITY, Severity.INFO, FailureCode.OVERLOADED.fix());
+      case FIXED_LIMIT ->
+          ofService(
+              FindingCode.CAPACITY,
+              Severity.INFO,
+              "Find out why the holder's calls are slow or numerous. If they are legitimate, add capacity or raise the limit.");
+      case EXPIRING_CERTIFICATE, EXPIRING_AUTHORITY, OTHER -> Symptom.of(ofCheck(reported.check()));
     };
   }
 
-  private static String capacityFix(String warning) {
-    if (LimitHolders.namesKey(warning)) {
-      return "An entity handles one call at a time, so more nodes or a drain do not help. Speed up its handler, spread its work over several keys, or limit the rate per key with a quota.";
-    }
-    // The adaptive limit is not a setting that an operator could raise.
-    return warning.startsWith("The limit overload ")
-        ? FailureCode.OVERLOADED.fix()
-        : "Find out why the holder's calls are slow or numerous. If they are legitimate, add capacity or raise the limit.";
+  private Symptom ofService(FindingCode code, Severity severity, String fix) {
+    return Symptom.of(finding(code, severity, fix)).from(reported.warning());
   }
 
-  private static Symptom about(Pattern service, MeshFinding finding) {
-    Matcher matcher = service.matcher(finding.explanation());
-    return Symptom.of(finding).in(matcher.find() ? matcher.group(1) : "");
+  private MeshFinding ofCheck(String check) {
+    return switch (check) {
+      case "access" ->
+          finding(
+              FindingCode.ACCESS, Severity.INFO, "Add the rule, unless the exemption is intended.");
+      case "ambient", "context" ->
+          finding(
+              FindingCode.CONTEXT,
+              check.equals("ambient") ? Severity.INFO : Severity.WARNING,
+              "Bind each call with onBehalfOf(replyTo) or asService(), and set actormesh.context = explicit.");
+      case "heap" ->
+          finding(
+              FindingCode.HEAP,
+              Severity.WARNING,
+              "Take a heap dump with 'jcmd <pid> GC.heap_dump <file>', and restart the node. If the dump shows no leak, raise -Xmx.");
+      default ->
+          new MeshFinding(
+              FindingCode.WARNING,
+              Severity.WARNING,
+              node,
+              check + ": " + text,
+              "See the node's log for details.");
+    };
+  }
+
+  private MeshFinding finding(FindingCode code, Severity severity, String fix) {
+    return new MeshFinding(code, severity, node, text, fix);
   }
 }

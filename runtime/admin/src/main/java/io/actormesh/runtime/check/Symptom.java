@@ -1,5 +1,6 @@
 package io.actormesh.runtime.check;
 
+import io.actormesh.runtime.telemetry.NodeWarning;
 import java.util.Set;
 
 /**
@@ -7,8 +8,13 @@ import java.util.Set;
  *
  * @param services the services that the finding concerns
  * @param node the node that the finding concerns, or an empty string
+ * @param kind the kind of the node's warning from which the finding stems
  */
-record Symptom(MeshFinding finding, Set<String> services, String node) {
+record Symptom(MeshFinding finding, Set<String> services, String node, NodeWarning.Kind kind) {
+
+  Symptom(MeshFinding finding, Set<String> services, String node) {
+    this(finding, services, node, NodeWarning.Kind.OTHER);
+  }
 
   static Symptom of(MeshFinding finding) {
     String service = subject(finding, "service ");
@@ -22,6 +28,10 @@ record Symptom(MeshFinding finding, Set<String> services, String node) {
 
   Symptom in(String concernedService) {
     return new Symptom(finding, Set.of(concernedService), node);
+  }
+
+  Symptom from(NodeWarning warning) {
+    return new Symptom(finding, Set.of(warning.service()), node, warning.kind());
   }
 
   FindingCode code() {

@@ -21,6 +21,7 @@ import io.actormesh.runtime.telemetry.HostStats;
 import io.actormesh.runtime.telemetry.InstanceLoad;
 import io.actormesh.runtime.telemetry.LimitSnapshot;
 import io.actormesh.runtime.telemetry.MetricSource;
+import io.actormesh.runtime.telemetry.NodeWarning;
 import io.actormesh.runtime.telemetry.QuotaSnapshot;
 import io.actormesh.runtime.telemetry.TelemetrySettings;
 import io.actormesh.runtime.telemetry.prometheus.PrometheusExporter;
@@ -234,9 +235,10 @@ class AdminServerTest {
         .doesNotContain("mesh_node_warnings");
 
     health.add("draining", () -> Optional.of("The node is leaving the mesh."));
-    health.addWarningSource("node", () -> List.of("The JVM has paused."));
-    health.addWarningSource("node", () -> List.of("The disk is full."));
-    health.addWarningSource(HealthWarning.ACCESS, () -> List.of("A route has no rule."));
+    health.addWarningSource("node", () -> List.of(NodeWarning.of("The JVM has paused.")));
+    health.addWarningSource("node", () -> List.of(NodeWarning.of("The disk is full.")));
+    health.addWarningSource(
+        HealthWarning.ACCESS, () -> List.of(NodeWarning.of("A route has no rule.")));
 
     assertThat(get("/metrics").body())
         .contains("mesh_node_ready 0", "mesh_node_warnings{check=\"node\"} 2")
@@ -245,7 +247,8 @@ class AdminServerTest {
 
   @Test
   void warningsAreReportedWithoutAffectingReadiness() throws Exception {
-    health.addWarningSource("front-door", () -> List.of("The key file is unreadable."));
+    health.addWarningSource(
+        "front-door", () -> List.of(NodeWarning.of("The key file is unreadable.")));
     HttpResponse<String> response = get("/health/ready");
     assertThat(response.statusCode()).isEqualTo(200);
     JsonNode body = JSON.readTree(response.body());

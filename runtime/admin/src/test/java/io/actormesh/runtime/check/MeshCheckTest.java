@@ -3,6 +3,7 @@ package io.actormesh.runtime.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.telemetry.NodeWarning;
 import io.actormesh.runtime.telemetry.StuckHandlerCount;
 import io.actormesh.runtime.telemetry.StuckHandlerWarning;
 import java.io.IOException;
@@ -227,8 +228,9 @@ class MeshCheckTest {
                 Map.of(),
                 Map.of(),
                 List.of(
-                    "front-door: The certificate c.pem expires at " + expiry + ".",
-                    "node: JVM paused for 10 s.")));
+                    LegacyWarnings.parse(
+                        "front-door", "The certificate c.pem expires at " + expiry + "."),
+                    LegacyWarnings.parse("node", "JVM paused for 10 s."))));
 
     assertThat(check(List.of(warning), List.of()))
         .extracting(MeshFinding::code)
@@ -312,13 +314,13 @@ class MeshCheckTest {
 
   @Test
   void stuckHandlerIsTheCauseOfItsServicesTimeouts() {
-    String stuck =
-        StuckHandlerWarning.format(
+    NodeWarning stuck =
+        StuckHandlerWarning.of(
             new StuckHandlerCount("stock", "reserve", 1), true, Duration.ofSeconds(20), "key 'k'");
 
     MeshFinding found =
         singleFinding(
-            List.of(warning("a", "stuck: " + stuck)),
+            List.of(warning("a", "stuck", stuck)),
             List.of(failing("stock", "MESH-DEADLINE", "cart")));
 
     assertThat(found.code()).isEqualTo(FindingCode.STUCK);
@@ -330,7 +332,9 @@ class MeshCheckTest {
   void equalWarningsOfSeveralNodesAreOneFinding() {
     MeshFinding found =
         singleFinding(
-            List.of(warning("a", "consul: No response."), warning("b", "consul: No response.")),
+            List.of(
+                warning("a", "consul", NodeWarning.of("No response.")),
+                warning("b", "consul", NodeWarning.of("No response."))),
             List.of());
 
     assertThat(found.about()).isEqualTo("node a, node b");
@@ -395,10 +399,16 @@ class MeshCheckTest {
     assertThat(singleFinding(List.of(A), List.of(recovered)).severity()).isEqualTo(Severity.INFO);
   }
 
-  private static NodeSnapshot warning(String node, String text) {
+  private static NodeSnapshot warning(String node, String check, NodeWarning warning) {
     return node(
         node,
-        new NodeSnapshot.Report(true, Duration.ZERO, Map.of(), Map.of(), Map.of(), List.of(text)));
+        new NodeSnapshot.Report(
+            true,
+            Duration.ZERO,
+            Map.of(),
+            Map.of(),
+            Map.of(),
+            List.of(new ReportedWarning(check, warning))));
   }
 
   private static ServiceSnapshot failing(String name, String code, String... callers) {

@@ -2,6 +2,7 @@ package io.actormesh.runtime.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.actormesh.runtime.telemetry.NodeWarning;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -48,7 +49,8 @@ class MissingMajorityTest {
   }
 
   private static NodeSnapshot survivor(String name) {
-    List<String> warnings = List.of("majority: " + name + " misses c.");
+    List<ReportedWarning> warnings =
+        List.of(new ReportedWarning("majority", NodeWarning.of(name + " misses c.")));
     var report =
         new NodeSnapshot.Report(true, Duration.ZERO, Map.of(), Map.of(), Map.of(), warnings);
     return new NodeSnapshot(name, "1", true, List.of(), false, NOW, report);

@@ -3,6 +3,7 @@ package io.actormesh.runtime.health;
 import static java.util.stream.Collectors.joining;
 
 import io.actormesh.runtime.host.dispatch.RunningHandler;
+import io.actormesh.runtime.telemetry.NodeWarning;
 import io.actormesh.runtime.telemetry.StuckHandlerCount;
 import io.actormesh.runtime.telemetry.StuckHandlerWarning;
 import java.util.List;
@@ -52,7 +53,7 @@ public final class HandlerDescriptions {
    *
    * @param stack the stack of the first handler, which is the oldest
    */
-  static String warning(List<RunningHandler> handlers, List<StackTraceElement> stack) {
+  static NodeWarning warning(List<RunningHandler> handlers, List<StackTraceElement> stack) {
     RunningHandler oldest = handlers.get(0);
     String keys =
         handlers.stream()
@@ -61,7 +62,7 @@ public final class HandlerDescriptions {
             .limit(MAX_KEYS)
             .map(HandlerDescriptions::quote)
             .collect(joining(", "));
-    return StuckHandlerWarning.format(
+    return StuckHandlerWarning.of(
         new StuckHandlerCount(oldest.service(), oldest.operation(), handlers.size()),
         oldest.handler().isExclusive(),
         oldest.runningTime(),

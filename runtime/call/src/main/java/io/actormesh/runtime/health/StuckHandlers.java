@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
 import io.actormesh.runtime.host.dispatch.RunningHandler;
+import io.actormesh.runtime.telemetry.NodeWarning;
 import io.actormesh.runtime.telemetry.StuckHandlerCount;
 import java.util.Collection;
 import java.util.HashMap;
@@ -42,7 +43,7 @@ public final class StuckHandlers {
 
   private long windowStartNanos;
   private int loggedInWindow;
-  private volatile List<String> warnings = List.of();
+  private volatile List<NodeWarning> warnings = List.of();
   private volatile List<StuckHandlerCount> counts = List.of();
 
   /** Creates an instance that writes its log messages to the given consumers. */
@@ -125,7 +126,7 @@ public final class StuckHandlers {
   }
 
   /** Returns a warning for each of at most 10 operations. The warnings contain keys and stacks. */
-  public List<String> warnings() {
+  public List<NodeWarning> warnings() {
     return warnings;
   }
 

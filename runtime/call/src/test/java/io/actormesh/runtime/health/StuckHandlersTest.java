@@ -6,7 +6,6 @@ import io.actormesh.runtime.host.dispatch.Handler;
 import io.actormesh.runtime.host.dispatch.HandlerWatchdog;
 import io.actormesh.runtime.host.dispatch.RunningHandler;
 import io.actormesh.runtime.telemetry.StuckHandlerCount;
-import io.actormesh.runtime.telemetry.StuckHandlerWarning;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,7 +60,7 @@ class StuckHandlersTest {
     stuck.update(List.of(running("secret\nERROR Details: x")), 0);
 
     assertThat(warned.get(0)).contains("'secret?ERROR Details: x'");
-    assertThat(StuckHandlerWarning.withoutDetails(stuck.warnings().get(0)))
+    assertThat(stuck.warnings().get(0).summary())
         .contains("carts", "Checkout")
         .doesNotContain("secret", ".java");
   }

@@ -9,6 +9,7 @@ import io.actormesh.membership.tls.ReloadingCredentials;
 import io.actormesh.membership.tls.TlsFileException;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.telemetry.CertificateSnapshot;
+import io.actormesh.runtime.telemetry.NodeWarning;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
@@ -209,8 +210,10 @@ public final class IngressTls {
   /**
    * Returns the warnings about the certificate and key files, or an empty list if there are none.
    */
-  public List<String> warnings() {
-    return credentials.values().stream().flatMap(each -> each.warnings().stream()).toList();
+  public List<NodeWarning> warnings() {
+    return credentials.values().stream()
+        .flatMap(each -> NodeWarning.ofTls(each.problems()).stream())
+        .toList();
   }
 
   /** Polls the certificate and key files for changes until the actor system terminates. */

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.http;
 
 import io.actormesh.runtime.config.NodeSettings;
+import io.actormesh.runtime.telemetry.NodeWarning;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -45,7 +46,7 @@ public final class ServerTls {
   /**
    * Returns the warnings about the certificate and key files, or an empty list if there are none.
    */
-  public List<String> warnings() {
+  public List<NodeWarning> warnings() {
     return tls.warnings();
   }
 }

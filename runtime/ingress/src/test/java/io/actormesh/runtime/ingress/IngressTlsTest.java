@@ -140,7 +140,7 @@ class IngressTlsTest {
     Files.writeString(openssl.file("ingress.pem"), "not a PEM file");
     await().atMost(Duration.ofSeconds(20)).until(() -> certificateSnapshot().stale());
     await().atMost(Duration.ofSeconds(20)).until(() -> !ingress.ingress.warnings().isEmpty());
-    assertThat(ingress.ingress.warnings().get(0))
+    assertThat(ingress.ingress.warnings().get(0).summary())
         .contains("Failed to reload", "ingress.pem", "remain in use (valid until ");
     try (SSLSocket connection = connect("TLSv1.3", "http/1.1")) {
       assertThat(subject(connection)).isEqualTo("CN=first");

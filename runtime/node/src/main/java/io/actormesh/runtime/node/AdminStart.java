@@ -14,6 +14,7 @@ import io.actormesh.runtime.admin.ReadinessChecks;
 import io.actormesh.runtime.admin.StatsCollector;
 import io.actormesh.runtime.admin.TelemetryCollector;
 import io.actormesh.runtime.admin.WeightOrders;
+import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.controller.MeshMember;
 import io.actormesh.runtime.events.admin.RoutedConsumerAdmin;
@@ -22,6 +23,8 @@ import io.actormesh.runtime.policy.EffectivePolicy;
 import io.actormesh.runtime.stream.HttpThreads;
 import io.actormesh.runtime.tap.LiveCallFeed;
 import io.actormesh.runtime.tap.MeshTaps;
+import io.actormesh.runtime.telemetry.NodeWarning;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +34,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +42,8 @@ import org.jspecify.annotations.Nullable;
  * readiness checks.
  */
 final class AdminStart implements AdminPort {
+
+  private static final Duration TOKEN_FILE_INTERVAL = Duration.ofSeconds(5);
 
   private final NodeParts node;
   private final FeatureHooks hooks;
@@ -67,7 +73,7 @@ final class AdminStart implements AdminPort {
     checks.add("node", this::notReadyReason);
     hooks.readiness.forEach(source -> checks.add(source.name(), source.value()::get));
     hooks.warnings.forEach(source -> checks.addWarningSource(source.name(), source.value()));
-    checks.addWarningSource("consul", registrations::warnings);
+    checks.addWarningSource("consul", () -> NodeWarning.ofAll(registrations.warnings()));
     Optional<ServerTls> tls = startTls();
     tls.filter(serverTls -> hasDedicatedCertificate())
         .ifPresent(
@@ -101,7 +107,7 @@ final class AdminStart implements AdminPort {
             node.exporter(),
             new NodeMeshView(node),
             peers,
-            access(node.settings()),
+            watchAccess(),
             DrainOrders.start(node.system(), drain),
             WeightOrders.start(node.system(), node.hosting()::setWeight),
             node.membership()::declareLost,
@@ -122,6 +128,27 @@ final class AdminStart implements AdminPort {
               server = started;
               return serveBootstrap(started);
             });
+  }
+
+  /** Returns the errors of the token file. */
+  static List<Finding> validate(NodeSettings.Admin admin) {
+    return AdminAccess.check(admin.token(), admin.tokenFile());
+  }
+
+  private AdminAccess watchAccess() {
+    AdminAccess access = access(node.settings());
+    if (node.settings().admin().tokenFile().isPresent()) {
+      checks.addWarningSource("admin-port", () -> NodeWarning.ofAll(access.warnings()));
+      var unused =
+          node.system()
+              .scheduler()
+              .scheduleWithFixedDelay(
+                  Duration.ZERO,
+                  TOKEN_FILE_INTERVAL,
+                  access::refresh,
+                  node.system().dispatchers().lookup(DispatcherSelector.blocking()));
+    }
+    return access;
   }
 
   /** Returns the access control for the admin port, as defined by the node settings. */

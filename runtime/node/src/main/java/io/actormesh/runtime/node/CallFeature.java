@@ -63,6 +63,9 @@ record CallFeature(
     findings.addAll(policies.unknownServices(known));
     findings.addAll(
         SettingsCheck.check(plan.settings(), deadlines(plan.contracts().values(), policies)));
+    if (OptionalModule.ADMIN.isPresent()) {
+      findings.addAll(AdminStart.validate(plan.settings().admin()));
+    }
     if (plan.settings().tracing().enabled() && plan.openTelemetry() == null) {
       VersionCheck.checkTracingLibraries(NodePlan.class.getClassLoader())
           .forEach(line -> findings.add(Finding.error("actormesh.tracing.enabled", "", line, "")));
@@ -84,7 +87,7 @@ record CallFeature(
     var unused = membership.registry().subscribe(snapshot -> onMembersChanged.run());
     outliers.onChange(
         EvidenceExchange.start(system, registry, evidence, membership.lease()::isStarved, timers));
-    hooks.warnings("limits", limitHolders::warnings);
+    hooks.detailedWarnings("limits", limitHolders::warnings);
     hooks.warnings("external", externals::warnings);
     hooks.warnings("remote-clusters", remoteClusters::warnings);
     hooks.metrics(out -> outliers.writeMetrics(endpoints, out));

@@ -8,7 +8,7 @@ import io.actormesh.membership.tls.PeerIdentity;
 import io.actormesh.membership.tls.TlsFileException;
 import io.actormesh.membership.tls.TlsIdentity;
 import io.actormesh.runtime.config.ExternalServices;
-import io.actormesh.runtime.config.ExternalSettings;
+import io.actormesh.runtime.config.FeatureSettings;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.config.NodeSettings;
@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 final class CertificateFindings {
 
   private static final String CLUSTER = "actormesh.cluster.tls.";
+  private static final String REMOTE = "actormesh.remote-clusters.";
   private static final String EXTERNAL = "actormesh.external.";
 
   private final InstantSource clock;
@@ -42,7 +43,7 @@ final class CertificateFindings {
    */
   static void check(
       NodeSettings settings,
-      ExternalServices external,
+      FeatureSettings features,
       Collection<String> services,
       boolean exposesServices,
       InstantSource clock,
@@ -52,12 +53,12 @@ final class CertificateFindings {
     NodeIdentities identities = tls.identities();
     if (!tls.enabled() && !identities.isEmpty()) {
       findings.add(
-          Finding.warning(
+          Finding.error(
               CLUSTER + "identities",
               "",
               "node identities are not verified, because TLS is disabled and nodes present no"
                   + " certificates",
-              "Set " + CLUSTER + "enabled = on for all nodes"));
+              "Set " + CLUSTER + "enabled = on for all nodes, or remove this setting"));
     }
     if (tls.enabled()
         && Stream.of(tls.key(), tls.certificate(), tls.authorities())
@@ -71,8 +72,13 @@ final class CertificateFindings {
           services.stream().filter(settings.node().services()::includes).toList(),
           exposesServices && settings.ingress().port().isPresent());
     }
-    check.checkExternal(external.defaults());
-    external.sections().values().forEach(check::checkExternal);
+    ExternalServices external = features.external();
+    Stream.concat(Stream.of(external.defaults()), external.sections().values().stream())
+        .forEach(service -> check.checkClient(EXTERNAL + service.service(), service.tls()));
+    features
+        .remoteClusters()
+        .forEach(cluster -> check.checkClient(REMOTE + cluster.name(), cluster.tls()));
+    check.checkClient("actormesh.consul", settings.consul().tls());
   }
 
   /**
@@ -113,18 +119,11 @@ final class CertificateFindings {
     }
   }
 
-  /**
-   * Validates the TLS files of an external service. Problems are reported as warnings rather than
-   * errors, because they only cause calls to that service to fail and do not prevent the node from
-   * starting.
-   */
-  private void checkExternal(ExternalSettings service) {
-    ClientFiles tls = service.tls();
+  private void checkClient(String section, ClientFiles tls) {
     try {
       var unused = Credentials.read(tls.files(), clock.instant());
     } catch (TlsFileException e) {
-      String path = EXTERNAL + service.service() + "." + e.part().key();
-      findings.add(Finding.warning(path, "", e.problem(), e.fix()));
+      findings.add(Finding.error(section + "." + e.part().key(), "", e.problem(), e.fix()));
     }
   }
 }

@@ -3,6 +3,7 @@ package io.actormesh.runtime.node;
 import io.actormesh.runtime.telemetry.CallMetrics;
 import io.actormesh.runtime.telemetry.Metered;
 import io.actormesh.runtime.telemetry.MetricSource;
+import io.actormesh.runtime.telemetry.NodeWarning;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -45,7 +46,7 @@ final class FeatureHooks {
 
   final List<Step> steps = new ArrayList<>();
   final List<Source<Optional<String>>> readiness = new ArrayList<>();
-  final List<Source<List<String>>> warnings = new ArrayList<>();
+  final List<Source<List<NodeWarning>>> warnings = new ArrayList<>();
   final List<Function<Duration, CompletionStage<Done>>> drains = new ArrayList<>();
   final List<Runnable> removals = new ArrayList<>();
 
@@ -69,8 +70,13 @@ final class FeatureHooks {
     readiness.add(new Source<>(name, reason));
   }
 
-  /** Adds a source of warnings, which must not block or throw. */
+  /** Adds a source of warnings that anybody may read. It must not block or throw. */
   void warnings(String name, Supplier<List<String>> source) {
+    detailedWarnings(name, () -> NodeWarning.ofAll(source.get()));
+  }
+
+  /** Adds a source of warnings that have a kind or private details. It must not block or throw. */
+  void detailedWarnings(String name, Supplier<List<NodeWarning>> source) {
     warnings.add(new Source<>(name, source));
   }
 

@@ -48,7 +48,7 @@ record IngressFeature(
     if (settings.port().isPresent()) {
       hooks.onStart(
           Phase.OPENING, "open the HTTP port", () -> NodeStart.withBindTimeout(open(hooks)));
-      hooks.warnings(
+      hooks.detailedWarnings(
           "front-door", () -> ports.ingress().map(IngressPort::warnings).orElse(List.of()));
       hooks.warnings("routes", () -> Stream.ofNullable(ports.reloadFailure).toList());
       hooks.metrics(

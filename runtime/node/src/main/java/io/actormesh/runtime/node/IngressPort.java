@@ -1,6 +1,7 @@
 package io.actormesh.runtime.node;
 
 import io.actormesh.runtime.telemetry.HardLimitUsage;
+import io.actormesh.runtime.telemetry.NodeWarning;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -18,7 +19,7 @@ interface IngressPort {
 
   int port();
 
-  List<String> warnings();
+  List<NodeWarning> warnings();
 
   List<HardLimitUsage> hardLimitUsage();
 

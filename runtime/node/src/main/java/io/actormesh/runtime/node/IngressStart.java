@@ -1,6 +1,5 @@
 package io.actormesh.runtime.node;
 
-import io.actormesh.runtime.admin.AdminAccess;
 import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.ingress.ExposedService;
@@ -18,6 +17,7 @@ import io.actormesh.runtime.policy.ServicePolicy;
 import io.actormesh.runtime.remote.ExportState;
 import io.actormesh.runtime.stream.HttpThreads;
 import io.actormesh.runtime.telemetry.HardLimitUsage;
+import io.actormesh.runtime.telemetry.NodeWarning;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -106,8 +106,10 @@ final class IngressStart {
     if (!OptionalModule.ADMIN.isPresent()) {
       return token -> CompletableFuture.completedFuture(false);
     }
-    AdminAccess access = AdminStart.access(settings);
-    return token -> CompletableFuture.supplyAsync(() -> access.hasReadToken(token), executor);
+    // A new instance remembers no tokens, which would be stale because nothing refreshes it.
+    return token ->
+        CompletableFuture.supplyAsync(
+            () -> AdminStart.access(settings).hasReadToken(token), executor);
   }
 
   /**
@@ -138,8 +140,8 @@ final class IngressStart {
     }
 
     @Override
-    public List<String> warnings() {
-      List<String> warnings = new ArrayList<>(ingress.warnings());
+    public List<NodeWarning> warnings() {
+      List<NodeWarning> warnings = new ArrayList<>(ingress.warnings());
       clusters.ifPresent(remote -> warnings.addAll(remote.warnings()));
       return warnings;
     }

@@ -39,7 +39,7 @@ record KeyedFeature(NodePersistence persistence, KeyedServices keyed) implements
     hooks.readiness("state", persistence.health()::notReadyReason);
     hooks.warnings("state", persistence.health()::warnings);
     hooks.databaseProblem = persistence.health()::outage;
-    hooks.warnings("handoff", keyed::warnings);
+    hooks.detailedWarnings("handoff", keyed::warnings);
     hooks.metrics(persistence.health()::writeMetrics);
     hooks.onLeave(keyed::handOff, keyed::stopImmediately);
   }

@@ -15,6 +15,7 @@ import io.actormesh.runtime.http.TlsSettings;
 import io.actormesh.runtime.link.NettyLinkTransport;
 import io.actormesh.runtime.node.FeatureHooks.Phase;
 import io.actormesh.runtime.telemetry.MetricWriter;
+import io.actormesh.runtime.telemetry.NodeWarning;
 import io.actormesh.runtime.telemetry.StuckHandlerWarning;
 import java.time.InstantSource;
 import java.util.List;
@@ -47,7 +48,7 @@ record MeshFeature(
             || !settings.ingress().proxy().isEmpty();
     CertificateFindings.check(
         settings,
-        plan.features().external(),
+        plan.features(),
         plan.declaredNames(),
         hasRoutes,
         InstantSource.system(),
@@ -69,7 +70,7 @@ record MeshFeature(
     hooks.warnings("node", vitals::warnings);
     hooks.warnings("node", () -> deploymentWarnings);
     hooks.warnings("heap", vitals::heapWarnings);
-    hooks.warnings(StuckHandlerWarning.CHECK, vitals.stuckHandlers()::warnings);
+    hooks.detailedWarnings(StuckHandlerWarning.CHECK, vitals.stuckHandlers()::warnings);
     hooks.warnings("cluster", membership::warnings);
     hooks.warnings("majority", () -> membership.missingMajority().stream().toList());
     hooks.metrics(this::writeMetrics);
@@ -96,7 +97,7 @@ record MeshFeature(
   }
 
   private void watch(ReloadingCredentials credentials, FeatureHooks hooks) {
-    hooks.warnings("cluster-tls", credentials::warnings);
+    hooks.detailedWarnings("cluster-tls", () -> NodeWarning.ofTls(credentials.problems()));
     hooks.warnings("cluster-tls", transport::warnings);
     hooks.warnings("cluster-tls", authorization::warnings);
     hooks.certificate("cluster and link", () -> credentials.current().expiry());

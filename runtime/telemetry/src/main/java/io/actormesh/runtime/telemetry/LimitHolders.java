@@ -1,7 +1,9 @@
 package io.actormesh.runtime.telemetry;
 
 import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.telemetry.NodeWarning.Kind;
 import io.actormesh.throttle.share.LimitHolder;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -49,9 +51,12 @@ public final class LimitHolders {
     return within(RETENTION_NANOS).toList();
   }
 
-  /** Returns a sentence for each limit that is rejecting work now. */
-  public List<String> warnings() {
-    return within(WARNING_NANOS).map(LimitHolders::describe).sorted().toList();
+  /** Returns a warning for each limit that is rejecting work now. */
+  public List<NodeWarning> warnings() {
+    return within(WARNING_NANOS)
+        .map(LimitHolders::warning)
+        .sorted(Comparator.comparing(NodeWarning::details))
+        .toList();
   }
 
   private Stream<LimitHolder> within(long nanos) {
@@ -61,10 +66,20 @@ public final class LimitHolders {
         .map(Observation::holder);
   }
 
-  private static String describe(LimitHolder holder) {
+  private static NodeWarning warning(LimitHolder holder) {
+    if (holder.key().isEmpty()) {
+      String text = describe(holder, "");
+      Kind kind = holder.limit().equals("overload") ? Kind.ADAPTIVE_LIMIT : Kind.FIXED_LIMIT;
+      return NodeWarning.of(kind, holder.service(), text, text);
+    }
     // Clients choose the keys, and the sentence is printed on terminals.
-    String key =
-        holder.key().isEmpty() ? "" : "key '" + holder.key().replaceAll("\\p{Cc}", "?") + "' of ";
+    String key = "key '" + holder.key().replaceAll("\\p{Cc}", "?") + "' of ";
+    return NodeWarning.of(
+        Kind.BUSY_KEY, holder.service(), describe(holder, "one key of "), describe(holder, key));
+  }
+
+  /** Returns a sentence that nodes of earlier releases parse. */
+  private static String describe(LimitHolder holder, String key) {
     if (holder.capacity() == 0 && !key.isEmpty()) {
       return "The wait for a busy key is rejecting work, and "
           + key
@@ -79,21 +94,6 @@ public final class LimitHolders {
         key,
         holder.path(),
         holder.held());
-  }
-
-  /** Returns whether one of the {@link #warnings} is about a single entity. */
-  public static boolean namesKey(String warning) {
-    return warning.contains("rejecting work, and key '");
-  }
-
-  /**
-   * Removes the entity keys from one of the {@link #warnings}, or from a warning about an overdue
-   * handoff. Other text is returned unchanged.
-   */
-  public static String withoutKey(String warning) {
-    return warning
-        .replaceFirst("(?s)rejecting work, and key '.*' of ", "rejecting work, and one key of ")
-        .replaceFirst("(?s)( frees its key\\.) Keys: '.*", "$1");
   }
 
   void writeMetrics(MetricWriter out) {

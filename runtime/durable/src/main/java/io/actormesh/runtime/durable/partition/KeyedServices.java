@@ -26,6 +26,7 @@ import io.actormesh.runtime.keyed.KeyedActors;
 import io.actormesh.runtime.keyed.KeyedDefinition;
 import io.actormesh.runtime.keyed.PartitionOwnership;
 import io.actormesh.runtime.state.StoringService;
+import io.actormesh.runtime.telemetry.NodeWarning;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -252,7 +253,7 @@ public final class KeyedServices {
   }
 
   /** Returns the warnings about overdue handoffs, which contain entity keys. */
-  public List<String> warnings() {
+  public List<NodeWarning> warnings() {
     return services.values().stream()
         .flatMap(service -> service.local().warnings().stream())
         .toList();

@@ -6,6 +6,7 @@ import io.actormesh.router.keyed.HeldPartitions;
 import io.actormesh.router.keyed.RetainedKeys;
 import io.actormesh.runtime.keyed.PartitionOwnership;
 import io.actormesh.runtime.keyed.Retainer;
+import io.actormesh.runtime.telemetry.NodeWarning;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.BitSet;
@@ -179,7 +180,7 @@ final class LocalPartitions {
   }
 
   /** Returns the warnings about overdue handoffs. */
-  List<String> warnings() {
+  List<NodeWarning> warnings() {
     return overdue.warnings();
   }
 

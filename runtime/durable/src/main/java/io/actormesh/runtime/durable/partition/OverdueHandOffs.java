@@ -3,6 +3,7 @@ package io.actormesh.runtime.durable.partition;
 import static java.util.stream.Collectors.joining;
 
 import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.telemetry.NodeWarning;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.List;
@@ -63,7 +64,7 @@ final class OverdueHandOffs {
   private synchronized void onThreshold(int partition, Retention retention) {
     if (retention.equals(byPartition.get(partition))) {
       retention.overdue = true;
-      LOG.warn("{}", describe(partition, retention.keys));
+      LOG.warn("{}", describe(partition, retention.keys).details());
     }
   }
 
@@ -74,28 +75,30 @@ final class OverdueHandOffs {
   }
 
   /** Returns one warning per overdue partition. The warnings contain entity keys. */
-  synchronized List<String> warnings() {
+  synchronized List<NodeWarning> warnings() {
     return byPartition.entrySet().stream()
         .filter(entry -> entry.getValue().overdue)
         .map(entry -> describe(entry.getKey(), entry.getValue().keys))
         .toList();
   }
 
-  /** {@code LimitHolders.withoutKey} relies on the final "Keys:" to hide the keys. */
-  private String describe(int partition, Set<String> keys) {
+  /** Returns a warning whose text nodes of earlier releases parse. */
+  private NodeWarning describe(int partition, Set<String> keys) {
     String node = nodeName.get();
-    return String.format(
-        Locale.ROOT,
-        "The handoff of partition %d of %s is overdue: %s not stopped on node %s within %d s, and"
-            + " cannot start on another node. If a handler stays blocked, only a restart of %s"
-            + " frees its key. Keys: %s",
-        partition,
-        service,
-        keys.size() == 1 ? "1 entity has" : keys.size() + " entities have",
-        node,
-        THRESHOLD.toSeconds(),
-        node,
-        keys.stream().sorted().limit(MAX_NAMED_KEYS).collect(joining("', '", "'", "'"))
-            + (keys.size() > MAX_NAMED_KEYS ? ", ..." : ""));
+    String summary =
+        String.format(
+            Locale.ROOT,
+            "The handoff of partition %d of %s is overdue: %s not stopped on node %s within %d s, and"
+                + " cannot start on another node. If a handler stays blocked, only a restart of %s"
+                + " frees its key.",
+            partition,
+            service,
+            keys.size() == 1 ? "1 entity has" : keys.size() + " entities have",
+            node,
+            THRESHOLD.toSeconds(),
+            node);
+    String named = keys.stream().sorted().limit(MAX_NAMED_KEYS).collect(joining("', '", "'", "'"));
+    String details = summary + " Keys: " + named + (keys.size() > MAX_NAMED_KEYS ? ", ..." : "");
+    return NodeWarning.of(NodeWarning.Kind.OVERDUE_HANDOFF, service, summary, details);
   }
 }

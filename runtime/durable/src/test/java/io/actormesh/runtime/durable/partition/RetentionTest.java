@@ -13,7 +13,7 @@ import io.actormesh.membership.NodeState;
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.router.keyed.RetainedKeys;
 import io.actormesh.runtime.keyed.Retainer;
-import io.actormesh.runtime.telemetry.LimitHolders;
+import io.actormesh.runtime.telemetry.NodeWarning;
 import io.actormesh.test.VirtualTime;
 import java.time.Duration;
 import java.time.Instant;
@@ -122,9 +122,9 @@ class RetentionTest {
     assertThat(overdue.areAllOverdue()).isFalse();
     time.advance(Duration.ofMillis(1));
     assertThat(overdue.areAllOverdue()).isTrue();
-    String warning = overdue.warnings().get(0);
-    assertThat(warning).contains("partition 7 of cart", "restart of n1", "'alice'");
-    assertThat(LimitHolders.withoutKey(warning)).contains("restart of n1").doesNotContain("alice");
+    NodeWarning warning = overdue.warnings().get(0);
+    assertThat(warning.details()).contains("partition 7 of cart", "restart of n1", "'alice'");
+    assertThat(warning.summary()).contains("restart of n1").doesNotContain("alice");
 
     overdue.update(Map.of());
     assertThat(overdue.warnings()).isEmpty();

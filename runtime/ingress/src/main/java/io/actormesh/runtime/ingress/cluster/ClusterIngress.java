@@ -14,6 +14,7 @@ import io.actormesh.runtime.ingress.request.RouteMatcher;
 import io.actormesh.runtime.remote.ClusterProtocol;
 import io.actormesh.runtime.remote.ExportState;
 import io.actormesh.runtime.stream.StreamRunner;
+import io.actormesh.runtime.telemetry.NodeWarning;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -96,7 +97,7 @@ public final class ClusterIngress implements IngressExtension {
   }
 
   /** Returns warnings about the certificate authorities of the remote clusters. */
-  public List<String> warnings() {
+  public List<NodeWarning> warnings() {
     return trusted.warnings();
   }
 

@@ -10,6 +10,7 @@ import io.actormesh.runtime.config.RemoteClusterSettings;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
+import io.actormesh.runtime.telemetry.NodeWarning;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -88,8 +89,10 @@ final class TrustedClusters {
                 trust -> () -> trust.files().current().authorityExpiry()));
   }
 
-  List<String> warnings() {
-    return trusted.stream().flatMap(trust -> trust.files().warnings().stream()).toList();
+  List<NodeWarning> warnings() {
+    return trusted.stream()
+        .flatMap(trust -> NodeWarning.ofTls(trust.files().problems()).stream())
+        .toList();
   }
 
   /**

@@ -18,6 +18,7 @@ import io.actormesh.runtime.ingress.request.IngressWiring;
 import io.actormesh.runtime.ingress.request.StreamShutdown;
 import io.actormesh.runtime.memory.MemoryUsage;
 import io.actormesh.runtime.telemetry.HardLimitUsage;
+import io.actormesh.runtime.telemetry.NodeWarning;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -232,9 +233,9 @@ public final class Ingress {
    * running: a certificate that expires soon, or a failure to reload certificate files, key files
    * or a JWKS.
    */
-  public List<String> warnings() {
-    List<String> all = new ArrayList<>(parts.tls.map(IngressTls::warnings).orElse(List.of()));
-    all.addAll(parts.authorization.warnings());
+  public List<NodeWarning> warnings() {
+    List<NodeWarning> all = new ArrayList<>(parts.tls.map(IngressTls::warnings).orElse(List.of()));
+    all.addAll(NodeWarning.ofAll(parts.authorization.warnings()));
     return all;
   }
 
