@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests subsetting in virtual time. A server of weight 1 can process 800 calls per second. */
-@Tag("extended")
+@Tag("full")
 class SubsettingTest {
 
   private static final int SERVERS = 60;
