@@ -71,7 +71,8 @@ final class UrlParameters {
   /** Returns an error for each unusable security parameter, and a warning for any other. */
   static List<Finding> check(Database database, String url, Driver driver) {
     Map<String, String> parameters = DatabaseUrl.parameters(url);
-    if (parameters.isEmpty()) {
+    // MySQL's driver accepts aliases that it does not list.
+    if (parameters.isEmpty() || database == Database.MYSQL) {
       return List.of();
     }
     try {

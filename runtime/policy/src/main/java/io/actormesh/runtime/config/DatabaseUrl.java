@@ -95,6 +95,10 @@ public record DatabaseUrl(String jdbcUrl, String user, String password) {
 
   /** Returns a copy with the parameters that the URL does not have yet. */
   public DatabaseUrl withDefaults(Map<String, String> defaults) {
+    // Spring also passes the URLs of applications whose database no node uses.
+    if (defaults.isEmpty()) {
+      return this;
+    }
     StringBuilder url = new StringBuilder(jdbcUrl);
     boolean hasQuery = WITH_QUERY.matcher(jdbcUrl).matches();
     Map<String, String> present = parameters(jdbcUrl);
