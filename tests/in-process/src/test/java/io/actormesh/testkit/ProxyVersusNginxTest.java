@@ -7,6 +7,10 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.jwk.Curve;
+import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import io.actormesh.test.InstalledServers;
 import io.actormesh.test.Needs;
 import io.actormesh.test.Prerequisites;
@@ -77,16 +81,17 @@ class ProxyVersusNginxTest {
   private static int nginxPort;
 
   @BeforeAll
-  static void start() throws IOException {
+  static void start() throws IOException, JOSEException {
     Optional<Path> program = InstalledServers.findExecutable("nginx", "proxies/usr/sbin");
     Prerequisites.require(program.isPresent(), "nginx");
     application = new WebApplication();
+    String keySet = new JWKSet(new ECKeyGenerator(Curve.P_256).generate()).toString();
     mesh =
         MeshCluster.builder()
             .nodes(1)
             .config(
                 MESH.formatted(
-                    application.port(), Files.writeString(folder.resolve("jwks"), "{\"keys\":[]}")))
+                    application.port(), Files.writeString(folder.resolve("jwks"), keySet)))
             .start();
     meshPort = mesh.uri("/").getPort();
     nginxPort = UnusedPorts.next();
