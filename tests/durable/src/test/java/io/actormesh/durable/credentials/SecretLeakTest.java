@@ -40,7 +40,7 @@ class SecretLeakTest {
   private static final String MARK = "zq7marked";
   private static final String PUNCTUATION = "?@/:#%&=+; \"'\\\n\t{}$,\u00e9";
 
-  /** The settings that hold a secret, and those that may get one by mistake. */
+  /** The secret settings, and the settings into which an operator may paste a secret. */
   private static final List<String> KEYS =
       List.of(
           ("ingress.auth ingress.auth.jwt ingress.auth.jwt.jwks ingress.auth.jwt.secret ingress.auth.jwt.secret-file ingress.auth.api-keys"
