@@ -171,7 +171,8 @@ final class Arbiter {
     List<NodeId> unlisted =
         voters.peers().stream()
             .filter(
-                peer -> Quorum.usesArbiter(peer.member) && !peer.listed && !rows.contains(peer.id))
+                peer ->
+                    Quorum.usesArbiter(peer.member) && !peer.isListed() && !rows.contains(peer.id))
             .filter(peer -> rows.readAt() - peer.link.createdAt() > terms.removalTime())
             .map(peer -> peer.id)
             .toList();

@@ -53,8 +53,9 @@ final class ArbiterChanges {
   void follow(long now) {
     for (Peer peer : voters.peers()) {
       State state = rows.state(peer.id);
-      peer.listed |= rows.contains(peer.id);
-      peer.dismissed |= state.hasEnded();
+      if (rows.contains(peer.id)) {
+        peer.onRow(state);
+      }
       // A member that leaves gracefully can stop before the gossip reports its exit.
       boolean isLeaving =
           state == State.STOPPED && !peer.status().isActive() && peer.member.reachable();
@@ -70,8 +71,8 @@ final class ArbiterChanges {
           state == State.STOPPED
               && !revocation.quorum(voters.electorate()).needsMajority()
               && (subject == null || subject.grantedUntil() <= now);
-      if (subject != null) {
-        subject.dismissed |= state.hasEnded();
+      if (subject != null && rows.contains(subject.id)) {
+        subject.onRow(state);
       }
     }
   }
@@ -98,7 +99,7 @@ final class ArbiterChanges {
     if (voters.quorum().needsArbiter() && own.isActive() && rows.areTrusted(now)) {
       suspicions.convicted(now).forEach(peer -> changes.put(peer.id, State.REVOKED));
       voters.peers().stream()
-          .filter(peer -> voters.quorum().needsMajority() ? peer.missing : hasFailed(peer, now))
+          .filter(peer -> voters.quorum().needsMajority() ? peer.isMissing() : hasFailed(peer, now))
           .forEach(peer -> changes.put(peer.id, State.REVOKED));
     }
     revocations

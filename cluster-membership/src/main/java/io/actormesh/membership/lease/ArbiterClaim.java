@@ -69,7 +69,8 @@ final class ArbiterClaim {
     List<ArbiterRow> former = others(State::blocksClaim);
     MemberStatus own = voters.electorate().selfStatus();
     boolean sameArbiter =
-        voters.peers().stream().allMatch(peer -> peer.listed || !Quorum.usesArbiter(peer.member))
+        voters.peers().stream()
+                .allMatch(peer -> peer.isListed() || !Quorum.usesArbiter(peer.member))
             || former.stream().anyMatch(row -> voters.peer(row.id()) != null);
     boolean entitled =
         confirmed

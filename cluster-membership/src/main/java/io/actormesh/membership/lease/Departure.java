@@ -31,7 +31,8 @@ final class Departure {
 
   void update(boolean lacksMajority, long now) {
     for (Request request : List.copyOf(requests)) {
-      Predicate<Peer> responded = peer -> !peer.revoked && peer.link.echoedAt() >= request.since();
+      Predicate<Peer> responded =
+          peer -> !peer.isRevoked() && peer.link.echoedAt() >= request.since();
       boolean votes = voters.isCountBased() && voters.electorate().selfStatus() == MemberStatus.UP;
       if (!votes || voters.peers().stream().allMatch(responded.or(Departure::hasLeft))) {
         complete(request, true);

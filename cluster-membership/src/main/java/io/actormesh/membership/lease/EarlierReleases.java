@@ -115,7 +115,7 @@ final class EarlierReleases {
     Peer peer = voters.peer(member);
     if (peer == null
         || peer.status() == MemberStatus.DOWN
-        || peer.revoked
+        || peer.isRevoked()
         || !allowConfirmation(peer)) {
       return false;
     }

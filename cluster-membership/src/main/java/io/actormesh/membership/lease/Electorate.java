@@ -78,7 +78,7 @@ final class Electorate {
         (int) peers.stream().filter(peer -> Majority.NODES.compare(peer.id, self) < 0).count();
     this.statuses =
         peers.stream()
-            .map(peer -> peer.exited ? MemberStatus.EXITING : peer.status())
+            .map(peer -> peer.hasExited() ? MemberStatus.EXITING : peer.status())
             .toArray(MemberStatus[]::new);
     this.isAlone = selfStatus == MemberStatus.UP && peers.stream().allMatch(Peer::isJoining);
   }

@@ -95,7 +95,7 @@ final class Heartbeats {
 
   private long grant(Peer peer, Request request) {
     // The silence of a dead majority looks like starvation, but must not extend its leases.
-    return !peer.revoked && !peer.link.refusedSinceHeard && earlier.allowConfirmation(peer)
+    return !peer.isRevoked() && !peer.link.refusedSinceHeard && earlier.allowConfirmation(peer)
         ? Math.min(terms.longestHold(), request.hold() + starvation.current())
         : 0;
   }

@@ -190,7 +190,7 @@ public final class LeaseProtocol {
         && !holder.isRevoked()
         && missing.stream().noneMatch(peer -> suspicions.isWitness(peer, now))) {
       for (Peer peer : missing) {
-        peer.missing = true;
+        peer.markMissing();
         if (!voters.quorum().needsArbiter()) {
           revocations.revoke(peer.id, now);
         }
@@ -262,8 +262,7 @@ public final class LeaseProtocol {
         || !peer.onRequest(heartbeat.request(), now)) {
       return;
     }
-    peer.link.onHeard(now);
-    peer.missing &= peer.revoked;
+    peer.onHeard(now);
     peer.token = heartbeat.token();
     takeovers.onToken(heartbeat.token());
     Echo echo = heartbeat.echo();

@@ -5,6 +5,7 @@ import static io.actormesh.membership.lease.LeaseClock.NEVER;
 import io.actormesh.membership.Member;
 import io.actormesh.membership.MemberStatus;
 import io.actormesh.membership.NodeId;
+import io.actormesh.membership.arbiter.ArbiterRow;
 import io.actormesh.membership.lease.LeaseHeartbeat.Echo;
 import io.actormesh.membership.lease.LeaseHeartbeat.Opinions;
 import io.actormesh.membership.lease.LeaseHeartbeat.Request;
@@ -35,27 +36,15 @@ final class Peer {
   /** The highest fencing token that the peer has reported. */
   long token;
 
-  /** Whether this node has revoked the peer. */
-  boolean revoked;
-
-  /** Whether the peer can no longer revoke this node through the arbiter. */
-  boolean dismissed;
-
-  /** Whether this node has seen the peer's row, which proves that both use the same arbiter. */
-  boolean listed;
-
-  /** Whether this node is recovering its mesh without the peer. */
-  boolean missing;
-
-  /** Whether the peer has been exiting, which remains true if it is downed afterward. */
-  boolean exited;
-
-  /** Whether the peer has left the cluster gracefully. */
-  boolean left;
-
   /** The time since which gossip has shown the peer as unreachable or down without a break. */
   long shunnedSince = LeaseClock.FOREVER;
 
+  private boolean revoked;
+  private boolean dismissed;
+  private boolean listed;
+  private boolean missing;
+  private boolean exited;
+  private boolean left;
   private @Nullable Request request;
   private long requestedAt = NEVER;
   private long grantedUntil = NEVER;
@@ -72,6 +61,77 @@ final class Peer {
 
   boolean isJoining() {
     return status() == MemberStatus.JOINING || status() == MemberStatus.WEAKLY_UP;
+  }
+
+  /** Returns whether this node will never confirm the peer again. */
+  boolean isRevoked() {
+    return revoked;
+  }
+
+  /** Returns whether the peer can still revoke this node through the arbiter. */
+  boolean mayRevoke() {
+    return !dismissed && !exited;
+  }
+
+  /** Returns whether this node has seen the peer's row, which proves that both have one arbiter. */
+  boolean isListed() {
+    return listed;
+  }
+
+  /** Returns whether this node is recovering its mesh without the peer. */
+  boolean isMissing() {
+    return missing;
+  }
+
+  /** Returns whether the peer has been exiting, which remains true if it is downed afterward. */
+  boolean hasExited() {
+    return exited;
+  }
+
+  /** Returns whether the peer has left the cluster gracefully. */
+  boolean hasLeft() {
+    return left;
+  }
+
+  /** Applies a view that contains the peer. */
+  void onView(Member latest) {
+    assert latest.id().equals(id) && !left : id;
+    member = latest;
+    exited |= latest.status() == MemberStatus.EXITING;
+  }
+
+  /** Records that Pekko has removed the peer after a complete exit. */
+  void onLeft() {
+    assert exited && !revoked : id;
+    left = true;
+  }
+
+  void revoke() {
+    revoked = true;
+  }
+
+  /** Records the state of the peer's row in the arbiter. */
+  void onRow(ArbiterRow.State state) {
+    listed = true;
+    dismissed |= state.hasEnded();
+  }
+
+  /** Records that the lease of a revoked peer has ended. */
+  void onLeaseEnded() {
+    assert revoked : id;
+    dismissed = true;
+  }
+
+  /** Records that a quorum of the former members has proved that the peer holds no lease. */
+  void markMissing() {
+    assert !left : id;
+    missing = true;
+  }
+
+  /** Records a heartbeat, which cancels a recovery without the peer unless it has been revoked. */
+  void onHeard(long now) {
+    link.onHeard(now);
+    missing &= revoked;
   }
 
   /** Records a request, and returns false if a later one has already arrived. */

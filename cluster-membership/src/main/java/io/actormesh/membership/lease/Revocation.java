@@ -66,7 +66,7 @@ final class Revocation {
 
   /** Records a view that contains the member. */
   void onSeen(Peer peer, Electorate current) {
-    peer.revoked = true;
+    peer.revoke();
     subject = peer;
     if (electorate == null || peer.status() != MemberStatus.DOWN) {
       electorate = current;
@@ -138,7 +138,8 @@ final class Revocation {
     boolean formerVoted =
         knowsVoters
             && electorate != null
-            && electorate.peers().stream().allMatch(expired.or(peer -> peer.revoked && !peer.left));
+            && electorate.peers().stream()
+                .allMatch(expired.or(peer -> peer.isRevoked() && !peer.hasLeft()));
     return (formerVoted || now - revokedAt > longestWait)
         && (!quorum(remaining).needsArbiter() || arbiterExpiry <= now)
         && ownBallot(true).expiresAt() <= now
@@ -152,7 +153,7 @@ final class Revocation {
    * have reported that with its vote, so two survivors cannot remove each other.
    */
   boolean isUnanimous(List<Peer> peers) {
-    return peers.stream().allMatch(peer -> peer.revoked || ballots.containsKey(peer.id));
+    return peers.stream().allMatch(peer -> peer.isRevoked() || ballots.containsKey(peer.id));
   }
 
   private Ballot ballot(Peer voter) {

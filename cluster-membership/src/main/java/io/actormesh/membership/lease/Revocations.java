@@ -86,15 +86,16 @@ final class Revocations {
   void onView(List<Peer> departed, Electorate previous, long now) {
     MemberStatus own = previous.selfStatus();
     for (Peer peer : departed) {
-      if (!peer.revoked) {
+      if (!peer.isRevoked()) {
         // Pekko removes a reachable exiting member only after it has reported that it is done.
-        peer.left =
-            peer.status() == MemberStatus.EXITING
-                && (own == MemberStatus.UP || own == MemberStatus.LEAVING);
+        if (peer.status() == MemberStatus.EXITING
+            && (own == MemberStatus.UP || own == MemberStatus.LEAVING)) {
+          peer.onLeft();
+        }
         Revocation revocation = all.computeIfAbsent(peer.id, id -> new Revocation(id, now));
         revocation.onSeen(peer, previous);
-        revocation.stopped |= peer.left;
-        hasNews |= !peer.left;
+        revocation.stopped |= peer.hasLeft();
+        hasNews |= !peer.hasLeft();
       }
     }
     for (Peer peer : voters.peers()) {
@@ -140,8 +141,8 @@ final class Revocations {
                 || (peer == null && revocation.hasExpiredOnAll(voters.electorate(), longest, now));
       }
       Peer subject = revocation.subject();
-      if (subject != null) {
-        subject.dismissed |= revocation.stopped;
+      if (subject != null && revocation.stopped) {
+        subject.onLeaseEnded();
       }
       if (peer != null) {
         revocation.neededAt = now;
@@ -160,7 +161,7 @@ final class Revocations {
     if (revocation.decidedAt == FOREVER
         && (peer.status() == MemberStatus.DOWN
             || revocation.stopped
-            || (peer.missing && revocation.isUnanimous(voters.peers()))
+            || (peer.isMissing() && revocation.isUnanimous(voters.peers()))
             || revocation.hasExpired(voters, now, now + lead))) {
       revocation.decidedAt = now;
     }
@@ -170,7 +171,7 @@ final class Revocations {
             .noneMatch(other -> EarlierReleases.sendsHeartbeats(other) && isHeard.test(other));
     if (now >= revocation.decidedAt + (isFirst ? 0 : TAKEOVER_MILLIS)) {
       revocation.downed = true;
-      if (peer.missing) {
+      if (peer.isMissing()) {
         environment.warn(
             "Removing node "
                 + peer.id
@@ -233,7 +234,7 @@ final class Revocations {
                 .filter(
                     peer ->
                         peer.status() == MemberStatus.UP && EarlierReleases.sendsHeartbeats(peer))
-                .allMatch(peer -> peer.revoked || peer.request() != null);
+                .allMatch(peer -> peer.isRevoked() || peer.request() != null);
     return known;
   }
 

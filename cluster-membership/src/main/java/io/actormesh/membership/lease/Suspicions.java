@@ -194,7 +194,7 @@ final class Suspicions {
       Set<Peer> group = accusers.get(subject.id);
       Stance own = Stance.of(accused.contains(subject.id));
       if (group != null
-          && !subject.revoked
+          && !subject.isRevoked()
           && voters.electorate().removes(subject, own, peer -> Stance.of(group.contains(peer)))) {
         convicted.add(subject);
       }
@@ -208,7 +208,7 @@ final class Suspicions {
   }
 
   private static boolean isCandidate(Peer peer) {
-    return !peer.revoked && peer.status() != MemberStatus.EXITING;
+    return !peer.isRevoked() && peer.status() != MemberStatus.EXITING;
   }
 
   /** Returns whether a member's latest opinions are recent enough to count. */

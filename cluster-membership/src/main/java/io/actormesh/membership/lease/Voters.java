@@ -99,8 +99,7 @@ final class Voters {
   }
 
   private void refresh(Peer peer, Member member, long now) {
-    peer.member = member;
-    peer.exited |= member.status() == MemberStatus.EXITING;
+    peer.onView(member);
     boolean shunned = !member.reachable() || member.status() == MemberStatus.DOWN;
     peer.shunnedSince = shunned ? Math.min(peer.shunnedSince, now) : FOREVER;
     peer.link.setSuspected(view.unreachableFor(peer.id).contains(self), now);
@@ -175,13 +174,12 @@ final class Voters {
   }
 
   private boolean needsArbiter() {
-    undismissed.removeIf(peer -> peer.dismissed || peer.exited);
+    undismissed.removeIf(peer -> !peer.mayRevoke());
     return quorum().needsArbiter() || !undismissed.isEmpty();
   }
 
   private Stream<Peer> possibleRevokers() {
-    return Stream.concat(peers().stream(), undismissed.stream())
-        .filter(peer -> !peer.dismissed && !peer.exited);
+    return Stream.concat(peers().stream(), undismissed.stream()).filter(Peer::mayRevoke);
   }
 
   int size() {
@@ -222,6 +220,6 @@ final class Voters {
   boolean isSuspected(Peer peer) {
     return view.unreachableFor(peer.id).stream()
         .map(byId::get)
-        .anyMatch(observer -> observer == null || !observer.revoked);
+        .anyMatch(observer -> observer == null || !observer.isRevoked());
   }
 }
