@@ -15,8 +15,7 @@ import java.util.Map;
 
 /**
  * The {@link ArbiterStore} on PostgreSQL. Each transaction takes one round trip, so a node that
- * pauses or dies holds no lock. The numbers in the statements are {@linkplain ArbiterRow.State#code
- * states}. The server's clock decides only when a row is deleted.
+ * pauses or dies holds no lock. The server's clock decides only when a row is deleted.
  */
 final class MemberTable implements ArbiterStore {
 
@@ -24,66 +23,71 @@ final class MemberTable implements ArbiterStore {
    * The renewal and the snapshot. Its commit also waits for the replication of all that it has
    * read.
    */
-  private static final String RENEW =
-      """
-      WITH renewed AS (
-        INSERT INTO actormesh_member AS m (mesh, incarnation, address, state, renewal, hold, token)
-        VALUES (?, ?, ?, ?, ?, ?, ?)
-        ON CONFLICT (mesh, incarnation) DO UPDATE SET state = greatest(m.state, excluded.state),
-          renewal = excluded.renewal, hold = excluded.hold, token = excluded.token, changed = now()
-        WHERE m.renewal < excluded.renewal AND (m.state < 3 OR excluded.state = 4)
-        RETURNING *),
-      everyone AS (
-        SELECT * FROM renewed UNION ALL SELECT * FROM actormesh_member
-        WHERE mesh = ? AND incarnation NOT IN (SELECT incarnation FROM renewed))
-      SELECT *, (SELECT max(token) FROM everyone) AS highest, (@history) AS history
-      FROM everyone WHERE state < 4 OR incarnation = ? OR incarnation = ANY (?)
-      """
-          .replace("@history", PostgresHistory.fingerprint(ArbiterSchema.MEMBERS));
+  private static final NumberedSql RENEW =
+      statement(
+          """
+          WITH renewed AS (
+            INSERT INTO actormesh_member AS m (mesh, incarnation, address, state, renewal, hold, token)
+            VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7)
+            ON CONFLICT (mesh, incarnation) DO UPDATE SET state = greatest(m.state, excluded.state),
+              renewal = excluded.renewal, hold = excluded.hold, token = excluded.token, changed = now()
+            WHERE m.renewal < excluded.renewal AND (m.state < @REVOKED OR excluded.state = @STOPPED)
+            RETURNING *),
+          everyone AS (
+            SELECT * FROM renewed UNION ALL SELECT * FROM actormesh_member
+            WHERE mesh = ?1 AND incarnation NOT IN (SELECT incarnation FROM renewed))
+          SELECT *, (SELECT max(token) FROM everyone) AS highest, (@history) AS history
+          FROM everyone WHERE state < @STOPPED OR incarnation = ?2 OR incarnation = ANY (?8)
+          """
+              .replace("@history", PostgresHistory.fingerprint(ArbiterSchema.MEMBERS)));
 
   /** The start of a transaction whose later statements see all earlier changes and claims. */
   private static final String LOCK =
       "BEGIN ISOLATION LEVEL READ COMMITTED; SELECT pg_advisory_xact_lock(7355027);";
 
-  private static final String CHANGE =
-      LOCK
-          + """
-          INSERT INTO actormesh_member AS m (mesh, incarnation, address, state)
-          SELECT voter.mesh, c.* FROM unnest(?::bigint[], ?::text[], ?::int[]) c, actormesh_member voter
-          WHERE voter.mesh = ? AND voter.incarnation = ? AND voter.state = 2
-          ON CONFLICT (mesh, incarnation) DO UPDATE SET state = excluded.state, changed = now()
-          WHERE m.state < excluded.state;
-          COMMIT
-          """;
+  private static final NumberedSql CHANGE =
+      statement(
+          LOCK
+              + """
+              INSERT INTO actormesh_member AS m (mesh, incarnation, address, state)
+              SELECT voter.mesh, c.* FROM unnest(?3::bigint[], ?4::text[], ?5::int[]) c, actormesh_member voter
+              WHERE voter.mesh = ?1 AND voter.incarnation = ?2 AND voter.state = @VOTER
+              ON CONFLICT (mesh, incarnation) DO UPDATE SET state = excluded.state, changed = now()
+              WHERE m.state < excluded.state;
+              COMMIT
+              """);
 
   /** The claim. The row locks keep a renewal from committing between its check and its update. */
-  private static final String CLAIM =
-      LOCK
-          + """
-          SELECT FROM actormesh_member WHERE mesh = ? AND state < 4 FOR UPDATE;
-          WITH live AS (
-            SELECT mesh, incarnation, state, incarnation = ? AS own,
-              (incarnation, renewal) IN (SELECT * FROM unnest(?::bigint[], ?::bigint[])) AS expired
-            FROM actormesh_member WHERE mesh = ? AND state < 4)
-          UPDATE actormesh_member m SET state = CASE WHEN live.own THEN 2 ELSE 4 END, changed = now()
-          FROM live WHERE (m.mesh, m.incarnation) = (live.mesh, live.incarnation)
-            AND (live.own OR live.expired) AND EXISTS (SELECT FROM live WHERE own AND state < 2)
-            AND NOT EXISTS (SELECT FROM live WHERE state >= 2 AND NOT expired);
-          COMMIT
-          """;
+  private static final NumberedSql CLAIM =
+      statement(
+          LOCK
+              + """
+              SELECT FROM actormesh_member WHERE mesh = ?1 AND state < @STOPPED FOR UPDATE;
+              WITH live AS (
+                SELECT mesh, incarnation, state, incarnation = ?2 AS own,
+                  (incarnation, renewal) IN (SELECT * FROM unnest(?3::bigint[], ?4::bigint[])) AS expired
+                FROM actormesh_member WHERE mesh = ?1 AND state < @STOPPED)
+              UPDATE actormesh_member m
+              SET state = CASE WHEN live.own THEN @VOTER ELSE @STOPPED END, changed = now()
+              FROM live WHERE (m.mesh, m.incarnation) = (live.mesh, live.incarnation)
+                AND (live.own OR live.expired) AND EXISTS (SELECT FROM live WHERE own AND state < @VOTER)
+                AND NOT EXISTS (SELECT FROM live WHERE state >= @VOTER AND NOT expired);
+              COMMIT
+              """);
 
   /**
    * The deletion of old rows, except that of the highest token. A process whose row is deleted
    * inserts it again without a vote.
    */
-  private static final String CLEAN_UP =
-      """
-      DELETE FROM actormesh_member WHERE (mesh, incarnation) IN (
-        SELECT mesh, incarnation FROM actormesh_member old WHERE mesh = ?
-          AND changed < now() - CASE state WHEN 0 THEN interval '1 min' WHEN 4 THEN '1 hour' END
-          AND token <= (SELECT token FROM actormesh_member WHERE mesh = old.mesh AND incarnation = ?)
-        FOR UPDATE SKIP LOCKED)
-      """;
+  private static final NumberedSql CLEAN_UP =
+      statement(
+          """
+          DELETE FROM actormesh_member WHERE (mesh, incarnation) IN (
+            SELECT mesh, incarnation FROM actormesh_member WHERE mesh = ?1
+              AND changed < now() - CASE state WHEN @STARTING THEN interval '1 min' WHEN @STOPPED THEN '1 hour' END
+              AND token <= (SELECT token FROM actormesh_member WHERE mesh = ?1 AND incarnation = ?2)
+            FOR UPDATE SKIP LOCKED)
+          """);
 
   /** The number of exchanges between deletions, which is about five minutes. */
   private static final int CLEAN_UP_EVERY = 500;
@@ -99,6 +103,15 @@ final class MemberTable implements ArbiterStore {
     this.mesh = mesh;
   }
 
+  /** Returns a statement in which the names of states, such as {@code @VOTER}, become codes. */
+  static NumberedSql statement(String sql) {
+    String text = sql;
+    for (ArbiterRow.State state : ArbiterRow.State.values()) {
+      text = text.replace("@" + state.name(), Integer.toString(state.code()));
+    }
+    return new NumberedSql(text);
+  }
+
   @Override
   public ArbiterReply exchange(ArbiterRequest request) {
     long self = request.own().id().incarnation();
@@ -111,17 +124,17 @@ final class MemberTable implements ArbiterStore {
           if (claim != null) {
             Jdbc.run(
                 connection,
-                CLAIM,
-                mesh,
-                self,
-                incarnations(claim.stream().map(ArbiterRow::id).toList()),
-                claim.stream().mapToLong(ArbiterRow::renewal).toArray(),
-                mesh);
+                CLAIM.text(),
+                CLAIM.arguments(
+                    mesh,
+                    self,
+                    incarnations(claim.stream().map(ArbiterRow::id).toList()),
+                    claim.stream().mapToLong(ArbiterRow::renewal).toArray()));
           }
           ArbiterReply reply = renew(connection, request);
           // The second renewal is the first that carries the highest token.
           if (exchanges++ % CLEAN_UP_EVERY == 1) {
-            Jdbc.update(connection, CLEAN_UP, mesh, self);
+            Jdbc.update(connection, CLEAN_UP.text(), CLEAN_UP.arguments(mesh, self));
           }
           return reply;
         });
@@ -131,12 +144,13 @@ final class MemberTable implements ArbiterStore {
       throws SQLException {
     Jdbc.run(
         connection,
-        CHANGE,
-        incarnations(changes.keySet()),
-        changes.keySet().stream().map(NodeId::address).toArray(String[]::new),
-        changes.values().stream().mapToInt(ArbiterRow.State::code).toArray(),
-        mesh,
-        self);
+        CHANGE.text(),
+        CHANGE.arguments(
+            mesh,
+            self,
+            incarnations(changes.keySet()),
+            changes.keySet().stream().map(NodeId::address).toArray(String[]::new),
+            changes.values().stream().mapToInt(ArbiterRow.State::code).toArray()));
   }
 
   private ArbiterReply renew(Connection connection, ArbiterRequest request) throws SQLException {
@@ -145,18 +159,17 @@ final class MemberTable implements ArbiterStore {
     List<Result> results =
         Jdbc.query(
             connection,
-            RENEW,
+            RENEW.text(),
             MemberTable::read,
-            mesh,
-            self,
-            own.id().address(),
-            own.state().code(),
-            own.renewal(),
-            own.hold(),
-            request.token(),
-            mesh,
-            self,
-            incarnations(request.watched()));
+            RENEW.arguments(
+                mesh,
+                self,
+                own.id().address(),
+                own.state().code(),
+                own.renewal(),
+                own.hold(),
+                request.token(),
+                incarnations(request.watched())));
     Result first =
         results.stream()
             .findFirst()
