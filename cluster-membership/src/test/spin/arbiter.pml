@@ -1,6 +1,8 @@
 /*
  * The arbiter as a voter. Node 0 owns the work, nodes 1 and 2 use the arbiter too, and node 3 does
- * not. Node 3 repeatedly joins and leaves, which switches the arbiter off and on.
+ * not. Node 3 repeatedly joins and leaves, which switches the arbiter off and on. Nodes 1 and 2 can
+ * exit, with or without the database, which leaves the owner alone. A stranger has the database or
+ * a copy of it, and reaches no member.
  *
  * Every step is optional, so each node can lose any link, or the database, for any time. lease.pml
  * shows that a holder gives up a confirmation before its voter does, so one bit represents both.
@@ -14,9 +16,14 @@
  *   REVOKED_ACT          A revoked node revokes others and takes over.
  *   DISMISS_ON_DOWN      The owner ignores a member that only Pekko has removed.
  *   NO_JOINT_QUORUM      The quorum changes in one step.
+ *   LONE_LEASE           An owner without other members needs no confirmation.
+ *   OUTSIDER_CLAIMS      A stranger that has seen the owner renew forms a mesh.
+ *   JOIN_ON_COPY         A member revokes the owner in a copy of the database.
  *   ASYNC_PROMOTION      The database replies before its standby has the commit.
- *   CLAIM_LIVE_MESH      A new node forms a mesh although no member has stopped.
- * The last two are limits of the protocol.
+ *   CLAIM_AFTER_ONE_STOP A new stranger forms a mesh although two members are silent.
+ *   CLAIM_LIVE_MESH      A new stranger forms a mesh although all members are silent.
+ * The last three are limits of the protocol. The setting replace-silent-nodes = off removes the
+ * last two.
  */
 
 #define ABSENT  0
@@ -33,10 +40,12 @@ byte confirms;   /* The members whose confirmation of the owner has not expired.
 byte refuses;    /* The members that will never confirm the owner again. */
 byte dismissed;  /* The members that the owner no longer needs. */
 byte informed;   /* The members that have read the owner's revocation. */
+byte exited;     /* The members that have left gracefully. */
 byte ended;      /* The nodes that have read their own revocation. */
 bool renewed;    /* The owner's last renewal has not expired. */
 bool replying;   /* The reply to that renewal is in transit. */
 bool arbitrated; /* The owner relies on the arbiter. */
+bool watched;    /* The stranger has seen a renewal of the owner. */
 bool taken;
 
 #ifdef NO_JOINT_QUORUM
@@ -54,7 +63,13 @@ bool taken;
 #ifdef MAJORITY_OR_ARBITER
 #define HAS_ALL HAS_MAJORITY
 #else
-#define HAS_ALL (((confirms | dismissed) & PEERS(0)) == PEERS(0))
+#define HAS_ALL (((confirms | dismissed) & PEERS(0)) == PEERS(0) && HAS_PARTNER)
+#endif
+
+#ifdef LONE_LEASE
+#define HAS_PARTNER true
+#else
+#define HAS_PARTNER ((confirms & ~dismissed & PEERS(0)) != 0)
 #endif
 
 #define HAS_LEASE (!(ended & 1) && (!NEEDS_MAJORITY(0) || HAS_MAJORITY) \
@@ -86,10 +101,20 @@ bool taken;
 #define RENEWAL_EXPIRED !renewed
 #endif
 
-#ifdef CLAIM_LIVE_MESH
-#define ONE_HAS_STOPPED true
+/* A member that has stopped refuses all confirmations, and its address is vacant. */
+#if defined(CLAIM_LIVE_MESH)
+#define AT_MOST_ONE_RUNS true
+#elif defined(CLAIM_AFTER_ONE_STOP)
+#define AT_MOST_ONE_RUNS (EXPIRED & ~primary & 6)
 #else
-#define ONE_HAS_STOPPED (EXPIRED & ~primary & 6)
+#define AT_MOST_ONE_RUNS ((EXPIRED & 6) == 6)
+#endif
+
+/* A stranger that has seen a renewal knows that silence is not death. */
+#ifdef OUTSIDER_CLAIMS
+#define MAY_CLAIM (watched || AT_MOST_ONE_RUNS)
+#else
+#define MAY_CLAIM (!watched && AT_MOST_ONE_RUNS)
 #endif
 
 /* Pekko advances a status only after all members have seen it. A removed owner sees no change. */
@@ -104,10 +129,18 @@ bool taken;
   :: confirms = confirms & ~BIT(n) \
   :: refuses = refuses | BIT(n)
 
+/*
+ * The owner learns of a graceful exit from gossip, even if the row remains that of a voter. After a
+ * takeover, that gossip would also show the owner as down.
+ */
+#define EXIT(n) \
+  :: d_step { !taken && view[0] == ABSENT && (EXPIRED & BIT(n)) -> \
+       dismissed = dismissed | BIT(n); exited = exited | BIT(n) }
+
 #define SUCCESSOR(n) \
   :: d_step { COMMITTED -> \
        informed = informed | (primary & 1) << n; ended = ended | (primary & BIT(n)) } \
-  :: d_step { !HAS_ENDED(n) \
+  :: d_step { !HAS_ENDED(n) && !(exited & BIT(n)) \
        && (!NEEDS_MAJORITY(n) || (EXPIRED & PEERS(n)) == PEERS(n)) \
        && (!NEEDS_ARBITER(n) || ((informed & BIT(n)) && RENEWAL_EXPIRED && HAS_REFUSED(n))) -> \
        taken = true }
@@ -118,6 +151,7 @@ bool taken;
 active proctype mesh() {
   do
   MEMBER(1) MEMBER(2) MEMBER(3)
+  EXIT(1) EXIT(2)
   SUCCESSOR(1) SUCCESSOR(2)
   GOSSIP(0) GOSSIP(1) GOSSIP(2)
   REVOKE(0, 1) REVOKE(0, 2) REVOKE(1, 0) REVOKE(1, 2) REVOKE(2, 0) REVOKE(2, 1)
@@ -145,9 +179,16 @@ active proctype mesh() {
   :: standby = primary
   :: primary = standby
 
-  /* A new node claims the arbiter. A member that has stopped refuses all confirmations. */
-  :: d_step { view[0] == ABSENT && !renewed && ONE_HAS_STOPPED ->
+  /* The stranger reads the rows, restarts, or claims the arbiter. */
+  :: d_step { renewed -> watched = true }
+  :: watched = false
+  :: d_step { view[0] == ABSENT && !renewed && MAY_CLAIM ->
        primary = 7; standby = 7; taken = true }
+
+#ifdef JOIN_ON_COPY
+  /* The owner's row is idle in the copy, in which node 1 is a voter. */
+  :: d_step { !NEEDS_MAJORITY(1) && HAS_REFUSED(1) -> taken = true }
+#endif
 
 #ifdef FIND_TAKEOVER
   :: assert(!(taken && informed == 2 && refuses == 2 && primary == 1))

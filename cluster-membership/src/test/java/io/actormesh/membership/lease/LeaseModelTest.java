@@ -96,7 +96,11 @@ class LeaseModelTest {
     "arbiter, REVOKED_ACT",
     "arbiter, DISMISS_ON_DOWN",
     "arbiter, NO_JOINT_QUORUM",
+    "arbiter, LONE_LEASE",
+    "arbiter, OUTSIDER_CLAIMS",
+    "arbiter, JOIN_ON_COPY",
     "arbiter, ASYNC_PROMOTION",
+    "arbiter, CLAIM_AFTER_ONE_STOP",
     "arbiter, CLAIM_LIVE_MESH"
   })
   void workRunsTwiceWithoutASafetyStep(String model, String variant, @TempDir Path folder)
