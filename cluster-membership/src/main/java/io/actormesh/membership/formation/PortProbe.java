@@ -1,6 +1,5 @@
-package io.actormesh.membership.cluster;
+package io.actormesh.membership.formation;
 
-import io.actormesh.membership.formation.HostPort;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -14,7 +13,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /** A test of whether a node's cluster port refuses connections, which suggests a dead process. */
-final class PortProbe {
+public final class PortProbe {
 
   private static final int TIMEOUT_MILLIS = 1_000;
 
@@ -35,7 +34,7 @@ final class PortProbe {
   private PortProbe() {}
 
   /** Returns whether {@code host:port} refuses a connection within one second. */
-  static CompletionStage<Boolean> isRefused(String hostPort) {
+  public static CompletionStage<Boolean> isRefused(String hostPort) {
     return CompletableFuture.supplyAsync(() -> connectIsRefused(hostPort), THREADS);
   }
 
