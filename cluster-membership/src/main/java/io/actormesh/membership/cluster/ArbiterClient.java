@@ -39,6 +39,9 @@ public final class ArbiterClient {
   private final ExecutorService thread;
   private volatile Optional<String> problem = Optional.empty();
 
+  /** The outsiders at the last reply. Only the client's thread uses this field. */
+  private List<NodeId> loggedOutsiders = List.of();
+
   private ArbiterClient(ArbiterStore store, MajorityLease lease, Supplier<MembershipView> view) {
     this.store = store;
     this.lease = lease;
@@ -81,6 +84,7 @@ public final class ArbiterClient {
         LOG.info("The arbiter is available again");
       }
       problem = Optional.empty();
+      logOutsiders();
       return Optional.of(reply);
     } catch (RuntimeException | LinkageError e) {
       String cause = Objects.requireNonNullElse(e.getMessage(), e.toString());
@@ -133,12 +137,37 @@ public final class ArbiterClient {
               + member.address()
               + ". Check that all nodes reach the same database and schema in actormesh.state.url.");
     }
+    outsiders().stream().map(ArbiterClient::describeOutsider).forEach(warnings::add);
     return warnings;
+  }
+
+  private List<NodeId> outsiders() {
+    return lease
+        .arbiterStatus()
+        .filter(status -> problem.isEmpty())
+        .map(ArbiterStatus::outsiders)
+        .orElse(List.of());
+  }
+
+  private void logOutsiders() {
+    List<NodeId> current = outsiders();
+    current.stream()
+        .filter(process -> !loggedOutsiders.contains(process))
+        .forEach(process -> LOG.warn("{}", describeOutsider(process)));
+    loggedOutsiders = current;
+  }
+
+  private static String describeOutsider(NodeId process) {
+    return "The process at "
+        + process.address()
+        + " uses the arbiter of this mesh, but has not joined. If it belongs to the mesh, check its"
+        + " log, and open its cluster port and those of the members in both directions. Otherwise,"
+        + " stop it.";
   }
 
   private static String describeOutage(String cause) {
     return cause
-        + ". Without the arbiter, this node runs singletons and entities only while it reaches all"
-        + " other nodes.";
+        + ". Without the arbiter, this node runs singletons and entities only while the mesh has"
+        + " other nodes and it reaches all of them.";
   }
 }

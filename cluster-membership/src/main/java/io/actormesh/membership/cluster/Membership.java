@@ -12,11 +12,15 @@ import io.actormesh.membership.NodeId;
 import io.actormesh.membership.NodeState;
 import io.actormesh.membership.Registry;
 import io.actormesh.membership.Subscription;
+import io.actormesh.membership.database.DatabaseClient;
+import io.actormesh.membership.formation.Admission;
 import io.actormesh.membership.formation.DuplicateMeshDetector;
 import io.actormesh.membership.formation.Guests;
+import io.actormesh.membership.formation.HostPort;
 import io.actormesh.membership.formation.Joiner;
 import io.actormesh.membership.formation.KnownMeshFile;
 import io.actormesh.membership.formation.KnownMeshKeeper;
+import io.actormesh.membership.formation.LinkPortCheck;
 import io.actormesh.membership.formation.MajorityState;
 import io.actormesh.membership.formation.ProbeResponder;
 import io.actormesh.membership.formation.Recovery;
@@ -67,6 +71,9 @@ public final class Membership {
   private final KnownMeshKeeper meshKeeper;
   private final ExitPolicy exitPolicy;
   private final Optional<ArbiterClient> arbiter;
+  private final Optional<DatabaseClient> database;
+  private final Admission admission;
+  private final Optional<LinkPortCheck> linkPort;
   private final Guests guests;
   private final MajorityState majority;
   private final Recovery recovery;
@@ -116,8 +123,17 @@ public final class Membership {
             view::get,
             registry::snapshot,
             () -> arbiter.flatMap(ArbiterClient::problem),
+            LeaseTerms.of(system.settings().config()),
             timers);
-    ProbeResponder.start(system, self.name(), majority);
+    database = settings.database().map(use -> DatabaseClient.start(id, use, lease, view::get));
+    Optional<HostPort> link =
+        settings.stateful()
+            ? Optional.of(new HostPort(self.linkHost(), self.linkPort()))
+            : Optional.empty();
+    admission = new Admission(system, majority, database, link);
+    ProbeResponder.start(system, self.name(), majority, admission);
+    linkPort =
+        link.map(address -> LinkPortCheck.start(system, address, view::get, registry::snapshot));
     // The registry subscribes first, so that it is notified of a membership change before any other
     // listener.
     guests.peers().subscribe(registry::onMembersChanged);
@@ -190,6 +206,28 @@ public final class Membership {
   /** Returns the client of the arbiter, if this node has one. */
   public Optional<ArbiterClient> arbiter() {
     return arbiter;
+  }
+
+  /** Returns the client that announces this node in its database. The caller must close it. */
+  public Optional<DatabaseClient> database() {
+    return database;
+  }
+
+  /** Returns the evidence about whether this node belongs to its mesh. */
+  public Admission admission() {
+    return admission;
+  }
+
+  /**
+   * Returns the fault of a host of stateful services whose link port other members cannot reach.
+   */
+  public Optional<LinkPortCheck.Fault> linkPortFault() {
+    return linkPort.flatMap(LinkPortCheck::fault);
+  }
+
+  /** Returns a problem and its fix if the arbiter shows a running mesh that excludes this node. */
+  public Optional<String> exclusion() {
+    return majority.describeExclusion();
   }
 
   /**

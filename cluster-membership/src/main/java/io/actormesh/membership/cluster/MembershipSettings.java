@@ -1,6 +1,7 @@
 package io.actormesh.membership.cluster;
 
 import io.actormesh.membership.arbiter.ArbiterStore;
+import io.actormesh.membership.database.DatabaseUse;
 import io.actormesh.membership.formation.FormationSettings;
 import io.actormesh.membership.registry.RegistrySettings;
 import java.nio.file.Path;
@@ -19,6 +20,8 @@ import java.util.concurrent.Executor;
  *     empty to persist nothing. Nodes must not share a directory
  * @param arbiter the voter outside the mesh, which the membership closes. The node must then have
  *     the role {@link io.actormesh.membership.lease.Quorum#ARBITER_ROLE}
+ * @param database the database that the node shares with other processes
+ * @param stateful whether the node hosts singleton or keyed services, which need its link port
  */
 public record MembershipSettings(
     FormationSettings formation,
@@ -26,14 +29,24 @@ public record MembershipSettings(
     InstantSource clock,
     Executor callbacks,
     Optional<Path> directory,
-    Optional<ArbiterStore> arbiter) {
+    Optional<ArbiterStore> arbiter,
+    Optional<DatabaseUse> database,
+    boolean stateful) {
 
-  /** Creates settings that do not persist the member list, and have no arbiter. */
+  /** Creates settings that do not persist the member list, and have no database. */
   public MembershipSettings(
       FormationSettings formation,
       RegistrySettings registry,
       InstantSource clock,
       Executor callbacks) {
-    this(formation, registry, clock, callbacks, Optional.empty(), Optional.empty());
+    this(
+        formation,
+        registry,
+        clock,
+        callbacks,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        false);
   }
 }

@@ -8,17 +8,30 @@ import io.actormesh.membership.formation.ProbeResult.NodeStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Decides whether a node with an arbiter may form a mesh, which requires a successful claim.
  *
  * @param onlyMethod whether the arbiter is the only discovery method. With another one, the mesh
  *     may have nodes that the arbiter does not list, so {@link FormationRule} must allow the claim
+ * @param replacesSilentNodes whether a claim may take several silent processes for dead
+ * @param lost the live set of the addresses that an operator has declared lost
+ * @param otherMeshes supplies the reason to wait for another mesh on the database, if there is one
  * @param claim receives the probed addresses, and whether each has no member, if a claim is allowed
  */
-record ArbiterRule(boolean onlyMethod, boolean formsNew, Consumer<Map<String, Boolean>> claim) {
+record ArbiterRule(
+    boolean onlyMethod,
+    boolean formsNew,
+    boolean replacesSilentNodes,
+    UnreachedVoters unreached,
+    Set<String> lost,
+    Supplier<Optional<Verdict>> otherMeshes,
+    Consumer<Map<String, Boolean>> claim) {
 
   /**
    * Returns the next action.
@@ -37,6 +50,10 @@ record ArbiterRule(boolean onlyMethod, boolean formsNew, Consumer<Map<String, Bo
     if (status.filter(known -> known.own() == ArbiterRow.State.VOTER).isPresent()) {
       return new Verdict.Form();
     }
+    List<String> seenAlive = withoutLost(unreached.seenAlive());
+    if (!seenAlive.isEmpty()) {
+      return new Verdict.Wait(JoinDiagnosis.outsider(seenAlive), true);
+    }
     if (!onlyMethod && !(usual instanceof Verdict.Form)) {
       return usual;
     }
@@ -50,21 +67,56 @@ record ArbiterRule(boolean onlyMethod, boolean formsNew, Consumer<Map<String, Bo
               .orElse("the arbiter has not replied yet"),
           knowsMesh && problem.isPresent());
     }
+    List<String> silent = withoutLost(mayConfirmEachOther(status.get(), nodes));
+    if (!replacesSilentNodes && silent.size() > 1) {
+      return new Verdict.Wait(JoinDiagnosis.severalSilent(silent), true);
+    }
+    return otherMeshes.get().orElseGet(() -> claim(status.get(), nodes));
+  }
+
+  private Verdict claim(ArbiterStatus status, Map<String, ProbeResult> nodes) {
     Map<String, Boolean> vacant = new TreeMap<>();
-    nodes.forEach(
-        (address, node) ->
-            vacant.put(
-                address,
-                node.status() == NodeStatus.ABSENT || node.status() == NodeStatus.UNJOINED));
+    nodes.forEach((address, node) -> vacant.put(address, isVacant(node)));
     claim.accept(vacant);
     List<String> former =
-        status.get().listed().stream()
+        status.listed().stream()
             .filter(row -> row.state() != ArbiterRow.State.STARTING && !isForming(row.id(), nodes))
             .map(row -> row.id().address())
             .toList();
     return former.isEmpty()
         ? new Verdict.Wait("the arbiter selects the node that forms the mesh", false)
         : new Verdict.Wait("the arbiter lists members that may still hold leases: " + former, true);
+  }
+
+  /** Returns the addresses that an operator can declare lost. */
+  List<String> awaited(ArbiterStatus status, Map<String, ProbeResult> nodes) {
+    Set<String> all = new TreeSet<>(unreached.seenAlive());
+    all.addAll(mayConfirmEachOther(status, nodes));
+    return List.copyOf(all);
+  }
+
+  /** Includes starting processes, because one may have joined since its last renewal. */
+  private static List<String> mayConfirmEachOther(
+      ArbiterStatus status, Map<String, ProbeResult> nodes) {
+    if (status.listed().stream().noneMatch(row -> row.state().blocksClaim())) {
+      return List.of();
+    }
+    return status.listed().stream()
+        .map(row -> row.id().address())
+        .filter(
+            address ->
+                !isVacant(nodes.getOrDefault(address, ProbeResult.of(NodeStatus.UNREACHABLE))))
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  private List<String> withoutLost(List<String> addresses) {
+    return addresses.stream().filter(address -> !lost.contains(address)).toList();
+  }
+
+  private static boolean isVacant(ProbeResult node) {
+    return node.status() == NodeStatus.ABSENT || node.status() == NodeStatus.UNJOINED;
   }
 
   /** Returns whether a process responds, and is only about to have a mesh that others can join. */

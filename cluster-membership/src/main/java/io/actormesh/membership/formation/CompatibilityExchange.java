@@ -45,12 +45,20 @@ public final class CompatibilityExchange {
 
   /** Requests the state of the given node. Fails if no reply arrives within 3 seconds. */
   CompletionStage<Introductions.Introduced> ask(Address node, @Nullable String candidate) {
-    return ask(node, candidate, null, TIMEOUT);
+    return ask(node, candidate, null, null, TIMEOUT);
   }
 
-  /** Requests the state of the given node. Fails if no reply arrives within the timeout. */
+  /**
+   * Requests the state of the given node. Fails if no reply arrives within the timeout.
+   *
+   * @param link the address of this node's link port if the other node should test it, or null
+   */
   CompletionStage<Introductions.Introduced> ask(
-      Address node, @Nullable String candidate, @Nullable String padding, Duration timeout) {
+      Address node,
+      @Nullable String candidate,
+      @Nullable String padding,
+      @Nullable String link,
+      Duration timeout) {
     FormationDecider decider = FormationDecider.of(system);
     MajorityState state = decider.state();
     MembershipView view = state.view();
@@ -72,10 +80,13 @@ public final class CompatibilityExchange {
                     guest,
                     recovers,
                     recovers ? decider.name() : decider.memberName(),
-                    state.lease.isConfirmed() ? state.downed.at(address) : null),
+                    state.lease.isConfirmed() ? state.downed.at(address) : null,
+                    decider.admission().own(),
+                    link),
             timeout)
         .thenApply(
             reply -> {
+              state.unreached.onReply(address);
               Presence presence = reply.presence();
               if (guest && presence != null) {
                 state.guests.onHeard(presence.id(), false);
@@ -93,7 +104,19 @@ public final class CompatibilityExchange {
             node,
             replyTo ->
                 new Introductions.Who(
-                    replyTo, null, self, holdMillis, false, null, null, false, false, null, null))
+                    replyTo,
+                    null,
+                    self,
+                    holdMillis,
+                    false,
+                    null,
+                    null,
+                    false,
+                    false,
+                    null,
+                    null,
+                    null,
+                    null))
         .thenApply(reply -> reply.vouches() == null || reply.vouches());
   }
 

@@ -20,6 +20,7 @@ public record DiscoverySettings(
     Duration lookupInterval,
     boolean formsNew,
     Set<String> lostNodes,
+    boolean replacesSilentNodes,
     Query query) {
 
   /**
@@ -59,7 +60,8 @@ public record DiscoverySettings(
         usesLookup()
             ? discoveredNodes(cluster, adminPort, dnsMethod)
             : seeds.isEmpty() ? alone : FormationMethod.seeds(seeds);
-    return new FormationSettings(formation, joinTimeout, lookupInterval, formsNew, lostNodes);
+    return new FormationSettings(
+        formation, joinTimeout, lookupInterval, formsNew, lostNodes, replacesSilentNodes);
   }
 
   private DiscoveredNodes discoveredNodes(String cluster, int adminPort, String dnsMethod) {

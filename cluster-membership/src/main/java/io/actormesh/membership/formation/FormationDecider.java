@@ -49,6 +49,12 @@ final class FormationDecider implements Extension {
   private static final Verdict CHECKING_MEMBERS =
       new Verdict.Wait("this node has not reached every member yet", false);
 
+  private static final Verdict COMPARING_DATABASES =
+      new Verdict.Wait("no member is known to have the database of this node", false);
+
+  /** The time for both nodes to notice a restart of their database. */
+  private static final long LOG_OBSTACLE_AFTER_MILLIS = 3_000;
+
   private static final class Id extends ExtensionId<FormationDecider> {
 
     private static final Id INSTANCE = new Id();
@@ -72,10 +78,13 @@ final class FormationDecider implements Extension {
   private volatile @Nullable FormationRule rule;
   private volatile @Nullable ArbiterRule arbiterRule;
   private volatile @Nullable MajorityState state;
+  private volatile @Nullable Admission admission;
   private volatile long evaluatedAt;
   private volatile Verdict.Wait lastWait = new Verdict.Wait("", false);
   private Object stableView = Map.of();
   private long stableSince;
+  private long obstacleSince = Long.MAX_VALUE;
+  private Optional<Obstacle> loggedObstacle = Optional.empty();
 
   private FormationDecider(ActorSystem<?> system) {
     this.self = Cluster.get(system).selfMember().address();
@@ -88,8 +97,22 @@ final class FormationDecider implements Extension {
     this.joinCheck =
         new JoinCheck(
             HostPort.of(self).toString(),
-            (node, padded) -> probe.probeMember(address(node), padded),
+            (node, padded) -> probeMember(probe, node, padded),
             timers);
+  }
+
+  private CompletionStage<ProbeResult> probeMember(NodeProbe probe, String node, boolean padded) {
+    state().unreached.onProbe(node, state().nowMillis());
+    return probe
+        .probeMember(address(node), padded, padded ? admission().link : null)
+        .thenApply(
+            result -> {
+              // A node of another cluster may have taken the address of a dead member.
+              if (joinCheck.isOfSameMesh(node, result) || !result.hasResponded()) {
+                var unused = admission().databases.onResult(node, result, true);
+              }
+              return result;
+            });
   }
 
   static FormationDecider of(ActorSystem<?> system) {
@@ -117,13 +140,30 @@ final class FormationDecider implements Extension {
   }
 
   /** Provides the parts that are created after this extension. Call this before the first probe. */
-  void attach(String nodeName, MajorityState majorityState) {
+  void attach(String nodeName, MajorityState majorityState, Admission evidence) {
     name = nodeName;
+    admission = evidence;
+    joinCheck.requireLinkPort(evidence.link);
     state = majorityState;
   }
 
   MajorityState state() {
     return requireNonNull(state);
+  }
+
+  Admission admission() {
+    return requireNonNull(admission);
+  }
+
+  /** Returns the addresses that keep this node from claiming the arbiter until they are lost. */
+  List<String> awaitedByArbiter(Map<String, ProbeResult> nodes) {
+    ArbiterRule withArbiter = arbiterRule;
+    return state()
+        .lease
+        .arbiterStatus()
+        .filter(status -> state().view().selfMember().isEmpty())
+        .map(status -> withArbiter == null ? List.<String>of() : withArbiter.awaited(status, nodes))
+        .orElse(List.of());
   }
 
   String name() {
@@ -194,6 +234,10 @@ final class FormationDecider implements Extension {
           new ArbiterRule(
               settings.method() instanceof ArbiterFormation,
               formsNew,
+              settings.replacesSilentNodes(),
+              state().unreached,
+              state().lost,
+              admission()::otherMeshes,
               state().lease::onNoMeshFound);
     }
     Majority majority = Majority.of(cluster.getConfig("split-brain-resolver"));
@@ -261,7 +305,7 @@ final class FormationDecider implements Extension {
   private synchronized Map<String, ProbeResult> recordRound(
       Map<String, ProbeResult> received, FormationCandidates candidates) {
     Map<String, ProbeResult> results = rounds.record(received, candidates);
-    state().onRound(results);
+    state().onRound(rounds.admittedResults());
     return results;
   }
 
@@ -273,10 +317,28 @@ final class FormationDecider implements Extension {
 
   /** Waits for the vote on a former process at this address, which a join would bypass. */
   private Verdict joinThrough(List<String> contacts) {
+    Optional<Verdict> obstacle = databaseObstacle();
+    if (obstacle.isPresent()) {
+      return obstacle.get();
+    }
     return joinCheck.replacesMember()
             && Majority.of(cluster.getConfig("split-brain-resolver")).isCountBased()
         ? CHECKING_MEMBERS
         : new Verdict.Join(contacts);
+  }
+
+  /** Returns the wait for a member that is not known to have this node's database, and logs it. */
+  private synchronized Optional<Verdict> databaseObstacle() {
+    Optional<Obstacle> obstacle = admission().databases.obstacle();
+    long now = nowMillis();
+    obstacleSince = obstacle.isPresent() ? Math.min(obstacleSince, now) : Long.MAX_VALUE;
+    if (obstacle.isPresent()
+        && now - obstacleSince >= LOG_OBSTACLE_AFTER_MILLIS
+        && !obstacle.equals(loggedObstacle)) {
+      loggedObstacle = obstacle;
+      LOG.error("{}", obstacle.get().describe());
+    }
+    return obstacle.map(any -> COMPARING_DATABASES);
   }
 
   private CompletionStage<Verdict> applyRule(FormationCandidates candidates) {
@@ -344,19 +406,25 @@ final class FormationDecider implements Extension {
                   + " this node",
               true);
     }
-    ArbiterRule withArbiter = arbiterRule;
-    if (withArbiter != null) {
-      verdict =
-          withArbiter.evaluate(
-              verdict, results, state().lease.arbiterStatus(), state().arbiterProblem.get());
-    }
+    Verdict usual = verdict;
+    verdict = databaseObstacle().orElseGet(() -> consultDatabase(usual, results));
     recordVerdict(verdict);
     state().onVerdict(verdict);
-    state().onRound(results);
+    state().onRound(rounds.admittedResults());
     return verdict;
   }
 
-  private void recordVerdict(Verdict verdict) {
+  private Verdict consultDatabase(Verdict usual, Map<String, ProbeResult> results) {
+    ArbiterRule withArbiter = arbiterRule;
+    if (withArbiter != null) {
+      return withArbiter.evaluate(
+          usual, results, state().lease.arbiterStatus(), state().arbiterProblem.get());
+    }
+    return usual instanceof Verdict.Form ? admission().otherMeshes().orElse(usual) : usual;
+  }
+
+  /** Logs a reason to wait when it changes. */
+  void recordVerdict(Verdict verdict) {
     if (verdict instanceof Verdict.Wait wait
         && !wait.equals(lastWait)
         && !joinCheck.hasFoundMesh()) {

@@ -13,13 +13,15 @@ import java.util.Set;
  * @param formsNew whether this node may form a new mesh; if not, it only joins an existing mesh
  * @param lostNodes the names or addresses of permanently lost nodes, which are not waited for when
  *     a new mesh is formed
+ * @param replacesSilentNodes whether a node with an arbiter takes several silent nodes for dead
  */
 public record FormationSettings(
     FormationMethod method,
     Duration joinTimeout,
     Duration lookupInterval,
     boolean formsNew,
-    Set<String> lostNodes) {
+    Set<String> lostNodes,
+    boolean replacesSilentNodes) {
 
   private static final String KEY = "actormesh.discovery";
 
@@ -39,12 +41,14 @@ public record FormationSettings(
         joinTimeout,
         lookupInterval,
         !(method instanceof DiscoveredNodes nodes) || nodes.formsNew(),
-        Set.of());
+        Set.of(),
+        true);
   }
 
   /** Returns a copy with the given formation method. */
   public FormationSettings with(FormationMethod other) {
-    return new FormationSettings(other, joinTimeout, lookupInterval, formsNew, lostNodes);
+    return new FormationSettings(
+        other, joinTimeout, lookupInterval, formsNew, lostNodes, replacesSilentNodes);
   }
 
   private static void requirePositive(String key, Duration value) {

@@ -1,6 +1,7 @@
 package io.actormesh.membership.formation;
 
 import io.actormesh.membership.NodeId;
+import io.actormesh.membership.database.DatabaseReport;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,6 +35,8 @@ final class Introductions {
    * @param name the name of the sender
    * @param downed the member at the recipient's address that the sender's majority has downed, or
    *     null
+   * @param database the sender's database, or null
+   * @param link the address of the sender's link port if the recipient should test it, or null
    */
   record Who(
       ActorRef<Introduced> replyTo,
@@ -46,7 +49,9 @@ final class Introductions {
       boolean guest,
       boolean recovers,
       @Nullable String name,
-      @Nullable NodeId downed)
+      @Nullable NodeId downed,
+      @Nullable DatabaseReport database,
+      @Nullable String link)
       implements Message {}
 
   /**
@@ -62,6 +67,7 @@ final class Introductions {
    *     member; empty if the node has no ID yet
    * @param unavailable the subset of {@code mesh} that is unreachable, exiting or down
    * @param padding the padding of the request
+   * @param linkClosed whether the node has failed to connect to the link port in the request
    */
   record Introduced(
       Map<String, String> settings,
@@ -74,12 +80,14 @@ final class Introductions {
       @Nullable String clusterId,
       @Nullable List<String> unavailable,
       @Nullable String padding,
-      @Nullable Presence presence)
+      @Nullable Presence presence,
+      @Nullable DatabaseReport database,
+      boolean linkClosed)
       implements Message {
 
     static Introduced membershipConfirmation(boolean vouches) {
       return new Introduced(
-          Map.of(), null, null, null, null, null, vouches, null, null, null, null);
+          Map.of(), null, null, null, null, null, vouches, null, null, null, null, null, false);
     }
 
     /** Converts this reply to a probe result. */
@@ -93,7 +101,9 @@ final class Introductions {
           joined && mesh != null ? mesh : List.of(),
           Objects.requireNonNullElse(unavailable, List.of()),
           Objects.requireNonNullElse(clusterId, ""),
-          compatible ? presence : null);
+          compatible ? presence : null,
+          database,
+          linkClosed);
     }
   }
 }

@@ -10,9 +10,12 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a node from joining until it has reached every member that the mesh considers reachable. A
@@ -20,7 +23,8 @@ import java.util.concurrent.CompletionStage;
  *
  * <p>Each member must answer one padded probe, which also fails if only large packets are lost.
  * While the node waits, it refreshes the member list from one member per second, so a member stops
- * counting when the mesh marks it as unreachable or removes it. This class is thread-safe.
+ * counting when the mesh marks it as unreachable or removes it. A host of singleton or keyed
+ * services also waits until one member has connected to its link port. This class is thread-safe.
  */
 final class JoinCheck {
 
@@ -53,11 +57,16 @@ final class JoinCheck {
   private final Set<String> sources = new LinkedHashSet<>();
 
   private final Set<String> reached = new HashSet<>();
+
+  /** The members that have replied, but could not connect to this node's link port. */
+  private final Set<String> withoutLink = new TreeSet<>();
+
   private final Map<String, Long> nextProbeMillis = new HashMap<>();
   private List<String> required = List.of();
   private Map<String, String> names = Map.of();
   private CompletableFuture<Void> found = new CompletableFuture<>();
   private CompletableFuture<Boolean> passed = new CompletableFuture<>();
+  private @Nullable String link;
   private boolean replacesMember;
   private long nextRefreshMillis;
   private long progressMillis;
@@ -68,6 +77,21 @@ final class JoinCheck {
     this.prober = prober;
     this.timers = timers;
     this.progressMillis = timers.nowMillis();
+  }
+
+  /** Sets the address of the link port, which the padded probes must name. */
+  synchronized void requireLinkPort(@Nullable String address) {
+    link = address;
+  }
+
+  /** Returns the obstacle of a node whose link port no member can reach. */
+  synchronized Optional<Obstacle> closedLinkPort() {
+    return link != null
+            && hasFoundMesh()
+            && !required.isEmpty()
+            && withoutLink.containsAll(required)
+        ? Optional.of(LinkPortCheck.describe(link, displayNames(required)))
+        : Optional.empty();
   }
 
   synchronized boolean hasFoundMesh() {
@@ -139,7 +163,7 @@ final class JoinCheck {
 
   private void probeUnreached() {
     long now = timers.nowMillis();
-    for (String node : unreached()) {
+    for (String node : closedLinkPort().isPresent() ? required : unreached()) {
       if (now >= nextProbeMillis.getOrDefault(node, now)) {
         nextProbeMillis.put(node, now + RESEND_MILLIS);
         var unused = prober.probe(node, true).thenAccept(result -> onPaddedResult(node, result));
@@ -153,14 +177,24 @@ final class JoinCheck {
       if (reached.add(node)) {
         progressMillis = timers.nowMillis();
       }
+      withoutLink.remove(node);
+      if (result.linkClosed()) {
+        withoutLink.add(node);
+        nextProbeMillis.put(node, timers.nowMillis() + RETRY_MILLIS);
+      }
     } else if (result.status() != NodeStatus.UNRESPONSIVE) {
       nextProbeMillis.put(node, timers.nowMillis() + RETRY_MILLIS);
     }
     // A node of another cluster may have taken the address of a dead member.
-    if (sources.contains(node) || !Collections.disjoint(result.members(), sources)) {
+    if (isOfSameMesh(node, result)) {
       onResult(node, result);
     }
     completeIfPassed();
+  }
+
+  /** Returns whether a node that has replied belongs to the mesh that this node has found. */
+  synchronized boolean isOfSameMesh(String node, ProbeResult result) {
+    return sources.contains(node) || !Collections.disjoint(result.members(), sources);
   }
 
   private void completeIfPassed() {
@@ -174,7 +208,7 @@ final class JoinCheck {
   }
 
   private synchronized List<String> contacts() {
-    return unreached().isEmpty()
+    return unreached().isEmpty() && closedLinkPort().isEmpty()
         ? required.stream().filter(sources::contains).limit(MAX_CONTACTS).toList()
         : List.of();
   }
@@ -186,15 +220,22 @@ final class JoinCheck {
 
   /** Returns the display names of the members that keep this node from joining. */
   synchronized List<String> unreachedNames() {
-    return unreached().stream()
+    return displayNames(unreached());
+  }
+
+  private List<String> displayNames(List<String> nodes) {
+    return nodes.stream()
         .map(node -> (names.getOrDefault(node, "") + " (" + node + ")").strip())
         .sorted()
         .toList();
   }
 
   private void logProblem() {
-    if (!unreached().isEmpty() && sinceProgress().toMillis() >= WARN_AFTER_MILLIS) {
-      String problem = JoinDiagnosis.unreachedMembersMessage(unreachedNames());
+    if (sinceProgress().toMillis() >= WARN_AFTER_MILLIS) {
+      String problem =
+          unreached().isEmpty()
+              ? closedLinkPort().map(Obstacle::describe).orElse(loggedProblem)
+              : JoinDiagnosis.unreachedMembersMessage(unreachedNames());
       if (!problem.equals(loggedProblem)) {
         loggedProblem = problem;
         LOG.warn("{}", problem);

@@ -51,6 +51,30 @@ final class JoinDiagnosis {
         tried);
   }
 
+  /** Returns the reason why a process that has seen unreachable voters alive forms no mesh. */
+  static String outsider(List<String> voters) {
+    return "it has seen the members "
+        + voters
+        + " use the arbiter while it could not reach them, so it never takes over from them. Open"
+        + " these cluster ports and that of this node in both directions, or stop this node. If those"
+        + " members are permanently lost, declare their addresses with meshctl lost";
+  }
+
+  /** Returns the reason why a node waits for an operator before it replaces silent nodes. */
+  static String severalSilent(List<String> nodes) {
+    return "the nodes "
+        + nodes
+        + " may still run the mesh without the arbiter, and actormesh.discovery.replace-silent-nodes"
+        + " is off. If they have stopped, declare their addresses with meshctl lost";
+  }
+
+  /** Returns the failure of a node whose last obstacle has a message that includes the fix. */
+  static JoinFailedException obstructed(
+      FormationSettings settings, HostPort self, List<HostPort> tried, Obstacle obstacle) {
+    return new JoinFailedException(
+        timeoutPrefix(settings, self) + obstacle.problem() + ".", obstacle.fix(), tried);
+  }
+
   static JoinFailedException revoked(HostPort self, List<HostPort> tried) {
     return new JoinFailedException(
         "Node " + self + " was revoked in the arbiter before it had joined.",

@@ -39,6 +39,8 @@ public final class Joiner {
    */
   private static final Logger EXIT_LOG = LoggerFactory.getLogger(Joiner.class);
 
+  private static final Duration FOUNDING_POLL_INTERVAL = Duration.ofMillis(50);
+
   private final ActorSystem<?> system;
   private final Published<MembershipView> view;
   private final FormationSettings settings;
@@ -99,6 +101,14 @@ public final class Joiner {
     scheduleTimeout(settings.joinTimeout());
     Cancellable lookups = schedule(Duration.ZERO, settings.lookupInterval(), this::lookUp);
     system.getWhenTerminated().thenRun(this::onTerminated);
+    var unused =
+        decider
+            .admission()
+            .whenRejected()
+            .thenAcceptAsync(
+                cause ->
+                    fail(new JoinFailedException(cause.problem(), cause.fix(), progress.points())),
+                dispatcher());
     joined
         .whenComplete(
             (up, e) -> {
@@ -187,7 +197,7 @@ public final class Joiner {
     }
     Cluster cluster = Cluster.get(system);
     if (settings.method() instanceof SelfFormation) {
-      cluster.manager().tell(new Join(cluster.selfMember().address()));
+      formAlone(cluster);
       return;
     }
     logPossibleAlias(points);
@@ -201,6 +211,16 @@ public final class Joiner {
                 || view.get().selfMember().isPresent()
                 || !points.equals(progress.points());
     new JoinOrFormProcess(system, candidates, isDone, dispatcher()).poll();
+  }
+
+  private void formAlone(Cluster cluster) {
+    Optional<FormationRule.Verdict> wait = decider.admission().otherMeshes();
+    if (wait.isEmpty()) {
+      cluster.manager().tell(new Join(cluster.selfMember().address()));
+    } else if (!joined.isDone()) {
+      decider.recordVerdict(wait.get());
+      Timers.of(system).schedule(FOUNDING_POLL_INTERVAL, () -> formAlone(cluster));
+    }
   }
 
   private Duration seedTimeout() {
@@ -230,7 +250,10 @@ public final class Joiner {
     boolean admitted = view.get().selfMember().isPresent();
     List<String> unreached = admitted ? List.of() : decider.joinCheck().unreachedNames();
     FormationRule.Verdict.Wait waiting = decider.lastWait();
-    if (decider.state().lacksMajority()
+    Optional<Obstacle> obstacle = decider.admission().obstacle();
+    if (obstacle.isPresent() && !decider.state().lacksMajority()) {
+      fail(JoinDiagnosis.obstructed(settings, self, progress.points(), obstacle.get()));
+    } else if (decider.state().lacksMajority()
         && (admitted || decider.awaitsMajority(settings.joinTimeout()))) {
       // The node may be serving calls, and has already reported why it waits.
       scheduleTimeout(settings.joinTimeout());

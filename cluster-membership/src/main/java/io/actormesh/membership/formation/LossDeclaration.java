@@ -2,6 +2,7 @@ package io.actormesh.membership.formation;
 
 import io.actormesh.membership.MembershipException;
 import io.actormesh.membership.quorum.Majority;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -55,6 +56,34 @@ final class LossDeclaration {
       throw new MembershipException(
           "The mesh has a majority.",
           "It removes dead nodes by itself, so no declaration is needed.");
+    }
+    return lost;
+  }
+
+  /**
+   * Returns the declared addresses of a mesh with an arbiter, each as its own display name.
+   *
+   * @param awaited the addresses that keep this node from claiming the arbiter
+   * @throws MembershipException if a node is not awaited, or responds
+   */
+  static Map<String, String> resolveAwaited(
+      Set<String> addresses, List<String> awaited, Map<String, ProbeResult> nodes) {
+    if (awaited.isEmpty()) {
+      throw new MembershipException(
+          "This mesh has an arbiter, which removes dead nodes by itself.",
+          "If this node has no majority, restore its connection to the database.");
+    }
+    Map<String, String> lost = new TreeMap<>();
+    for (String address : addresses) {
+      requireSilent(address, "", nodes);
+      if (!awaited.contains(address)) {
+        throw new MembershipException(
+            "Unknown node '" + address + "'.",
+            "The arbiter knows no names, so use one of these cluster addresses: "
+                + String.join(", ", awaited)
+                + ".");
+      }
+      lost.put(address, address);
     }
     return lost;
   }

@@ -5,6 +5,7 @@ import io.actormesh.membership.MemberStatus;
 import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.NodeId;
 import io.actormesh.membership.RegistrySnapshot;
+import io.actormesh.membership.lease.LeaseTerms;
 import io.actormesh.membership.lease.MajorityLease;
 import io.actormesh.membership.lease.Quorum;
 import io.actormesh.runtime.time.Timers;
@@ -29,6 +30,7 @@ public final class MajorityState {
   final KnownMeshKeeper keeper;
   final Supplier<Optional<String>> arbiterProblem;
   final DownedMembers downed = new DownedMembers();
+  final UnreachedVoters unreached;
 
   /** The first node that has reported the removal of this node. */
   final CompletableFuture<NodeId> removedBy = new CompletableFuture<>();
@@ -53,7 +55,9 @@ public final class MajorityState {
       Supplier<MembershipView> view,
       Supplier<RegistrySnapshot> registry,
       Supplier<Optional<String>> arbiterProblem,
+      LeaseTerms terms,
       Timers timers) {
+    this.unreached = new UnreachedVoters(terms.acceptablePause());
     this.arbiterProblem = arbiterProblem;
     this.lease = lease;
     this.guests = guests;
@@ -76,6 +80,40 @@ public final class MajorityState {
         && guests.peers().get().selfMember().filter(self -> self.status().isActive()).isEmpty();
   }
 
+  /** Returns a problem and its fix if the arbiter shows a running mesh that excludes this node. */
+  public Optional<String> describeExclusion() {
+    if (!lacksMajority()) {
+      return Optional.empty();
+    }
+    if (lease.arbiterStatus().filter(status -> status.own().hasEnded()).isPresent()) {
+      return Optional.of("The mesh has revoked this node in the arbiter, so it is about to exit.");
+    }
+    List<String> voters = unreached.running();
+    if (voters.isEmpty()
+        || arbiterProblem.get().isPresent()
+        || view.get().selfMember().isPresent()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "The members "
+            + voters
+            + " run the mesh without this node, so its singleton and keyed services are unavailable."
+            + " Open these cluster ports and "
+            + view.get().self().address()
+            + " in both directions, or stop this node.");
+  }
+
+  /** Applies the arbiter's latest reply, unless this node is a member. */
+  void observeArbiter() {
+    if (view.get().selfMember().isEmpty()) {
+      lease.arbiterStatus().ifPresent(status -> unreached.onStatus(status, timers.nowMillis()));
+    }
+  }
+
+  long nowMillis() {
+    return timers.nowMillis();
+  }
+
   /** Returns the cause as a sentence if this node lacks a majority. */
   public Optional<String> describe() {
     if (!lacksMajority()) {
@@ -94,6 +132,10 @@ public final class MajorityState {
         current.unreachable().stream().map(id -> displayName(id.address())).sorted().toList();
     String cause =
         missing.isEmpty() ? "" : ", because " + String.join(", ", missing) + " cannot be reached";
+    if (!Quorum.of(current).needsMajority() && current.members().size() == 1) {
+      return Optional.of(
+          "This node has no majority: it is the only member, and the arbiter does not confirm it.");
+    }
     if (!Quorum.of(current).needsMajority()) {
       return Optional.of(
           "This node has no majority: neither the arbiter nor all other members confirm it"

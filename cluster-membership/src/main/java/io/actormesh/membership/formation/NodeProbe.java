@@ -61,16 +61,24 @@ final class NodeProbe {
    *     state
    */
   CompletionStage<ProbeResult> probe(Address node, @Nullable String candidate) {
-    return probe(node, CONNECT_TIMEOUT, candidate, null);
+    return probe(node, CONNECT_TIMEOUT, candidate, null, null);
   }
 
-  /** Probes a member for {@link JoinCheck}. */
-  CompletionStage<ProbeResult> probeMember(Address node, boolean padded) {
-    return probe(node, SLOW_CONNECT_TIMEOUT, null, padded ? PADDING : null);
+  /**
+   * Probes a member for {@link JoinCheck} or {@link LinkPortCheck}.
+   *
+   * @param link the address of this node's link port if the member should test it, or null
+   */
+  CompletionStage<ProbeResult> probeMember(Address node, boolean padded, @Nullable String link) {
+    return probe(node, SLOW_CONNECT_TIMEOUT, null, padded ? PADDING : null, link);
   }
 
   private CompletionStage<ProbeResult> probe(
-      Address node, Duration connectTimeout, @Nullable String candidate, @Nullable String padding) {
+      Address node,
+      Duration connectTimeout,
+      @Nullable String candidate,
+      @Nullable String padding,
+      @Nullable String link) {
     return connect(node, connectTimeout)
         .handle(
             (connected, failure) ->
@@ -79,7 +87,7 @@ final class NodeProbe {
             status ->
                 status == NodeStatus.UNRESPONSIVE
                     ? exchange
-                        .ask(node, candidate, padding, REPLY_TIMEOUT)
+                        .ask(node, candidate, padding, link, REPLY_TIMEOUT)
                         .handle(
                             (reply, failure) ->
                                 reply == null ? ProbeResult.of(status) : toResult(reply))

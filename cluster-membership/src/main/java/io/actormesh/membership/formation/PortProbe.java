@@ -5,6 +5,7 @@ import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -12,10 +13,13 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** A test of whether a node's cluster port refuses connections, which suggests a dead process. */
+/** Tests of whether a port accepts connections. A refusal suggests a dead process. */
 public final class PortProbe {
 
   private static final int TIMEOUT_MILLIS = 1_000;
+
+  /** The timeout that allows for one lost packet, which TCP repeats after a second. */
+  private static final int OPEN_TIMEOUT_MILLIS = 2_000;
 
   /** Probes use their own threads, because the application can exhaust the blocking dispatcher. */
   private static final Executor THREADS =
@@ -35,16 +39,28 @@ public final class PortProbe {
 
   /** Returns whether {@code host:port} refuses a connection within one second. */
   public static CompletionStage<Boolean> isRefused(String hostPort) {
-    return CompletableFuture.supplyAsync(() -> connectIsRefused(hostPort), THREADS);
+    return CompletableFuture.supplyAsync(
+        () ->
+            connect(hostPort, TIMEOUT_MILLIS)
+                .filter(ConnectException.class::isInstance)
+                .isPresent(),
+        THREADS);
   }
 
-  private static boolean connectIsRefused(String hostPort) {
+  /** Returns whether {@code host:port} accepts a connection within two seconds. */
+  static CompletionStage<Boolean> isOpen(String hostPort) {
+    return CompletableFuture.supplyAsync(
+        () -> connect(hostPort, OPEN_TIMEOUT_MILLIS).isEmpty(), THREADS);
+  }
+
+  /** Returns the failure of a connection attempt. */
+  private static Optional<IOException> connect(String hostPort, int timeoutMillis) {
     HostPort address = HostPort.parse("member address", hostPort);
     try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-      socket.connect(new InetSocketAddress(address.host(), address.port()), TIMEOUT_MILLIS);
-      return false;
+      socket.connect(new InetSocketAddress(address.host(), address.port()), timeoutMillis);
+      return Optional.empty();
     } catch (IOException e) {
-      return e instanceof ConnectException;
+      return Optional.of(e);
     }
   }
 }

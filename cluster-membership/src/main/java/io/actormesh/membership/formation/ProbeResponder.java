@@ -1,6 +1,7 @@
 package io.actormesh.membership.formation;
 
 import io.actormesh.membership.NodeId;
+import io.actormesh.membership.database.DatabaseReport;
 import io.actormesh.membership.formation.Introductions.Introduced;
 import io.actormesh.membership.formation.Introductions.Who;
 import io.actormesh.membership.registry.PeerActors;
@@ -35,8 +36,9 @@ public final class ProbeResponder {
    *
    * @param name the name of this node
    */
-  public static void start(ActorSystem<?> system, String name, MajorityState state) {
-    FormationDecider.of(system).attach(name, state);
+  public static void start(
+      ActorSystem<?> system, String name, MajorityState state, Admission admission) {
+    FormationDecider.of(system).attach(name, state, admission);
     var unused =
         PeerActors.<Who>serve(
             system, CompatibilityExchange.NAME, new ProbeResponder(system, state)::receive);
@@ -64,14 +66,27 @@ public final class ProbeResponder {
         }
         if (joined && state.view().member(from).isEmpty()) {
           state.lease.onProcessSeen(from);
+          DatabaseReport database = request.database();
+          if (database != null) {
+            decider
+                .admission()
+                .onProbe(from, Objects.requireNonNullElse(request.name(), ""), database);
+          }
         }
         state.guests.onHeard(from, request.guest() && !state.lease.isConfirmed());
       }
-      request.replyTo().tell(reply(request, joined));
+      String link = request.link();
+      if (link == null) {
+        request.replyTo().tell(reply(request, joined, false));
+      } else {
+        var unused =
+            PortProbe.isOpen(link)
+                .thenAccept(open -> request.replyTo().tell(reply(request, joined, !open)));
+      }
     }
   }
 
-  private Introduced reply(Who request, boolean joined) {
+  private Introduced reply(Who request, boolean joined, boolean linkClosed) {
     // The pledge comes first, so that the later of two candidates sees both pledges in the list.
     boolean promised = !joined && promise(request);
     return new Introduced(
@@ -85,7 +100,9 @@ public final class ProbeResponder {
         joined ? decider.clusterId() : decider.remembered().id(),
         unavailableMembers(cluster),
         request.padding(),
-        state.presence());
+        state.presence(),
+        decider.admission().own(),
+        linkClosed);
   }
 
   private boolean promise(Who request) {

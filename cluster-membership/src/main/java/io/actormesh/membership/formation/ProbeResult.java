@@ -1,5 +1,6 @@
 package io.actormesh.membership.formation;
 
+import io.actormesh.membership.database.DatabaseReport;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param clusterId the ID of the node's current or previous cluster; empty if it has none
  * @param presence null if the node has not responded, has incompatible settings or runs an earlier
  *     release
+ * @param database null if the node has not responded, has no database or runs an earlier release
+ * @param linkClosed whether the node has failed to connect to the link port that the probe named
  */
 record ProbeResult(
     NodeStatus status,
@@ -25,11 +28,26 @@ record ProbeResult(
     List<String> members,
     List<String> unavailable,
     String clusterId,
-    @Nullable Presence presence) {
+    @Nullable Presence presence,
+    @Nullable DatabaseReport database,
+    boolean linkClosed) {
 
   ProbeResult {
     members = List.copyOf(members);
     unavailable = List.copyOf(unavailable);
+  }
+
+  /** Creates a result for a node that has reported neither a database nor a closed link port. */
+  ProbeResult(
+      NodeStatus status,
+      String name,
+      KnownMesh known,
+      boolean promised,
+      List<String> members,
+      List<String> unavailable,
+      String clusterId,
+      @Nullable Presence presence) {
+    this(status, name, known, promised, members, unavailable, clusterId, presence, null, false);
   }
 
   /** Creates a result for a node that is not in a mesh or did not report its members. */

@@ -1,5 +1,8 @@
 package io.actormesh.membership.formation;
 
+import static java.util.Objects.requireNonNull;
+
+import io.actormesh.membership.formation.DatabaseCheck.Outcome;
 import io.actormesh.membership.formation.ProbeResult.NodeStatus;
 import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.runtime.time.Timers;
@@ -28,6 +31,7 @@ final class ProbeRounds {
   private final Timers timers;
   private final Set<String> loggedForeignNodes = ConcurrentHashMap.newKeySet();
   private volatile Map<String, ProbeResult> lastResults = Map.of();
+  private volatile Set<String> withOtherDatabase = Set.of();
 
   ProbeRounds(String self, FormationDecider decider, NodeProbe probe, Timers timers) {
     this.self = self;
@@ -44,17 +48,49 @@ final class ProbeRounds {
   Map<String, ProbeResult> record(
       Map<String, ProbeResult> received, FormationCandidates candidates) {
     Map<String, ProbeResult> results = hideForeignNodes(received, candidates);
+    Set<String> notAdmitted = new HashSet<>();
     received.forEach(
         (node, result) -> {
-          if (!result.equals(results.get(node)) && loggedForeignNodes.add(node)) {
-            LOG.warn(
-                "Ignoring {}: a former member had this address, but it now belongs to a node of"
-                    + " another cluster",
-                node);
+          if (!result.equals(results.get(node))) {
+            logForeign(
+                node,
+                "a former member had this address, but it now belongs to a node of another cluster");
+          }
+          Outcome outcome = compareDatabases(node, requireNonNull(results.get(node)), candidates);
+          if (outcome == Outcome.FOREIGN) {
+            results.put(node, ProbeResult.of(NodeStatus.ABSENT));
+            logForeign(
+                node, "it has another database than this node, whose database may be a copy");
+          }
+          if (!outcome.admits()) {
+            notAdmitted.add(node);
           }
         });
+    withOtherDatabase = notAdmitted;
     lastResults = results;
     return results;
+  }
+
+  /** Returns the last results, without the nodes that may not become guests. */
+  Map<String, ProbeResult> admittedResults() {
+    Map<String, ProbeResult> admitted = new HashMap<>(lastResults);
+    admitted.replaceAll(
+        (node, result) ->
+            withOtherDatabase.contains(node) ? ProbeResult.of(NodeStatus.ABSENT) : result);
+    return admitted;
+  }
+
+  private Outcome compareDatabases(
+      String node, ProbeResult result, FormationCandidates candidates) {
+    return node.equals(self)
+        ? Outcome.ACCEPTED
+        : decider.admission().databases.onResult(node, result, candidates.nodes().contains(node));
+  }
+
+  private void logForeign(String node, String reason) {
+    if (loggedForeignNodes.add(node)) {
+      LOG.warn("Ignoring {}: {}", node, reason);
+    }
   }
 
   /** Probes all known nodes, which takes 3 s if one is silent. */
@@ -64,7 +100,10 @@ final class ProbeRounds {
     Map<String, CompletionStage<ProbeResult>> probes = new HashMap<>();
     probes.put(self, CompletableFuture.completedFuture(decider.ownResult(promised)));
     for (String node : nodesToProbe(candidates)) {
-      probes.computeIfAbsent(node, target -> probe(target, promised ? self : null, candidates));
+      // A promise would keep a node of another mesh from forming that mesh.
+      boolean needsPromise =
+          promised && (candidates.nodes().contains(node) || !withOtherDatabase.contains(node));
+      probes.computeIfAbsent(node, target -> probe(target, needsPromise ? self : null, candidates));
     }
     CompletionStage<Map<String, ProbeResult>> all =
         CompletableFuture.completedFuture(new HashMap<>());
@@ -83,6 +122,7 @@ final class ProbeRounds {
   /** Probes a node for one round. A reply that is too late for the round still starts the join. */
   private CompletionStage<ProbeResult> probe(
       String node, @Nullable String candidate, FormationCandidates candidates) {
+    decider.state().unreached.onProbe(node, timers.nowMillis());
     CompletableFuture<ProbeResult> result =
         probe.probe(decider.address(node), candidate).toCompletableFuture();
     var unused = result.thenAccept(reply -> onResult(node, reply, candidates));
@@ -95,7 +135,8 @@ final class ProbeRounds {
       Map<String, ProbeResult> results = new HashMap<>(lastResults);
       results.put(self, decider.ownResult(false));
       results.put(node, result);
-      if (result.equals(hideForeignNodes(results, candidates).get(node))) {
+      if (result.equals(hideForeignNodes(results, candidates).get(node))
+          && compareDatabases(node, result, candidates).admits()) {
         decider.joinCheck().onResult(node, result);
       }
     }

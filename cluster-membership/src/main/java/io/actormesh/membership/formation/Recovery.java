@@ -81,6 +81,7 @@ public final class Recovery {
   }
 
   private void poll() {
+    state.observeArbiter();
     boolean lacking = state.lacksMajority();
     if (state.lease.hasEnded()) {
       return;
@@ -115,15 +116,22 @@ public final class Recovery {
           "{} Singleton services, entities and policy changes are unavailable until a majority is back."
               + " Stateless services keep their last access rules and a share of each quota, so the mesh"
               + " can exceed a quota. To shut down instead, set actormesh.cluster.without-majority = exit."
-              + " {}",
+              + "{}",
           state.describe().orElse(""),
-          decider.reliesOnArbiter()
-              ? "This node regains its majority through the arbiter, once it reaches that database"
-              : "If nodes are permanently lost, declare them with meshctl lost");
+          advice());
     } else if (reported && !lacking) {
       LOG.info("This node has a majority again");
     }
     reported = lacking;
+  }
+
+  private String advice() {
+    if (!decider.reliesOnArbiter()) {
+      return " If nodes are permanently lost, declare them with meshctl lost";
+    }
+    return state.arbiterProblem.get().isPresent()
+        ? " This node regains its majority through the arbiter, once it reaches that database"
+        : state.describeExclusion().map(" "::concat).orElse("");
   }
 
   private CompletionStage<Void> round(boolean requestsPledges) {
@@ -168,18 +176,11 @@ public final class Recovery {
    * still lack one.
    */
   public CompletionStage<List<String>> declareLost(Set<String> namesOrAddresses, boolean dryRun) {
-    if (decider.reliesOnArbiter()) {
-      return CompletableFuture.failedFuture(
-          new MembershipException(
-              "This mesh has an arbiter, which removes dead nodes by itself.",
-              "If this node has no majority, restore its connection to the database."));
-    }
     return decider
         .probeForRecovery(listed.get(), false)
         .thenApply(
             nodes -> {
-              Map<String, String> names = LossDeclaration.resolve(namesOrAddresses, nodes);
-              LossDeclaration.requireSufficient(names.keySet(), nodes, majority);
+              Map<String, String> names = resolve(namesOrAddresses, nodes);
               if (!dryRun) {
                 LOG.warn(
                     "An operator has declared these nodes permanently lost: {}", names.values());
@@ -187,6 +188,16 @@ public final class Recovery {
               }
               return List.copyOf(names.values());
             });
+  }
+
+  private Map<String, String> resolve(Set<String> declared, Map<String, ProbeResult> nodes) {
+    List<String> awaited = decider.awaitedByArbiter(nodes);
+    if (decider.reliesOnArbiter() || (!awaited.isEmpty() && awaited.containsAll(declared))) {
+      return LossDeclaration.resolveAwaited(declared, awaited, nodes);
+    }
+    Map<String, String> names = LossDeclaration.resolve(declared, nodes);
+    LossDeclaration.requireSufficient(names.keySet(), nodes, majority);
+    return names;
   }
 
   /** Returns whether a node serves calls, either with a majority or as a new process. */

@@ -176,6 +176,20 @@ final class Arbiter {
             .filter(peer -> rows.readAt() - peer.link.createdAt() > terms.removalTime())
             .map(peer -> peer.id)
             .toList();
-    status = Optional.of(new ArbiterStatus(own, listed, unlisted));
+    Map<NodeId, Long> renewing = rows.renewing();
+    List<NodeId> outsiders =
+        listed.stream()
+            .filter(row -> row.state() == State.STARTING && renewing.containsKey(row.id()))
+            .map(ArbiterRow::id)
+            .filter(this::hasFailedToJoin)
+            .toList();
+    status = Optional.of(new ArbiterStatus(own, listed, unlisted, renewing, outsiders));
+  }
+
+  /** Ignores a process at a member's address, which may be waiting for that member's removal. */
+  private boolean hasFailedToJoin(NodeId process) {
+    return holder.isConfirmed()
+        && Math.min(rows.stateAge(process), rows.readAt() - voters.joinedAt()) > terms.removalTime()
+        && voters.peers().stream().noneMatch(peer -> peer.id.address().equals(process.address()));
   }
 }

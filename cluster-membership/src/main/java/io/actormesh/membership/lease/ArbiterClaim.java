@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides when this node replaces all voters because none is left to admit it. The former members
  * can confirm each other without the arbiter, so the claim waits for their leases to expire. The
- * leases expire only if at least one member has stopped.
+ * leases are certain to expire only if at most one member still runs.
  */
 final class ArbiterClaim {
 
@@ -73,7 +73,7 @@ final class ArbiterClaim {
                 .allMatch(peer -> peer.isListed() || !Quorum.usesArbiter(peer.member))
             || former.stream().anyMatch(row -> voters.peer(row.id()) != null);
     boolean entitled =
-        confirmed
+        confirmed || voters.isAlone()
             ? own == MemberStatus.UP
             : own.isActive()
                 && voters.quorum().needsArbiter()

@@ -10,6 +10,7 @@ import io.actormesh.membership.arbiter.ArbiterRow.State;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +18,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class ArbiterRows {
 
-  private record Seen(ArbiterRow row, long renewedBy, long stateSince) {}
+  /**
+   * One row.
+   *
+   * @param watched whether the last renewal happened between two consecutive replies
+   */
+  private record Seen(ArbiterRow row, long renewedBy, long stateSince, boolean watched) {}
 
   private final LeaseTerms terms;
   private Map<NodeId, Seen> rows = Map.of();
@@ -37,18 +43,21 @@ final class ArbiterRows {
       trustedFrom = Peer.expiry(now, terms.removalTime());
     }
     history = reply.history();
-    contactSince = isReachable(now) ? contactSince : now;
+    boolean consecutive = isReachable(now);
+    contactSince = consecutive ? contactSince : now;
     readAt = sentAt;
     repliedAt = now;
     Map<NodeId, Seen> next = new TreeMap<>();
     for (ArbiterRow row : reply.rows()) {
-      Seen before = rows.getOrDefault(row.id(), new Seen(row, now, now));
+      Seen before = rows.getOrDefault(row.id(), new Seen(row, now, now, false));
+      boolean renewed = before.row().renewal() != row.renewal();
       next.put(
           row.id(),
           new Seen(
               row,
-              before.row().renewal() == row.renewal() ? before.renewedBy() : now,
-              before.row().state() == row.state() ? before.stateSince() : now));
+              renewed ? now : before.renewedBy(),
+              before.row().state() == row.state() ? before.stateSince() : now,
+              renewed ? consecutive : before.watched()));
     }
     rows = next;
   }
@@ -88,6 +97,13 @@ final class ArbiterRows {
   long stateAge(NodeId process) {
     Seen seen = rows.get(process);
     return seen == null ? 0 : readAt - seen.stateSince();
+  }
+
+  /** Returns the processes that this node has just seen renew, with the time since then. */
+  Map<NodeId, Long> renewing() {
+    return rows.values().stream()
+        .filter(seen -> seen.watched() && repliedAt - seen.renewedBy() < terms.acceptablePause())
+        .collect(Collectors.toMap(seen -> seen.row().id(), seen -> repliedAt - seen.renewedBy()));
   }
 
   /** Returns how long a process has not renewed, although the arbiter was reachable. */

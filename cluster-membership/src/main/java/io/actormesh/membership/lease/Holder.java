@@ -163,11 +163,7 @@ final class Holder {
     long lastCall = deadline(Deadline.LAST_CALL);
     confirmedUntil = voters.isCountBased() ? lastCall : FOREVER;
     if (running && now >= Math.max(stopAt, resumedAt + RESUME_GRACE_MILLIS)) {
-      stop(
-          voters.quorum().needsArbiter()
-              ? "neither the arbiter nor all other nodes have confirmed it in time"
-              : "a majority of the nodes has not confirmed it in time",
-          now);
+      stop(missingConfirmation(), now);
     } else if (!running && now <= lastCall && !voters.isJoining()) {
       running = true;
       halts = false;
@@ -177,6 +173,15 @@ final class Holder {
       }
     }
     lastCallAt = running ? lastCall : NEVER;
+  }
+
+  private String missingConfirmation() {
+    if (voters.isAlone()) {
+      return "the arbiter has not confirmed it in time, and it is the only member";
+    }
+    return voters.quorum().needsArbiter()
+        ? "neither the arbiter nor all other nodes have confirmed it in time"
+        : "a majority of the nodes has not confirmed it in time";
   }
 
   private void stop(String reason, long now) {

@@ -63,7 +63,9 @@ final class Isolation {
     unconfirmedFor = confirmed ? 0 : unconfirmedFor + elapsed;
     lacksMajority =
         unconfirmedFor >= REPORT_AFTER_MILLIS
-            && (lacksMajority || voters.peers().stream().anyMatch(Isolation::seemsLost));
+            && (lacksMajority
+                || voters.isAlone()
+                || voters.peers().stream().anyMatch(Isolation::seemsLost));
     if (isolatedFor >= terms.shutdownAfter()) {
       environment
           .reasonToExit()

@@ -17,7 +17,7 @@ public enum Quorum {
   MAJORITY,
   /** Both of the other quorums. */
   BOTH,
-  /** For a lease, the arbiter or all members. For a removal, the arbiter and one member. */
+  /** For a lease, the arbiter or all of two or more members. For a removal, the arbiter and one. */
   ARBITER;
 
   /** The cluster role of the nodes that use the arbiter. */

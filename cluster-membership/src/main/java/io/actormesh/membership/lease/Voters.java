@@ -1,6 +1,7 @@
 package io.actormesh.membership.lease;
 
 import static io.actormesh.membership.lease.LeaseClock.FOREVER;
+import static io.actormesh.membership.lease.LeaseClock.NEVER;
 
 import io.actormesh.membership.Member;
 import io.actormesh.membership.MemberStatus;
@@ -163,14 +164,23 @@ final class Voters {
         possibleRevokers()
             .mapToLong(peer -> Math.max(value.applyAsLong(peer), excused.applyAsLong(peer)))
             .reduce(withoutArbiter, Math::min);
-    return Math.min(ofMajority, Math.max(ofArbiter, ofAll));
+    // A lone node needs the arbiter, because a new node takes its silence for death.
+    long ofAny = possibleRevokers().mapToLong(value).max().orElse(NEVER);
+    return Math.min(ofMajority, Math.max(ofArbiter, Math.min(ofAll, ofAny)));
   }
 
   /** Returns whether this node and its supporters are a quorum for a lease. */
   boolean support(Predicate<Peer> supporters, boolean arbiterSupports) {
     return (!quorum().needsMajority()
             || electorate.supportsSelf(peer -> Electorate.Stance.of(supporters.test(peer))))
-        && (!needsArbiter() || arbiterSupports || possibleRevokers().allMatch(supporters));
+        && (!needsArbiter()
+            || arbiterSupports
+            || (!isAlone() && possibleRevokers().allMatch(supporters)));
+  }
+
+  /** Returns whether only the arbiter can confirm this node. */
+  boolean isAlone() {
+    return needsArbiter() && possibleRevokers().findAny().isEmpty();
   }
 
   private boolean needsArbiter() {

@@ -319,6 +319,7 @@ class DiscoveryTest {
           Duration.ofMillis(500),
           config.getBoolean("forms-new"),
           Set.of(),
+          true,
           new DiscoverySettings.Query(
               Optional.of(config.getString("name")),
               Optional.of(config.getString("port-name")).filter(name -> !name.isEmpty()),

@@ -145,7 +145,8 @@ class FormationTest {
             SHORT_TIMEOUT,
             SHORT_TIMEOUT,
             false,
-            Set.of());
+            Set.of(),
+            true);
     assertThat(failureOf(alone.start(settings, Optional.empty()).join()))
         .hasMessageContaining("forms-new is off");
   }

@@ -103,7 +103,9 @@ final class TestNode implements AutoCloseable {
             InstantSource.system(),
             ForkJoinPool.commonPool(),
             directory,
-            Optional.empty()));
+            Optional.empty(),
+            Optional.empty(),
+            false));
   }
 
   NodeId id() {

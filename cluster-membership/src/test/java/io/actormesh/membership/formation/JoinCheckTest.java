@@ -27,6 +27,7 @@ class JoinCheckTest {
   private List<String> members = List.of("a", "b", "c");
   private List<String> unavailable = List.of();
   private Duration latency = Duration.ofMillis(1);
+  private List<String> withoutLink = List.of();
   private boolean losesLargePackets;
   private int smallProbes;
   private List<String> contacts = List.of();
@@ -49,7 +50,17 @@ class JoinCheckTest {
     NodeStatus status = statuses.getOrDefault(node, NodeStatus.MEMBER);
     KnownMesh known = new KnownMesh(1, Map.of("c", "carol"));
     return status == NodeStatus.MEMBER
-        ? new ProbeResult(status, "", known, false, members, unavailable, "", null)
+        ? new ProbeResult(
+            status,
+            "",
+            known,
+            false,
+            members,
+            unavailable,
+            "",
+            null,
+            null,
+            withoutLink.contains(node))
         : ProbeResult.of(status);
   }
 
@@ -93,6 +104,21 @@ class JoinCheckTest {
     statuses.clear();
     time.advance(Duration.ofSeconds(status == NodeStatus.UNRESPONSIVE ? 11 : 2));
     assertThat(contacts).contains("c");
+  }
+
+  @Test
+  void waitsUntilOneMemberReachesTheLinkPort() {
+    check.requireLinkPort("self:7356");
+    withoutLink = members;
+    start();
+    time.advance(MINUTE);
+    assertThat(contacts).isEmpty();
+    assertThat(check.closedLinkPort().orElseThrow().describe()).contains("self:7356", "carol (c)");
+
+    withoutLink = List.of("a", "b");
+    time.advance(Duration.ofSeconds(2));
+    assertThat(contacts).contains("c");
+    assertThat(check.closedLinkPort()).isEmpty();
   }
 
   @Test

@@ -59,6 +59,7 @@ public final class SimulatedFormation {
   private final RecoveryRule recovery;
   private final FormationPromise promise = new FormationPromise();
   private final Set<String> lost = new HashSet<>();
+  private final UnreachedVoters unreached;
   private BiFunction<FormationRule.Verdict, Map<String, ProbeResult>, FormationRule.Verdict>
       arbiter = (usual, nodes) -> usual;
   private MembershipView view;
@@ -75,12 +76,26 @@ public final class SimulatedFormation {
     this.formation =
         new FormationRule(majority, true, Set.of(), Duration.ofMillis(terms.longestHold() + 3_000));
     this.recovery = new RecoveryRule(majority, terms);
+    this.unreached = new UnreachedVoters(terms.acceptablePause());
   }
 
-  public void useArbiter(boolean onlyMethod, LeaseProtocol lease) {
-    ArbiterRule rule = new ArbiterRule(onlyMethod, true, lease::onNoMeshFound);
+  public void useArbiter(boolean onlyMethod, boolean replacesSilentNodes, LeaseProtocol lease) {
+    ArbiterRule rule =
+        new ArbiterRule(
+            onlyMethod,
+            true,
+            replacesSilentNodes,
+            unreached,
+            lost,
+            Optional::empty,
+            lease::onNoMeshFound);
     arbiter =
-        (usual, nodes) -> rule.evaluate(usual, nodes, lease.arbiterStatus(), Optional.empty());
+        (usual, nodes) -> {
+          lease
+              .arbiterStatus()
+              .ifPresent(status -> unreached.onStatus(status, environment.nowMillis()));
+          return rule.evaluate(usual, nodes, lease.arbiterStatus(), Optional.empty());
+        };
   }
 
   public boolean wasVoter() {
@@ -174,6 +189,10 @@ public final class SimulatedFormation {
         .forEach(
             (address, contact) -> {
               SimulatedFormation other = contact.process();
+              unreached.onProbe(address, environment.nowMillis());
+              if (other != null) {
+                unreached.onReply(address);
+              }
               NodeStatus failure = contact.refused() ? NodeStatus.ABSENT : NodeStatus.UNREACHABLE;
               nodes.put(
                   address,

@@ -8,20 +8,31 @@ import java.util.TreeSet;
 final class ArbiterProtocol extends ProductionProtocol {
 
   private final boolean hasSeeds;
+  private final boolean replacesSilentNodes;
 
-  private ArbiterProtocol(Host host, boolean hasSeeds) {
+  private ArbiterProtocol(Host host, boolean hasSeeds, boolean replacesSilentNodes) {
     super(host);
     this.hasSeeds = hasSeeds;
+    this.replacesSilentNodes = replacesSilentNodes;
     protocol.startArbiter(host::exchange);
   }
 
   static Protocol withoutSeeds(Host host) {
-    return new ArbiterProtocol(host, false);
+    return new ArbiterProtocol(host, false, true);
   }
 
   /** Returns the protocol of a node that keeps its seeds, as it does while the mesh switches. */
   static Protocol withSeeds(Host host) {
-    return new ArbiterProtocol(host, true);
+    return new ArbiterProtocol(host, true, true);
+  }
+
+  /** Returns the protocol of a node with {@code replace-silent-nodes = off}. */
+  static Protocol sparingSilentNodes(Host host) {
+    return new ArbiterProtocol(host, false, false);
+  }
+
+  boolean replacesSilentNodes() {
+    return replacesSilentNodes;
   }
 
   boolean hasSeeds() {

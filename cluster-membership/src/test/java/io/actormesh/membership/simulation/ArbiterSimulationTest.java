@@ -65,10 +65,91 @@ class ArbiterSimulationTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {1, 2, 5})
+  @ValueSource(ints = {2, 5})
   void databaseOutageAloneInterruptsNothing(int size) {
     assertThat(run(size, s -> s.withoutDatabase(s.allBut()).waitSeconds(90).promote()))
         .allMatch(outcome -> outcome.longestOutageMillis() == 0);
+  }
+
+  @Test
+  void loneNodeStopsItsWorkUntilTheDatabaseIsBack() {
+    assertThat(
+            run(
+                1,
+                s ->
+                    s.mayRestartWork(1)
+                        .withoutDatabase(1)
+                        .waitSeconds(60)
+                        .withoutDatabase()
+                        .expectWhole(8)))
+        .allMatch(outcome -> outcome.longestOutageMillis() > 50_000);
+  }
+
+  @Test
+  void loneNodeThatLosesItsNetworkDuringADeploymentHasStoppedBeforeItIsReplaced() {
+    assertThat(
+            run(
+                2,
+                s ->
+                    s.allowAnyClaim()
+                        .mayEnd(1, 2)
+                        .stop(2)
+                        .waitSeconds(15)
+                        .withoutDatabase(1)
+                        .isolate(1)
+                        .start(2)
+                        .waitSeconds(90)))
+        .allMatch(outcome -> outcome.ended().contains(1));
+  }
+
+  @Test
+  void outsiderDoesNotTakeOverDuringMaintenance() {
+    run(
+        3,
+        s ->
+            withOutsider(s)
+                .mayRestartWork(1, 2)
+                .stop(1)
+                .waitSeconds(15)
+                .stop(2)
+                .waitSeconds(120)
+                .start(1)
+                .start(2)
+                .waitSeconds(60));
+    run(3, s -> withOutsider(s).kill(1).kill(2).waitSeconds(120).start(1).start(2).waitSeconds(60));
+  }
+
+  @Test
+  void outsiderDoesNotTakeOverFromMembersThatHaveLostTheDatabase() {
+    assertThat(run(3, s -> withOutsider(s).withoutDatabase(1, 2).waitSeconds(120)))
+        .allMatch(outcome -> outcome.longestOutageMillis() == 0);
+  }
+
+  /**
+   * Starts machine 3 behind a firewall. Had it formed a mesh, a process would have to end later.
+   */
+  private static Schedule withOutsider(Schedule s) {
+    return s.absent(3).allowAnyClaim().isolate(3).start(3).waitSeconds(8);
+  }
+
+  @Test
+  void newNodeReplacesSeveralRunningNodesUnlessItSparesSilentOnes() {
+    Schedule s = new Schedule("limit", 1, 3).absent(3).allowAnyClaim();
+    s.isolate(3).withoutDatabase(1, 2).start(3).waitSeconds(120);
+
+    assertThat(Simulation.run(s, ArbiterProtocol::withoutSeeds).violations())
+        .containsKey(Outcome.Violation.OVERLAP);
+    Simulation.run(s, ArbiterProtocol::sparingSilentNodes).assertNoViolation();
+  }
+
+  @Tag("extended")
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3, 4})
+  void noStrangerRunsWorkTwiceIfItSparesSilentNodes(int size) {
+    for (long seed : Simulation.seeds(Tier.seeds(60))) {
+      Simulation.run(RandomSchedules.withStrangers(seed, size), ArbiterProtocol::sparingSilentNodes)
+          .assertNoViolation();
+    }
   }
 
   @Test
@@ -104,6 +185,7 @@ class ArbiterSimulationTest {
         2,
         s ->
             s.mayEnd(1)
+                .mayRestartWork(2)
                 .stopReplication()
                 .withoutDatabase(1)
                 .isolate(1)

@@ -25,6 +25,9 @@ final class Database {
   /** The maximum delay of a request, and of its reply. A late request still takes effect. */
   long maxDelayMillis = 2;
 
+  /** Whether a claim fails if it would meet the documented limit. */
+  boolean excludesLimit = true;
+
   private final World world;
   private Map<NodeId, ArbiterRow> rows = new TreeMap<>();
 
@@ -106,15 +109,17 @@ final class Database {
 
   private boolean succeeds(List<ArbiterRow> claim, Node claimant) {
     return rows.values().stream().filter(row -> row.state().blocksClaim()).allMatch(claim::contains)
-        && claim.stream().noneMatch(row -> runsUnnoticed(world.node(row.id()), claimant));
+        && !(excludesLimit
+            && claim.stream().anyMatch(row -> runsUnnoticed(world.node(row.id()), claimant)));
   }
 
   /**
-   * Excludes the documented limit: a whole mesh that keeps running, while it reaches neither the
-   * database nor the claimant.
+   * Excludes the documented limit: a whole mesh of several nodes that keeps running, while it
+   * reaches neither the database nor the claimant.
    */
   private boolean runsUnnoticed(Node node, Node claimant) {
     return node.isAlive()
+        && node.view().members().size() > 1
         && node.view().member(claimant.self()).isEmpty()
         && node.view().members().stream()
             .map(member -> world.node(member.id()))

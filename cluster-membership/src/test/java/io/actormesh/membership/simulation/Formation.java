@@ -35,7 +35,7 @@ final class Formation implements SimulatedFormation.Environment {
     LeaseProtocol lease = node.protocol().currentRelease();
     if (lease != null) {
       if (node.protocol() instanceof ArbiterProtocol protocol) {
-        rules.useArbiter(!protocol.hasSeeds(), lease);
+        rules.useArbiter(!protocol.hasSeeds(), protocol.replacesSilentNodes(), lease);
       }
       if (rules.wasVoter()) {
         lease.onReady(() -> {});

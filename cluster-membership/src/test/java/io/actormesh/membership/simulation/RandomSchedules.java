@@ -128,6 +128,23 @@ final class RandomSchedules {
     return s;
   }
 
+  /** Returns faults of the network and the database, during which nodes stop and start. */
+  static Schedule withStrangers(long seed, int size) {
+    RandomSchedules generator = new RandomSchedules("with strangers", seed, size);
+    int[] all = generator.schedule.allBut();
+    Schedule s = generator.schedule.mayEnd(all).allowAnyClaim();
+    for (int step = 0; step < 3; step++) {
+      int stranger = generator.anyMachine();
+      s.stop(stranger).waitMillis(generator.duration()).isolate(stranger);
+      s.withoutDatabase(s.allBut(stranger)).waitMillis(generator.random.nextLong(3_000));
+      s.start(stranger).waitMillis(generator.duration());
+      generator.addDatabaseFault();
+      s.waitMillis(generator.duration());
+      generator.waitAndMaybeHeal();
+    }
+    return s;
+  }
+
   private void addDatabaseFault() {
     switch (random.nextInt(6)) {
       case 0 -> schedule.withoutDatabase(schedule.allBut());

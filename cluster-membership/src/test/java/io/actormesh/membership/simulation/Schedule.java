@@ -154,6 +154,11 @@ final class Schedule {
         });
   }
 
+  /** Lets a claim succeed even against several members that keep running. */
+  Schedule allowAnyClaim() {
+    return step("allow any claim", world -> world.database.excludesLimit = false);
+  }
+
   Schedule slowDatabase(long maxDelayMillis) {
     return step(
         "database delay " + maxDelayMillis + " ms",
@@ -294,6 +299,11 @@ final class Schedule {
   /** Begins a graceful shutdown, after which the supervisor starts another process. */
   Schedule drain(int number) {
     return onProcess("drain", number, Node::drain);
+  }
+
+  /** Begins a graceful shutdown, and starts no other process until {@link #start}. */
+  Schedule stop(int number) {
+    return onMachines("stop supervising", m -> m.supervised = false, number).drain(number);
   }
 
   /** Selects the first or second protocol for the next process of a machine. */

@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigFactory;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import io.actormesh.membership.arbiter.ArbiterStore;
+import io.actormesh.membership.database.AnnouncementStore;
 import io.actormesh.runtime.config.DatabaseUrl;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.StateSettings;
@@ -248,6 +249,11 @@ public final class JdbcStateStore implements StateStore {
       first.prepare();
     }
     return new MemberTable(new ArbiterConnection(settings, history), mesh);
+  }
+
+  @Override
+  public AnnouncementStore announcements(StateSettings settings) {
+    return new JdbcAnnouncements(url(settings), settings, history);
   }
 
   @Override

@@ -110,9 +110,11 @@ final class JdbcStoreMarkers implements StoreMarkers {
   }
 
   @Override
-  public void write(String other, String token) {
+  public String write(String other, String token) {
     try (Connection connection = connect(Connections.credentials(url, settings))) {
+      String previous = table.read(connection, other).orElse("");
       table.write(connection, other, token);
+      return previous;
     } catch (SQLException e) {
       throw unavailable(e);
     }

@@ -8,7 +8,6 @@ import io.actormesh.membership.arbiter.ArbiterStore;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -97,6 +96,7 @@ final class MemberTable implements ArbiterStore {
   private final ArbiterConnection database;
   private final String mesh;
   private long exchanges;
+  private boolean cleanUpDue;
 
   MemberTable(ArbiterConnection database, String mesh) {
     this.database = database;
@@ -133,11 +133,19 @@ final class MemberTable implements ArbiterStore {
           }
           ArbiterReply reply = renew(connection, request);
           // The second renewal is the first that carries the highest token.
-          if (exchanges++ % CLEAN_UP_EVERY == 1) {
+          cleanUpDue |= exchanges++ % CLEAN_UP_EVERY == 1;
+          if (cleanUpDue && !isStarting(request.own().id(), reply)) {
+            cleanUpDue = false;
             Jdbc.update(connection, CLEAN_UP.text(), CLEAN_UP.arguments(mesh, self));
           }
           return reply;
         });
+  }
+
+  /** A starting process deletes no rows, because it may have to wait for their processes. */
+  private static boolean isStarting(NodeId self, ArbiterReply reply) {
+    return reply.rows().stream()
+        .anyMatch(row -> row.id().equals(self) && row.state() == ArbiterRow.State.STARTING);
   }
 
   private void change(Connection connection, long self, Map<NodeId, ArbiterRow.State> changes)
@@ -175,11 +183,8 @@ final class MemberTable implements ArbiterStore {
             .findFirst()
             .orElseThrow(() -> new SQLException("The row of this node was inserted concurrently"));
     database.requireSameServer(first.history());
-    List<ArbiterRow> rows = new ArrayList<>(results.stream().map(Result::row).toList());
-    if (rows.contains(own) && own.state() == ArbiterRow.State.STARTING) {
-      rows.addAll(UnlistedNodes.find(connection, mesh));
-    }
-    return new ArbiterReply(rows, first.token(), first.history());
+    return new ArbiterReply(
+        results.stream().map(Result::row).toList(), first.token(), first.history());
   }
 
   private static Result read(ResultSet row) throws SQLException {

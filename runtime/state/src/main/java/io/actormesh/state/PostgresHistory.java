@@ -10,7 +10,7 @@ import java.util.Set;
 final class PostgresHistory {
 
   /** The identity of the server process. A primary gets another timeline only after a restart. */
-  private static final String PROCESS =
+  static final String PROCESS =
       "extract(epoch FROM pg_postmaster_start_time())::text || '/' || pg_is_in_recovery()";
 
   private static final String COMMON =

@@ -2,6 +2,7 @@ package io.actormesh.runtime.state;
 
 import com.typesafe.config.Config;
 import io.actormesh.membership.arbiter.ArbiterStore;
+import io.actormesh.membership.database.AnnouncementStore;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.StateSettings;
 import io.actormesh.runtime.controller.PolicyArchive;
@@ -83,6 +84,9 @@ public interface StateStore {
    *     unusable
    */
   ArbiterStore arbiter(StateSettings settings, String mesh);
+
+  /** Returns the storage of the announcements of meshes, without accessing the database. */
+  AnnouncementStore announcements(StateSettings settings);
 
   /** Returns the copies of a mesh's policies in the arbiter's tables, without accessing them. */
   PolicyArchive policies(StateSettings settings, String mesh);

@@ -31,14 +31,18 @@ public interface StoreMarkers extends AutoCloseable {
   String identify(String proposal);
 
   /**
-   * Writes this node's marker, and creates missing tables if the settings allow it.
+   * Writes this node's marker with its name as the token, and creates missing tables if the
+   * settings allow it.
    *
    * @throws IllegalStateException if the tables are unusable; the message includes the fix
    */
   void create();
 
-  /** Writes another node's marker. Fails unless the database contains this node's marker. */
-  void write(String node, String token);
+  /**
+   * Writes another node's marker, and returns its previous token or an empty string. Fails unless
+   * the database contains this node's marker.
+   */
+  String write(String node, String token);
 
   /**
    * Lets the connection pools use the database, until a connection lacks this node's marker.

@@ -39,6 +39,7 @@ interface Feature {
             node.tls(),
             node.transport()),
         new ArbiterFeature(node.membership()),
+        new AdmissionFeature(node.plan(), node.membership()),
         new CallFeature(
             node.plan(),
             node.system(),

@@ -8,6 +8,7 @@ import io.actormesh.membership.cluster.ClusterTls;
 import io.actormesh.membership.cluster.MembershipSettings;
 import io.actormesh.membership.cluster.TlsSetup;
 import io.actormesh.membership.consul.ConsulSetup;
+import io.actormesh.membership.database.DatabaseUse;
 import io.actormesh.membership.formation.BootstrapConfig;
 import io.actormesh.membership.formation.FormationSettings;
 import io.actormesh.runtime.config.Finding;
@@ -103,14 +104,20 @@ final class NodeConfig {
   }
 
   MembershipSettings membership(
-      InstantSource clock, Executor callbacks, Optional<ArbiterStore> arbiter) {
+      InstantSource clock,
+      Executor callbacks,
+      Optional<ArbiterStore> arbiter,
+      Optional<DatabaseUse> database,
+      boolean stateful) {
     return new MembershipSettings(
         formation(),
         settings.cluster().registry(),
         clock,
         callbacks,
         settings.policies().directory(),
-        arbiter);
+        arbiter,
+        database,
+        stateful);
   }
 
   FormationSettings formation() {

@@ -7,6 +7,7 @@ import io.actormesh.membership.NodeId;
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.membership.cluster.ClusterTls;
 import io.actormesh.membership.cluster.Membership;
+import io.actormesh.membership.database.DatabaseClient;
 import io.actormesh.membership.tls.PeerIdentity;
 import io.actormesh.router.balance.Balancers;
 import io.actormesh.router.cluster.CallerEvidence;
@@ -104,7 +105,15 @@ final class NodeNetwork {
             node.config.membership(
                 NodeSystem.clock(),
                 node.callbacks.executor(),
-                arbiter.map(store -> store.arbiter(database, mesh))));
+                arbiter.map(store -> store.arbiter(database, mesh)),
+                AdmissionFeature.databaseUse(plan, arbiter),
+                AdmissionFeature.isStateful(plan)));
+    membership
+        .database()
+        .ifPresent(
+            client ->
+                started.add(
+                    "database announcement", StopPhase.DEFAULT, client, DatabaseClient::close));
     membershipRef.set(membership);
     this.outliers = new EjectedEndpoints(node.random, node.timers);
     this.endpoints =

@@ -14,6 +14,7 @@ import io.actormesh.runtime.time.Timers;
 import io.actormesh.runtime.warmup.WarmUp;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -220,6 +221,11 @@ final class NodeStart {
         formation.method().describe(),
         formation.joinTimeout());
     var unused = joined.thenRun(node.state()::onJoined);
+    // A mesh that has formed during a database outage learns of another mesh only afterward.
+    var unusedRejection =
+        joined
+            .thenCompose(view -> node.membership().admission().whenRejected())
+            .thenAccept(cause -> assembly.lifecycle().onDatabaseRejected(cause.getMessage()));
     return joined;
   }
 
@@ -290,6 +296,12 @@ final class NodeStart {
     assembly.admin().markStarted();
     assembly.consulRegistrations().publish(http, assembly.admin()::notReadyReasons);
     node.controller().warmUp();
+    Optional<String> exclusion =
+        node.membership().exclusion().filter(any -> AdmissionFeature.isStateful(node.plan()));
+    if (exclusion.isPresent()) {
+      LOG.warn("Node {} has started, but is not ready. {}", node.name(), exclusion.get());
+      return Done.getInstance();
+    }
     LOG.info(
         "Node {} is ready: cluster {}, link {}, http {}, admin {}, profile {}, store {}",
         node.name(),

@@ -39,6 +39,7 @@ final class DiscoveryReader {
         discovery.duration("lookup-interval", MIN_DURATION, MAX_DURATION),
         discovery.flag("forms-new"),
         Set.copyOf(discovery.stringList("lost-nodes", TextRule.LINE)),
+        discovery.flag("replace-silent-nodes"),
         query(discovery));
   }
 

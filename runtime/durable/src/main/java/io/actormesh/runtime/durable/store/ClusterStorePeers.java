@@ -166,6 +166,11 @@ final class ClusterStorePeers implements StorePeers {
   }
 
   @Override
+  public boolean sharesDatabase(NodeId node) {
+    return membership.admission().sharesDatabaseWith(node);
+  }
+
+  @Override
   public Optional<Map<String, StoreRecord>> records() {
     return await(
         records.read().handle((all, failure) -> Optional.ofNullable(all)).toCompletableFuture());

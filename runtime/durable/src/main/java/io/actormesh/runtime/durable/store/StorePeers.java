@@ -27,6 +27,9 @@ interface StorePeers {
   /** Requests that a node write this node's marker. Returns empty if it does not reply. */
   Optional<Reply> requestMarker(NodeId node, String token);
 
+  /** Returns whether the check before the join has proved that a node has this node's database. */
+  boolean sharesDatabase(NodeId node);
+
   /** Returns the database records by service, or empty if they cannot be read now. */
   Optional<Map<String, StoreRecord>> records();
 

@@ -2,6 +2,7 @@ package io.actormesh.runtime.durable.store;
 
 import io.actormesh.membership.registry.ControlMessage;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A request from a node that is verifying its database. The class and component names are part of
@@ -27,6 +28,9 @@ public record StoreRequest(String marker, String token, ActorRef<Reply> replyTo)
    *
    * @param location the location of the node's database, without credentials
    * @param written whether the node has committed the requested marker
+   * @param previous the token that the write has replaced, or null if there was no write or the
+   *     node runs an earlier release
    */
-  public record Reply(Status status, String location, boolean written) implements ControlMessage {}
+  public record Reply(Status status, String location, boolean written, @Nullable String previous)
+      implements ControlMessage {}
 }

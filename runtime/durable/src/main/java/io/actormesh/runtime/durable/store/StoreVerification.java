@@ -21,7 +21,8 @@ import java.util.random.RandomGenerator;
 /**
  * Decides whether a node has the same database as the other hosts of its services. A verified host
  * writes a new random token into this node's marker, and this node must then read that token from
- * its own database. A copy of the database therefore fails, and another URL for it passes.
+ * its own database. The host must then read a write of this node. A copy or a replica of the
+ * database therefore fails, and another URL for it passes.
  *
  * <p>If no host is verified, the node claims that its database is the right one. It announces the
  * claim before it requests the statuses, so of two concurrent claimants at least one sees the
@@ -232,10 +233,13 @@ final class StoreVerification {
       String location = reply.get().location();
       try {
         if (markers.read().filter(token::equals).isPresent()) {
-          self.services().stream()
-              .filter(each -> peers.hosts(each).contains(host))
-              .forEach(confirmed::add);
-          return Verdict.VERIFIED;
+          Optional<Boolean> echoed = seesOwnWrite(host, token);
+          if (echoed.isEmpty()) {
+            continue;
+          }
+          if (echoed.get()) {
+            return confirm(host);
+          }
         }
       } catch (StoreUnavailableException failure) {
         misses = 0;
@@ -256,9 +260,38 @@ final class StoreVerification {
     }
     if (mismatch.isEmpty()) {
       misses = 0;
-      return waitFor(verified.get(0));
+      return withoutWriter(verified);
     }
     return ++misses < MISSES_TO_REJECT ? Verdict.UNDECIDED : mismatch.get();
+  }
+
+  /** Returns whether a host sees a write of this node, or empty if it cannot look. */
+  private Optional<Boolean> seesOwnWrite(NodeId host, String token) {
+    markers.create();
+    return peers
+        .requestMarker(host, token)
+        .filter(Reply::written)
+        .map(reply -> reply.previous() == null || marker(self.id()).equals(reply.previous()));
+  }
+
+  /** Accepts the check before the join if no host can write, as after a password rotation. */
+  private Verdict withoutWriter(List<NodeId> verified) {
+    for (NodeId host : verified) {
+      if (status != Status.VERIFIED
+          && peers.sharesDatabase(host)
+          && markers.contains(marker(host))) {
+        markers.create();
+        return confirm(host);
+      }
+    }
+    return waitFor(verified.get(0));
+  }
+
+  private Verdict confirm(NodeId host) {
+    self.services().stream()
+        .filter(each -> peers.hosts(each).contains(host))
+        .forEach(confirmed::add);
+    return Verdict.VERIFIED;
   }
 
   /**

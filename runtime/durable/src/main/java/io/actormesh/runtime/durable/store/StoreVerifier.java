@@ -203,24 +203,19 @@ public final class StoreVerifier implements AutoCloseable {
 
   private void onRequest(StoreRequest request) {
     if (request.token().isEmpty()) {
-      request.replyTo().tell(new Reply(verification.status(), location, false));
+      request.replyTo().tell(new Reply(verification.status(), location, false, null));
     } else {
-      node.blocking()
-          .execute(
-              () ->
-                  request
-                      .replyTo()
-                      .tell(new Reply(verification.status(), location, tryWrite(request))));
+      node.blocking().execute(() -> request.replyTo().tell(write(request)));
     }
   }
 
-  private boolean tryWrite(StoreRequest request) {
+  private Reply write(StoreRequest request) {
     try {
-      markers.write(request.marker(), request.token());
-      return true;
+      String previous = markers.write(request.marker(), request.token());
+      return new Reply(verification.status(), location, true, previous);
     } catch (StoreUnavailableException e) {
       LOG.debug("Failed to write the marker of another node.", e);
-      return false;
+      return new Reply(verification.status(), location, false, null);
     }
   }
 

@@ -151,6 +151,6 @@ record Verdict(Kind kind, String message) {
             + ", because node "
             + host
             + " does not respond or cannot write to its own database. This node takes no keys until"
-            + " then. Check the log of that node.");
+            + " then. Check the log of that node, and restore its connection or stop it.");
   }
 }

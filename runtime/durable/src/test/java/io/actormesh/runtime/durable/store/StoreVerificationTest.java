@@ -2,6 +2,7 @@ package io.actormesh.runtime.durable.store;
 
 import static io.actormesh.runtime.durable.store.StoreVerification.marker;
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.membership.NodeId;
@@ -45,6 +46,8 @@ class StoreVerificationTest {
     final List<String> services;
     final StoreVerification verification;
     Database database;
+    final List<Database> replicas = new ArrayList<>();
+    boolean provenBeforeJoin;
     boolean connected = true;
     boolean responds = true;
     boolean ready;
@@ -122,12 +125,18 @@ class StoreVerificationTest {
     @Override
     public void create() {
       interleave.run();
-      write(marker(id), "own");
+      database.markers().put(marker(id), marker(id));
     }
 
     @Override
-    public void write(String node, String token) {
-      database.markers().put(node, token);
+    public String write(String node, String token) {
+      replicas.forEach(replica -> replica.markers().put(node, token));
+      return requireNonNullElse(database.markers().put(node, token), "");
+    }
+
+    @Override
+    public boolean sharesDatabase(NodeId node) {
+      return provenBeforeJoin;
     }
 
     @Override
@@ -161,7 +170,7 @@ class StoreVerificationTest {
         interleave.run();
         Node node = requireNonNull(nodes.get(host));
         if (node.responds) {
-          replies.put(host, new Reply(node.verification.status(), "", false));
+          replies.put(host, new Reply(node.verification.status(), "", false, null));
         }
       }
       return replies;
@@ -171,10 +180,8 @@ class StoreVerificationTest {
     public Optional<Reply> requestMarker(NodeId host, String token) {
       Node node = requireNonNull(nodes.get(host));
       boolean writes = node.connected && node.read().isPresent();
-      if (writes) {
-        node.write(marker(id), token);
-      }
-      return Optional.of(new Reply(Status.VERIFIED, node.database.location(), writes));
+      String previous = writes ? node.write(marker(id), token) : null;
+      return Optional.of(new Reply(Status.VERIFIED, node.database.location(), writes, previous));
     }
 
     @Override
@@ -208,6 +215,23 @@ class StoreVerificationTest {
 
     assertThat(join("z", production).verify()).isEqualTo(Verdict.VERIFIED);
     assertThat(staging.markers()).isEmpty();
+  }
+
+  @Test
+  void replicaThatReceivesTheTokenIsRejected() {
+    verified("a", production).replicas.add(staging);
+
+    assertThat(join("b", staging).verify().kind()).isEqualTo(Kind.MISMATCH);
+  }
+
+  @Test
+  void hostThatCannotWriteDelaysOnlyNodesWhoseDatabaseIsUnproven() {
+    verified("a", production).connected = false;
+    Node next = join("b", production);
+    assertThat(next.verify().message()).contains("restore its connection or stop it");
+
+    next.provenBeforeJoin = true;
+    assertThat(next.verify()).isEqualTo(Verdict.VERIFIED);
   }
 
   @Test

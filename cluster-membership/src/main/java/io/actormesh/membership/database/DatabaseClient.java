@@ -1,0 +1,241 @@
+package io.actormesh.membership.database;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import io.actormesh.membership.MembershipException;
+import io.actormesh.membership.MembershipView;
+import io.actormesh.membership.NodeId;
+import io.actormesh.membership.database.Announcement.Stage;
+import io.actormesh.membership.database.AnnouncementStore.Entry;
+import io.actormesh.membership.database.FoundingRule.Decision;
+import io.actormesh.membership.lease.MajorityLease;
+import io.actormesh.membership.logging.NonBlockingLogger;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Renews this node's {@link Announcement}, and applies the {@link FoundingRule}. It has a dedicated
+ * thread, because a mesh that is merely busy must not look stopped. This class is thread-safe.
+ */
+public final class DatabaseClient {
+
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(DatabaseClient.class);
+
+  /** The number of exchanges without a call of {@link #mayForm} after which a candidacy lapses. */
+  private static final int CANDIDACY_EXCHANGES = 8;
+
+  private final NodeId self;
+  private final DatabaseUse use;
+  private final MajorityLease lease;
+  private final Supplier<MembershipView> view;
+  private final ScheduledThreadPoolExecutor thread;
+  private final CompletableFuture<MembershipException> rejected = new CompletableFuture<>();
+  private final CompletableFuture<Void> closed = new CompletableFuture<>();
+  private volatile @Nullable DatabaseReport report;
+  private volatile List<Entry> entries = List.of();
+  private volatile Decision decision = FoundingRule.CHECKING;
+
+  // Only the client's thread uses the remaining fields.
+  private final FoundingRule rule;
+  private @Nullable DatabaseInstance instance;
+  private long renewal;
+  private long acknowledged;
+  private int candidacy;
+
+  /** Whether this node may have formed its mesh while it could not read the announcements. */
+  private boolean unchecked;
+
+  private DatabaseClient(
+      NodeId self, DatabaseUse use, MajorityLease lease, Supplier<MembershipView> view) {
+    this.self = self;
+    this.use = use;
+    this.lease = lease;
+    this.view = view;
+    this.rule = new FoundingRule(self, use);
+    this.thread =
+        new ScheduledThreadPoolExecutor(
+            1,
+            task -> {
+              Thread created = new Thread(task, "actormesh-announcements");
+              created.setDaemon(true);
+              return created;
+            });
+  }
+
+  /** Starts a client, which runs until it is closed. */
+  public static DatabaseClient start(
+      NodeId self, DatabaseUse use, MajorityLease lease, Supplier<MembershipView> view) {
+    DatabaseClient client = new DatabaseClient(self, use, lease, view);
+    var unused =
+        client.thread.scheduleWithFixedDelay(
+            client::onTimer, 0, AnnouncementStore.RENEWAL_INTERVAL_MILLIS, MILLISECONDS);
+    return client;
+  }
+
+  /** Returns this node's report, or empty until its first attempt to connect has ended. */
+  public Optional<DatabaseReport> report() {
+    return Optional.ofNullable(report);
+  }
+
+  /** Returns the renewal of another process that this node has read before its join, or 0. */
+  public long storedRenewal(NodeId process) {
+    return entries.stream()
+        .map(Entry::announcement)
+        .filter(announcement -> announcement.process().equals(process))
+        .mapToLong(Announcement::renewal)
+        .max()
+        .orElse(0);
+  }
+
+  /** Returns whether this node may form a mesh. Repeat the call for as long as it intends to. */
+  public Decision mayForm() {
+    execute(this::onIntent);
+    return decision;
+  }
+
+  /** Returns a stage that completes if another mesh runs this node's services on its database. */
+  public CompletionStage<MembershipException> whenRejected() {
+    return rejected;
+  }
+
+  private void onIntent() {
+    boolean isNew = candidacy == 0;
+    candidacy = CANDIDACY_EXCHANGES;
+    DatabaseReport last = report;
+    if (isNew && last != null && !last.connected()) {
+      onFailure();
+    } else if (isNew) {
+      exchange();
+    }
+  }
+
+  private void onTimer() {
+    if (candidacy > 0 && --candidacy == 0) {
+      rule.reset();
+      decision = FoundingRule.CHECKING;
+    }
+    if (use.isRequired() || view.get().selfMember().isEmpty()) {
+      exchange();
+    } else {
+      // An idle connection would obstruct a restore, which this node need not stop for.
+      use.store().close();
+    }
+  }
+
+  private void exchange() {
+    boolean joined = view.get().selfMember().isPresent();
+    boolean announced = rule.isCandidate();
+    Stage stage = stage(joined);
+    // A node that has not joined leaves no trace in a database that may be the wrong one.
+    Announcement own =
+        use.isRequired() && (stage != Stage.STOPPED || acknowledged > 0)
+            ? announcement(stage)
+            : null;
+    AnnouncementStore.Reply reply;
+    try {
+      reply = use.store().exchange(own, !joined || unchecked);
+    } catch (RuntimeException | LinkageError e) {
+      // The arbiter and the services report the outage.
+      LOG.debug("Failed to exchange announcements with the database", e);
+      onFailure();
+      return;
+    }
+    acknowledged = reply.written() ? renewal : acknowledged;
+    instance = reply.instance();
+    entries = reply.entries();
+    publish(true);
+    if (joined && unchecked) {
+      checkAfterFormation(reply.entries());
+    } else if (!joined && candidacy > 0) {
+      decide(rule.evaluate(reply.entries(), announced));
+      if (rule.isCandidate() && !announced) {
+        exchange();
+      }
+    }
+  }
+
+  /** Lets a mesh without an arbiter form during an outage, and checks it afterward. */
+  private void onFailure() {
+    publish(false);
+    if (candidacy > 0 && !use.arbiter() && decision.equals(FoundingRule.CHECKING)) {
+      unchecked = true;
+      decision = FoundingRule.PROCEED;
+    }
+  }
+
+  private void checkAfterFormation(List<Entry> all) {
+    MembershipView members = view.get();
+    Decision result =
+        rule.evaluateRunning(
+            all.stream()
+                .filter(entry -> members.member(entry.announcement().process()).isEmpty())
+                .toList());
+    unchecked = result instanceof Decision.Wait;
+    decide(result);
+  }
+
+  private void decide(Decision next) {
+    if (!rejected.isDone()) {
+      decision = next;
+    }
+    if (next instanceof Decision.Refuse refusal) {
+      rejected.complete(new MembershipException(refusal.problem(), refusal.fix()));
+    }
+  }
+
+  private Stage stage(boolean joined) {
+    if (lease.hasEnded() || rejected.isDone()) {
+      return Stage.STOPPED;
+    }
+    if (joined) {
+      return lease.lacksMajority() ? Stage.WITHOUT_MAJORITY : Stage.RUNNING;
+    }
+    return rule.isCandidate() ? Stage.FOUNDING : Stage.STOPPED;
+  }
+
+  private Announcement announcement(Stage stage) {
+    return new Announcement(self, use.mesh(), stage, use.arbiter(), use.hosted(), ++renewal);
+  }
+
+  private void publish(boolean connected) {
+    report =
+        new DatabaseReport(
+            use.location(), use.arbiter(), use.stored(), instance, connected, acknowledged);
+  }
+
+  private void execute(Runnable task) {
+    try {
+      thread.execute(task);
+    } catch (RejectedExecutionException e) {
+      // The client is closed.
+    }
+  }
+
+  /** Withdraws the announcement, so that a successor need not wait for it to expire. */
+  public CompletionStage<Void> close() {
+    execute(this::retire);
+    thread.shutdown();
+    DatabaseReport last = report;
+    // An unreachable database must not delay the shutdown.
+    return last != null && last.connected() ? closed : CompletableFuture.completedFuture(null);
+  }
+
+  private void retire() {
+    DatabaseReport last = report;
+    try (AnnouncementStore store = use.store()) {
+      if (acknowledged > 0 && last != null && last.connected()) {
+        var unused = store.exchange(announcement(Stage.STOPPED), false);
+      }
+    } catch (RuntimeException e) {
+      LOG.debug("Failed to withdraw the announcement", e);
+    } finally {
+      closed.complete(null);
+    }
+  }
+}

@@ -1,0 +1,23 @@
+package io.actormesh.membership.database;
+
+/**
+ * The identity of one schema in one server process, which no copy or replica shares. The component
+ * names are part of the wire format.
+ *
+ * @param process the identity of the server process, which changes with a restart or a failover
+ * @param schema the identity of the schema, which only standbys and physical copies share
+ * @param system the ID that a server shares with its standbys, or an empty string if it is hidden
+ * @param timeline the number that each promotion increases, or 0 if it is hidden
+ */
+public record DatabaseInstance(String process, String schema, String system, long timeline) {
+
+  boolean isSameAs(DatabaseInstance other) {
+    return process.equals(other.process) && schema.equals(other.schema);
+  }
+
+  /** Returns whether a restart, a promotion or a physical copy can explain any difference. */
+  boolean isRelatedTo(DatabaseInstance other) {
+    return schema.equals(other.schema)
+        && (system.isEmpty() || other.system.isEmpty() || system.equals(other.system));
+  }
+}

@@ -1,0 +1,51 @@
+package io.actormesh.membership.formation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.actormesh.membership.NodeId;
+import io.actormesh.membership.arbiter.ArbiterRow;
+import io.actormesh.membership.arbiter.ArbiterStatus;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class UnreachedVotersTest {
+
+  private static final NodeId VOTER = new NodeId("a:1", 1);
+
+  private final UnreachedVoters voters = new UnreachedVoters(5_000);
+
+  private static ArbiterStatus status(Map<NodeId, Long> renewing) {
+    ArbiterRow row = new ArbiterRow(VOTER, ArbiterRow.State.VOTER, 1, 1);
+    return new ArbiterStatus(
+        ArbiterRow.State.STARTING, List.of(row), List.of(), renewing, List.of());
+  }
+
+  @Test
+  void voterThatRenewsWithoutReplyingIsRememberedUntilItsAddressReplies() {
+    voters.onProbe("a:1", 0);
+    voters.onStatus(status(Map.of(VOTER, 0L)), 1_000);
+    assertThat(voters.running()).containsExactly("a:1");
+    assertThat(voters.seenAlive()).isEmpty();
+
+    voters.onProbe("a:1", 4_000);
+    voters.onStatus(status(Map.of(VOTER, 0L)), 5_000);
+    voters.onStatus(status(Map.of()), 60_000);
+    assertThat(voters.running()).isEmpty();
+    assertThat(voters.seenAlive()).containsExactly("a:1");
+
+    voters.onReply("a:1");
+    assertThat(voters.seenAlive()).isEmpty();
+  }
+
+  @Test
+  void voterThatDiesDuringAProbeIsNotRememberedEvenIfTheDatabaseHangs() {
+    voters.onProbe("a:1", 0);
+    ArbiterStatus last = status(Map.of(VOTER, 4_000L));
+    voters.onStatus(last, 4_100);
+    voters.onStatus(last, 60_000);
+
+    assertThat(voters.running()).isEmpty();
+    assertThat(voters.seenAlive()).isEmpty();
+  }
+}
