@@ -40,6 +40,7 @@ record KeyedFeature(NodePersistence persistence, KeyedServices keyed) implements
     hooks.warnings("state", persistence.health()::warnings);
     hooks.databaseProblem = persistence.health()::outage;
     hooks.detailedWarnings("handoff", keyed::warnings);
+    hooks.warnings("partitions", keyed::unownedPartitions);
     hooks.metrics(persistence.health()::writeMetrics);
     hooks.onLeave(keyed::handOff, keyed::stopImmediately);
   }

@@ -23,6 +23,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class KeyedService {
 
+  /** The label of an instance whose link port the other nodes cannot reach. */
+  static final String LINK_CLOSED_LABEL = "actormesh.link-closed";
+
+  final UnownedPartitions unowned;
+
   private final String name;
   private final LocalPartitions local;
   private final Timers timers;
@@ -36,6 +41,7 @@ final class KeyedService {
 
   KeyedService(String name, LocalPartitions local, Timers timers) {
     this.name = name;
+    this.unowned = new UnownedPartitions(name);
     this.local = local;
     this.timers = timers;
     this.partitionCount = local.ownership().partitions().partitions();
@@ -128,6 +134,26 @@ final class KeyedService {
   }
 
   /**
+   * Returns the partitions that this node has requested, and that no node owns, takes or releases.
+   */
+  BitSet findUnowned(RegistrySnapshot snapshot) {
+    BitSet result = registered && !leaving ? findMissing(snapshot, false) : new BitSet();
+    if (!result.isEmpty()) {
+      for (ServiceInstance instance : snapshot.instances(name)) {
+        MovingPartitions moving = MovingPartitions.of(instance.instance().labels());
+        result.andNot(moving.incoming());
+        result.andNot(moving.outgoing());
+      }
+    }
+    return result;
+  }
+
+  /** Returns whether the other nodes can reach the link port of an instance. */
+  static boolean hasOpenLink(ServiceInstance instance) {
+    return !instance.instance().labels().containsKey(LINK_CLOSED_LABEL);
+  }
+
+  /**
    * Returns the partitions that have no owner. If {@code excludeSelf} is true, the result also
    * includes the partitions that only this node owns.
    */
@@ -151,6 +177,7 @@ final class KeyedService {
   /** Returns whether another node hosts the service and is available to take over partitions. */
   private boolean hasSuccessor(RegistrySnapshot snapshot) {
     return snapshot.instances(name).stream()
+        .filter(KeyedService::hasOpenLink)
         .anyMatch(instance -> instance.selectable() && !instance.nodeId().equals(snapshot.self()));
   }
 

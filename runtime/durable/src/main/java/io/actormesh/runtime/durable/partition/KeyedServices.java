@@ -9,8 +9,11 @@ import io.actormesh.membership.NodeEntry;
 import io.actormesh.membership.NodeState;
 import io.actormesh.membership.Registry;
 import io.actormesh.membership.RegistrySnapshot;
+import io.actormesh.membership.ServiceEntry;
 import io.actormesh.membership.cluster.Membership;
+import io.actormesh.membership.formation.LinkPortCheck;
 import io.actormesh.membership.lease.MajorityLease;
+import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.membership.pekko.PekkoDefaults;
 import io.actormesh.runtime.client.Clients;
 import io.actormesh.runtime.config.KeyedSettings;
@@ -28,6 +31,7 @@ import io.actormesh.runtime.keyed.PartitionOwnership;
 import io.actormesh.runtime.state.StoringService;
 import io.actormesh.runtime.telemetry.NodeWarning;
 import java.time.Duration;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +39,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -57,6 +62,8 @@ import org.apache.pekko.cluster.sharding.ShardRegion;
  * partition.
  */
 public final class KeyedServices {
+
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(KeyedServices.class);
 
   private static final String ROLE_PREFIX = "actormesh-keyed-";
 
@@ -95,7 +102,10 @@ public final class KeyedServices {
 
   private final MajorityLease lease;
   private final Map<String, KeyedService> services = new ConcurrentHashMap<>();
+  private final List<Supplier<CompletionStage<EntryConfirmation>>> publishers =
+      new CopyOnWriteArrayList<>();
   private final AtomicBoolean watching = new AtomicBoolean();
+  private volatile boolean linkClosed;
 
   public KeyedServices(
       DurableNode node,
@@ -186,6 +196,7 @@ public final class KeyedServices {
     var unusedViewSubscription = membership.subscribe(earlierHosts::onView);
     KeyedService service = new KeyedService(name, local, node.timers());
     services.put(name, service);
+    publishers.add(publish);
     persistence.reminders().addSender(clients.client(contract, name), definition, ownership);
     persistence.serveEntities(
         definition, ownership, () -> LocalPartitions.nodeName(registry.snapshot()));
@@ -259,9 +270,20 @@ public final class KeyedServices {
         .toList();
   }
 
+  /** Returns a warning for each service that has partitions without an owner. */
+  public List<String> unownedPartitions() {
+    return services.values().stream()
+        .flatMap(service -> service.unowned.warning().stream())
+        .sorted()
+        .toList();
+  }
+
   private Map<String, String> labels(String service, LocalPartitions local) {
     Map<String, String> labels = new HashMap<>(local.labels());
     labels.putAll(consumers.labels(service));
+    if (linkClosed) {
+      labels.put(KeyedService.LINK_CLOSED_LABEL, "true");
+    }
     return labels;
   }
 
@@ -337,7 +359,7 @@ public final class KeyedServices {
         new PartitionExtractor(),
         new PartitionAllocation(
             limit,
-            this::state,
+            region -> state(name, region),
             () -> service.countUnsettled(membership.registry().snapshot()),
             node.timers()),
         PartitionPlace.Stop.NOW);
@@ -345,9 +367,9 @@ public final class KeyedServices {
 
   /**
    * Returns the state of the node that runs a shard region. An unreachable or unknown node is
-   * reported as {@code STARTING}.
+   * reported as {@code STARTING}, and a node with a closed link port as {@code DRAINING}.
    */
-  private NodeState state(ActorRef region) {
+  private NodeState state(String service, ActorRef region) {
     Address address = region.path().address();
     RegistrySnapshot snapshot = membership.registry().snapshot();
     String hostPort =
@@ -357,9 +379,16 @@ public final class KeyedServices {
     return snapshot.entries().values().stream()
         .filter(entry -> entry.id().address().equals(hostPort))
         .filter(entry -> !snapshot.unreachable().contains(entry.id()))
-        .map(NodeEntry::state)
+        .map(entry -> hasClosedLink(entry, service) ? NodeState.DRAINING : entry.state())
         .findAny()
         .orElse(NodeState.STARTING);
+  }
+
+  private static boolean hasClosedLink(NodeEntry entry, String service) {
+    ServiceEntry hosted = entry.services().get(service);
+    return hosted != null
+        && hosted.instances().stream()
+            .anyMatch(instance -> instance.labels().containsKey(KeyedService.LINK_CLOSED_LABEL));
   }
 
   /** Maps each partition to a shard that contains a single entity. */
@@ -409,7 +438,38 @@ public final class KeyedServices {
   private void poll() {
     startMissing(membership.registry().snapshot(), false);
     persistence.reminders().sendDue();
+    publishLinkState();
+    repairUnowned();
     node.timers().schedule(POLL_INTERVAL, this::poll);
+  }
+
+  private void publishLinkState() {
+    boolean closed = membership.linkPortFault().filter(LinkPortCheck.Fault::oneSided).isPresent();
+    if (closed != linkClosed) {
+      linkClosed = closed;
+      publishers.forEach(Supplier::get);
+    }
+  }
+
+  /**
+   * Restarts the coordinator, whose successor watches all regions again and drops the dead ones.
+   */
+  private void repairUnowned() {
+    RegistrySnapshot snapshot = membership.registry().snapshot();
+    // Without a lease, the coordinator's removal margin is what keeps an entity from running twice.
+    boolean stable =
+        lease.expiresBeforeRemoval()
+            && lease.isHeld()
+            && !lease.isStarved()
+            && snapshot.unreachable().isEmpty();
+    services.forEach(
+        (name, service) -> {
+          BitSet unowned = stable ? service.findUnowned(snapshot) : new BitSet();
+          if (service.unowned.update(unowned, node.timers().nowMillis())) {
+            service.unowned.warning().ifPresent(warning -> LOG.warn("{}", warning));
+            ShardingInternals.restartCoordinator(node, name);
+          }
+        });
   }
 
   private void startMissing(RegistrySnapshot snapshot, boolean onlyNew) {

@@ -1,0 +1,63 @@
+package io.actormesh.runtime.durable.partition;
+
+import java.util.BitSet;
+import java.util.Optional;
+
+/**
+ * Detects partitions that stay without an owner although the mesh is stable. A shard coordinator
+ * that has missed the end of a region keeps that region's partitions forever. This class is
+ * thread-safe.
+ */
+final class UnownedPartitions {
+
+  /** The time without an owner, and between repairs. An allocation usually takes milliseconds. */
+  static final long TIMEOUT_MILLIS = 15_000;
+
+  private final String service;
+
+  /** The partitions that have had no owner since {@link #since}. */
+  private BitSet unowned = new BitSet();
+
+  private long since;
+  private boolean overdue;
+
+  UnownedPartitions(String service) {
+    this.service = service;
+  }
+
+  /**
+   * Records the partitions that nobody owns or is about to own, and returns whether a repair is
+   * due.
+   *
+   * @param current an empty set while a failover or a drain can explain such partitions
+   */
+  synchronized boolean update(BitSet current, long nowMillis) {
+    unowned.and(current);
+    if (unowned.isEmpty()) {
+      unowned = (BitSet) current.clone();
+      since = nowMillis;
+      overdue = false;
+    }
+    if (unowned.isEmpty() || nowMillis - since < TIMEOUT_MILLIS) {
+      return false;
+    }
+    since = nowMillis;
+    overdue = true;
+    return true;
+  }
+
+  synchronized Optional<String> warning() {
+    if (!overdue) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "Service "
+            + service
+            + " has had "
+            + unowned.cardinality()
+            + " partitions without an owner for over "
+            + TIMEOUT_MILLIS / 1_000
+            + " s, so calls to their keys fail. The mesh is restarting its shard coordinator. If this"
+            + " warning persists, check the oldest host of the service, and restart it.");
+  }
+}
