@@ -47,6 +47,7 @@ public final class DatabaseClient {
   private long renewal;
   private long acknowledged;
   private int candidacy;
+  private boolean verified;
 
   /** Whether this node may have formed its mesh while it could not read the announcements. */
   private boolean unchecked;
@@ -99,6 +100,15 @@ public final class DatabaseClient {
     return decision;
   }
 
+  /** Records whether the mesh accepts this node's database for the services that it stores. */
+  public void setVerified(boolean accepted) {
+    execute(
+        () -> {
+          verified = accepted;
+          exchange();
+        });
+  }
+
   /** Returns a stage that completes if another mesh runs this node's services on its database. */
   public CompletionStage<MembershipException> whenRejected() {
     return rejected;
@@ -132,7 +142,7 @@ public final class DatabaseClient {
     boolean joined = view.get().selfMember().isPresent();
     boolean announced = rule.isCandidate();
     Stage stage = stage(joined);
-    // A node that has not joined leaves no trace in a database that may be the wrong one.
+    // Only a founder writes to a database that may be the wrong one.
     Announcement own =
         use.isRequired() && (stage != Stage.STOPPED || acknowledged > 0)
             ? announcement(stage)
@@ -193,7 +203,7 @@ public final class DatabaseClient {
     if (lease.hasEnded() || rejected.isDone()) {
       return Stage.STOPPED;
     }
-    if (joined) {
+    if (joined && (verified || use.arbiter())) {
       return lease.lacksMajority() ? Stage.WITHOUT_MAJORITY : Stage.RUNNING;
     }
     return rule.isCandidate() ? Stage.FOUNDING : Stage.STOPPED;
@@ -206,7 +216,13 @@ public final class DatabaseClient {
   private void publish(boolean connected) {
     report =
         new DatabaseReport(
-            use.location(), use.arbiter(), use.stored(), instance, connected, acknowledged);
+            use.location(),
+            use.arbiter(),
+            use.stored(),
+            verified,
+            instance,
+            connected,
+            acknowledged);
   }
 
   private void execute(Runnable task) {

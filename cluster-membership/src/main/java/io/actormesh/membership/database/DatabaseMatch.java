@@ -22,10 +22,11 @@ public enum DatabaseMatch {
    * @param storedRenewal the renewal of the peer's announcement in this node's database, or 0
    */
   public static DatabaseMatch of(DatabaseReport own, DatabaseReport peer, long storedRenewal) {
+    // A member that has been rejected itself must not keep other nodes out.
     boolean needed =
-        own.arbiter()
-            ? peer.arbiter() || !peer.stored().isEmpty()
-            : !Collections.disjoint(own.stored(), peer.stored());
+        (own.arbiter() && peer.arbiter())
+            || (peer.verified()
+                && (own.arbiter() || !Collections.disjoint(own.stored(), peer.stored())));
     if (!needed) {
       return IRRELEVANT;
     }

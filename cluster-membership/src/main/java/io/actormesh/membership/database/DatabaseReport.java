@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param location the URL, without credentials
  * @param stored the services whose state the node stores or reads
+ * @param verified whether the mesh has accepted the database for those services
  * @param instance the database that the node has reached last, or null if it has reached none or
  *     the database is not PostgreSQL
  * @param connected whether the node reaches its database now
@@ -18,6 +19,7 @@ public record DatabaseReport(
     String location,
     boolean arbiter,
     Set<String> stored,
+    boolean verified,
     @Nullable DatabaseInstance instance,
     boolean connected,
     long renewal) {}

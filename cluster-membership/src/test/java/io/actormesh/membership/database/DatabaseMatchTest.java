@@ -13,7 +13,7 @@ class DatabaseMatchTest {
 
   private static DatabaseReport report(
       String url, @Nullable DatabaseInstance instance, boolean connected) {
-    return new DatabaseReport(url, true, Set.of(), instance, connected, 7);
+    return new DatabaseReport(url, true, Set.of(), true, instance, connected, 7);
   }
 
   private static DatabaseMatch withPrimary(String url, DatabaseInstance own) {
@@ -65,11 +65,21 @@ class DatabaseMatchTest {
   }
 
   @Test
+  void memberThatHasNotBeenVerifiedKeepsNobodyOut() {
+    DatabaseReport own = new DatabaseReport("a", false, Set.of("cart"), false, PRIMARY, true, 0);
+    DatabaseReport rejected =
+        new DatabaseReport("b", false, Set.of("cart"), false, RESTARTED, true, 0);
+
+    assertThat(DatabaseMatch.of(own, rejected, 0)).isEqualTo(DatabaseMatch.IRRELEVANT);
+  }
+
+  @Test
   void nodesWithoutAnArbiterNeedOneDatabaseOnlyForACommonService() {
-    DatabaseReport carts = new DatabaseReport("a", false, Set.of("cart"), PRIMARY, true, 1);
-    DatabaseReport orders = new DatabaseReport("b", false, Set.of("order"), RESTARTED, true, 1);
+    DatabaseReport carts = new DatabaseReport("a", false, Set.of("cart"), true, PRIMARY, true, 1);
+    DatabaseReport orders =
+        new DatabaseReport("b", false, Set.of("order"), true, RESTARTED, true, 1);
     DatabaseReport both =
-        new DatabaseReport("b", false, Set.of("order", "cart"), RESTARTED, true, 1);
+        new DatabaseReport("b", false, Set.of("order", "cart"), true, RESTARTED, true, 1);
 
     assertThat(DatabaseMatch.of(carts, orders, 0)).isEqualTo(DatabaseMatch.IRRELEVANT);
     assertThat(DatabaseMatch.of(carts, both, 0)).isEqualTo(DatabaseMatch.OTHER);

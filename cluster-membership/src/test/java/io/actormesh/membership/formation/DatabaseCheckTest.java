@@ -24,7 +24,7 @@ class DatabaseCheckTest implements DatabaseCheck.Evidence {
 
   private static DatabaseReport report(String name, boolean connected) {
     return new DatabaseReport(
-        name, true, Set.of(), new DatabaseInstance(name, "1/1", name, 1), connected, 1);
+        name, true, Set.of(), true, new DatabaseInstance(name, "1/1", name, 1), connected, 1);
   }
 
   private static ProbeResult member(@Nullable DatabaseReport database) {
@@ -99,7 +99,7 @@ class DatabaseCheckTest implements DatabaseCheck.Evidence {
 
   @Test
   void nodeThatCannotReachItsDatabaseJoinsOnlyItsFormerMesh() {
-    own = new DatabaseReport("prod", true, Set.of(), null, false, 0);
+    own = new DatabaseReport("prod", true, Set.of(), true, null, false, 0);
     assertThat(check.onResult("a:1", member(PRODUCTION), true)).isEqualTo(Outcome.UNDECIDED);
 
     formerClusterId = "id";

@@ -2,6 +2,7 @@ package io.actormesh.runtime.durable.store;
 
 import io.actormesh.membership.NodeId;
 import io.actormesh.membership.cluster.Membership;
+import io.actormesh.membership.database.DatabaseClient;
 import io.actormesh.membership.registry.PeerActors;
 import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.config.StartRejectedException;
@@ -40,6 +41,7 @@ public final class StoreVerifier implements AutoCloseable {
   private final List<String> services;
   private final String location;
   private final StoreMarkers markers;
+  private final Optional<DatabaseClient> announcements;
   private final ClusterStorePeers peers;
   private final StoreVerification verification;
   private final CompletableFuture<String> rejected = new CompletableFuture<>();
@@ -66,6 +68,7 @@ public final class StoreVerifier implements AutoCloseable {
     String replaces = node.settings().state().replacedDatabase();
     this.node = node;
     this.services = services;
+    this.announcements = membership.database();
     this.location = node.settings().state().toString();
     this.markers = node.state().store().orElseThrow().markers(node.settings().state(), marker);
     this.peers =
@@ -127,6 +130,7 @@ public final class StoreVerifier implements AutoCloseable {
     if (verdict.kind() == Kind.VERIFIED) {
       // A loss of the marker can replace the field as soon as the database is trusted.
       CompletableFuture<Done> result = verified;
+      announcements.ifPresent(client -> client.setVerified(true));
       markers.trust(this::onMarkerLost);
       result.complete(Done.getInstance());
       return;
@@ -185,6 +189,7 @@ public final class StoreVerifier implements AutoCloseable {
 
   private void onMarkerLost() {
     verified = new CompletableFuture<>();
+    announcements.ifPresent(client -> client.setVerified(false));
     report(Verdict.replaced(location));
     node.blocking().execute(this::attempt);
   }
