@@ -359,7 +359,10 @@ public final class KeyedServices {
         new PartitionExtractor(),
         new PartitionAllocation(
             limit,
-            region -> state(name, region),
+            region -> {
+              service.unowned.onRegion(region);
+              return state(name, region);
+            },
             () -> service.countUnsettled(membership.registry().snapshot()),
             node.timers()),
         PartitionPlace.Stop.NOW);
@@ -372,10 +375,7 @@ public final class KeyedServices {
   private NodeState state(String service, ActorRef region) {
     Address address = region.path().address();
     RegistrySnapshot snapshot = membership.registry().snapshot();
-    String hostPort =
-        address.hasLocalScope()
-            ? snapshot.self().address()
-            : address.host().get() + ":" + address.port().get();
+    String hostPort = address.hasLocalScope() ? snapshot.self().address() : hostPort(address);
     return snapshot.entries().values().stream()
         .filter(entry -> entry.id().address().equals(hostPort))
         .filter(entry -> !snapshot.unreachable().contains(entry.id()))
@@ -451,25 +451,28 @@ public final class KeyedServices {
     }
   }
 
-  /**
-   * Restarts the coordinator, whose successor watches all regions again and drops the dead ones.
-   */
   private void repairUnowned() {
     RegistrySnapshot snapshot = membership.registry().snapshot();
-    // Without a lease, the coordinator's removal margin is what keeps an entity from running twice.
-    boolean stable =
-        lease.expiresBeforeRemoval()
-            && lease.isHeld()
-            && !lease.isStarved()
-            && snapshot.unreachable().isEmpty();
-    services.forEach(
-        (name, service) -> {
-          BitSet unowned = stable ? service.findUnowned(snapshot) : new BitSet();
-          if (service.unowned.update(unowned, node.timers().nowMillis())) {
-            service.unowned.warning().ifPresent(warning -> LOG.warn("{}", warning));
-            ShardingInternals.restartCoordinator(node, name);
-          }
-        });
+    boolean stable = lease.isHeld() && !lease.isStarved() && snapshot.unreachable().isEmpty();
+    for (KeyedService service : services.values()) {
+      BitSet unowned = stable ? service.findUnowned(snapshot) : new BitSet();
+      if (service.unowned.update(unowned, node.timers().nowMillis())) {
+        service.unowned.warning().ifPresent(warning -> LOG.warn("{}", warning));
+        ShardingInternals.watchAgain(
+            node, service.unowned.regions().stream().filter(this::isOnOtherMember).toList());
+      }
+    }
+  }
+
+  private boolean isOnOtherMember(ActorRef region) {
+    Address address = region.path().address();
+    return address.hasGlobalScope()
+        && membership.view().members().stream()
+            .anyMatch(member -> member.id().address().equals(hostPort(address)));
+  }
+
+  private static String hostPort(Address remote) {
+    return remote.host().get() + ":" + remote.port().get();
   }
 
   private void startMissing(RegistrySnapshot snapshot, boolean onlyNew) {

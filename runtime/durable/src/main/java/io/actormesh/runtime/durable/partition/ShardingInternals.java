@@ -3,16 +3,19 @@ package io.actormesh.runtime.durable.partition;
 import io.actormesh.membership.pekko.PekkoDefaults;
 import io.actormesh.runtime.durable.DurableNode;
 import java.time.Duration;
+import java.util.List;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.actor.InternalActorRef;
 import org.apache.pekko.actor.PoisonPill;
 import org.apache.pekko.actor.Props;
 import org.apache.pekko.cluster.sharding.ClusterSharding;
 import org.apache.pekko.cluster.sharding.ClusterShardingSettings;
+import org.apache.pekko.dispatch.sysmsg.Watch;
 
 /**
- * The operations on Cluster Sharding that need its internal actor paths, because Pekko has no API
- * or setting for them.
+ * The operations on Cluster Sharding that need its internal actor paths or messages, because Pekko
+ * has no API or setting for them.
  */
 public final class ShardingInternals {
 
@@ -36,6 +39,28 @@ public final class ShardingInternals {
             .resolveOne(RESOLVE_TIMEOUT)
             .thenAcceptAsync(
                 ref -> ref.tell(PoisonPill.getInstance(), ActorRef.noSender()),
+                system.dispatchers().lookup(KeyedServices.DISPATCHER));
+  }
+
+  /**
+   * Repeats this node's watches of remote shard regions, so that a dead one is reported to the
+   * coordinator and the local region. A live one ignores the repeat. Another call of {@code watch}
+   * would send nothing, because the remote watcher holds one watch for all local actors. {@code
+   * UnownedPartitionTest} fails if its path or the message changes.
+   */
+  static void watchAgain(DurableNode node, List<ActorRef> regions) {
+    ActorSystem system = node.system().classicSystem();
+    var unused =
+        system
+            .actorSelection("/system/remote-watcher")
+            .resolveOne(RESOLVE_TIMEOUT)
+            .thenAcceptAsync(
+                watcher -> {
+                  for (ActorRef region : regions) {
+                    InternalActorRef watched = (InternalActorRef) region;
+                    watched.sendSystemMessage(new Watch(watched, (InternalActorRef) watcher));
+                  }
+                },
                 system.dispatchers().lookup(KeyedServices.DISPATCHER));
   }
 

@@ -1,7 +1,11 @@
 package io.actormesh.runtime.durable.partition;
 
 import java.util.BitSet;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import org.apache.pekko.actor.ActorRef;
 
 /**
  * Detects partitions that stay without an owner although the mesh is stable. A shard coordinator
@@ -13,10 +17,15 @@ final class UnownedPartitions {
   /** The time without an owner, and between repairs. An allocation usually takes milliseconds. */
   static final long TIMEOUT_MILLIS = 15_000;
 
+  private static final int MAX_REGIONS = 1_000;
+
   private final String service;
 
   /** The partitions that have had no owner since {@link #since}. */
   private BitSet unowned = new BitSet();
+
+  /** The regions that a coordinator on this node has had, from the oldest to the newest. */
+  private final Set<ActorRef> regions = new LinkedHashSet<>();
 
   private long since;
   private boolean overdue;
@@ -46,6 +55,17 @@ final class UnownedPartitions {
     return true;
   }
 
+  synchronized void onRegion(ActorRef region) {
+    if (regions.add(region) && regions.size() > MAX_REGIONS) {
+      regions.remove(regions.iterator().next());
+    }
+  }
+
+  /** Returns the regions that may have died unnoticed. */
+  synchronized List<ActorRef> regions() {
+    return List.copyOf(regions);
+  }
+
   synchronized Optional<String> warning() {
     if (!overdue) {
       return Optional.empty();
@@ -57,7 +77,7 @@ final class UnownedPartitions {
             + unowned.cardinality()
             + " partitions without an owner for over "
             + TIMEOUT_MILLIS / 1_000
-            + " s, so calls to their keys fail. The mesh is restarting its shard coordinator. If this"
+            + " s, so calls to their keys fail. The mesh is checking for dead owners. If this"
             + " warning persists, check the oldest host of the service, and restart it.");
   }
 }
