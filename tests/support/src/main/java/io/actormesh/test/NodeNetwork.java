@@ -95,6 +95,15 @@ public final class NodeNetwork {
     rejecting.add(node);
   }
 
+  /** Drops all packets that arrive at a port of a node. */
+  public void closePort(int node, int port) {
+    nft(
+        node,
+        "table ip firewall {\nchain in { type filter hook input priority 0; iif eth0 tcp dport "
+            + (port + " drop; }\n}\n"));
+    rejecting.add(node);
+  }
+
   private static void nft(int node, String rules) {
     Program.of("nft", "-f", "-").prefix(inNamespace(node)).input(rules).run().assertSuccess();
   }

@@ -116,12 +116,11 @@ class ArbiterTest {
   }
 
   @Test
-  void nodeWithoutSeedsJoinsARunningMeshAndTheArbiterIsSwitchedOnAndOff() {
+  void arbiterIsSwitchedOnAndOffWhileTheNodesKeepTheirSeeds() {
     MeshNode before = start("cluster.arbiter = none");
-    await()
-        .atMost(60, SECONDS)
-        .until(() -> server.count("actormesh_reminder where service = '$mesh'") > 0);
-    MeshNode with = start("");
+    assertThatThrownBy(() -> start("")).hasMessageContainingAll("already runs diary", "MESH_SEEDS");
+
+    MeshNode with = start("discovery.seeds = [\"127.0.0.1:" + before.clusterPort() + "\"]");
     assertThat(with.services().lookup("diary")).hasSize(2);
     assertThat(ViewAdmin.get(with, "/health/ready")).contains("do not use the arbiter");
 

@@ -164,7 +164,23 @@ class OneDatabaseTest {
   }
 
   @Test
-  void nodesOfACopyAndOfAnEmptyDatabaseTakeNoKeysAndBlockNoHealthyNode() throws Exception {
+  void nodeOnACopyFailsWithoutHavingJoined() throws Exception {
+    PostgresDatabase production = own(PostgresDatabase.create());
+    Node first = start("first", production.url(), "");
+    first.appendToAll(1);
+    PostgresDatabase copy = own(PostgresServer.restore(production));
+
+    Node onCopy = start("on-copy", copy.url(), "actormesh.discovery.join-timeout = 5 s", first);
+
+    assertThatThrownBy(onCopy::running)
+        .hasMessageContainingAll(
+            "failed to join", copy.url() + " is not the database " + production.url());
+    first.appendToAll(2);
+  }
+
+  @Tag("full")
+  @Test
+  void nodesOfACopyAndOfAnEmptyDatabaseDoNotJoinAndBlockNoHealthyNode() throws Exception {
     PostgresDatabase production = own(PostgresDatabase.create());
     PostgresDatabase empty = own(PostgresDatabase.create());
     Node first = start("first", production.url(), "");
@@ -175,25 +191,23 @@ class OneDatabaseTest {
     Node onCopy;
     Node onEmpty;
     try (CapturedLogs log = CapturedLogs.root().start()) {
-      onCopy = start("on-copy", copy.url() + "?password=secret", "", first);
-      onEmpty = start("on-empty", empty.url(), "", first);
+      String timeout = "actormesh.discovery.join-timeout = 25 s";
+      onCopy = start("on-copy", copy.url() + "?password=secret", timeout, first);
+      onEmpty = start("on-empty", empty.url(), timeout, first);
       log.awaitMessage(copy.url() + " is not the database " + production.url());
     }
     onCopy.awaitAdmin("/health/ready", 503, copy.url(), production.url(), "MESH_STATE_URL");
-    assertThat(onCopy.admin("/health/ready").body()).doesNotContain("is joining");
     onEmpty.awaitAdmin("/health/ready", 503, empty.url(), production.url());
-    first.awaitAdmin("/mesh/v1/check", 200, copy.url(), empty.url(), production.url());
+    awaitOnlyMember(first);
     first.appendToAll(2);
 
     String otherUrl = production.url().replace("127.0.0.1", "localhost");
     Node second = start("second", otherUrl, "", first);
-    // The rejected nodes are half of the members that must store each move of a partition.
     await().atMost(60, SECONDS).until(() -> second.partitionOwners() == 2);
     second.appendToAll(3);
     assertThat(first.admin("/health/ready").statusCode()).isEqualTo(200);
-    assertThat(onCopy.started()).isNotDone();
+    first.awaitAdmin("/mesh/v1/check", 200, copy.url(), empty.url(), production.url());
 
-    // The rejected nodes are next in line for the shard coordinator.
     get(first.running().drain());
     assertThatThrownBy(onCopy::running).hasMessageContaining("is not the database");
     assertThatThrownBy(onEmpty::running).hasMessageContaining("is not the database");
@@ -270,6 +284,11 @@ class OneDatabaseTest {
     host.appendToAll(1);
     // Without a writable database, the host cannot take part in a comparison.
     empty.execute("alter database " + production.name() + " allow_connections false");
+    empty.execute(
+        "select pg_terminate_backend(pid) from pg_stat_activity where datname = '"
+            + production.name()
+            + "'");
+    host.awaitAdmin("/health/ready", 200, "Failed to access the state database");
     Node onEmpty = start("on-empty", empty.url(), "", gateway);
     onEmpty.awaitAdmin("/health/ready", 503, "node host does not respond or cannot write");
 

@@ -2,14 +2,8 @@ package io.actormesh.it.durable;
 
 import io.actormesh.it.durable.ArbiterRun.Fault;
 import io.actormesh.test.Needs;
-import io.actormesh.test.NodeNetwork;
-import io.actormesh.test.Prerequisites;
 import io.actormesh.test.StartsJvms;
-import io.actormesh.test.database.PostgresInstallation;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -47,25 +41,9 @@ class ArbiterFaultsTest {
   }
 
   private void run(int nodes, Fault... faults) throws Exception {
-    var unused = PostgresInstallation.get();
-    Prerequisites.require(
-        NodeNetwork.succeeds("ip", "link", "add", "mesh", "type", "bridge")
-            && NodeNetwork.succeeds("nft", "list", "ruleset"),
-        "network namespaces (Linux, root, ip, nft and unshare)");
-    try {
-      ArbiterMesh.java(ArbiterRun.class.getName(), Integer.toString(nodes), folder.toString())
-          .arguments(Stream.of(faults).map(Fault::name).toList())
-          .prefix(NodeNetwork.isolated())
-          .log(folder.resolve("run.log"))
-          .timeout(Duration.ofMinutes(12))
-          .run()
-          .assertSuccess();
-    } finally {
-      try (DirectoryStream<Path> logs = Files.newDirectoryStream(folder, "*.log")) {
-        for (Path log : logs) {
-          System.out.println("----- " + log.getFileName() + "\n" + Files.readString(log));
-        }
-      }
-    }
+    Namespaces.run(
+        ArbiterMesh.java(ArbiterRun.class.getName(), Integer.toString(nodes), folder.toString())
+            .arguments(Stream.of(faults).map(Fault::name).toList()),
+        folder);
   }
 }
