@@ -33,7 +33,8 @@ final class Strangers {
       String address, String name, DatabaseReport own, DatabaseReport peer, long now) {
     expire(now);
     Stranger before = byAddress.remove(address);
-    DatabaseMatch match = DatabaseMatch.of(peer, own, 0);
+    // The comparison is that of the joining node.
+    DatabaseMatch match = DatabaseMatch.of(/* own= */ peer, /* peer= */ own, 0);
     if (match == DatabaseMatch.OTHER || match == DatabaseMatch.FORKED) {
       String warning = DatabaseDiagnosis.stranger((name + " (" + address + ")").strip(), own, peer);
       Stranger current = new Stranger(warning, before == null ? now : before.firstAt(), now);

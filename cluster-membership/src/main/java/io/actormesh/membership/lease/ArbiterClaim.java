@@ -73,7 +73,7 @@ final class ArbiterClaim {
                 .allMatch(peer -> peer.isListed() || !Quorum.usesArbiter(peer.member))
             || former.stream().anyMatch(row -> voters.peer(row.id()) != null);
     boolean entitled =
-        confirmed || voters.isAlone()
+        (confirmed || voters.isAlone())
             ? own == MemberStatus.UP
             : own.isActive()
                 && voters.quorum().needsArbiter()

@@ -225,7 +225,9 @@ final class NodeStart {
     var unusedRejection =
         joined
             .thenCompose(view -> node.membership().admission().whenRejected())
-            .thenAccept(cause -> assembly.lifecycle().onDatabaseRejected(cause.getMessage()));
+            .thenAccept(
+                cause ->
+                    assembly.lifecycle().onDatabaseRejected(cause.problem() + " " + cause.fix()));
     return joined;
   }
 

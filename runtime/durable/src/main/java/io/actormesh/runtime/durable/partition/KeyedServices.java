@@ -447,7 +447,9 @@ public final class KeyedServices {
     boolean closed = membership.linkPortFault().filter(LinkPortCheck.Fault::oneSided).isPresent();
     if (closed != linkClosed) {
       linkClosed = closed;
-      publishers.forEach(Supplier::get);
+      for (Supplier<CompletionStage<EntryConfirmation>> publish : publishers) {
+        var unused = publish.get();
+      }
     }
   }
 
