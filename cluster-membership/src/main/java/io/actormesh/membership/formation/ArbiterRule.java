@@ -50,6 +50,8 @@ record ArbiterRule(
     if (status.filter(known -> known.own() == ArbiterRow.State.VOTER).isPresent()) {
       return new Verdict.Form();
     }
+    // A later renewal disproves a declaration, which must not apply to the next pause of that node.
+    unreached.running().forEach(lost::remove);
     List<String> seenAlive = withoutLost(unreached.seenAlive());
     if (!seenAlive.isEmpty()) {
       return new Verdict.Wait(JoinDiagnosis.outsider(seenAlive), true);
@@ -83,9 +85,17 @@ record ArbiterRule(
             .filter(row -> row.state() != ArbiterRow.State.STARTING && !isForming(row.id(), nodes))
             .map(row -> row.id().address())
             .toList();
-    return former.isEmpty()
-        ? new Verdict.Wait("the arbiter selects the node that forms the mesh", false)
-        : new Verdict.Wait("the arbiter lists members that may still hold leases: " + former, true);
+    if (former.isEmpty()) {
+      return new Verdict.Wait("the arbiter selects the node that forms the mesh", false);
+    }
+    if (status.renewing().keySet().stream().noneMatch(id -> former.contains(id.address()))
+        && former.stream().allMatch(address -> vacant.getOrDefault(address, false))) {
+      // The claim succeeds within seconds, so a start without a majority would only fail calls.
+      return new Verdict.Wait(
+          "the leases of former processes at " + former + " expire within a few seconds", false);
+    }
+    return new Verdict.Wait(
+        "the arbiter lists members that may still hold leases: " + former, true);
   }
 
   /** Returns the addresses that an operator can declare lost. */

@@ -125,7 +125,7 @@ final class DatabaseCheck {
     if (!result.hasResponded() || own == null) {
       return new Finding(Outcome.ACCEPTED, NONE);
     }
-    String node = (result.name() + " (" + address + ")").strip();
+    String node = Strangers.display(result.name(), address);
     boolean former =
         !result.clusterId().isEmpty() && result.clusterId().equals(evidence.formerClusterId());
     DatabaseReport peer = result.database();

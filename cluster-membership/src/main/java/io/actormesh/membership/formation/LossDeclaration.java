@@ -64,18 +64,27 @@ final class LossDeclaration {
    * Returns the declared addresses of a mesh with an arbiter, each as its own display name.
    *
    * @param awaited the addresses that keep this node from claiming the arbiter
-   * @throws MembershipException if a node is not awaited, or responds
+   * @param renewing the addresses at which a member still renews its row
+   * @throws MembershipException if a node is not awaited, responds or renews its row
    */
   static Map<String, String> resolveAwaited(
-      Set<String> addresses, List<String> awaited, Map<String, ProbeResult> nodes) {
+      Set<String> addresses,
+      List<String> awaited,
+      List<String> renewing,
+      Map<String, ProbeResult> nodes) {
     if (awaited.isEmpty()) {
       throw new MembershipException(
           "This mesh has an arbiter, which removes dead nodes by itself.",
-          "If this node has no majority, restore its connection to the database.");
+          "No declaration is needed. If this node lacks a majority, restore its connection to the database.");
     }
     Map<String, String> lost = new TreeMap<>();
     for (String address : addresses) {
       requireSilent(address, "", nodes);
+      if (renewing.contains(address)) {
+        throw new MembershipException(
+            "Node " + address + " is not lost: it still renews its row in the arbiter.",
+            "Open the cluster ports between both nodes, or stop one of them.");
+      }
       if (!awaited.contains(address)) {
         throw new MembershipException(
             "Unknown node '" + address + "'.",

@@ -193,7 +193,7 @@ public final class Recovery {
   private Map<String, String> resolve(Set<String> declared, Map<String, ProbeResult> nodes) {
     List<String> awaited = decider.awaitedByArbiter(nodes);
     if (decider.reliesOnArbiter() || (!awaited.isEmpty() && awaited.containsAll(declared))) {
-      return LossDeclaration.resolveAwaited(declared, awaited, nodes);
+      return LossDeclaration.resolveAwaited(declared, awaited, state.unreached.running(), nodes);
     }
     Map<String, String> names = LossDeclaration.resolve(declared, nodes);
     LossDeclaration.requireSufficient(names.keySet(), nodes, majority);

@@ -36,13 +36,17 @@ final class Strangers {
     // The comparison is that of the joining node.
     DatabaseMatch match = DatabaseMatch.of(/* own= */ peer, /* peer= */ own, 0);
     if (match == DatabaseMatch.OTHER || match == DatabaseMatch.FORKED) {
-      String warning = DatabaseDiagnosis.stranger((name + " (" + address + ")").strip(), own, peer);
+      String warning = DatabaseDiagnosis.stranger(display(name, address), own, peer);
       Stranger current = new Stranger(warning, before == null ? now : before.firstAt(), now);
       byAddress.put(address, current);
       if (current.isReported() && before != null && !before.isReported()) {
         LOG.warn("{}", warning);
       }
     }
+  }
+
+  static String display(String name, String address) {
+    return name.isEmpty() || name.equals(address) ? address : name + " (" + address + ")";
   }
 
   synchronized List<String> warnings(long now) {

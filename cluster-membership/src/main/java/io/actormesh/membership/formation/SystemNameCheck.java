@@ -79,7 +79,7 @@ final class SystemNameCheck {
   private String suspicion(String address) {
     return address
         + " accepts connections but does not respond. Unless that node is overloaded, differs in"
-        + " its address or TLS settings, loses large packets to a wrong MTU, or runs Pekko"
+        + " its address or TLS settings, cannot connect back through a firewall, loses large packets to a wrong MTU, or runs Pekko"
         + " without Actormesh, its actor system name is not '"
         + self.system()
         + "', and its log contains 'Dropping Handshake Request'. "

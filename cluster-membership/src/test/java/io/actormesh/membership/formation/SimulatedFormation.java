@@ -125,6 +125,11 @@ public final class SimulatedFormation {
     lost.addAll(LossDeclaration.resolve(addresses, probeAll(false)).keySet());
   }
 
+  /** Adds addresses without a check, as {@code lost-nodes} does. */
+  public void configureLost(Set<String> addresses) {
+    lost.addAll(addresses);
+  }
+
   /** Records that another process may continue the mesh with the vote of this one. */
   private void pledge(SimulatedFormation recipient) {
     if (!disk.list.isEmpty()) {

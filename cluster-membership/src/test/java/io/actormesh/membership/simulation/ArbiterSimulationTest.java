@@ -125,6 +125,21 @@ class ArbiterSimulationTest {
         .allMatch(outcome -> outcome.longestOutageMillis() == 0);
   }
 
+  @Test
+  void renewalWithdrawsTheDeclarationThatAMemberIsLost() {
+    assertThat(
+            run(
+                3,
+                s ->
+                    withOutsider(s)
+                        .configureLost(3, 1)
+                        .configureLost(3, 2)
+                        .waitSeconds(10)
+                        .withoutDatabase(1, 2)
+                        .waitSeconds(120)))
+        .allMatch(outcome -> outcome.longestOutageMillis() == 0);
+  }
+
   /**
    * Starts machine 3 behind a firewall. Had it formed a mesh, a process would have to end later.
    */

@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -261,6 +262,16 @@ final class Schedule {
                     Arrays.stream(numbers)
                         .mapToObj(number -> world.machine(number).address)
                         .collect(Collectors.toSet())));
+  }
+
+  Schedule configureLost(int on, int number) {
+    return step(
+        "configure " + number + " as lost",
+        world ->
+            requireNonNull(world.machine(on).process)
+                .formation
+                .rules
+                .configureLost(Set.of(world.machine(number).address)));
   }
 
   /** Requires that all running machines are up and all work is served within the time. */
