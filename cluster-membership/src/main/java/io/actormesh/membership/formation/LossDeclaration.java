@@ -83,7 +83,7 @@ final class LossDeclaration {
       if (renewing.contains(address)) {
         throw new MembershipException(
             "Node " + address + " is not lost: it still renews its row in the arbiter.",
-            "Open the cluster ports between both nodes, or stop one of them.");
+            "Open the cluster ports between both nodes, or stop one of them. If it has just stopped, repeat the command in a few seconds.");
       }
       if (!awaited.contains(address)) {
         throw new MembershipException(

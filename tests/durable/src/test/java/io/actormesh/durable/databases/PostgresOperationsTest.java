@@ -211,12 +211,22 @@ class PostgresOperationsTest {
 
   @Tag("full")
   @Test
-  void twoMeshesOnOneDatabaseAreReported() throws Exception {
-    String settings = Sql.settings(create("twice"));
-    try (Diaries first = new Diaries(1, settings + "actormesh.cluster.name = blue");
-        Diaries second = new Diaries(1, settings + "actormesh.cluster.name = green")) {
-      first.awaitAdmin("/mesh/v1/check", "green");
-      second.awaitAdmin("/mesh/v1/check", "blue");
+  void twoMeshesThatHaveMissedEachOtherAreReported() throws Exception {
+    String url = create("twice");
+    // The first mesh overwrites its announcement once per second, so a trigger hides it.
+    try (Diaries first = new Diaries(1, Sql.settings(url) + "actormesh.cluster.name = blue")) {
+      Sql.execute(
+          url,
+          """
+          create function hide() returns trigger language plpgsql as 'begin new.due = 0; return new; end';
+          create trigger hide before insert or update on actormesh_reminder for each row
+            when (new.actor_key = 'announcement') execute function hide();
+          update actormesh_reminder set due = 0 where actor_key = 'announcement'
+          """);
+      try (Diaries second = new Diaries(1, Sql.settings(url) + "actormesh.cluster.name = green")) {
+        first.awaitAdmin("/mesh/v1/check", "green");
+        second.awaitAdmin("/mesh/v1/check", "blue");
+      }
     }
   }
 

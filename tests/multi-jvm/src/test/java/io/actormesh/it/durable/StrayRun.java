@@ -1,6 +1,7 @@
 package io.actormesh.it.durable;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.actormesh.it.durable.StrayMesh.Node;
 import io.actormesh.test.NodeNetwork;
@@ -9,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -190,10 +192,18 @@ final class StrayRun {
 
     outsider.awaitReadiness(503, a.address());
     assertThat(outsider.process().output()).doesNotContain("TICK");
+    String lost = "/mesh/v1/nodes/lost?confirm=true&nodes=" + a.address() + "," + b.address();
+    assertThat(outsider.send("POST", 7626, lost, "text/plain", ""))
+        .startsWith("409")
+        .contains("still renews");
     a.process().kill();
     b.process().kill();
-    String lost = "/mesh/v1/nodes/lost?confirm=true&nodes=" + a.address() + "," + b.address();
-    assertThat(outsider.send("POST", 7626, lost, "text/plain", "")).startsWith("202");
+    // The declaration is refused until the last renewal is too old.
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(
+            () ->
+                assertThat(outsider.send("POST", 7626, lost, "text/plain", "")).startsWith("202"));
     outsider.awaitWrites();
     mesh.assertOneSingleton();
   }

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 
 /** Runs the code of {@code docs/how-to/forward-events-to-kafka.md} with Kafka's mock clients. */
 @MeshTest(nodes = 2, config = "actormesh.services.accounts.deadline = 30 s")
-@Tag("extended")
+@Tag("full")
 class KafkaGuideTest {
 
   private static final TopicPartition FIRST = new TopicPartition("payments", 0);
