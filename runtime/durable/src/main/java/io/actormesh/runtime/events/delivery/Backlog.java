@@ -57,7 +57,7 @@ final class Backlog {
       }
       if (pending.failure().isPresent()) {
         scans.countParked(partition);
-        onParked(pending, partition, now);
+        schedule(pending, partition, scans.isEager(partition) ? 0 : remainingMillis(pending), now);
       } else if (state == null) {
         load(pending, partition, false, now);
       }
@@ -71,7 +71,14 @@ final class Backlog {
 
   /** Schedules the retry of a key that has a stored failure. */
   void onParked(PendingKey pending, int partition, long now) {
-    long remaining = backoff.remainingMillis(pending.failure().orElseThrow());
+    schedule(pending, partition, remainingMillis(pending), now);
+  }
+
+  private long remainingMillis(PendingKey parked) {
+    return backoff.remainingMillis(parked.failure().orElseThrow());
+  }
+
+  private void schedule(PendingKey pending, int partition, long remaining, long now) {
     if (remaining > 0) {
       scans.scanAt(partition, now + remaining);
       return;
@@ -90,8 +97,8 @@ final class Backlog {
   }
 
   /** Starts retries until {@code maxRetries} are in progress. */
-  void startRetries(int maxRetries, long now) {
-    while (keys.retrying() < maxRetries && !keys.isFull()) {
+  void startRetries(int maxRetries, OutageBackoff outage, long now) {
+    while (keys.retrying() < maxRetries && !keys.isFull() && outage.allowsRetry(now)) {
       PendingKey pending = retries.poll();
       if (pending == null) {
         return;
@@ -99,6 +106,7 @@ final class Backlog {
       // A key that is in memory is being looked up, which adds it to the queue again.
       if (keys.find(pending.key()) == null) {
         load(pending, source.partitionOf(pending.key()), true, now);
+        outage.onRetry(now);
       }
     }
   }

@@ -29,6 +29,7 @@ final class DeliveryScheduler {
   private final Backlog backlog;
   private final Deliveries deliveries;
   private final SerialTasks serial;
+  private final OutageBackoff outage = new OutageBackoff();
   private boolean stopping;
   private long overflows;
 
@@ -48,7 +49,7 @@ final class DeliveryScheduler {
     this.settings = settings;
     this.source = source;
     this.millis = millis;
-    this.scans = new PartitionScans(source.partitions());
+    this.scans = new PartitionScans(source.partitions(), outage::isActive);
     this.keys =
         new KeyTable(
             limits,
@@ -64,7 +65,7 @@ final class DeliveryScheduler {
     long now = millis.getAsLong();
     List<Task> tasks = new ArrayList<>(2);
     // Retries get at most half of the slots, so that parked keys cannot block healthy ones.
-    backlog.startRetries(Math.max(1, settings.concurrency() / 2), now);
+    backlog.startRetries(Math.max(1, settings.concurrency() / 2), outage, now);
     deliveries.startDeliveries(now, tasks::add);
     if (!serial.isPaused()) {
       deliveries.startReads(tasks::add);
@@ -103,6 +104,7 @@ final class DeliveryScheduler {
 
   /** Requests a scan of the partitions, whose retries the wall clock has made due early. */
   void rescan(BitSet partitions) {
+    endOutage(false);
     partitions.stream().forEach(partition -> scans.scanAt(partition, millis.getAsLong()));
     serial.onTick();
   }
@@ -145,10 +147,13 @@ final class DeliveryScheduler {
     if (state.endTask()) {
       if (error != null) {
         deliveries.onFailed(state, task, error);
+        outage.onFailed(task.key());
       } else {
         deliveries.onDelivered(state, task);
         serial.requestAcknowledgement(state);
-        if (state.retrying || task.attempt() > 1) {
+        boolean retry = state.retrying || task.attempt() > 1;
+        endOutage(retry);
+        if (retry) {
           backlog.onRetrySucceeded(millis.getAsLong());
         }
       }
@@ -156,6 +161,19 @@ final class DeliveryScheduler {
     keys.setRetrying(state, false);
     keys.advance(state);
     return true;
+  }
+
+  /**
+   * Lifts the backoff of the consumer.
+   *
+   * @param recovered whether a failed event has now succeeded, so that the others probably will
+   */
+  private void endOutage(boolean recovered) {
+    boolean wasActive = outage.isActive();
+    boolean retryAll = outage.reset() && recovered;
+    if (wasActive || retryAll) {
+      scans.scanAll(retryAll, millis.getAsLong());
+    }
   }
 
   void onRead(Task.Read read, List<StoredEvent> page) {

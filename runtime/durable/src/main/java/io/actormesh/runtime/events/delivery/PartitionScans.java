@@ -3,6 +3,7 @@ package io.actormesh.runtime.events.delivery;
 import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.Queue;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +26,9 @@ final class PartitionScans {
   /** The average number of parked keys that scans may pass over in one millisecond. */
   private static final int PARKED_KEYS_PER_MILLI = 10;
 
+  /** The same rate while the consumer backs off as a whole. */
+  private static final int PARKED_KEYS_PER_MILLI_IN_OUTAGE = 4;
+
   private static final class Partition {
     boolean clean;
     boolean scanning;
@@ -32,6 +36,10 @@ final class PartitionScans {
     /** Whether a key was left behind since the start of the scan. */
     boolean leftBehind;
 
+    /** Whether the current scan, or the next one, retries keys before they are due. */
+    boolean eager;
+
+    boolean nextEager;
     long due;
     long notBefore;
     int parkedInScan;
@@ -42,10 +50,12 @@ final class PartitionScans {
 
   private final Partition[] partitions;
   private final Queue<Cursor> cursors = new ArrayDeque<>();
+  private final BooleanSupplier outage;
   private BitSet held = new BitSet();
   private long parked;
 
-  PartitionScans(int count) {
+  PartitionScans(int count, BooleanSupplier outage) {
+    this.outage = outage;
     partitions = new Partition[count];
     for (int i = 0; i < count; i++) {
       partitions[i] = new Partition();
@@ -88,6 +98,24 @@ final class PartitionScans {
     partitions[partition].due = Math.min(partitions[partition].due, time);
   }
 
+  /**
+   * Requests a scan of all partitions without a pause.
+   *
+   * @param eager whether that scan retries all parked keys
+   */
+  void scanAll(boolean eager, long now) {
+    for (int index = held.nextSetBit(0); index >= 0; index = held.nextSetBit(index + 1)) {
+      Partition partition = partitions[index];
+      partition.nextEager |= eager;
+      partition.due = Math.min(partition.due, now);
+      partition.notBefore = Math.min(partition.notBefore, now + HANDOFF_DELAY);
+    }
+  }
+
+  boolean isEager(int partition) {
+    return partitions[partition].eager;
+  }
+
   void countParked(int partition) {
     partitions[partition].parkedInScan++;
   }
@@ -100,6 +128,8 @@ final class PartitionScans {
       if (!partition.scanning && now >= partition.due && now >= partition.notBefore) {
         partition.scanning = true;
         partition.leftBehind = false;
+        partition.eager = partition.nextEager;
+        partition.nextEager = false;
         partition.parkedInScan = 0;
         // The sweeps of all partitions are aligned, so that they share one query.
         partition.due = (Math.floorDiv(now, SWEEP_INTERVAL) + 1) * SWEEP_INTERVAL;
@@ -146,7 +176,8 @@ final class PartitionScans {
     partition.scanning = false;
     partition.clean = !partition.leftBehind;
     setParked(partition, partition.parkedInScan);
-    long pause = MIN_PAUSE + (partition.parked == 0 ? 0 : parked / PARKED_KEYS_PER_MILLI);
+    int rate = outage.getAsBoolean() ? PARKED_KEYS_PER_MILLI_IN_OUTAGE : PARKED_KEYS_PER_MILLI;
+    long pause = MIN_PAUSE + (partition.parked == 0 ? 0 : parked / rate);
     partition.notBefore = now + pause;
   }
 

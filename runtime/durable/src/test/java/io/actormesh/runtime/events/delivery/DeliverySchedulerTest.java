@@ -11,6 +11,8 @@ import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the scheduler in virtual time. {@link SimulatedNode} checks the invariants. */
 class DeliverySchedulerTest {
@@ -131,6 +133,34 @@ class DeliverySchedulerTest {
     long before = node.database.cost;
     catchUp(node);
     assertThat(node.database.cost - before).isLessThan(10L * parked);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {500, 5_000})
+  void consumerWhoseTargetIsDownBacksOffAsAWholeAndRecoversWithinSeconds(int keys) {
+    SimulatedNode node = node(SETTINGS);
+    node.handler = event -> Outcome.FAIL;
+    IntStream.range(0, keys).forEach(i -> node.commit("k" + i, 1, false));
+    node.runFor(10_000);
+
+    long before = node.attempts;
+    node.runFor(60_000);
+    assertThat(node.attempts - before).isBetween(60L, 300L);
+
+    node.handler = event -> Outcome.SUCCEED;
+    node.runUntil(() -> node.database.pendingKeyCount() == 0, 8_000);
+  }
+
+  @Test
+  void firstSuccessAfterAnOutageEndsTheBackoffOfAllKeys() {
+    SimulatedNode node = node(SETTINGS);
+    node.handler = event -> Outcome.FAIL;
+    IntStream.range(0, 50).forEach(i -> node.commit("k" + i, 1, true));
+    node.runFor(600_000);
+
+    node.handler = event -> Outcome.SUCCEED;
+    node.runUntil(() -> node.database.pendingKeyCount() < 50, 60_000);
+    node.runUntil(() -> node.database.pendingKeyCount() == 0, 2_000);
   }
 
   @Test
