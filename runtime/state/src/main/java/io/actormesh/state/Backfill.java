@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Marks the events that precede a consumer's registration as pending, with one row for each key.
@@ -21,8 +22,8 @@ final class Backfill {
   private static final int ROWS = 1000;
 
   /**
-   * The query for the next persistence IDs. It does not filter by prefix, because the IDs with one
-   * prefix are not adjacent in most collations.
+   * The query for the next persistence IDs. It does not filter by prefix, because it serves tables
+   * in which the IDs with one prefix are not adjacent.
    */
   private static final String IDS =
       "SELECT {persistenceId} FROM {event_journal} WHERE {persistenceId} > ?"
@@ -48,25 +49,86 @@ final class Backfill {
           HAVING count(*) > 0\
       """;
 
+  private static final String H2_RANGE =
+      "SELECT {persistenceId} FROM {event_journal} WHERE {persistenceId} > ?1 AND {persistenceId} < ?2"
+          + " ORDER BY {persistenceId} LIMIT ?3";
+
   private static final String SAVE =
       "UPDATE actormesh_consumer SET backfill_after = ?, incomplete_keys = incomplete_keys + ?"
           + " WHERE id = ?";
 
+  /**
+   * Earlier releases would read this position in another collation, so it has a column that they
+   * ignore in this phase. They start from the beginning, which adds no event twice.
+   */
+  private static final String SAVE_IN_RANGE =
+      "UPDATE actormesh_consumer SET repartition_after = ?, backfill_after = ?,"
+          + " incomplete_keys = incomplete_keys + ? WHERE id = ?";
+
+  private final boolean postgres;
+  private final SqlTemplate journal;
+  private final NumberedSql rangeSql;
   private final String idsSql;
   private final NumberedSql insert;
   private final PendingKeys pending;
 
-  Backfill(SqlTemplate journal, PendingKeys pending) {
+  Backfill(Database database, SqlTemplate journal, PendingKeys pending) {
+    this.postgres = database == Database.POSTGRESQL;
+    this.journal = journal;
+    this.rangeSql =
+        new NumberedSql(
+            postgres ? IdRanges.query(journal, "event_journal") : journal.expand(H2_RANGE));
     this.idsSql = journal.expand(IDS);
     this.insert = new NumberedSql(journal.expand(INSERT));
     this.pending = pending;
   }
 
-  /** Backfills the next page of persistence IDs, and stores the progress. */
-  void step(Connection transaction, RegisteredConsumer consumer, String afterId, Instant now)
+  /**
+   * Backfills the next page of persistence IDs, and stores the progress.
+   *
+   * @param afterId the position of a scan of the whole journal
+   * @param afterInRange the position of a scan of the source's range, or an empty string
+   */
+  void step(
+      Connection transaction,
+      RegisteredConsumer consumer,
+      String afterId,
+      String afterInRange,
+      Instant now)
+      throws SQLException {
+    String prefix = consumer.source().idPrefix();
+    Optional<String> limit = IdRanges.limit(prefix);
+    if (limit.isPresent() && (!postgres || IdRanges.isIndexed(transaction, journal))) {
+      List<String> ids =
+          IdRanges.read(
+              transaction,
+              rangeSql,
+              afterInRange.isEmpty() ? prefix : afterInRange,
+              limit.get(),
+              ROWS);
+      long incomplete = add(transaction, consumer, ids, now);
+      boolean last = ids.size() < ROWS;
+      Jdbc.update(
+          transaction,
+          SAVE_IN_RANGE,
+          last ? "" : ids.get(ROWS - 1),
+          last ? null : afterId,
+          incomplete,
+          consumer.id());
+    } else {
+      List<String> ids = Jdbc.strings(transaction, idsSql, afterId);
+      String cursor = ids.size() < ROWS ? null : ids.get(ROWS - 1);
+      Jdbc.update(transaction, SAVE, cursor, add(transaction, consumer, ids, now), consumer.id());
+    }
+  }
+
+  /**
+   * Marks the events of the source's IDs as pending, and returns how many lack their first event.
+   */
+  private long add(
+      Connection transaction, RegisteredConsumer consumer, List<String> ids, Instant now)
       throws SQLException {
     EventSource source = consumer.source();
-    List<String> ids = Jdbc.strings(transaction, idsSql, afterId);
     List<String> keys =
         ids.stream()
             .distinct()
@@ -91,7 +153,6 @@ final class Backfill {
         pending.first(transaction, consumer, keys).values().stream()
             .filter(key -> key.first() == 1)
             .count();
-    String cursor = ids.size() < ROWS ? null : ids.get(ROWS - 1);
-    Jdbc.update(transaction, SAVE, cursor, keys.size() - complete, consumer.id());
+    return keys.size() - complete;
   }
 }

@@ -3,6 +3,7 @@ package io.actormesh.state;
 import static scala.jdk.javaapi.CollectionConverters.asJava;
 
 import com.typesafe.config.Config;
+import io.actormesh.runtime.events.topic.TopicProtocol;
 import io.actormesh.runtime.state.ApplicationClock;
 import io.actormesh.runtime.state.EventOrigin;
 import io.actormesh.runtime.state.EventOrigins;
@@ -13,9 +14,11 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.persistence.AtomicWrite;
 import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.persistence.jdbc.journal.JdbcAsyncWriteJournal;
@@ -29,6 +32,7 @@ import scala.collection.immutable.Seq;
 import scala.concurrent.ExecutionContext;
 import scala.concurrent.Future;
 import scala.jdk.javaapi.CollectionConverters;
+import scala.jdk.javaapi.FutureConverters;
 import scala.runtime.BoxedUnit;
 import scala.util.Try;
 
@@ -63,6 +67,7 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
 
   final Serialization serialization = SerializationExtension.get(context().system());
   final PooledStatements statements = new PooledStatements(db());
+  final int pageSize;
 
   private final DatabaseBreaker breaker = new DatabaseBreaker(context().system().scheduler());
   private final InstantSource clock = ApplicationClock.of(context().system());
@@ -72,6 +77,9 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
   private final RecentCommits commits = RecentCommits.of(context().system());
   private final BatchQueue<Insert> writes;
   private final EventDeletion deletion;
+  private final RetentionSteps retention;
+  private final EventPages pages;
+  private final PacedReplays replays = new PacedReplays(context().dispatcher());
 
   /**
    * The in-flight writes by persistence ID. A restarted actor must not recover until the write of
@@ -86,10 +94,20 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
    */
   private final Map<String, Long> highestBeforeGap = new ConcurrentHashMap<>();
 
+  /** The actors between their request for a replay and its start, by persistence ID. */
+  private final Map<String, ActorRef> recovering = new ConcurrentHashMap<>();
+
   BatchingJournal(Config section) {
     super(section);
-    deletion =
-        new EventDeletion(new SqlTemplate(section.getConfig("tables"), List.of("event_journal")));
+    SqlTemplate journal =
+        new SqlTemplate(
+            section.getConfig("tables"),
+            List.of("event_journal"),
+            slickDb().profile()::quoteIdentifier);
+    deletion = new EventDeletion(journal);
+    retention = new RetentionSteps(journal, statements);
+    pages = new EventPages(journal);
+    pageSize = section.getInt("replayBatchSize");
     writes =
         new BatchQueue<>(
             rows -> statements.run(connection -> insert(connection, rows)),
@@ -103,17 +121,13 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
   /** Returns an actor's highest sequence number, which Pekko requests before every replay. */
   abstract Future<Object> readHighestSequenceNr(String id, long from);
 
-  /** Replays events, with the arguments of {@link #asyncReplayMessages}. */
-  abstract Future<BoxedUnit> replay(
-      String id, long from, long to, long max, Function1<PersistentRepr, BoxedUnit> receiver);
+  /** Returns the first events of a replay, if they were read with the highest sequence number. */
+  Optional<List<JournalRow>> takeFirstPage(Replay replay) {
+    return Optional.empty();
+  }
 
   final Future<Object> pluginReadHighestSequenceNr(String id, long from) {
     return super.asyncReadHighestSequenceNr(id, from);
-  }
-
-  final Future<BoxedUnit> pluginReplay(
-      String id, long from, long to, long max, Function1<PersistentRepr, BoxedUnit> receiver) {
-    return super.asyncReplayMessages(id, from, to, max, receiver);
   }
 
   @Override
@@ -194,6 +208,13 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
 
   @Override
   public final Future<BoxedUnit> asyncDeleteMessagesTo(String id, long upTo) {
+    return PooledStatements.asScala(
+        retention
+            .run(id, upTo, bound -> FutureConverters.asJava(deleteUpTo(id, bound)))
+            .thenApply(done -> BoxedUnit.UNIT));
+  }
+
+  private Future<BoxedUnit> deleteUpTo(String id, long upTo) {
     if (!listeners.includes(id)) {
       return super.asyncDeleteMessagesTo(id, upTo);
     }
@@ -208,6 +229,8 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
 
   @Override
   public final Future<Object> asyncReadHighestSequenceNr(String id, long from) {
+    // Pekko calls this method while it handles the actor's request, but the replay only later.
+    ActorRef actor = context().sender();
     CompletableFuture<?> write = writesInFlight.get(id);
     Future<Object> highest =
         breaker.run(
@@ -226,6 +249,9 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
           } else {
             highestBeforeGap.remove(id);
           }
+          if ((Long) number > from && !id.startsWith(TopicProtocol.ID_PREFIX)) {
+            recovering.put(id, actor);
+          }
           return number;
         },
         ec());
@@ -237,11 +263,7 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
     // Without a snapshot, the first replayed event may have any sequence number, because the actor
     // may have deleted earlier events.
     AtomicLong previous = new AtomicLong(from - 1);
-    return replay(
-        id,
-        from,
-        to,
-        max,
+    Function1<PersistentRepr, BoxedUnit> checked =
         event -> {
           long previousSequenceNr = previous.getAndSet(event.sequenceNr());
           if (previousSequenceNr > 0 && event.sequenceNr() != previousSequenceNr + 1) {
@@ -254,6 +276,27 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
                 id);
           }
           return receiver.apply(event);
-        });
+        };
+    Replay replay = new Replay(id, from, to, max, checked);
+    ActorRef actor = recovering.remove(id);
+    return PooledStatements.asScala(
+        takeFirstPage(replay)
+            .map(CompletableFuture::completedFuture)
+            .orElseGet(() -> readPage(replay))
+            .thenApply(page -> replay.send(page, serialization))
+            .thenCompose(
+                more ->
+                    more
+                        ? replays.run(
+                            actor,
+                            () ->
+                                readPage(replay)
+                                    .thenApply(page -> replay.send(page, serialization)))
+                        : CompletableFuture.<Void>completedFuture(null))
+            .thenApply(done -> BoxedUnit.UNIT));
+  }
+
+  private CompletableFuture<List<JournalRow>> readPage(Replay replay) {
+    return statements.run(connection -> pages.read(connection, replay, pageSize));
   }
 }

@@ -5,6 +5,7 @@ import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.StateDatabase.Handled;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -48,54 +49,77 @@ final class ConsumerErasure {
                     ? "can erase only after the key's last event, but later events exist. Skip"
                         + " this event with 'meshctl consumers skip', and erase the key afterward"
                     : "has pending events of this key. Try again when they are delivered, or skip"
-                        + " them with 'meshctl consumers skip'"));
+                        + " them with 'meshctl consumers skip <consumer> <key> all'"));
       }
     }
     return Optional.empty();
   }
 
   /**
-   * Deletes what consumers store about an entity, and then runs the deletion of its own data.
+   * Acknowledges the handled event, and returns the consumers of an entity.
    *
-   * @return the number of deleted rows, excluding pending rows
    * @throws IllegalStateException if a consumer still needs the entity's events
    */
-  int erase(
-      Connection transaction,
-      String id,
-      Handled handled,
-      PooledStatements.Work<Integer> deleteEntity)
+  List<RegisteredConsumer> release(Connection transaction, String id, Handled handled)
       throws SQLException {
     if (!tables.exist(transaction)) {
-      return deleteEntity.execute(transaction);
+      return List.of();
     }
     List<RegisteredConsumer> consumers = ConsumerRegistry.of(transaction, id);
     Optional<String> obstacle = obstacle(transaction, id, handled, consumers);
     if (obstacle.isPresent()) {
       throw new IllegalStateException(obstacle.get());
     }
+    for (RegisteredConsumer consumer : consumers) {
+      if (consumer.derivedTable().isEmpty() && consumer.name().equals(handled.consumer())) {
+        var unused =
+            PendingKeys.rows(consumer, consumer.source().keyOf(id))
+                .delete(transaction, "<=", handled.sequenceNumber());
+      }
+    }
+    return consumers;
+  }
+
+  /**
+   * Deletes a step of a view's pending rows or of the deferred deletions, unless there are only a
+   * few. It starts at the end, so that a view never applies events after a gap.
+   *
+   * @return whether it has deleted any
+   */
+  boolean deleteSome(
+      Connection transaction, Database database, List<RegisteredConsumer> consumers, String id)
+      throws SQLException {
+    List<RowRange> ranges = new ArrayList<>();
+    for (RegisteredConsumer consumer : consumers) {
+      if (consumer.derivedTable().isPresent()) {
+        ranges.add(PendingKeys.rows(consumer, consumer.source().keyOf(id)));
+      }
+    }
+    if (tables.exist(transaction)) {
+      ranges.add(deferred(id));
+    }
+    for (RowRange rows : ranges) {
+      Optional<Object> bound = rows.boundFromEnd(transaction, database);
+      if (bound.isPresent()) {
+        return rows.delete(transaction, ">", bound.get()) > 0;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Deletes an entity's rows in views and their pending rows, and returns the number of the former.
+   */
+  int eraseDerived(Connection transaction, List<RegisteredConsumer> consumers, String id)
+      throws SQLException {
     int deleted = 0;
     for (RegisteredConsumer consumer : consumers) {
       if (consumer.derivedTable().isPresent()) {
         deleted += eraseDerived(transaction, consumer, consumer.derivedTable().get(), id);
-      } else if (consumer.name().equals(handled.consumer())) {
-        String key = consumer.source().keyOf(id);
-        Jdbc.update(
-            transaction,
-            "DELETE FROM actormesh_pending WHERE " + PendingKeys.KEY + " AND last_number <= ?",
-            consumer.id(),
-            consumer.source().partitionOf(key),
-            key,
-            handled.sequenceNumber());
       }
     }
-    Jdbc.update(
-        transaction, "DELETE FROM actormesh_deferred_deletion WHERE persistence_id = ?", id);
-    deleted += deleteEntity.execute(transaction);
-    // The trigger retains events if a write or a registration has committed since the check.
-    if (Jdbc.exists(transaction, remainingSql, id)) {
-      throw new IllegalStateException(
-          "Cannot erase " + id + ": its events have just become pending. Try again");
+    if (tables.exist(transaction)) {
+      var unused = deferred(id).deleteAll(transaction);
     }
     return deleted;
   }
@@ -106,16 +130,27 @@ final class ConsumerErasure {
     String key = consumer.source().keyOf(id);
     // Deleting the pending rows first waits for a transaction that is applying them, so the next
     // statement sees the row that it writes.
-    Jdbc.update(
-        transaction,
-        "DELETE FROM actormesh_pending WHERE " + PendingKeys.KEY,
-        consumer.id(),
-        consumer.source().partitionOf(key),
-        key);
+    var unused = PendingKeys.rows(consumer, key).deleteAll(transaction);
     String sql = "DELETE FROM " + table.table() + " WHERE " + table.keyColumn() + " = ?";
     return Tables.existsInTransaction(transaction, table.table())
         ? Jdbc.update(transaction, sql, key)
         : 0;
+  }
+
+  private static RowRange deferred(String id) {
+    return new RowRange(
+        "actormesh_deferred_deletion", List.of("persistence_id"), List.of(id), "sequence_number");
+  }
+
+  /**
+   * Throws if the trigger has retained events, because a write or a registration has just
+   * committed.
+   */
+  void requireNoEvents(Connection transaction, String id) throws SQLException {
+    if (tables.exist(transaction) && Jdbc.exists(transaction, remainingSql, id)) {
+      throw new IllegalStateException(
+          "Cannot erase " + id + ": its events have just become pending. Try again");
+    }
   }
 
   /** Returns whether the handled event is the last one that is pending for a consumer. */

@@ -23,7 +23,8 @@ final class ConsumerRegistry {
    *
    * @param revision a number that increases whenever the partition count changes
    * @param repartitionAt the next partition to examine, or null if no rows need to move
-   * @param repartitionAfter the last examined key of that partition
+   * @param repartitionAfter the last examined key of that partition, or later the position of
+   *     {@link Backfill} in the source's range
    * @param backfillAfter the last backfilled persistence ID, or null if no backfill is outstanding
    */
   record Entry(

@@ -89,6 +89,13 @@ enum Database {
     return plainScript;
   }
 
+  /** Returns the clause that follows ORDER BY and selects a range of rows. */
+  String limit(int offset, int rows) {
+    return isMySqlDialect()
+        ? " LIMIT " + rows + " OFFSET " + offset
+        : " OFFSET " + offset + " ROWS FETCH NEXT " + rows + " ROWS ONLY";
+  }
+
   /**
    * Returns a query whose only column is the database's time in milliseconds since the epoch,
    * whatever the time zones of the server and the session.

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.apache.pekko.util.ByteString;
 
@@ -29,7 +30,7 @@ final class EntityTables {
       """
       SELECT {sequenceNumber}, {writeTimestamp}, {eventSerId}, {eventSerManifest}, {eventPayload}
         FROM {event_journal} WHERE {persistenceId} = ? AND {sequenceNumber} >= ? AND NOT {deleted}
-        ORDER BY {sequenceNumber} LIMIT ?\
+        ORDER BY {persistenceId}, {sequenceNumber} LIMIT ?\
       """;
 
   private static final String STATE =
@@ -40,36 +41,60 @@ final class EntityTables {
 
   private static final String DELETE = "DELETE FROM {%s} WHERE {persistenceId} = ?";
 
+  /** The stored size at which a page of events ends. Its reply has at most half as much JSON. */
+  private static final int PAGE_BYTES = 256 * 1024;
+
+  final Tombstones tombstones;
+
+  private final Database database;
+  private final SqlTemplate journal;
+  private final SqlTemplate snapshots;
+  private final List<String> rangeQueries = new ArrayList<>();
   private final List<String> idQueries = new ArrayList<>();
   private final List<String> readQueries = new ArrayList<>();
   private final List<String> deletes = new ArrayList<>();
   private final List<String> tables = new ArrayList<>();
 
   EntityTables(Config config, Database database, UnaryOperator<String> quote) {
-    SqlTemplate journal =
+    this.database = database;
+    journal =
         new SqlTemplate(config.getConfig("jdbc-journal.tables"), List.of("event_journal"), quote);
-    SqlTemplate snapshots =
+    snapshots =
         new SqlTemplate(config.getConfig("jdbc-snapshot-store.tables"), List.of("snapshot"), quote);
     idQueries.add(journal.expand(String.format(Locale.ROOT, IDS, "event_journal")));
-    readQueries.add(journal.expand(EVENTS));
+    rangeQueries.add(IdRanges.query(journal, "event_journal"));
+    readQueries.add(journal.expand(EventPages.upTo(PAGE_BYTES, EVENTS)));
     // The foreign key of the tag table cascades, so tags are deleted together with their events.
     deletes.add(journal.expand(String.format(Locale.ROOT, DELETE, "event_journal")));
     deletes.add(snapshots.expand(String.format(Locale.ROOT, DELETE, "snapshot")));
     tables.add(journal.expand("{event_journal}"));
     tables.add(snapshots.expand("{snapshot}"));
+    SqlTemplate states = null;
     if (!database.isMySqlDialect()) {
-      SqlTemplate states =
+      states =
           new SqlTemplate(
               config.getConfig("jdbc-durable-state-store.tables"), List.of("durable_state"), quote);
       idQueries.add(states.expand(String.format(Locale.ROOT, IDS, "durable_state")));
+      rangeQueries.add(IdRanges.query(states, "durable_state"));
       readQueries.add(states.expand(STATE));
       deletes.add(states.expand(String.format(Locale.ROOT, DELETE, "durable_state")));
       tables.add(states.expand("{durable_state}"));
     }
+    tombstones = new Tombstones(database, journal, states);
   }
 
   List<String> ids(Connection connection, String prefix, String after, int limit)
       throws SQLException {
+    Optional<String> end = IdRanges.limit(prefix);
+    if (end.isPresent()
+        && database == Database.POSTGRESQL
+        && IdRanges.isIndexed(connection, journal)) {
+      String union =
+          "SELECT id FROM (("
+              + String.join(") UNION (", rangeQueries)
+              + ")) ids ORDER BY id LIMIT ?3";
+      return IdRanges.read(connection, new NumberedSql(union), after, end.get(), limit);
+    }
     // The IDs are merged and sorted in SQL, because the order must follow the database's collation.
     String sql =
         "SELECT id FROM (" + String.join(" UNION ", idQueries) + ") ids ORDER BY id LIMIT ?";
@@ -81,11 +106,30 @@ final class EntityTables {
   }
 
   List<Row> read(Connection connection, String id, long from, int limit) throws SQLException {
+    if (tombstones.exist(connection, id)) {
+      throw new IllegalStateException(Tombstones.MESSAGE);
+    }
     List<Row> result = new ArrayList<>();
     for (String sql : readQueries) {
       result.addAll(Jdbc.query(connection, sql, EntityTables::toRow, id, from, limit));
     }
     return result;
+  }
+
+  RowRange events(String id) {
+    return range(journal, "{event_journal}", id);
+  }
+
+  RowRange snapshots(String id) {
+    return range(snapshots, "{snapshot}", id);
+  }
+
+  private static RowRange range(SqlTemplate names, String table, String id) {
+    return new RowRange(
+        names.expand(table),
+        List.of(names.expand("{persistenceId}")),
+        List.of(id),
+        names.expand("{sequenceNumber}"));
   }
 
   /** Returns the quoted names of the tables. */

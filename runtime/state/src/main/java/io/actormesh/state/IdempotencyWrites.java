@@ -4,6 +4,7 @@ import io.actormesh.runtime.state.ApplicationClock;
 import io.actormesh.runtime.state.IdempotencyStore.Write;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -15,6 +16,7 @@ import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.Extension;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Adds the idempotency keys of an entity's calls to its writes. The journal and the store share the
@@ -68,15 +70,44 @@ final class IdempotencyWrites implements Extension {
         write.onOutcome());
   }
 
-  /** Erases the keys of an entity, and returns the number of deleted rows. */
-  int erase(Connection transaction, String persistenceId) throws SQLException {
+  /** Returns the last key of an erasure's step, or null if one step covers all remaining keys. */
+  byte @Nullable [] endOfStep(
+      Connection transaction, Database database, String persistenceId, byte[] after)
+      throws SQLException {
+    return Tables.existsInTransaction(transaction, IdempotencySql.TABLE)
+        ? (byte[])
+            new RowRange(
+                    IdempotencySql.TABLE,
+                    List.of("persistence_id"),
+                    List.of(persistenceId),
+                    "key_hash")
+                .boundAfter(transaction, database, after)
+                .orElse(null)
+        : null;
+  }
+
+  /**
+   * Erases a range of an entity's keys, and returns the number of deleted rows.
+   *
+   * @param last the last key, or null for all keys that follow {@code after}
+   */
+  int erase(Connection transaction, String persistenceId, byte[] after, byte @Nullable [] last)
+      throws SQLException {
     if (!Tables.existsInTransaction(transaction, IdempotencySql.TABLE)) {
       return 0;
     }
+    String range = " AND key_hash > ?" + (last == null ? "" : " AND key_hash <= ?");
+    List<Object> values = new ArrayList<>(List.of(persistenceId, after));
+    if (last != null) {
+      values.add(last);
+    }
     int deleted =
         Jdbc.update(
-            transaction, IdempotencySql.shifted(IdempotencySql.ERASE, clock), persistenceId);
-    Jdbc.update(transaction, IdempotencySql.ERASE_REPLIES, new byte[0], persistenceId);
+            transaction,
+            IdempotencySql.shifted(IdempotencySql.ERASE, clock) + range,
+            values.toArray());
+    values.add(0, new byte[0]);
+    Jdbc.update(transaction, IdempotencySql.ERASE_REPLIES + range, values.toArray());
     return deleted;
   }
 }

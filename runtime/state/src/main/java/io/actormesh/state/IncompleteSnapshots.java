@@ -114,8 +114,9 @@ final class IncompleteSnapshots {
     if (end - start > MAX_REPLAYED_EVENTS) {
       return Optional.of("it replaces more than " + MAX_REPLAYED_EVENTS + " events");
     }
-    for (long from = start + 1; from <= end; from += EVENTS_PER_QUERY) {
-      long to = Math.min(end, from + EVENTS_PER_QUERY - 1);
+    long pageSize = 1;
+    for (long from = start + 1; from <= end; ) {
+      long to = Math.min(end, from + pageSize - 1);
       List<Value> events =
           Jdbc.query(
               connection,
@@ -134,6 +135,14 @@ final class IncompleteSnapshots {
         // An application may drop the type of an old event once snapshots cover it.
         return Optional.of("events that it replaces can no longer be read");
       }
+      // Not every database can limit a query in bytes, so the previous page predicts the size.
+      long largest = events.stream().mapToLong(event -> event.bytes().length + 1).max().orElse(1);
+      pageSize =
+          Math.max(
+              1,
+              Math.min(
+                  Math.min(EVENTS_PER_QUERY, 4 * pageSize), PacedReplays.PAGE_BYTES / largest));
+      from = to + 1;
     }
     return Optional.empty();
   }

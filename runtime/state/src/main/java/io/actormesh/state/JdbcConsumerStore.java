@@ -44,6 +44,7 @@ final class JdbcConsumerStore implements ConsumerStore {
   private final Backlogs backlogs;
   private final ConsumerCleanUp cleanUp;
   private final CommitListeners listeners;
+  private final Database database;
 
   JdbcConsumerStore(
       ActorSystem system,
@@ -54,11 +55,12 @@ final class JdbcConsumerStore implements ConsumerStore {
     InstantSource clock = ApplicationClock.of(system);
     SqlTemplate journal = ConsumerSchema.journal(system.settings().config());
     OpenWriters writers = new OpenWriters(database, journal);
+    this.database = database;
     this.pool = pool;
     this.settings = settings;
     this.tables = new ConsumerTables(database, journal, settings);
     this.keys = new PendingKeys(database);
-    this.registrar = new Registrar(writers, new Backfill(journal, keys), clock);
+    this.registrar = new Registrar(writers, new Backfill(database, journal, keys), clock);
     this.events = new PendingEvents(journal, SerializationExtension.get(system));
     this.acknowledgements = new Acknowledgements(database, journal);
     this.redeliveries = new Redeliveries(journal, clock);
@@ -171,8 +173,16 @@ final class JdbcConsumerStore implements ConsumerStore {
 
   @Override
   public long skip(RegisteredConsumer consumer, String key, long upTo) {
-    long skipped =
-        inTransaction(transaction -> acknowledgements.skip(transaction, consumer, key, upTo));
+    long skipped = 0;
+    for (long end = Long.MIN_VALUE; end < upTo; ) {
+      long last =
+          inTransaction(transaction -> PendingKeys.rows(consumer, key).bound(transaction, database))
+              .map(bound -> Math.min(upTo, (Long) bound))
+              .orElse(upTo);
+      skipped +=
+          inTransaction(transaction -> acknowledgements.skip(transaction, consumer, key, last));
+      end = last;
+    }
     backlogs.invalidate(consumer.id());
     return skipped;
   }

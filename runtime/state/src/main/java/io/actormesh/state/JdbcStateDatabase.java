@@ -8,12 +8,14 @@ import io.actormesh.runtime.state.ConsumerStore;
 import io.actormesh.runtime.state.DatabaseClock;
 import io.actormesh.runtime.state.StateDatabase;
 import io.actormesh.runtime.state.view.ViewStore;
+import io.actormesh.runtime.time.Timers;
 import io.actormesh.state.PooledStatements.Work;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -174,19 +176,53 @@ final class JdbcStateDatabase implements StateDatabase {
   }
 
   @Override
-  public int erase(String persistenceId, Handled handled) {
-    Work<Integer> entity = transaction -> erase(transaction, persistenceId);
-    Work<Integer> all =
-        transaction -> consumerErasure.erase(transaction, persistenceId, handled, entity);
-    int deleted = run(connection -> Connections.inTransaction(connection, all));
-    commits.onErased(persistenceId);
-    listeners.onErased(persistenceId);
-    return deleted;
+  public Erased erase(Erasure erasure, Duration maxTime) {
+    return erase(erasure, maxTime, true);
   }
 
-  private int erase(Connection transaction, String persistenceId) throws SQLException {
-    return entities.erase(transaction, persistenceId)
-        + IdempotencyWrites.get(system.classicSystem()).erase(transaction, persistenceId);
+  @Override
+  public Erased resumeErasure(Erasure erasure, Duration maxTime) {
+    return erase(erasure, maxTime, false);
+  }
+
+  private Erased erase(Erasure erasure, Duration maxTime, boolean mayBegin) {
+    ErasureSteps steps =
+        new ErasureSteps(
+            erasure,
+            database,
+            entities,
+            consumerErasure,
+            IdempotencyWrites.get(system.classicSystem()));
+    boolean begun = run(steps::resume);
+    if (!begun && !mayBegin) {
+      // A node of an earlier release completes an erasure without removing its marker.
+      return run(
+          connection -> {
+            ErasureMarkers.remove(connection, erasure);
+            return new Erased(0, true);
+          });
+    }
+    // The rows are about to change, which must not be taken for lost commits.
+    commits.onErased(erasure.persistenceId());
+    long start = Timers.system().nowNanos();
+    boolean complete;
+    do {
+      try {
+        complete = run(connection -> Connections.inTransaction(connection, steps::step));
+      } catch (IllegalStateException e) {
+        String prefix =
+            "The erasure is incomplete and continues in the background. The entity is unavailable until it ends. ";
+        throw begun ? new IllegalStateException(prefix + e.getMessage(), e) : e;
+      }
+      begun = true;
+    } while (!complete && Timers.system().nowNanos() - start < maxTime.toNanos());
+    listeners.onErased(erasure.persistenceId());
+    return new Erased(steps.deleted(), complete);
+  }
+
+  @Override
+  public List<String> incompleteErasures(String service) {
+    return run(connection -> ErasureMarkers.keys(connection, database, service));
   }
 
   @Override

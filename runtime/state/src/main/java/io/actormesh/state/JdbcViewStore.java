@@ -20,12 +20,14 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.serialization.Serialization;
@@ -49,6 +51,9 @@ final class JdbcViewStore implements ViewStore {
 
   /** The SQLSTATE of a serialization failure. */
   private static final String CONFLICT = "40001";
+
+  /** The sequence number that stands for a row beyond the size limit. */
+  private static final long OMITTED = -1;
 
   private final DataSource pool;
   private final StateSettings settings;
@@ -110,18 +115,35 @@ final class JdbcViewStore implements ViewStore {
   }
 
   @Override
-  public List<ViewRow> read(ViewTable table, List<String> keys) {
-    String sql =
-        "SELECT mesh_key, mesh_sequence_number, mesh_row FROM "
-            + ViewSchema.quote(table.name())
+  public Rows read(ViewTable table, List<String> keys, long maxBytes) {
+    String from = " FROM " + ViewSchema.quote(table.name());
+    String sizes =
+        "SELECT mesh_key AS id, mesh_sequence_number, "
+            + ByteLimit.sizeOf("mesh_row")
+            + " AS mesh_size"
+            + from
             + " WHERE mesh_key = ANY (?)";
-    return run(
-        connection ->
-            Jdbc.query(
-                connection,
-                sql,
-                JdbcViewStore::toRow,
-                connection.createArrayOf("varchar", keys.toArray())));
+    String ifIncluded = "CASE WHEN mesh_before < " + maxBytes + " THEN ";
+    String sql =
+        (long) keys.size() * MAX_ROW_BYTES <= maxBytes
+            ? "SELECT mesh_key, mesh_sequence_number, mesh_row" + from + " WHERE mesh_key = ANY (?)"
+            : ("SELECT id, " + ifIncluded + "mesh_sequence_number ELSE " + OMITTED + " END, ")
+                + (ifIncluded + "(SELECT mesh_row" + from + " WHERE mesh_key = sized.id) END")
+                + (" FROM " + ByteLimit.sized(sizes, "mesh_size", "id"));
+    List<ViewRow> rows =
+        run(
+            connection ->
+                Jdbc.query(
+                    connection,
+                    sql,
+                    JdbcViewStore::toRow,
+                    connection.createArrayOf("varchar", keys.toArray())));
+    return new Rows(
+        rows.stream().filter(row -> row.sequenceNumber() != OMITTED).toList(),
+        rows.stream()
+            .filter(row -> row.sequenceNumber() == OMITTED)
+            .map(ViewRow::key)
+            .collect(Collectors.toSet()));
   }
 
   @Override
@@ -140,8 +162,8 @@ final class JdbcViewStore implements ViewStore {
   }
 
   @Override
-  public List<ViewRow> scan(ViewTable table, RowQuery query) {
-    ViewScan scan = ViewScan.page(schema, table, query);
+  public List<ViewRow> scan(ViewTable table, RowQuery query, long maxBytes) {
+    ViewScan scan = ViewScan.page(schema, table, query, maxBytes);
     return run(connection -> scan.run(connection, "", JdbcViewStore::toRow));
   }
 
@@ -155,21 +177,22 @@ final class JdbcViewStore implements ViewStore {
    * Seeks from one value to the next, because SELECT DISTINCT would read every entry of the index.
    */
   @Override
-  public Map<Object, ViewRow> distinct(ViewTable table, RowQuery query) {
+  public List<Object> distinct(
+      ViewTable table, RowQuery query, BiFunction<Object, ViewRow, Object> convert) {
     ColumnType type = query.sortColumns().get(0).type();
     return run(
         connection -> {
-          Map<Object, ViewRow> found = new LinkedHashMap<>();
+          List<Object> found = new ArrayList<>();
           Object last = null;
           for (int i = 0; i < query.limit(); i++) {
             var next =
-                ViewScan.page(schema, table, query.nextValue(last))
+                ViewScan.page(schema, table, query.nextValue(last), MAX_ROW_BYTES)
                     .run(connection, "", row -> Map.entry(sortValue(row, type), toRow(row)));
             if (next.isEmpty()) {
               break;
             }
             last = next.get(0).getKey();
-            found.put(last, next.get(0).getValue());
+            found.add(convert.apply(last, next.get(0).getValue()));
           }
           return found;
         });

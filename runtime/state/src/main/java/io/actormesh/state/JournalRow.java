@@ -67,6 +67,9 @@ record JournalRow(
     }
 
     Object read(Serialization serialization) {
+      if (serializer == Tombstones.SERIALIZER) {
+        throw new IllegalStateException(Tombstones.MESSAGE);
+      }
       return serialization.deserialize(bytes, serializer, manifest).get();
     }
 

@@ -11,11 +11,10 @@ import java.util.StringJoiner;
  *
  * @param insert the statement that inserts events
  * @param insertTagged the statement that inserts events and their tags
- * @param select the query for one actor's events in sequence order
  * @param selectFirstPages the query for the first events of several actors. Each row also contains
  *     the actor's highest sequence number, which takes deleted events into account
  */
-record JournalSql(String insert, String insertTagged, String select, String selectFirstPages) {
+record JournalSql(String insert, String insertTagged, String selectFirstPages) {
 
   /**
    * The statement that inserts events. If a write does not continue from the actor's highest stored
@@ -58,15 +57,12 @@ record JournalSql(String insert, String insertTagged, String select, String sele
               ON t.id = s.{persistenceId} AND t.number = s.{sequenceNumber}
           """;
 
-  private static final String SELECT =
-      """
-      SELECT {sequenceNumber}, {writer}, {writeTimestamp}, {adapterManifest},
-          {eventSerId}, {eventSerManifest}, {eventPayload},
-          {metaSerId}, {metaSerManifest}, {metaPayload}
-        FROM {event_journal}
-        WHERE {persistenceId} = ? AND {sequenceNumber} BETWEEN ? AND ? AND NOT {deleted}
-        ORDER BY {sequenceNumber} LIMIT ?
-      """;
+  private static final String FIRST_PAGE =
+      EventPages.upTo(
+          PacedReplays.FIRST_PAGE_BYTES,
+          ("SELECT " + EventPages.COLUMNS + " FROM {event_journal}")
+              + " WHERE {persistenceId} = k.id AND {sequenceNumber} >= k.start AND NOT {deleted}"
+              + " ORDER BY {sequenceNumber} LIMIT (SELECT ?::bigint)");
 
   /**
    * The query for the first page of events of several actors. For an actor without events in the
@@ -83,13 +79,8 @@ record JournalSql(String insert, String insertTagged, String select, String sele
         FROM unnest([varchar], [bigint]) WITH ORDINALITY AS k(id, start, place)
           CROSS JOIN LATERAL (SELECT max({sequenceNumber}) AS highest FROM {event_journal}
             WHERE {persistenceId} = k.id) h
-          LEFT JOIN LATERAL (SELECT {sequenceNumber}, {writer}, {writeTimestamp}, {adapterManifest},
-              {eventSerId}, {eventSerManifest}, {eventPayload},
-              {metaSerId}, {metaSerManifest}, {metaPayload}
-            FROM {event_journal}
-            WHERE {persistenceId} = k.id AND {sequenceNumber} >= k.start AND NOT {deleted}
-            ORDER BY {sequenceNumber} LIMIT (SELECT ?::bigint)) e ON true
-      """;
+      """
+          + ("LEFT JOIN LATERAL (" + FIRST_PAGE + ") e ON true");
 
   /**
    * Returns a statement that runs other INSERT statements together with an insert of events. Their
@@ -118,7 +109,6 @@ record JournalSql(String insert, String insertTagged, String select, String sele
     return new JournalSql(
         template.expand(INSERT),
         template.expand(INSERT_TAGGED),
-        template.expand(SELECT),
         template.expand(SELECT_FIRST_PAGES));
   }
 }

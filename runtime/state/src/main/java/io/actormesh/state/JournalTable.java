@@ -1,7 +1,5 @@
 package io.actormesh.state;
 
-import static java.util.Objects.requireNonNullElse;
-
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.actormesh.state.BatchingJournal.Insert;
 import io.actormesh.state.JournalRow.Value;
@@ -90,41 +88,9 @@ final class JournalTable {
   }
 
   /**
-   * Returns at most {@code maxRows} of an actor's events, with sequence numbers between {@code
-   * from} and {@code to}, inclusive.
-   */
-  List<JournalRow> select(Connection connection, String id, long from, long to, long maxRows)
-      throws SQLException {
-    try (PreparedStatement select = connection.prepareStatement(sql.select())) {
-      select.setString(1, id);
-      select.setLong(2, from);
-      select.setLong(3, to);
-      select.setLong(4, maxRows);
-      try (ResultSet resultSet = select.executeQuery()) {
-        List<JournalRow> rows = new ArrayList<>();
-        while (resultSet.next()) {
-          rows.add(toRow(id, resultSet));
-        }
-        return rows;
-      }
-    }
-  }
-
-  private static JournalRow toRow(String id, ResultSet resultSet) throws SQLException {
-    return new JournalRow(
-        id,
-        resultSet.getLong(1),
-        resultSet.getString(2),
-        resultSet.getLong(3),
-        requireNonNullElse(resultSet.getString(4), ""),
-        Value.from(resultSet, 5),
-        resultSet.getObject(8) == null ? null : Value.from(resultSet, 8),
-        List.of());
-  }
-
-  /**
-   * Returns a page for each recovery: at most {@code maxRows} events, and the actor's highest
-   * sequence number, which is 0 if it has stored no event.
+   * Returns a page for each recovery: at most {@code maxRows} events, which end at {@link
+   * PacedReplays#FIRST_PAGE_BYTES}, and the actor's highest sequence number, which is 0 if it has
+   * stored no event.
    */
   List<Page<JournalRow>> firstPages(Connection connection, List<Recovery> recoveries, long maxRows)
       throws SQLException {
@@ -143,10 +109,10 @@ final class JournalTable {
       open = openWrites(select);
       try (ResultSet resultSet = select.getResultSet()) {
         while (resultSet.next()) {
-          int index = resultSet.getInt(11) - 1;
-          highest[index] = resultSet.getLong(12);
+          int index = resultSet.getInt("place") - 1;
+          highest[index] = resultSet.getLong("highest");
           if (resultSet.getObject(1) != null) {
-            rows.get(index).add(toRow(recoveries.get(index).persistenceId(), resultSet));
+            rows.get(index).add(EventPages.toRow(recoveries.get(index).persistenceId(), resultSet));
           }
         }
       }

@@ -33,21 +33,25 @@ final class PendingEvents {
    */
   private static final String SELECT =
       "SELECT {sequenceNumber}, {writer}, {writeTimestamp}, {eventSerId}, {eventSerManifest},"
-          + (" {eventPayload}, (SELECT last_number" + FIRST_ROW)
+          + (" {eventPayload}, (SELECT last_number" + FIRST_ROW + " AS end_of_range")
           + ", {adapterManifest}, {metaSerId}, {metaSerManifest}, {metaPayload}"
           + " FROM {event_journal} WHERE {persistenceId} = ?4 AND"
           + " {sequenceNumber} >="
           + (" (SELECT greatest(first_number, " + START + ")" + FIRST_ROW)
           + " ORDER BY {persistenceId}, {sequenceNumber} LIMIT ?7";
 
+  private static final int PAGE_BYTES = 1 << 20;
+
   /** An event, and the last sequence number of the first pending row. */
   private record Row(StoredEvent event, long endOfFirstRange) {}
 
   private final NumberedSql select;
+  private final NumberedSql selectLimited;
   private final Serialization serialization;
 
   PendingEvents(SqlTemplate journal, Serialization serialization) {
     this.select = new NumberedSql(journal.expand(SELECT));
+    this.selectLimited = new NumberedSql(journal.expand(EventPages.upTo(PAGE_BYTES, SELECT)));
     this.serialization = serialization;
   }
 
@@ -84,9 +88,10 @@ final class PendingEvents {
       int limit)
       throws SQLException {
     EventSource source = consumer.source();
+    NumberedSql sql = limit == 1 ? select : selectLimited;
     return Jdbc.query(
         connection,
-        select.text(),
+        sql.text(),
         row ->
             new Row(
                 Value.from(row, 4)
@@ -99,7 +104,7 @@ final class PendingEvents {
                         row.getObject(9) == null ? null : Value.from(row, 9),
                         serialization),
                 row.getLong(7)),
-        select.arguments(
+        sql.arguments(
             consumer.id(),
             source.partitionOf(key),
             key,

@@ -137,4 +137,13 @@ final class PendingKeys {
                     row.getString(6),
                     Instant.ofEpochMilli(row.getLong(7)))));
   }
+
+  /** Returns the pending rows of a key. */
+  static RowRange rows(RegisteredConsumer consumer, String key) {
+    return new RowRange(
+        "actormesh_pending",
+        List.of("consumer_id", "partition_id", "entity_key"),
+        List.of(consumer.id(), consumer.source().partitionOf(key), key),
+        "last_number");
+  }
 }

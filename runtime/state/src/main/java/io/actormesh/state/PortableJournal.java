@@ -8,17 +8,11 @@ import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.persistence.jdbc.journal.dao.DefaultJournalDao;
 import org.jspecify.annotations.Nullable;
-import scala.Function1;
 import scala.concurrent.Future;
-import scala.runtime.BoxedUnit;
 
-/**
- * The journal for H2, MariaDB and MySQL. It writes with standard SQL and delegates reads to the
- * JDBC plugin.
- */
+/** The journal for H2, MariaDB and MySQL. It uses standard SQL. */
 public final class PortableJournal extends BatchingJournal {
 
   private static final String HIGHEST =
@@ -152,11 +146,5 @@ public final class PortableJournal extends BatchingJournal {
     return PooledStatements.asScala(
             statements.run(connection -> Jdbc.exists(connection, awaitWriteSql, id)))
         .flatMap(ended -> pluginReadHighestSequenceNr(id, from), ec());
-  }
-
-  @Override
-  Future<BoxedUnit> replay(
-      String id, long from, long to, long max, Function1<PersistentRepr, BoxedUnit> receiver) {
-    return pluginReplay(id, from, to, max, receiver);
   }
 }

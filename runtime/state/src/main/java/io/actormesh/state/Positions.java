@@ -132,10 +132,10 @@ sealed interface Positions {
 
     @Override
     public String describe() {
-      // With the key's collation "C", PostgreSQL could not use the journal's primary key.
+      String joined = "'" + consumer.source().idPrefix().replace("'", "''") + "' || entity_key";
+      // The subquery yields to the collation of the journal, so PostgreSQL uses its primary key.
       String id =
-          ("'" + consumer.source().idPrefix().replace("'", "''") + "' || entity_key")
-              + (database == Database.POSTGRESQL ? " COLLATE \"default\"" : "");
+          database == Database.POSTGRESQL ? "(SELECT " + joined + " COLLATE \"default\")" : joined;
       return String.format(
           Locale.ROOT,
           "The consumer '%1$s' is ahead of the journal: some pending events were lost,"

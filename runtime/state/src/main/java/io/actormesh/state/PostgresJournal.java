@@ -9,12 +9,10 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.persistence.jdbc.journal.dao.DefaultJournalDao;
-import scala.Function1;
 import scala.concurrent.Future;
-import scala.runtime.BoxedUnit;
 
 /**
  * The journal for PostgreSQL. It uses the JDBC plugin's tables, but writes or replays the events of
@@ -30,7 +28,6 @@ public final class PostgresJournal extends BatchingJournal {
   private final JournalTable table;
   private final BatchedLookup<Recovery, Page<JournalRow>> firstPages;
   private final ReadAhead<JournalRow> readAhead = new ReadAhead<>();
-  private final int pageSize;
 
   /** Creates the journal. Pekko calls this constructor with the plugin's configuration section. */
   public PostgresJournal(Config section) {
@@ -42,7 +39,6 @@ public final class PostgresJournal extends BatchingJournal {
               + " pekko.persistence.journal.plugin = jdbc-journal");
     }
     table = new JournalTable(JournalSql.of(section.getConfig("tables")));
-    pageSize = section.getInt("replayBatchSize");
     firstPages =
         new BatchedLookup<>(
             statements,
@@ -70,27 +66,10 @@ public final class PostgresJournal extends BatchingJournal {
   }
 
   @Override
-  Future<BoxedUnit> replay(
-      String id, long from, long to, long max, Function1<PersistentRepr, BoxedUnit> receiver) {
-    return PooledStatements.asScala(replayPages(id, from, to, max, receiver));
-  }
-
-  private CompletableFuture<BoxedUnit> replayPages(
-      String id, long from, long to, long max, Function1<PersistentRepr, BoxedUnit> receiver) {
-    long size = Math.min(pageSize, max);
+  Optional<List<JournalRow>> takeFirstPage(Replay replay) {
     return readAhead
-        .take(id, from, to)
-        .filter(rows -> rows.size() <= size)
-        .map(CompletableFuture::completedFuture)
-        .orElseGet(() -> statements.run(connection -> table.select(connection, id, from, to, size)))
-        .thenCompose(
-            rows -> {
-              rows.forEach(row -> receiver.apply(row.read(serialization)));
-              long last = rows.size() < pageSize ? to : rows.get(pageSize - 1).sequenceNumber();
-              return last == to
-                  ? CompletableFuture.completedFuture(BoxedUnit.UNIT)
-                  : replayPages(id, last + 1, to, max - pageSize, receiver);
-            });
+        .take(replay.id, replay.next(), replay.to)
+        .filter(rows -> rows.size() <= replay.limit(pageSize));
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.actormesh.state;
 
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.SuppressForbidden;
 import java.util.List;
@@ -21,6 +22,7 @@ public final class PrintTables {
    *       to the journal table
    *   <li>{@code idempotency-keys}: the table of idempotency keys, for a database whose other
    *       tables were created by an earlier release
+   *   <li>{@code indexes}: optional indexes for PostgreSQL tables that an earlier release created
    *   <li>{@code arbiter}: the tables for {@code actormesh.cluster.arbiter}
    *   <li>{@code views} and class names: the tables of the views in the classes' static fields
    * </ul>
@@ -55,6 +57,13 @@ public final class PrintTables {
     if (database == Database.POSTGRESQL && args[1].equals("arbiter") && args.length == 2) {
       return withGrants(ArbiterSchema.SCRIPT, database);
     }
+    if (database == Database.POSTGRESQL && args[1].equals("indexes") && args.length == 2) {
+      Config config = ConfigFactory.load();
+      return IdRanges.script(
+          ConsumerSchema.journal(config),
+          new SqlTemplate(
+              config.getConfig("jdbc-durable-state-store.tables"), List.of("durable_state")));
+    }
     throw usage();
   }
 
@@ -65,6 +74,7 @@ public final class PrintTables {
             + "\n   or: PrintTables <postgresql or h2> consumers"
             + "\n   or: PrintTables <postgresql or h2> idempotency-keys"
             + "\n   or: PrintTables <postgresql or h2> views <class>..."
+            + "\n   or: PrintTables postgresql indexes"
             + "\n   or: PrintTables postgresql arbiter");
   }
 

@@ -147,7 +147,12 @@ final class Registrar {
     if (entry.repartitionAt() != null) {
       repartition(transaction, entry.consumer(), entry.repartitionAt(), entry.repartitionAfter());
     } else if (entry.backfillAfter() != null) {
-      backfill.step(transaction, entry.consumer(), entry.backfillAfter(), clock.instant());
+      backfill.step(
+          transaction,
+          entry.consumer(),
+          entry.backfillAfter(),
+          entry.repartitionAfter(),
+          clock.instant());
     }
     Jdbc.update(
         transaction,

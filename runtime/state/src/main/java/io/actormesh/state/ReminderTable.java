@@ -1,11 +1,12 @@
 package io.actormesh.state;
 
+import static java.util.Objects.requireNonNullElse;
+
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import io.actormesh.runtime.config.StateSettings;
 import io.actormesh.runtime.state.ReminderStore;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -30,10 +31,17 @@ final class ReminderTable implements ReminderStore {
    */
   private static final String UNCHANGED = BY_NAME + " AND due = ? AND next_try = ?";
 
+  private static final String COLUMNS =
+      "service, actor_key, name, due, every, next_try, failures, message_type";
   private static final String SELECT =
-      "SELECT service, actor_key, name, due, every, next_try, failures, message_type, message FROM "
-          + NAME
-          + " WHERE service = ?";
+      "SELECT " + COLUMNS + ", message FROM " + NAME + " WHERE service = ?";
+
+  private static final int PAGE_BYTES = 4 << 20;
+
+  /** The number of index entries that a query reads if no index has its order or condition. */
+  private static final int INDEX_PAGE = 10_000;
+
+  private static final int MAX_COUNT = 100_000;
 
   /**
    * The statement that updates an existing reminder. It takes the same parameters in the same order
@@ -125,42 +133,77 @@ final class ReminderTable implements ReminderStore {
   }
 
   @Override
-  public int removeAll(String service, String key) {
-    String sql = "DELETE FROM " + NAME + " WHERE service = ? AND actor_key = ?";
-    return run(connection -> Jdbc.update(connection, sql, service, key));
-  }
-
-  @Override
   public List<StoredReminder> findDue(String service, long nowMillis, int limit) {
-    return select(" AND next_try <= ? ORDER BY next_try", limit, service, nowMillis);
+    return select(" AND next_try <= ?", "next_try", limit, service, nowMillis);
   }
 
   @Override
   public List<StoredReminder> recentlyDue(
       String service, long afterMillis, long nowMillis, int limit) {
-    String recent = " AND next_try > ? AND next_try <= ? AND failures = 0 ORDER BY next_try DESC";
-    return select(recent, limit, service, afterMillis, nowMillis);
+    String recent = " AND next_try > ? AND next_try <= ? AND failures = 0";
+    return select(recent, "next_try DESC", limit, service, afterMillis, nowMillis);
   }
 
   @Override
   public List<StoredReminder> findScheduledAhead(
       String service, long nowMillis, long maxBackoffMillis, int limit) {
     String ahead =
-        " AND next_try > ? AND (every > 0 AND due - every > ? OR next_try > due AND next_try > ?)";
-    return select(ahead, limit, service, nowMillis, nowMillis, nowMillis + maxBackoffMillis);
+        " AND next_try > ? AND next_try <= ? AND (every > 0 AND due - every > ? OR next_try > due AND next_try > ?)";
+    String endOfRange =
+        ("SELECT next_try FROM "
+                + NAME
+                + " WHERE service = ? AND next_try > ? ORDER BY service, next_try")
+            + database.limit(INDEX_PAGE, 1);
+    for (long after = nowMillis; after < Long.MAX_VALUE; ) {
+      long start = after;
+      after =
+          run(connection ->
+                  Jdbc.first(connection, endOfRange, row -> row.getLong(1), service, start))
+              .orElse(Long.MAX_VALUE);
+      List<StoredReminder> found =
+          select(
+              ahead,
+              "next_try",
+              limit,
+              service,
+              start,
+              after,
+              nowMillis,
+              nowMillis + maxBackoffMillis);
+      if (!found.isEmpty()) {
+        return found;
+      }
+    }
+    return List.of();
   }
 
   @Override
   public List<StoredReminder> list(String service, String key, int limit) {
-    return key.isEmpty()
-        ? select(" ORDER BY due, actor_key, name", limit, service)
-        : select(" AND actor_key = ? ORDER BY due, name", limit, service, key);
+    String message =
+        hasOctetLength() ? "CASE WHEN octet_length(message) <= 1024 THEN message END" : "message";
+    String rows =
+        "SELECT " + COLUMNS + ", " + message + " AS message FROM " + NAME + " WHERE service = ?";
+    // The due time has no index, but differs from the next attempt only while a reminder fails.
+    String sql =
+        key.isEmpty()
+            ? "SELECT * FROM ("
+                + rows
+                + " ORDER BY service, next_try"
+                + database.limit(0, INDEX_PAGE)
+                + ") earliest ORDER BY due, actor_key, name"
+            : rows + " AND actor_key = ? ORDER BY due, name";
+    Object[] values = key.isEmpty() ? new Object[] {service} : new Object[] {service, key};
+    return run(
+        connection ->
+            Jdbc.query(connection, sql + database.limit(0, limit), ReminderTable::read, values));
   }
 
   @Override
   public long countDueBefore(String service, long dueMillis, long latestTryMillis) {
     String sql =
-        "SELECT count(*) FROM " + NAME + " WHERE service = ? AND next_try <= ? AND due < ?";
+        ("SELECT count(*) FROM (SELECT due FROM " + NAME)
+            + " WHERE service = ? AND next_try <= ? AND due < ? ORDER BY service, next_try"
+            + (database.limit(0, MAX_COUNT) + ") overdue");
     Object[] values = {service, latestTryMillis, dueMillis};
     return run(connection -> Jdbc.query(connection, sql, row -> row.getLong(1), values)).get(0);
   }
@@ -190,15 +233,16 @@ final class ReminderTable implements ReminderStore {
     pool.close();
   }
 
-  private List<StoredReminder> select(String condition, int limit, Object... values) {
-    return run(
-        connection -> {
-          try (PreparedStatement query = connection.prepareStatement(SELECT + condition)) {
-            query.setMaxRows(limit);
-            query.setFetchSize(limit);
-            return Jdbc.rows(query, ReminderTable::read, values);
-          }
-        });
+  private List<StoredReminder> select(String condition, String order, int limit, Object... values) {
+    // H2 reads an index in order only if the query sorts by all of its columns.
+    String indexOrder = (order.endsWith("DESC") ? "service DESC, " : "service, ") + order;
+    String page = SELECT + condition + " ORDER BY " + indexOrder + database.limit(0, limit);
+    String sql = hasOctetLength() ? ByteLimit.upTo(PAGE_BYTES, page, "message", order) : page;
+    return run(connection -> Jdbc.query(connection, sql, ReminderTable::read, values));
+  }
+
+  private boolean hasOctetLength() {
+    return database != Database.ORACLE && database != Database.SQLSERVER;
   }
 
   private static StoredReminder read(ResultSet row) throws SQLException {
@@ -211,7 +255,7 @@ final class ReminderTable implements ReminderStore {
         row.getLong("next_try"),
         row.getInt("failures"),
         row.getString("message_type"),
-        ByteString.fromArrayUnsafe(row.getBytes("message")));
+        ByteString.fromArrayUnsafe(requireNonNullElse(row.getBytes("message"), new byte[0])));
   }
 
   private <T> T run(PooledStatements.Work<T> work) {

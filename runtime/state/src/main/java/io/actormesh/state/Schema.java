@@ -28,7 +28,11 @@ final class Schema {
     if (database == Database.POSTGRESQL) {
       // Create the tables in the connection's default schema instead of "public". Remove
       // CONCURRENTLY, which is not allowed inside a transaction.
-      return script.replace("public.", "").replace(" CONCURRENTLY", "");
+      // The collation makes the IDs of one service a range of the primary key.
+      return script
+          .replace("public.", "")
+          .replace(" CONCURRENTLY", "")
+          .replace("persistence_id VARCHAR(255)", "persistence_id VARCHAR(255) COLLATE \"C\"");
     }
     // Use LONGBLOB in MariaDB and MySQL, where a BLOB is limited to 64 KB.
     return database.isMySqlDialect()

@@ -93,6 +93,35 @@ public final class SnapshotPlugin extends JdbcSnapshotStore {
   }
 
   @Override
+  public Future<BoxedUnit> deleteAsync(String id, SnapshotSelectionCriteria criteria) {
+    boolean byNumber =
+        criteria.maxTimestamp() == Long.MAX_VALUE && criteria.maxSequenceNr() < Long.MAX_VALUE;
+    return customDao || !byNumber || criteria.maxSequenceNr() <= RowRange.STEP
+        ? super.deleteAsync(id, criteria)
+        : deleteInSteps(id, 0, criteria.maxSequenceNr());
+  }
+
+  /** Stops at a snapshot below {@code done}, which belongs to a key that was erased and reused. */
+  private Future<BoxedUnit> deleteInSteps(String id, long done, long upTo) {
+    return PooledStatements.<Long>asScala(
+            statements.run(connection -> table.lowest(connection, id)))
+        .flatMap(
+            lowest -> {
+              long last = Math.min(upTo, lowest + RowRange.STEP - 1);
+              return done > 0 && lowest <= done
+                  ? Future.successful(BoxedUnit.UNIT)
+                  : super.deleteAsync(id, SnapshotSelectionCriteria.create(last, Long.MAX_VALUE))
+                      .flatMap(
+                          deleted ->
+                              last == upTo
+                                  ? Future.successful(deleted)
+                                  : deleteInSteps(id, last, upTo),
+                          ec());
+            },
+            ec());
+  }
+
+  @Override
   public Future<BoxedUnit> saveAsync(SnapshotMetadata metadata, Object snapshot) {
     ActorPath actor = context().sender().path();
     return breaker.run(() -> StoringService.runAs(actor, () -> save(metadata, snapshot)));

@@ -56,6 +56,10 @@ final class SnapshotTable {
         ORDER BY {sequenceNumber} DESC
       """;
 
+  private static final String SELECT_LOWEST =
+      "SELECT min({sequenceNumber}) FROM {snapshot} WHERE {persistenceId} = ?";
+
+  private final LazySql selectLowest;
   private final String selectLatest;
   private final LazySql selectMatching;
 
@@ -67,6 +71,12 @@ final class SnapshotTable {
     SqlTemplate template = new SqlTemplate(tables, List.of("snapshot"));
     selectLatest = template.expand(SELECT_LATEST);
     selectMatching = new LazySql(template, SELECT_MATCHING);
+    selectLowest = new LazySql(template, SELECT_LOWEST);
+  }
+
+  /** Returns the sequence number of an actor's oldest snapshot, or 0 if it has none. */
+  long lowest(Connection connection, String id) throws SQLException {
+    return Jdbc.query(connection, selectLowest.on(connection), row -> row.getLong(1), id).get(0);
   }
 
   /** Returns an actor's latest snapshot that does not exceed a sequence number and a timestamp. */

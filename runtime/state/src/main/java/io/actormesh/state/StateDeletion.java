@@ -28,7 +28,9 @@ final class StateDeletion {
       }
     }
     // The markers of nodes and meshes have reserved service names.
-    return delete(connection, ReminderTable.NAME + " WHERE service NOT LIKE '$%'") && empty;
+    return delete(
+            connection, ReminderTable.NAME + " WHERE service NOT LIKE '$%' OR service = '$erasure'")
+        && empty;
   }
 
   /** Returns whether no row existed. An update count would omit the rows that a trigger retains. */

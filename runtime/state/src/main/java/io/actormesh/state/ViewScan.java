@@ -1,6 +1,7 @@
 package io.actormesh.state;
 
 import io.actormesh.runtime.state.view.RowQuery;
+import io.actormesh.runtime.state.view.ViewStore;
 import io.actormesh.runtime.state.view.ViewTable;
 import io.actormesh.runtime.state.view.ViewTable.Column;
 import java.sql.Connection;
@@ -57,12 +58,12 @@ final class ViewScan {
 
   /**
    * Returns the statement for a page, whose first columns are the key, a placeholder for the
-   * sequence number, and the row.
+   * sequence number, and the row. It ends with the row that reaches {@code maxBytes}.
    */
-  static ViewScan page(ViewSchema schema, ViewTable table, RowQuery query) {
+  static ViewScan page(ViewSchema schema, ViewTable table, RowQuery query, long maxBytes) {
     ViewScan scan = new ViewScan(schema, table, query);
     scan.addRanges();
-    scan.sql = scan.merge(table);
+    scan.sql = scan.merge(table, maxBytes);
     return scan;
   }
 
@@ -114,36 +115,42 @@ final class ViewScan {
 
   /**
    * Returns whether the ranges contain the rows. Otherwise, only the rows of the final page are
-   * read.
+   * read. H2 would hold all rows that it sorts in the node's heap.
    */
   private boolean readsRows() {
-    return !filters.scansList() && !filters.hasSeveralPrefixes() && query.offset() == 0;
+    return schema.isPostgres()
+        && !filters.scansList()
+        && !filters.hasSeveralPrefixes()
+        && query.offset() == 0;
   }
 
-  private String merge(ViewTable table) {
-    if (ranges.size() == 1 && readsRows()) {
-      return ranges.get(0);
-    }
+  private String merge(ViewTable table, long maxBytes) {
+    boolean fits = (long) query.limit() * ViewStore.MAX_ROW_BYTES <= maxBytes;
     String page =
-        select()
-            + "* FROM (("
-            + String.join(") UNION ALL (", ranges)
-            + ")) AS ranges"
-            + orderByLabels()
-            + " LIMIT "
-            + query.limit()
-            + " OFFSET "
-            + query.offset();
-    return readsRows()
-        ? page
-        : "SELECT mesh_id, 0, (SELECT mesh_row FROM "
-            + ViewSchema.quote(table.name())
-            + " WHERE mesh_key = page.mesh_id), "
-            + SORT
-            + "0 FROM ("
+        ranges.size() == 1 && readsRows()
+            ? ranges.get(0)
+            : (select() + "* FROM ((" + String.join(") UNION ALL (", ranges) + ")) AS ranges")
+                + (orderByLabels() + " LIMIT " + query.limit() + " OFFSET " + query.offset());
+    if (readsRows()) {
+      return fits ? page : ByteLimit.upTo(maxBytes, page, "mesh_row", order());
+    }
+    String ofRow = " FROM " + ViewSchema.quote(table.name()) + " WHERE mesh_key = page.mesh_id)";
+    String sizes =
+        "SELECT page.*, (SELECT "
+            + ByteLimit.sizeOf("mesh_row")
+            + ofRow
+            + " AS mesh_size FROM ("
             + page
-            + ") AS page"
-            + orderByLabels();
+            + ") AS page";
+    String keys = fits ? page : ByteLimit.upToSize(maxBytes, sizes, "mesh_size", order());
+    return "SELECT mesh_id, 0, (SELECT mesh_row"
+        + ofRow
+        + ", "
+        + SORT
+        + "0 FROM ("
+        + keys
+        + ") AS page"
+        + orderByLabels();
   }
 
   private String select() {
@@ -151,10 +158,12 @@ final class ViewScan {
   }
 
   private String orderByLabels() {
-    return " ORDER BY "
-        + schema.orderOf(
-            IntStream.range(0, columns.size()).mapToObj(i -> SORT + i).toList(),
-            query.descending());
+    return " ORDER BY " + order();
+  }
+
+  private String order() {
+    return schema.orderOf(
+        IntStream.range(0, columns.size()).mapToObj(i -> SORT + i).toList(), query.descending());
   }
 
   private void addRanges() {

@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -65,6 +66,20 @@ final class ConsumerFixture implements AutoCloseable {
 
   ConsumerStore store() {
     return database.consumers();
+  }
+
+  /**
+   * Erases the entity with a persistence ID of the form {@code service|key}, and returns the
+   * deleted rows.
+   */
+  int erase(String id) {
+    return database.erase(erasure(id), Duration.ofMinutes(5)).rows();
+  }
+
+  static StateDatabase.Erasure erasure(String id) {
+    int separator = id.indexOf('|');
+    return new StateDatabase.Erasure(
+        id.substring(0, separator), id.substring(separator + 1), id, StateDatabase.Handled.NONE);
   }
 
   static String h2(String name) {
@@ -120,6 +135,24 @@ final class ConsumerFixture implements AutoCloseable {
   }
 
   /** Opens a connection whose transaction stays open until the test commits it. */
+  /** Stores a range of events with plain SQL. Each is a text of the given size. */
+  void fill(String id, long from, long to, int bytes) throws SQLException {
+    String numbers =
+        url.startsWith("jdbc:h2:") ? "SYSTEM_RANGE(%d, %d) n(x)" : "generate_series(%d, %d) n(x)";
+    try (Connection connection = Sql.connect(url)) {
+      Jdbc.update(
+          connection,
+          """
+          INSERT INTO event_journal (persistence_id, sequence_number, writer, write_timestamp,
+              adapter_manifest, event_ser_id, event_ser_manifest, event_payload)
+            SELECT ?, x, 'other', 1, '', 20, '', ? FROM
+          """
+              + String.format(Locale.ROOT, numbers, from, to),
+          id,
+          "e".repeat(bytes).getBytes(UTF_8));
+    }
+  }
+
   Connection begin() throws SQLException {
     Connection connection = Sql.connect(url);
     connection.setAutoCommit(false);

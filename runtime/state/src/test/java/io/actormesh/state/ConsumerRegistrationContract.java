@@ -10,7 +10,6 @@ import io.actormesh.runtime.state.ConsumerRegistration;
 import io.actormesh.runtime.state.EventSource;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.RegisteredConsumer.Phase;
-import io.actormesh.runtime.state.StateDatabase;
 import io.actormesh.test.database.Sql;
 import java.sql.Connection;
 import java.util.List;
@@ -51,8 +50,7 @@ abstract class ConsumerRegistrationContract extends ConsumerStoreContract {
       assertThat(store.register(late).phase()).isEqualTo(Phase.AWAITING_WRITERS);
       db.persist(source, "fast", "one");
       assertThat(store.register(late).phase()).isEqualTo(Phase.AWAITING_WRITERS);
-      assertThatThrownBy(
-              () -> db.database.erase(source.persistenceId("unused"), StateDatabase.Handled.NONE))
+      assertThatThrownBy(() -> db.erase(source.persistenceId("unused")))
           .hasMessageContaining("still being registered");
       held.commit();
     }

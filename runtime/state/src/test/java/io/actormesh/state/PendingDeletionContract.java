@@ -8,16 +8,22 @@ import static org.awaitility.Awaitility.await;
 
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.state.ConsumerStore;
+import io.actormesh.runtime.state.EventPosition;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.StateDatabase;
 import io.actormesh.runtime.state.StoredEvent;
 import io.actormesh.test.database.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.persistence.DeleteMessagesSuccess;
+import org.apache.pekko.persistence.DeleteSnapshotsSuccess;
 import org.apache.pekko.persistence.JournalProtocol.DeleteMessagesTo;
 import org.apache.pekko.persistence.Persistence;
+import org.apache.pekko.persistence.SnapshotProtocol.DeleteSnapshots;
+import org.apache.pekko.persistence.SnapshotSelectionCriteria;
 import org.junit.jupiter.api.Test;
 
 /** Tests the deletion of events and the erasure of keys while events are pending. */
@@ -103,12 +109,110 @@ abstract class PendingDeletionContract extends ConsumerStoreContract {
     String id = source.persistenceId("a");
 
     assertThat(db.database.erasureObstacle(id, StateDatabase.Handled.NONE)).isPresent();
-    assertThatThrownBy(() -> db.database.erase(id, StateDatabase.Handled.NONE))
-        .hasMessageContainingAll(name, "pending events");
+    assertThatThrownBy(() -> db.erase(id)).hasMessageContainingAll(name, "pending events");
     assertThat(db.payloads(consumer, "a")).containsExactly("one");
 
     assertThat(store.skip(consumer, "a", Long.MAX_VALUE)).isEqualTo(1);
-    assertThat(db.database.erase(id, StateDatabase.Handled.NONE)).isEqualTo(1);
+    assertThat(db.erase(id)).isEqualTo(1);
+  }
+
+  private void addReminder(String key) throws SQLException {
+    try (Connection connection = Sql.connect(db.url)) {
+      String sql = "INSERT INTO actormesh_reminder VALUES (?, ?, 'due', 1, 0, 1, 0, 'type', ?)";
+      Jdbc.update(connection, sql, source.service(), key, new byte[1]);
+    }
+  }
+
+  private long reminders() throws SQLException {
+    return Sql.count(db.url, "actormesh_reminder where service = '" + source.service() + "'");
+  }
+
+  @Test
+  void failedErasureKeepsTheReminders() throws Exception {
+    fromNow();
+    db.persist(source, "a", "one");
+    addReminder("a");
+
+    assertThatThrownBy(() -> db.erase(source.persistenceId("a")))
+        .hasMessageContaining("pending events");
+    assertThat(reminders()).isOne();
+  }
+
+  @Test
+  void largeEntityIsUnavailableUntilAnyRunCompletesItsErasure() throws Exception {
+    RegisteredConsumer view = view();
+    StateDatabase.Erasure erasure = ConsumerFixture.erasure(source.persistenceId("a"));
+    db.fill(erasure.persistenceId(), 1, 4500, 1);
+    db.persist(source, "other", "kept");
+    addReminder("a");
+    Sql.execute(db.url, "insert into " + source.service() + " values ('a')");
+
+    StateDatabase.Erased run = db.database.erase(erasure, Duration.ZERO);
+    int rows = run.rows();
+    assertThat(run.complete()).isFalse();
+    assertThat(db.database.incompleteErasures(source.service())).containsExactly("a");
+    while (!run.complete()) {
+      // The actor stops by itself only if its recovery fails.
+      db.kit
+          .createTestProbe()
+          .expectTerminated(
+              db.kit.spawn(new Notes(erasure.persistenceId())), Duration.ofSeconds(30));
+      run = db.database.resumeErasure(erasure, Duration.ZERO);
+      assertThat(run.rows()).isLessThanOrEqualTo(RowRange.STEP + 3);
+      rows += run.rows();
+    }
+
+    assertThat(rows).isEqualTo(4502);
+    assertThat(reminders()).isZero();
+    assertThat(db.keys(view)).containsExactly("other");
+    assertThat(db.database.incompleteErasures(source.service())).isEmpty();
+    assertThat(db.persist(source, "a", "new")).containsExactly("new");
+    assertThat(db.database.resumeErasure(erasure, Duration.ZERO).rows()).isZero();
+    assertThat(storedEvents("a")).isOne();
+  }
+
+  @Test
+  void retentionOfALongHistoryKeepsTheLaterEvents() throws Exception {
+    db.fill(source.persistenceId("a"), 1, 4500, 1);
+
+    deleteUpTo("a", 4498);
+
+    assertThat(storedEvents("a")).isEqualTo(3);
+    assertThat(db.persist(source, "a", "new")).containsExactly("e", "e", "new");
+  }
+
+  @Test
+  void retentionOfManySnapshotsKeepsTheLaterOnes() throws Exception {
+    String id = source.persistenceId("a");
+    for (long number : List.of(1L, 2500L, 9000L, 9001L)) {
+      try (Connection connection = Sql.connect(db.url)) {
+        String sql =
+            "INSERT INTO snapshot (persistence_id, sequence_number, created, snapshot_ser_id,"
+                + " snapshot_ser_manifest, snapshot_payload) VALUES (?, ?, 1, 20, '', ?)";
+        Jdbc.update(connection, sql, id, number, new byte[1]);
+      }
+    }
+    var snapshots =
+        Persistence.get(db.kit.system())
+            .snapshotStoreFor("jdbc-snapshot-store", ConfigFactory.empty());
+    var probe = db.kit.<Object>createTestProbe();
+
+    snapshots.tell(
+        new DeleteSnapshots(id, SnapshotSelectionCriteria.create(9000, Long.MAX_VALUE)),
+        Adapter.toClassic(probe.ref()));
+
+    probe.expectMessageClass(DeleteSnapshotsSuccess.class, Duration.ofSeconds(30));
+    assertThat(Sql.count(db.url, "snapshot where persistence_id = '" + id + "'")).isOne();
+  }
+
+  @Test
+  void pagesOfLargeEventsEndAtASizeAndLoseNone() throws Exception {
+    RegisteredConsumer consumer = fromNow();
+    db.fill(source.persistenceId("a"), 1, 30, 100_000);
+
+    assertThat(store.events(consumer, "a", EventPosition.START, 256)).hasSize(11);
+    assertThat(db.database.read(source.persistenceId("a"), 1, 1000)).hasSize(3);
+    assertThat(db.persist(source, "a", "new")).hasSize(31);
   }
 
   @Test
@@ -118,8 +222,7 @@ abstract class PendingDeletionContract extends ConsumerStoreContract {
     deleteUpTo("a", 2);
     Sql.execute(db.url, "insert into " + source.service() + " values ('a'), ('b')");
 
-    assertThat(db.database.erase(source.persistenceId("a"), StateDatabase.Handled.NONE))
-        .isEqualTo(3);
+    assertThat(db.erase(source.persistenceId("a"))).isEqualTo(3);
     assertThat(storedEvents("a")).isZero();
     assertThat(db.keys(view)).isEmpty();
     assertThat(Sql.count(db.url, source.service())).isEqualTo(1);
@@ -130,7 +233,7 @@ abstract class PendingDeletionContract extends ConsumerStoreContract {
     RegisteredConsumer view = view();
     db.persist(source, "a", "old one", "old two");
     List<StoredEvent> old = db.pending(view, "a");
-    var unused = db.database.erase(source.persistenceId("a"), StateDatabase.Handled.NONE);
+    var unused = db.erase(source.persistenceId("a"));
     db.persist(source, "a", "one", "two");
 
     store.acknowledge(view, acknowledgement(old));

@@ -11,7 +11,6 @@ import io.actormesh.runtime.state.ConsumerBacklog;
 import io.actormesh.runtime.state.ConsumerStore;
 import io.actormesh.runtime.state.DeliveryFailure;
 import io.actormesh.runtime.state.RegisteredConsumer;
-import io.actormesh.runtime.state.StateDatabase;
 import io.actormesh.runtime.state.StoreUnavailableException;
 import io.actormesh.runtime.state.StoredEvent;
 import java.sql.Connection;
@@ -152,7 +151,7 @@ abstract class PendingEventsContract extends ConsumerStoreContract {
     restarted.tell(new Notes.Add(List.of("three"), new CompletableFuture<>()));
     restarted.tell(new Notes.Add(List.of("four"), new CompletableFuture<>()));
     await().atMost(30, SECONDS).until(() -> seen.size() == 3);
-    var unused = db.database.erase(source.persistenceId("a"), StateDatabase.Handled.NONE);
+    var unused = db.erase(source.persistenceId("a"));
     subscription.cancel();
     db.persist(source, "b", "unseen");
 

@@ -275,7 +275,11 @@ class PostgresJournalTest {
               new BatchingJournal.Insert(
                   new JournalRow("meta", 2, "w", 8, "", event, null, List.of()), 0)));
 
-      assertThat(table.select(connection, "meta", 1, 2, PAGE_SIZE))
+      assertThat(
+              table
+                  .firstPages(connection, List.of(new Recovery("meta", 1)), PAGE_SIZE)
+                  .get(0)
+                  .rows())
           .map(row -> row.read(serialization))
           .map(read -> read.manifest() + " " + read.timestamp() + " " + read.metadata())
           .containsExactly("v2 7 Some(9)", " 8 None");

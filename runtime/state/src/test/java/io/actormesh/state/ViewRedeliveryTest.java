@@ -16,7 +16,6 @@ import io.actormesh.runtime.replay.DeliveryAttempt;
 import io.actormesh.runtime.state.ConsumerRegistration;
 import io.actormesh.runtime.state.EventSource;
 import io.actormesh.runtime.state.RegisteredConsumer;
-import io.actormesh.runtime.state.StateDatabase;
 import io.actormesh.runtime.state.StoredEvent;
 import io.actormesh.runtime.state.view.ViewStore;
 import io.actormesh.runtime.view.LocalViews;
@@ -193,7 +192,7 @@ class ViewRedeliveryTest {
   @Test
   void lateDeliveryDoesNotRestoreAnErasedKey() throws Exception {
     List<StoredEvent> old = persist("erased", "a", "b");
-    fixture.database.erase("item|erased", StateDatabase.Handled.NONE);
+    fixture.erase("item|erased");
 
     get(deliver(0, old));
     assertThat(row("erased")).isEmpty();

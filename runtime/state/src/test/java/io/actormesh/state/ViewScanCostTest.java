@@ -73,7 +73,7 @@ class ViewScanCostTest {
         Jdbc.update(connection, "ANALYZE");
       }
       for (RowQuery query : queries()) {
-        ViewScan scan = ViewScan.page(schema, TABLE, query);
+        ViewScan scan = ViewScan.page(schema, TABLE, query, 4 << 20);
         String plan =
             String.join("\n", scan.run(connection, "EXPLAIN ANALYZE ", row -> row.getString(1)));
         assertThat(Pattern.compile(countPrefix + "(\\d+)").matcher(plan).results())
@@ -110,9 +110,9 @@ class ViewScanCostTest {
             new RowQuery(index, List.of(List.of()), List.of(), false, null, 0, 5).nextValue("500");
         for (ViewScan scan :
             List.of(
-                ViewScan.page(schema, table, query),
+                ViewScan.page(schema, table, query, 4 << 20),
                 ViewScan.count(schema, table, query),
-                ViewScan.page(schema, table, values))) {
+                ViewScan.page(schema, table, values, 4 << 20))) {
           String plan =
               String.join("\n", scan.run(connection, "EXPLAIN ANALYZE ", row -> row.getString(1)));
           assertThat(Pattern.compile(countPrefix + "(\\d+)").matcher(plan).results())

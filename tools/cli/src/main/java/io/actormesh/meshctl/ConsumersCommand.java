@@ -114,11 +114,19 @@ final class ConsumersCommand implements Callable<Integer> {
       @Parameters(
               index = "2",
               paramLabel = "<event>",
-              description = "The sequence number of the failed event.")
-          long event) {
+              description =
+                  "The sequence number of the failed event, or 'all' for all pending events, even if none has failed.")
+          String event) {
     return execute(
-        action(consumer, "skip").with("key", key).with("sequenceNumber", Long.toString(event)),
-        response -> context.println("Skipped event " + event + " of " + printable(key) + "."));
+        action(consumer, "skip").with("key", key).with("sequenceNumber", event),
+        response ->
+            context.println(
+                (event.equals("all")
+                        ? "Skipped all pending events"
+                        : "Skipped event " + printable(event))
+                    + " of "
+                    + printable(key)
+                    + "."));
   }
 
   @Command(

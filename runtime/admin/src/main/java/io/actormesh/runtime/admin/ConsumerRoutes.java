@@ -139,19 +139,24 @@ final class ConsumerRoutes {
 
   private CompletionStage<HttpResponse> skip(Registered consumer, Query query, String path) {
     String key = query.getOrElse("key", "");
-    long number = QueryParameters.number(query, "sequenceNumber");
+    boolean all = query.getOrElse("sequenceNumber", "").equals("all");
+    long number = all ? Long.MAX_VALUE : QueryParameters.number(query, "sequenceNumber");
     String notFailing =
-        "Nothing was skipped, because key '"
-            + key
-            + "' is not failing at event "
-            + number
-            + ". The event may already have been delivered or skipped.";
+        all
+            ? "Nothing was skipped, because key '"
+                + key
+                + "' has no pending events, or the node runs an earlier release."
+            : "Nothing was skipped, because key '"
+                + key
+                + "' is not failing at event "
+                + number
+                + ". The event may already have been delivered or skipped.";
     return consumers
         .skip(consumer, key, number)
         .thenApply(
             skipped ->
                 skipped
-                    ? ok(Map.of("key", key, "sequenceNumber", number))
+                    ? ok(Map.of("key", key, "sequenceNumber", all ? "all" : number))
                     : conflict(notFailing, path));
   }
 

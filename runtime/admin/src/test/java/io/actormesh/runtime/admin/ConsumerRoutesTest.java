@@ -32,6 +32,7 @@ class ConsumerRoutesTest {
           POST | /stock/retry?key=ann&all=true        | 400 | either key=<key> or all=true
           POST | /stock/skip?key=ann                  | 400 | sequenceNumber
           POST | /stock/skip?key=ann&sequenceNumber=7 | 200 | "sequenceNumber" : 7
+          POST | /stock/skip?key=bob&sequenceNumber=all | 409 | has no pending events
           POST | /stock/skip?key=ann&sequenceNumber=8 | 409 | not failing at event 8
           POST | /stock/retire                        | 409 | still running on n1
           """)

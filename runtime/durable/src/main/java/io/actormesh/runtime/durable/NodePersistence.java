@@ -124,6 +124,16 @@ public final class NodePersistence {
     server.add(
         service.name(),
         new LocalEntities(ownership, () -> storedEntities(service), blocking, nodeName));
+    if (service.stores() && node.state().store().isPresent()) {
+      server.watchErasures(service.name(), node.timers());
+    }
+  }
+
+  /** Continues the erasures that a failure or a crash has interrupted. Does not block. */
+  public synchronized void resumeErasures() {
+    if (server != null) {
+      server.resumeErasures();
+    }
   }
 
   private <C> StoredEntities storedEntities(KeyedDefinition<C> definition) {

@@ -1,20 +1,25 @@
 package io.actormesh.runtime.entity;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import io.actormesh.membership.registry.PeerActors;
 import io.actormesh.runtime.access.CallOrigin;
 import io.actormesh.runtime.access.StoredDataAccess;
+import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.entity.EntityRequest.Reply;
 import io.actormesh.runtime.entity.EntityRequest.Status;
 import io.actormesh.runtime.failure.StageFailures;
 import java.net.URLEncoder;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,6 +38,7 @@ public final class EntityServer {
 
   private final Map<String, LocalEntities> services = new ConcurrentHashMap<>();
 
+  private final List<IncompleteErasures> erasures = new CopyOnWriteArrayList<>();
   private final StoredDataAccess access;
 
   private EntityServer(StoredDataAccess access) {
@@ -51,6 +57,16 @@ public final class EntityServer {
     services.put(service, entities);
   }
 
+  /** Makes {@link #resumeErasures} include a service that has been added and stores its state. */
+  public void watchErasures(String service, Ticker ticker) {
+    erasures.add(new IncompleteErasures(service, requireNonNull(services.get(service)), ticker));
+  }
+
+  /** Continues the interrupted erasures, at most every few seconds. Does not block. */
+  public void resumeErasures() {
+    erasures.forEach(IncompleteErasures::poll);
+  }
+
   private void onRequest(EntityRequest request) {
     var unused =
         CompletableFuture.completedStage(request)
@@ -58,7 +74,9 @@ public final class EntityServer {
             .exceptionally(EntityServer::failure)
             .thenAccept(
                 reply -> {
-                  audit(request, reply);
+                  if (request.action() == EntityRequest.Action.ERASE) {
+                    auditErasure(request.service(), request.key(), request.origin(), reply);
+                  }
                   request.replyTo().tell(reply);
                 });
   }
@@ -79,21 +97,18 @@ public final class EntityServer {
         : CompletableFuture.completedStage(Reply.failure(Status.FORBIDDEN, denial));
   }
 
-  private static void audit(EntityRequest request, Reply reply) {
-    if (request.action() == EntityRequest.Action.ERASE) {
-      CallOrigin origin = request.origin();
-      AUDIT.info(
-          "who={} identity={} from={} ERASE {}/{} status={} deleted={}",
-          origin == null ? "-" : origin.caller(),
-          origin == null || origin.identity() == null
-              ? "-"
-              : URLEncoder.encode(origin.identity(), UTF_8),
-          origin == null ? "-" : origin.node(),
-          request.service(),
-          URLEncoder.encode(request.key(), UTF_8),
-          reply.status(),
-          reply.count());
-    }
+  static void auditErasure(String service, String key, @Nullable CallOrigin origin, Reply reply) {
+    AUDIT.info(
+        "who={} identity={} from={} ERASE {}/{} status={} deleted={}",
+        origin == null ? "-" : origin.caller(),
+        origin == null || origin.identity() == null
+            ? "-"
+            : URLEncoder.encode(origin.identity(), UTF_8),
+        origin == null ? "-" : origin.node(),
+        service,
+        URLEncoder.encode(key, UTF_8),
+        reply.problem().equals(LocalEntities.ERASURE_CONTINUES) ? "IN_PROGRESS" : reply.status(),
+        reply.count());
   }
 
   private static Reply failure(Throwable failure) {

@@ -7,6 +7,7 @@ import io.actormesh.runtime.keyed.PartitionOwnership;
 import io.actormesh.runtime.keyed.Retainer;
 import io.actormesh.runtime.keyed.StuckEntityException;
 import io.actormesh.runtime.state.StateDatabase;
+import io.actormesh.runtime.state.StateDatabase.Erased;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -29,16 +30,21 @@ public record LocalEntities(
     Executor blocking,
     Supplier<String> nodeName) {
 
+  /** The problem of a reply that asks for the next run of an erasure. */
+  static final String ERASURE_CONTINUES =
+      "The erasure continues in the background, and the entity is unavailable until it ends";
+
   CompletionStage<Reply> serve(EntityRequest request) {
     String key = request.key();
     return switch (request.action()) {
       case KEYS -> stored.get().keys(key, request.limit()).thenApply(Reply::ofKeys);
       case EVENTS ->
           stored.get().events(key, request.from(), request.limit()).thenApply(Reply::ofEvents);
-      case PASSIVATE -> whileStopped(key, () -> CompletableFuture.completedStage(0));
+      case PASSIVATE -> whileStopped(key, () -> CompletableFuture.completedStage(Reply.ofCount(0)));
       case ERASE ->
           erase(stored.get(), key, new StateDatabase.Handled(request.name(), request.from()));
-      case RELEASE_KEYS -> whileStopped(key, () -> stored.get().releaseKeys(key));
+      case RELEASE_KEYS ->
+          whileStopped(key, () -> stored.get().releaseKeys(key).thenApply(Reply::ofCount));
       case REMINDERS -> stored.get().reminders(key, request.limit()).thenApply(Reply::ofReminders);
       case CANCEL_REMINDER ->
           stored
@@ -50,10 +56,22 @@ public record LocalEntities(
 
   private CompletionStage<Reply> erase(
       StoredEntities entities, String key, StateDatabase.Handled handled) {
-    return whileStopped(key, () -> entities.erase(key, handled));
+    return whileStopped(key, () -> entities.erase(key, handled).thenApply(LocalEntities::reply));
   }
 
-  private CompletionStage<Reply> whileStopped(String key, Supplier<CompletionStage<Integer>> task) {
+  /** Continues an erasure whose caller or node has stopped. */
+  CompletionStage<Reply> resumeErasure(String key) {
+    return whileStopped(key, () -> stored.get().resumeErasure(key).thenApply(LocalEntities::reply));
+  }
+
+  /** Uses the status that makes every release repeat the request. */
+  private static Reply reply(Erased erased) {
+    return erased.complete()
+        ? Reply.ofCount(erased.rows())
+        : Reply.failure(Status.MOVED, ERASURE_CONTINUES).plus(erased.rows());
+  }
+
+  private CompletionStage<Reply> whileStopped(String key, Supplier<CompletionStage<Reply>> task) {
     Reply moved = Reply.failure(Status.MOVED, "The key is moving to another node");
     if (!ownership.serves(key)) {
       return CompletableFuture.completedStage(moved);
@@ -67,7 +85,7 @@ public record LocalEntities(
     // state before the task took effect. The request must then be repeated on that node.
     return ownership
         .whileStopped(key, blocking, task)
-        .thenApply(count -> ownership.serves(key) ? Reply.ofCount(count) : moved.plus(count))
+        .thenApply(reply -> ownership.serves(key) ? reply : moved.plus(reply.count()))
         .exceptionallyCompose(this::explainStuckEntity);
   }
 

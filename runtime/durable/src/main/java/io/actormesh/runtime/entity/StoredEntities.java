@@ -7,6 +7,8 @@ import io.actormesh.runtime.reminder.OrderedWrites;
 import io.actormesh.runtime.state.ReminderStore;
 import io.actormesh.runtime.state.ReminderStore.StoredReminder;
 import io.actormesh.runtime.state.StateDatabase;
+import io.actormesh.runtime.state.StateDatabase.Erased;
+import io.actormesh.runtime.state.StateDatabase.Erasure;
 import io.actormesh.runtime.state.StateSerializer;
 import io.actormesh.runtime.time.Timers;
 import java.io.NotSerializableException;
@@ -56,6 +58,9 @@ public record StoredEntities(
   private static final int MAX_ERASURE_CHECKS = 30;
 
   private static final Duration ERASURE_CHECK_INTERVAL = Duration.ofMillis(100);
+
+  /** The duration of one run of an erasure, which ends well before its request times out. */
+  private static final Duration ERASURE_RUN = Duration.ofSeconds(4);
 
   /**
    * Sample keys that are used to derive the persistence ID prefix. Two are needed because a factory
@@ -130,19 +135,23 @@ public record StoredEntities(
     return new EntityEvent(row.sequenceNumber(), row.time(), row.manifest(), "", problem);
   }
 
-  /**
-   * Erases an entity. The reminders are deleted first, so that none of them can restart the entity
-   * if the remaining deletion fails.
-   */
-  CompletionStage<Integer> erase(String key, StateDatabase.Handled handled) {
+  /** Erases an entity, or a part of it if it is very large. */
+  CompletionStage<Erased> erase(String key, StateDatabase.Handled handled) {
     return persistenceId(key)
         .thenCompose(id -> awaitErasable(id, handled, MAX_ERASURE_CHECKS).thenApply(ready -> id))
+        .thenApply(id -> new Erasure(service, key, id, handled))
         .thenCompose(
-            id ->
+            erasure ->
+                reminderWrites.submit(service, key, () -> database.erase(erasure, ERASURE_RUN)));
+  }
+
+  CompletionStage<Erased> resumeErasure(String key) {
+    return persistenceId(key)
+        .thenApply(id -> new Erasure(service, key, id, StateDatabase.Handled.NONE))
+        .thenCompose(
+            erasure ->
                 reminderWrites.submit(
-                    service,
-                    key,
-                    () -> reminderStore.removeAll(service, key) + database.erase(id, handled)));
+                    service, key, () -> database.resumeErasure(erasure, ERASURE_RUN)));
   }
 
   /** Waits for consumers to acknowledge the entity's last events, and fails if they do not. */

@@ -82,9 +82,11 @@ public interface Consumers {
   CompletionStage<Integer> retry(String consumer, @Nullable String key);
 
   /**
-   * Acknowledges the event at which a key is parked, without delivering it.
+   * Acknowledges the event at which a key is parked, without delivering it. {@link Long#MAX_VALUE}
+   * acknowledges all pending events of the key, even if it is not parked, so that it can be erased.
    *
-   * @return a stage with false if the key is not parked at this sequence number
+   * @return a stage with false if the key is not parked at this sequence number, or has no pending
+   *     events
    */
   CompletionStage<Boolean> skip(String consumer, String key, long sequenceNumber);
 

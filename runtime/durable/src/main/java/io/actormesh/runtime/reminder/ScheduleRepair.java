@@ -63,7 +63,7 @@ final class ScheduleRepair {
   private void scan() {
     long startNanos = ticker.nowNanos();
     try {
-      if (correctBatch() < BATCH_SIZE) {
+      if (correctBatch() == 0) {
         pause(startNanos);
       }
       failing = false;

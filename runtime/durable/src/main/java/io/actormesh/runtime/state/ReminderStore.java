@@ -60,11 +60,9 @@ public interface ReminderStore extends AutoCloseable {
   @CanIgnoreReturnValue
   boolean remove(String service, String key, String name);
 
-  /** Deletes all reminders of a key, and returns the number of deleted reminders. */
-  int removeAll(String service, String key);
-
   /**
-   * Returns reminders ordered by due time.
+   * Returns reminders ordered by due time, with an empty message in place of one above 1 KiB. Of
+   * all entities, only the 10,000 reminders with the earliest attempts are considered.
    *
    * @param key an entity key, or an empty string for all entities
    */
@@ -77,7 +75,7 @@ public interface ReminderStore extends AutoCloseable {
   List<StoredReminder> recentlyDue(String service, long afterMillis, long nowMillis, int limit);
 
   /**
-   * Returns the number of reminders that were due before the given time.
+   * Returns the number of reminders that were due before the given time, up to 100,000.
    *
    * @param latestTryMillis the latest time for which a delivery attempt can be scheduled; this
    *     bound lets the query use an index

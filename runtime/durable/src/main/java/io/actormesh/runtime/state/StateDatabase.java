@@ -1,6 +1,7 @@
 package io.actormesh.runtime.state;
 
 import io.actormesh.runtime.state.view.ViewStore;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +18,12 @@ public interface StateDatabase {
   record Handled(String consumer, long sequenceNumber) {
     public static final Handled NONE = new Handled("", 0);
   }
+
+  /** The entity that an erasure deletes. */
+  record Erasure(String service, String key, String persistenceId, Handled handled) {}
+
+  /** The result of a run of an erasure, which must be repeated unless it is complete. */
+  record Erased(int rows, boolean complete) {}
 
   /** A serialized event or durable state. */
   record Row(
@@ -43,15 +50,23 @@ public interface StateDatabase {
    */
   List<String> persistenceIds(String prefix, String after, int limit);
 
-  /** Returns an actor's events starting at a sequence number, or its durable state. */
+  /** Returns an actor's durable state, or its events from a sequence number up to about 256 KiB. */
   List<Row> read(String persistenceId, long from, int limit);
 
   /**
-   * Deletes an actor's events, snapshots and state in one transaction, and returns the number of
-   * deleted rows. Its idempotency keys and its rows in views are deleted too. Fails if there is an
-   * {@linkplain #erasureObstacle obstacle}.
+   * Deletes an entity's events, snapshots, state, reminders, idempotency keys and rows in views. A
+   * small entity takes one transaction. A large one takes several, and cannot recover until the
+   * last. Fails if there is an {@linkplain #erasureObstacle obstacle}.
+   *
+   * @param maxTime the time after which no further transaction starts
    */
-  int erase(String persistenceId, Handled handled);
+  Erased erase(Erasure erasure, Duration maxTime);
+
+  /** Continues an erasure. Leaves the entity alone if another run has completed the erasure. */
+  Erased resumeErasure(Erasure erasure, Duration maxTime);
+
+  /** Returns keys of a service whose erasure is incomplete. */
+  List<String> incompleteErasures(String service);
 
   /** Deletes an actor's idempotency keys whose outcome is unknown, and returns their number. */
   int releaseKeys(String persistenceId);

@@ -11,6 +11,7 @@ import io.actormesh.runtime.contract.Shapes;
 import io.actormesh.runtime.contract.StoredType;
 import io.actormesh.runtime.state.view.ColumnType;
 import io.actormesh.runtime.state.view.RowContent;
+import io.actormesh.runtime.state.view.ViewStore;
 import io.actormesh.runtime.state.view.ViewTable;
 import io.actormesh.runtime.state.view.ViewTable.Column;
 import java.util.ArrayList;
@@ -40,7 +41,7 @@ record RowMapping<R>(
     List<RowField> fields,
     ViewTable table) {
 
-  private static final int MAX_ROW_BYTES = 256 * 1024;
+  private static final int MAX_ROW_BYTES = ViewStore.MAX_ROW_BYTES;
   private static final int MAX_INDEX_FIELDS = 8;
 
   /** PostgreSQL limits an index entry to 2,704 bytes, of which the key may take 600. */

@@ -41,6 +41,8 @@ record RowUpdates<R>(View<R> view, ViewState state) {
   /** The SQLSTATE classes for invalid data, constraint violations, conflicts and size limits. */
   private static final List<String> ROW_ERRORS = List.of("22", "23", "40", "54");
 
+  private static final long READ_BYTES = 4 << 20;
+
   /**
    * A batch and its result.
    *
@@ -77,23 +79,32 @@ record RowUpdates<R>(View<R> view, ViewState state) {
    * Reads the rows of deliveries for different keys, and starts their folds. Blocks.
    *
    * @param onFolded receives the result of each successful fold, on the thread of the fold
+   * @return the deliveries whose rows were not read, because the others are large
    */
-  void read(List<Delivery> group, Consumer<Folded> onFolded) {
+  List<Delivery> read(List<Delivery> group, Consumer<Folded> onFolded) {
     Map<String, ViewRow> stored = new HashMap<>();
+    ViewStore.Rows found;
     try {
-      List<String> keys = group.stream().map(Delivery::key).toList();
-      state.store().read(view.table(), keys).forEach(row -> stored.put(row.key(), row));
+      found =
+          state.store().read(view.table(), group.stream().map(Delivery::key).toList(), READ_BYTES);
+      found.rows().forEach(row -> stored.put(row.key(), row));
     } catch (RuntimeException | Error e) {
       group.forEach(delivery -> delivery.fail(e));
-      return;
+      return List.of();
     }
+    List<Delivery> unread = new ArrayList<>();
     for (Delivery delivery : group) {
       try {
-        resume(delivery, stored.get(delivery.key()), onFolded);
+        if (found.omitted().contains(delivery.key())) {
+          unread.add(delivery);
+        } else {
+          resume(delivery, stored.get(delivery.key()), onFolded);
+        }
       } catch (RuntimeException | Error e) {
         delivery.fail(e);
       }
     }
+    return unread;
   }
 
   /** Starts the fold of the events that a row does not contain yet. Blocks. */

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.state.view.RowQuery.Position;
 import io.actormesh.runtime.state.view.ViewRow;
+import io.actormesh.runtime.state.view.ViewStore;
 import io.actormesh.runtime.state.view.ViewTable.Column;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,6 +25,12 @@ import java.util.stream.Stream;
  */
 record ViewSource<P, R>(
     RowMapping<P> mapping, ViewState state, Function<? super P, ? extends R> convert) {
+
+  /** The size at which a page with a cursor ends. */
+  private static final long PAGE_BYTES = Math.max(4 << 20, Runtime.getRuntime().maxMemory() / 32);
+
+  /** The size limit of a result that cannot be continued, and therefore fails instead. */
+  private static final long RESULT_BYTES = 4 * PAGE_BYTES;
 
   /** Returns the sources of a view, newest first. */
   static <R> List<ViewSource<?, R>> allOf(View<R> view, Function<View<?>, ViewState> states) {
@@ -57,7 +64,7 @@ record ViewSource<P, R>(
     if (!ColumnValues.isStorable(key)) {
       return Optional.empty();
     }
-    return state.store().read(mapping.table(), List.of(key)).stream()
+    return state.store().read(mapping.table(), List.of(key), RESULT_BYTES).rows().stream()
         .findFirst()
         .flatMap(this::decode)
         .map(this::converted);
@@ -65,10 +72,17 @@ record ViewSource<P, R>(
 
   Map<String, R> getAll(List<String> keys) {
     Map<String, ViewRow> stored = new HashMap<>();
-    state
-        .store()
-        .read(mapping.table(), keys.stream().filter(ColumnValues::isStorable).toList())
-        .forEach(row -> stored.put(row.key(), row));
+    ViewStore.Rows found =
+        state
+            .store()
+            .read(
+                mapping.table(),
+                keys.stream().filter(ColumnValues::isStorable).toList(),
+                RESULT_BYTES);
+    if (!found.omitted().isEmpty()) {
+      throw tooLarge("Read fewer keys at once");
+    }
+    found.rows().forEach(row -> stored.put(row.key(), row));
     Map<String, R> rows = new LinkedHashMap<>();
     keys.forEach(
         key ->
@@ -91,15 +105,19 @@ record ViewSource<P, R>(
       return Stream.empty();
     }
     Column column = plan.sortColumns().get(0);
-    return state.store().distinct(mapping.table(), plan.scan(null, 0, limit)).entrySet().stream()
-        .map(
-            found -> {
-              P row = decode(found.getValue()).orElseThrow();
+    return state
+        .store()
+        .distinct(
+            mapping.table(),
+            plan.scan(null, 0, limit),
+            (value, stored) -> {
+              P row = decode(stored).orElseThrow();
               return requireNonNull(
                   column.element()
-                      ? mapping.elements(row, column).get(found.getKey())
+                      ? mapping.elements(row, column).get(value)
                       : mapping.fieldValue(row, column));
             })
+        .stream()
         .distinct();
   }
 
@@ -113,17 +131,38 @@ record ViewSource<P, R>(
       return new ViewPage<>(List.of(), Optional.empty());
     }
     // The additional row shows whether another page follows.
-    List<ViewRow> stored = state.store().scan(mapping.table(), plan.scan(after, offset, limit + 1));
-    List<P> rows = stored.stream().limit(limit).map(row -> decode(row).orElseThrow()).toList();
+    long maxBytes = offset == 0 ? PAGE_BYTES : RESULT_BYTES;
+    List<ViewRow> stored =
+        state.store().scan(mapping.table(), plan.scan(after, offset, limit + 1), maxBytes);
+    boolean shortened =
+        stored.size() <= limit
+            && stored.stream().mapToLong(row -> requireNonNull(row.encoded()).size()).sum()
+                >= maxBytes;
+    if (shortened && offset > 0) {
+      // The caller would add the limit to the offset, and miss rows.
+      throw tooLarge("Use a smaller limit, or a cursor instead of an offset");
+    }
+    int size = shortened ? stored.size() - 1 : limit;
+    List<P> rows = stored.stream().limit(size).map(row -> decode(row).orElseThrow()).toList();
     Optional<String> next = Optional.empty();
-    if (stored.size() > limit) {
+    if (stored.size() > size) {
       Position last =
           new Position(
-              mapping.values(rows.get(limit - 1), plan.sortColumns()), stored.get(limit - 1).key());
+              mapping.values(rows.get(size - 1), plan.sortColumns()), stored.get(size - 1).key());
       next = Optional.of(Cursors.encode(view, plan, last));
     }
     return new ViewPage<>(
         rows.stream().filter(row -> matchesExactly(plan, row)).map(this::converted).toList(), next);
+  }
+
+  private RuntimeException tooLarge(String fix) {
+    return ViewFailures.invalid(
+        "The rows of this query of "
+            + mapping.table()
+            + " exceed "
+            + (RESULT_BYTES >> 20)
+            + " MiB, the limit for this node's heap. "
+            + fix);
   }
 
   private boolean matchesExactly(QueryPlan plan, P row) {

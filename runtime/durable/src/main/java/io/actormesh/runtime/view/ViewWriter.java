@@ -60,7 +60,7 @@ final class ViewWriter implements EventProcessor {
       return process(batch);
     }
     Delivery delivery = new Delivery(batch, batch.first(), false, new CompletableFuture<>());
-    updates.read(List.of(delivery), folded -> delivery.succeed());
+    var unused = updates.read(List.of(delivery), folded -> delivery.succeed());
     return delivery.result();
   }
 
@@ -92,7 +92,9 @@ final class ViewWriter implements EventProcessor {
     do {
       List<Delivery> deliveries = nextGroup(unread, Delivery::key);
       if (!deliveries.isEmpty()) {
-        updates.read(deliveries, folded -> enqueue(unwritten, folded));
+        updates
+            .read(deliveries, folded -> enqueue(unwritten, folded))
+            .forEach(later -> enqueue(unread, later));
       }
       List<Folded> rows = nextGroup(unwritten, folded -> folded.change().key());
       if (!rows.isEmpty()) {

@@ -91,6 +91,9 @@ record ConsumerOperations(
 
   boolean skip(String name, String key, long sequenceNumber) {
     RegisteredConsumer consumer = require(name);
+    if (sequenceNumber == Long.MAX_VALUE) {
+      return store().skip(consumer, key, sequenceNumber) > 0;
+    }
     boolean parked =
         Optional.ofNullable(store().firstPending(consumer, List.of(key)).get(key))
             .filter(pending -> pending.first() == sequenceNumber)

@@ -6,14 +6,25 @@ import io.actormesh.runtime.state.StoreUnavailableException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
 
 /**
  * The tables of views. All methods block, are thread-safe, and throw {@link
  * StoreUnavailableException} if the database fails.
  */
 public interface ViewStore {
+
+  /** The maximum size of an encoded row. */
+  int MAX_ROW_BYTES = 256 * 1024;
+
+  /**
+   * The result of a read by keys.
+   *
+   * @param omitted the keys whose rows exist, but follow the row that reached the size limit
+   */
+  record Rows(List<ViewRow> rows, Set<String> omitted) {}
 
   /**
    * The entry of a view's version in the database.
@@ -46,7 +57,7 @@ public interface ViewStore {
   boolean markBuilt(ViewTable table);
 
   /** Returns the stored rows of the given keys, including the rows that a fold has deleted. */
-  List<ViewRow> read(ViewTable table, List<String> keys);
+  Rows read(ViewTable table, List<String> keys, long maxBytes);
 
   /** The relation between a row and the delivered events up to its sequence number. */
   enum Overlap {
@@ -68,16 +79,20 @@ public interface ViewStore {
    */
   Overlap checkOverlap(ViewTable table, RegisteredConsumer consumer, ViewRow row);
 
-  /** Returns the rows that a scan selects, without the rows that a fold has deleted. */
-  List<ViewRow> scan(ViewTable table, RowQuery query);
+  /**
+   * Returns the rows that a scan selects, without the rows that a fold has deleted. They end with
+   * the row that reaches {@code maxBytes}.
+   */
+  List<ViewRow> scan(ViewTable table, RowQuery query, long maxBytes);
 
   /** Returns the number of rows that a scan selects, regardless of its position and limit. */
   long count(ViewTable table, RowQuery query);
 
   /**
-   * Returns the first values of a scan's first sort column in order, each with a row that has it.
+   * Converts the first values of a scan's first sort column in order, each with a row that has it.
    */
-  Map<Object, ViewRow> distinct(ViewTable table, RowQuery query);
+  List<Object> distinct(
+      ViewTable table, RowQuery query, BiFunction<Object, ViewRow, Object> convert);
 
   /**
    * Writes rows in the caller's transaction.

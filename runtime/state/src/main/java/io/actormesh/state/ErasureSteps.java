@@ -1,0 +1,118 @@
+package io.actormesh.state;
+
+import io.actormesh.runtime.state.RegisteredConsumer;
+import io.actormesh.runtime.state.StateDatabase.Erasure;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * One run of an entity's erasure. Each step is a transaction. If no table has more than {@link
+ * RowRange#STEP} rows of the entity, the step deletes them all. Otherwise, it deletes that many,
+ * and leaves {@link Tombstones} and a marker. All methods block.
+ */
+final class ErasureSteps {
+
+  private final Erasure erasure;
+  private final String id;
+  private final Database database;
+  private final EntityTables entities;
+  private final ConsumerErasure consumers;
+  private final IdempotencyWrites keys;
+  private final RowRange reminders;
+
+  /** Some idempotency keys outlive their entity, so their steps need a position. */
+  private byte[] keysAfter = new byte[0];
+
+  private boolean marked;
+  private int deleted;
+
+  ErasureSteps(
+      Erasure erasure,
+      Database database,
+      EntityTables entities,
+      ConsumerErasure consumers,
+      IdempotencyWrites keys) {
+    this.erasure = erasure;
+    this.id = erasure.persistenceId();
+    this.database = database;
+    this.entities = entities;
+    this.consumers = consumers;
+    this.keys = keys;
+    this.reminders =
+        new RowRange(
+            ReminderTable.NAME,
+            List.of("service", "actor_key"),
+            List.of(erasure.service(), erasure.key()),
+            "name");
+  }
+
+  /** Returns the number of rows that the steps have deleted, excluding pending rows. */
+  int deleted() {
+    return deleted;
+  }
+
+  /** Loads the progress of earlier runs, and returns whether there is any. */
+  boolean resume(Connection connection) throws SQLException {
+    marked = entities.tombstones.exist(connection, id);
+    if (marked) {
+      keysAfter = ErasureMarkers.cursor(connection, erasure);
+    }
+    return marked;
+  }
+
+  /**
+   * Performs a step, and returns whether the erasure is complete.
+   *
+   * @throws IllegalStateException if a consumer still needs the entity's events
+   */
+  boolean step(Connection transaction) throws SQLException {
+    List<RegisteredConsumer> registered = consumers.release(transaction, id, erasure.handled());
+    if (deleteSome(transaction, registered)) {
+      if (!marked) {
+        deleted += entities.tombstones.place(transaction, id, entities.snapshots(id));
+        marked = true;
+      }
+      ErasureMarkers.write(transaction, erasure, keysAfter);
+      return false;
+    }
+    deleted +=
+        entities.erase(transaction, id)
+            + reminders.deleteAll(transaction)
+            + keys.erase(transaction, id, keysAfter, null);
+    consumers.requireNoEvents(transaction, id);
+    ErasureMarkers.remove(transaction, erasure);
+    return true;
+  }
+
+  /** Deletes a step of the first table that has too many rows, and returns whether one has. */
+  private boolean deleteSome(Connection transaction, List<RegisteredConsumer> registered)
+      throws SQLException {
+    if (consumers.deleteSome(transaction, database, registered, id)) {
+      return true;
+    }
+    deleted += consumers.eraseDerived(transaction, registered, id);
+    for (RowRange rows : List.of(reminders, entities.snapshots(id))) {
+      Optional<Object> bound = rows.bound(transaction, database);
+      if (bound.isPresent()) {
+        deleted += rows.delete(transaction, "<", bound.get());
+        return true;
+      }
+    }
+    byte[] lastKey = keys.endOfStep(transaction, database, id, keysAfter);
+    if (lastKey != null) {
+      deleted += keys.erase(transaction, id, keysAfter, lastKey);
+      keysAfter = lastKey;
+      return true;
+    }
+    // The first event stays as a tombstone, so that a recovery fails without a long replay.
+    long first = entities.tombstones.firstEvent(transaction, id);
+    RowRange events = entities.events(id);
+    Optional<Object> bound = events.boundAfter(transaction, database, first);
+    if (bound.isPresent()) {
+      deleted += events.deleteBetween(transaction, first, bound.get());
+    }
+    return bound.isPresent();
+  }
+}

@@ -1,0 +1,53 @@
+package io.actormesh.state;
+
+import java.util.List;
+import org.apache.pekko.persistence.PersistentRepr;
+import org.apache.pekko.serialization.Serialization;
+import scala.Function1;
+import scala.runtime.BoxedUnit;
+
+/** The events that a recovery still needs. One thread at a time uses an instance. */
+final class Replay {
+
+  final String id;
+  final long to;
+
+  private final Function1<PersistentRepr, BoxedUnit> receiver;
+  private volatile long next;
+  private volatile long remaining;
+  private volatile boolean started;
+
+  /** Creates a replay with the arguments of {@code asyncReplayMessages}. */
+  Replay(String id, long from, long to, long max, Function1<PersistentRepr, BoxedUnit> receiver) {
+    this.id = id;
+    this.next = from;
+    this.to = to;
+    this.remaining = max;
+    this.receiver = receiver;
+  }
+
+  /** Returns the lowest sequence number that has not been sent. */
+  long next() {
+    return next;
+  }
+
+  /** Returns the number of events that the next page may have. */
+  int limit(int pageSize) {
+    return (int) Math.min(pageSize, remaining);
+  }
+
+  boolean hasStarted() {
+    return started;
+  }
+
+  /** Sends a page of events, and returns whether more may follow. */
+  boolean send(List<JournalRow> page, Serialization serialization) {
+    started = true;
+    for (JournalRow row : page) {
+      next = row.sequenceNumber() + 1;
+      remaining = remaining - 1;
+      receiver.apply(row.read(serialization));
+    }
+    return !page.isEmpty() && next <= to && remaining > 0;
+  }
+}

@@ -1,0 +1,76 @@
+package io.actormesh.state;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The marks of an entity whose erasure is incomplete. They replace its first and last event, or its
+ * durable state, with a value that no release can read, so every recovery fails. All methods block.
+ */
+final class Tombstones {
+
+  /** The serializer ID of a tombstone in format 1. */
+  static final int SERIALIZER = Integer.MIN_VALUE;
+
+  static final String MESSAGE =
+      "The entity is being erased, and is unavailable until that has ended";
+
+  private static final String EVENT =
+      " FROM {event_journal} WHERE {persistenceId} = ? ORDER BY {persistenceId}%1$s, {sequenceNumber}%1$s";
+
+  private final SqlTemplate journal;
+  private final @Nullable SqlTemplate states;
+  private final Database database;
+
+  /** Creates the statements; {@code states} is null if the database stores no durable state. */
+  Tombstones(Database database, SqlTemplate journal, @Nullable SqlTemplate states) {
+    this.database = database;
+    this.journal = journal;
+    this.states = states;
+  }
+
+  /** Returns the lowest sequence number of an entity, or 0 if it has no events. */
+  long firstEvent(Connection connection, String id) throws SQLException {
+    return ofEvent(connection, id, "{sequenceNumber}", "").orElse(0L);
+  }
+
+  private Optional<Long> ofEvent(Connection connection, String id, String column, String direction)
+      throws SQLException {
+    String sql = "SELECT " + column + EVENT.replace("%1$s", direction) + database.limit(0, 1);
+    return Jdbc.first(connection, journal.expand(sql), row -> row.getLong(1), id);
+  }
+
+  boolean exist(Connection connection, String id) throws SQLException {
+    String state = "SELECT 1 FROM {durable_state} WHERE {persistenceId} = ? AND {stateSerId} = ?";
+    return ofEvent(connection, id, "{eventSerId}", "").orElse(0L) == SERIALIZER
+        || (states != null && Jdbc.exists(connection, states.expand(state), id, SERIALIZER));
+  }
+
+  /** Places the tombstones, and deletes the snapshots from which a recovery would not reach one. */
+  int place(Connection transaction, String id, RowRange snapshots) throws SQLException {
+    if (states != null) {
+      String sql =
+          "UPDATE {durable_state} SET {stateSerId} = ?, {statePayload} = ? WHERE {persistenceId} = ?";
+      Jdbc.update(transaction, states.expand(sql), SERIALIZER, new byte[0], id);
+    }
+    Optional<Long> last = ofEvent(transaction, id, "{sequenceNumber}", " DESC");
+    if (last.isEmpty()) {
+      return 0;
+    }
+    String sql =
+        "UPDATE {event_journal} SET {eventSerId} = ?, {eventPayload} = ?, {deleted} = ?"
+            + " WHERE {persistenceId} = ? AND {sequenceNumber} IN (?, ?)";
+    Jdbc.update(
+        transaction,
+        journal.expand(sql),
+        SERIALIZER,
+        new byte[0],
+        false,
+        id,
+        firstEvent(transaction, id),
+        last.get());
+    return snapshots.delete(transaction, ">=", last.get());
+  }
+}

@@ -1,0 +1,175 @@
+package io.actormesh.state;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.actormesh.runtime.config.StateSettings;
+import io.actormesh.runtime.state.EventSource;
+import io.actormesh.runtime.state.RegisteredConsumer;
+import io.actormesh.runtime.state.ReminderStore;
+import io.actormesh.test.database.PostgresServer;
+import io.actormesh.test.database.Sql;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Counts the rows that PostgreSQL reads for an operation, at two sizes of the other data. */
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Tag("full")
+class PostgresGrowthTest {
+
+  private static final List<Integer> SIZES = List.of(20_000, 200_000);
+  private static final String READS =
+      "select (select sum(seq_tup_read) from pg_stat_user_tables) + (select sum(idx_tup_read) from pg_stat_user_indexes)";
+
+  private interface Operation {
+    void run(ConsumerFixture db) throws Exception;
+  }
+
+  private PostgresServer server;
+
+  @BeforeEach
+  void start() throws Exception {
+    server = PostgresServer.start();
+    server.execute("alter system set autovacuum = off");
+    server.execute("select pg_reload_conf()");
+    new JdbcStateStore().prepare(settings());
+  }
+
+  @AfterEach
+  void stop() {
+    server.close();
+  }
+
+  private StateSettings settings() {
+    return new StateSettings(server.url(), "shop", "", Path.of("unused"), 4, true);
+  }
+
+  private long reads() throws Exception {
+    // A session publishes its statistics at the latest when it ends.
+    await()
+        .atMost(60, SECONDS)
+        .until(() -> server.count("pg_stat_activity where backend_type = 'client backend'") == 1);
+    try (Connection connection = Sql.connect(server.url())) {
+      return Jdbc.query(connection, READS, row -> row.getLong(1)).get(0);
+    }
+  }
+
+  private long readsOf(Operation operation) throws Exception {
+    server.execute("vacuum analyze");
+    long before = reads();
+    run(operation);
+    return reads() - before;
+  }
+
+  private void run(Operation operation) throws Exception {
+    try (ConsumerFixture db = new ConsumerFixture(server.url())) {
+      operation.run(db);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void registrationAndKeyListReadOnlyTheirService(boolean earlierRelease) throws Exception {
+    EventSource small = new EventSource("small", "small|", 8);
+    if (earlierRelease) {
+      server.execute(
+          "alter table event_journal alter persistence_id type varchar(255) collate \"default\"");
+      for (String statement : PrintTables.script("postgresql", "indexes").lines().toList()) {
+        server.execute(statement);
+      }
+    }
+    run(db -> db.persist(small, "a", "one", "two", "three"));
+    for (int size : SIZES) {
+      run(
+          db -> {
+            db.fill("large|" + size, 1, size, 1);
+            db.fill("vast|" + size, 1, size, 1);
+          });
+
+      long reads =
+          readsOf(
+              db -> {
+                RegisteredConsumer consumer = db.register("view" + size, small, true);
+                assertThat(db.payloads(consumer, "a")).hasSize(3);
+                assertThat(db.database.persistenceIds("small|", "small|", 100))
+                    .containsExactly("small|a");
+                assertThat(db.database.persistenceIds("large|", "large|", 100))
+                    .contains("large|" + size);
+              });
+      assertThat(reads).isBetween(3L, 200L);
+    }
+  }
+
+  @Test
+  void registrationWorksWithoutTheOptionalIndex() throws Exception {
+    server.execute(
+        "alter table event_journal alter persistence_id type varchar(255) collate \"default\"");
+    EventSource small = new EventSource("small", "small|", 8);
+    run(
+        db -> {
+          db.fill("large|a", 1, 3000, 1);
+          db.persist(small, "a", "one");
+
+          assertThat(db.keys(db.register("view", small, true))).containsExactly("a");
+          assertThat(db.database.persistenceIds("small|", "small|", 100))
+              .containsExactly("small|a");
+        });
+  }
+
+  @Test
+  void stepOfAnErasureAndPageOfEventsReadAFixedNumberOfRows() throws Exception {
+    for (int size : SIZES) {
+      String id = "large|" + size;
+      run(db -> db.fill(id, 1, size, 1));
+
+      assertThat(readsOf(db -> assertThat(db.database.read(id, 5000, 100)).hasSize(100)))
+          .isBetween(100L, 200L);
+      long reads =
+          readsOf(
+              db ->
+                  assertThat(db.database.erase(ConsumerFixture.erasure(id), Duration.ZERO).rows())
+                      .isEqualTo(RowRange.STEP));
+      assertThat(reads).isBetween(2000L, 5000L);
+    }
+  }
+
+  @Test
+  void pollAndListOfRemindersReadAPageOfTheIndex() throws Exception {
+    for (int size : SIZES) {
+      server.execute(
+          String.format(
+              Locale.ROOT,
+              "insert into actormesh_reminder select 'lease', 'k' || n, 'r%1$d', n, 0, n, 0, 't', 'm' from generate_series(1, %1$d) n",
+              size));
+
+      long poll =
+          readsOf(
+              db -> {
+                try (ReminderStore reminders = new JdbcStateStore().reminders(settings())) {
+                  assertThat(reminders.findDue("lease", size, 120)).hasSize(120);
+                }
+              });
+      long list =
+          readsOf(
+              db -> {
+                try (ReminderStore reminders = new JdbcStateStore().reminders(settings())) {
+                  assertThat(reminders.list("lease", "", 10)).hasSize(10);
+                }
+              });
+      assertThat(poll).isBetween(120L, 200L);
+      assertThat(list).isBetween(10L, 10_100L);
+    }
+  }
+}
