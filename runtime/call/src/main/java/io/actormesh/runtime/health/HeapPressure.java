@@ -1,14 +1,22 @@
 package io.actormesh.runtime.health;
 
+import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
 import java.lang.management.MemoryUsage;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import org.jetbrains.annotations.ApiStatus;
 
-/** Detects an old generation that stays nearly full after garbage collections. Thread-safe. */
-final class HeapPressure {
+/**
+ * Detects an old generation that stays nearly full after garbage collections. Thread-safe.
+ *
+ * @hidden
+ */
+@ApiStatus.Internal
+public final class HeapPressure {
 
   private static final double THRESHOLD = 0.9;
 
@@ -18,8 +26,20 @@ final class HeapPressure {
           .filter(pool -> pool.getType() == MemoryType.HEAP && pool.isUsageThresholdSupported())
           .toList();
 
+  private final boolean generational =
+      ManagementFactory.getMemoryPoolMXBeans().stream()
+              .filter(pool -> pool.getType() == MemoryType.HEAP)
+              .count()
+          > 1;
+  private final List<MemoryPoolMXBean> eden =
+      ManagementFactory.getMemoryPoolMXBeans().stream()
+          .filter(pool -> pool.getName().contains("Eden"))
+          .toList();
+  private final List<GarbageCollectorMXBean> collectors =
+      ManagementFactory.getGarbageCollectorMXBeans();
+
   /** Returns the part of the old generation that the last collection could not free. */
-  double retainedRatio() {
+  public double retainedRatio() {
     return pools.stream().mapToDouble(HeapPressure::retainedRatio).max().orElse(0);
   }
 
@@ -30,6 +50,45 @@ final class HeapPressure {
     return collected == null || current == null || current.getMax() <= 0
         ? 0
         : (double) Math.min(collected.getUsed(), current.getUsed()) / current.getMax();
+  }
+
+  /**
+   * Returns the part of the whole heap that the old generation occupies, including its garbage. G1
+   * may measure {@link #retainedRatio} for the first time when the heap is already full. Returns 0
+   * for a collector without generations, whose garbage routinely fills the heap.
+   */
+  public double promotedRatio() {
+    long used =
+        pools.stream()
+            .map(MemoryPoolMXBean::getUsage)
+            .filter(Objects::nonNull)
+            .mapToLong(MemoryUsage::getUsed)
+            .sum();
+    return generational ? (double) used / Runtime.getRuntime().maxMemory() : 0;
+  }
+
+  /**
+   * Returns the size of the objects that a full collection had to leave in the young generation, as
+   * a part of the old one.
+   */
+  public double overflowRatio() {
+    long capacity = pools.stream().mapToLong(pool -> pool.getUsage().getMax()).sum();
+    long overflow =
+        eden.stream()
+            .map(MemoryPoolMXBean::getCollectionUsage)
+            .filter(Objects::nonNull)
+            .mapToLong(MemoryUsage::getUsed)
+            .sum();
+    return capacity <= 0 ? 0 : (double) overflow / capacity;
+  }
+
+  /** Returns the number of garbage collections so far. */
+  public long collections() {
+    long count = 0;
+    for (GarbageCollectorMXBean collector : collectors) {
+      count += collector.getCollectionCount();
+    }
+    return count;
   }
 
   Optional<String> warning() {

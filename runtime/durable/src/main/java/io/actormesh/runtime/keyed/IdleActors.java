@@ -3,6 +3,7 @@ package io.actormesh.runtime.keyed;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Selects the entities to passivate. This class is not thread-safe. */
 final class IdleActors<C> {
@@ -23,6 +24,9 @@ final class IdleActors<C> {
    * reached.
    */
   private static final int EVICTION_SAMPLE_SIZE = 8;
+
+  /** The number of consecutive samples without an idle entity after which all count as busy. */
+  private static final int MAX_MISSES = 128;
 
   private final Map<String, KeyActor<C>> actors;
   private final Duration idleAfter;
@@ -74,18 +78,39 @@ final class IdleActors<C> {
     }
   }
 
+  /** Stops an idle entity that has not been used recently, if one is found. */
+  void evictOne(long now) {
+    var unused = tryEvict(candidate -> true, now);
+  }
+
+  /** Stops up to {@code count} idle entities whose state is stored, and returns their number. */
+  int evictDurable(int count, long now) {
+    int stopped = 0;
+    int maxMisses = Math.min(MAX_MISSES, actors.size() / EVICTION_SAMPLE_SIZE + 1);
+    for (int misses = 0; stopped < count && misses < maxMisses; ) {
+      if (tryEvict(KeyActor::isDurable, now)) {
+        stopped++;
+        misses = 0;
+      } else {
+        misses++;
+      }
+    }
+    return stopped;
+  }
+
   /**
    * Stops the least recently used idle entity among the first eight in the map. The sampled
    * entities move to the end of the map. This approximates LRU eviction without reordering the map
    * on every call, which becomes more expensive as the map grows.
    */
-  void evictOne(long now) {
+  private boolean tryEvict(Predicate<KeyActor<C>> eligible, long now) {
     KeyActor<C> longestIdle = null;
     for (KeyActor<C> candidate : actors.values().stream().limit(EVICTION_SAMPLE_SIZE).toList()) {
       actors.remove(candidate.key);
       actors.put(candidate.key, candidate);
       if (candidate.actor != null
           && !candidate.stopping
+          && eligible.test(candidate)
           && (longestIdle == null || candidate.lastUsedNanos - longestIdle.lastUsedNanos < 0)
           && candidate.isIdle(now)) {
         longestIdle = candidate;
@@ -94,5 +119,6 @@ final class IdleActors<C> {
     if (longestIdle != null) {
       stop.accept(longestIdle);
     }
+    return longestIdle != null;
   }
 }

@@ -69,6 +69,11 @@ final class KeyActor<C> {
     this.lastOneWayNanos = nowNanos - ONE_WAY_GRACE_NANOS;
   }
 
+  /** Returns whether the current actor is persistent and has recovered. */
+  boolean isDurable() {
+    return interceptor != null && interceptor.isDurable();
+  }
+
   /** Returns whether the last actor has failed and the next one may not start yet. */
   boolean isBackingOff(long nowNanos) {
     return actor == null && nowNanos - notBeforeNanos < 0;

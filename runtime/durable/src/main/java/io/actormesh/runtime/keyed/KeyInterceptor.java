@@ -49,9 +49,33 @@ sealed class KeyInterceptor<C> extends ServiceInterceptor<C> permits Deduplicati
   /** The attribution of writes, or null unless the behavior is persistent and has recovered. */
   private @Nullable WriteAttribution writes;
 
+  private volatile boolean durable;
+
+  /** Returns the permit of the first recovery, or is null once that has ended. */
+  private @Nullable Runnable onRecoveryEnded;
+
   KeyInterceptor(Instance<C> instance, String key) {
     super(instance);
     this.key = key;
+  }
+
+  /** Sets the callback of {@link #endRecovery}, before the actor starts. */
+  void whenRecoveryEnds(@Nullable Runnable callback) {
+    onRecoveryEnded = callback;
+  }
+
+  /** Runs the callback once. The parent also calls this method, after the actor has terminated. */
+  void endRecovery() {
+    Runnable callback = onRecoveryEnded;
+    if (callback != null) {
+      onRecoveryEnded = null;
+      callback.run();
+    }
+  }
+
+  /** Returns whether the behavior is persistent and has recovered. Any thread may call this. */
+  boolean isDurable() {
+    return durable;
   }
 
   /** Stops the actor if its factory throws. Pekko would log the exception for every key. */
@@ -153,6 +177,12 @@ sealed class KeyInterceptor<C> extends ServiceInterceptor<C> permits Deduplicati
 
   @Override
   protected void afterBehavior(@Nullable Behavior<C> started, boolean failed) {
+    if (phase() != ActorPhase.RECOVERING) {
+      endRecovery();
+    }
+    if (durable ? phase() == ActorPhase.PLAIN : phase() == ActorPhase.IDLE) {
+      durable = phase() == ActorPhase.IDLE;
+    }
     if (phase() == ActorPhase.WRITING) {
       return;
     }

@@ -148,6 +148,7 @@ public final class KeyedActors<C> {
   private final AwaitedStops discarded = new AwaitedStops();
   private final EarlyCalls<EarlyCall<C>> earlyCalls;
   private final IdleActors<C> idleActors;
+  private final @Nullable EntityAdmission<C> admission;
 
   /** Limits the log during a database outage, in which the actor of every key fails. */
   private final LogThrottle failureLog;
@@ -160,7 +161,8 @@ public final class KeyedActors<C> {
       KeyReader<C> keys,
       Function<String, Behavior<C>> behavior,
       @Nullable Deduplication deduplication,
-      @Nullable FaultSource faults) {
+      @Nullable FaultSource faults,
+      @Nullable DurableLimits limits) {
     this.context = context;
     this.timers = timers;
     this.instance = instance;
@@ -175,6 +177,10 @@ public final class KeyedActors<C> {
     this.earlyCalls =
         new EarlyCalls<>(ownership, partition -> self.tell(new FlushEarlyCalls(partition)));
     this.idleActors = new IdleActors<>(actors, settings.idleAfter(), this::stop);
+    this.admission =
+        limits == null
+            ? null
+            : new EntityAdmission<>(instance.service(), limits, idleActors, self::tell);
   }
 
   /**
@@ -190,14 +196,15 @@ public final class KeyedActors<C> {
       PartitionOwnership ownership,
       Function<String, Behavior<C>> behavior,
       @Nullable Deduplication deduplication) {
-    return host(host, contract, ownership, behavior, deduplication, null);
+    return host(host, contract, ownership, behavior, deduplication, null, null);
   }
 
   /**
-   * Starts hosting a keyed service whose entities the test kit may passivate between calls.
+   * Starts hosting a keyed service whose entities may be durable.
    *
    * @param faults the faults of the test kit, or null on any other node and for entities that are
    *     not persistent
+   * @param limits the node's limits, or null for entities that are not persistent
    */
   public static <C> CompletionStage<HostedService> host(
       Host host,
@@ -205,12 +212,13 @@ public final class KeyedActors<C> {
       PartitionOwnership ownership,
       Function<String, Behavior<C>> behavior,
       @Nullable Deduplication deduplication,
-      @Nullable FaultSource faults) {
+      @Nullable FaultSource faults,
+      @Nullable DurableLimits limits) {
     KeyReader<C> keys = new KeyReader<>(contract, ownership.field());
     return host.hostKeyed(
         contract,
         ownership::holdsLease,
-        instance -> create(instance, ownership, keys, behavior, deduplication, faults));
+        instance -> create(instance, ownership, keys, behavior, deduplication, faults, limits));
   }
 
   private static <C> Behavior<RunToken> create(
@@ -219,7 +227,8 @@ public final class KeyedActors<C> {
       KeyReader<C> keys,
       Function<String, Behavior<C>> behavior,
       @Nullable Deduplication deduplication,
-      @Nullable FaultSource faults) {
+      @Nullable FaultSource faults,
+      @Nullable DurableLimits limits) {
     return Behaviors.<KeyedMessage>setup(
             context ->
                 Behaviors.withTimers(
@@ -232,7 +241,8 @@ public final class KeyedActors<C> {
                                 keys,
                                 behavior,
                                 deduplication,
-                                faults)
+                                faults,
+                                limits)
                             .run()))
         .narrow();
   }
@@ -255,6 +265,7 @@ public final class KeyedActors<C> {
         .onMessage(FlushEarlyCalls.class, this::onFlushEarlyCalls)
         .onMessage(Forward.class, this::onForward)
         .onMessage(Retry.class, this::onRetry)
+        .onMessage(EntityAdmission.Request.class, this::onAdmissionRequest)
         .onMessageEquals(Tick.CHECK_IDLE, this::onIdleTick)
         .onMessageEquals(Tick.CHECK_PENDING_STOPS, this::pollPendingStops)
         .onSignal(
@@ -344,8 +355,16 @@ public final class KeyedActors<C> {
       }
       return;
     }
-    KeyActor<C> actor =
-        actors.computeIfAbsent(key, newKey -> new KeyActor<>(newKey, partition, calls, now));
+    KeyActor<C> actor = actors.get(key);
+    if (actor == null) {
+      // An accepted one-way call has no caller who could retry it.
+      if (admission != null && !admission.tryMakeRoom(now) && !call.promised()) {
+        reject(call, RefusalMessages.heapFull(admission.heapLimit()));
+        return;
+      }
+      actor = new KeyActor<>(key, partition, calls, now);
+      actors.put(key, actor);
+    }
     int maxCalls = settings.maxCalls(actor.isInTimeFor(call, now));
     if (actor.isFull(maxCalls)) {
       reject(call, instance.running().keyBusy(key, maxCalls));
@@ -410,7 +429,9 @@ public final class KeyedActors<C> {
       timers.startSingleTimer(
           actor, new Retry(actor.key), Duration.ofNanos(actor.notBeforeNanos - now));
     } else if (actor.actor == null) {
-      start(actor, now);
+      if (admission == null || admission.tryRecover(actor)) {
+        start(actor, now, admission == null ? null : admission::onRecoveryEnded);
+      }
     } else if (!actor.stopping) {
       batch.add(actor.actor, delivery);
     }
@@ -432,6 +453,21 @@ public final class KeyedActors<C> {
     return Behaviors.same();
   }
 
+  private Behavior<KeyedMessage> onAdmissionRequest(EntityAdmission.Request request) {
+    if (request == EntityAdmission.Request.START_WAITING) {
+      requireNonNull(admission).startWaiting(this::retryWaiting);
+    } else {
+      requireNonNull(admission).passivateExcess(instance.nowNanos());
+    }
+    return Behaviors.same();
+  }
+
+  private void retryWaiting(KeyActor<C> actor) {
+    if (actor.actor == null && actor.isBusy()) {
+      actor.removeCalls().forEach(delivery -> redeliver(actor, delivery));
+    }
+  }
+
   /**
    * Passes a call to the key's next actor after the previous actor terminated without starting the
    * call.
@@ -449,8 +485,11 @@ public final class KeyedActors<C> {
     }
   }
 
-  private void start(KeyActor<C> actor, long now) {
+  private void start(KeyActor<C> actor, long now, @Nullable Runnable onRecoveryEnded) {
     if (!ownership.tryAddEntity()) {
+      if (onRecoveryEnded != null) {
+        onRecoveryEnded.run();
+      }
       actor.removeCalls().forEach(this::failWithoutLease);
       return;
     }
@@ -461,6 +500,7 @@ public final class KeyedActors<C> {
         deduplication == null
             ? new KeyInterceptor<>(instance, actor.key)
             : new DeduplicatingInterceptor<>(instance, actor.key, deduplication);
+    interceptor.whenRecoveryEnds(onRecoveryEnded);
     Behavior<Delivery<C>> intercepted =
         Behaviors.<Object, C>intercept(
                 () -> interceptor, Behaviors.setup(actorContext -> behavior.apply(actor.key)))
@@ -480,6 +520,13 @@ public final class KeyedActors<C> {
     byRef.put(ref, actor);
     instance.setActorCount(byRef.size());
     byPartition.add(actor);
+    countRunning(1);
+  }
+
+  private void countRunning(int entities) {
+    if (admission != null) {
+      admission.count(entities);
+    }
   }
 
   private void failWithoutLease(Delivery<C> delivery) {
@@ -493,6 +540,7 @@ public final class KeyedActors<C> {
   private void stop(KeyActor<C> actor) {
     if (actor.actor != null && !actor.stopping) {
       actor.stopping = true;
+      countRunning(-1);
       context.stop(actor.actor);
     }
   }
@@ -507,11 +555,13 @@ public final class KeyedActors<C> {
     instance.setActorCount(byRef.size());
     long now = instance.nowNanos();
     boolean stopRequested = actor.stopping;
+    countRunning(stopRequested ? 0 : -1);
     actor.removeStreams().forEach(instance.streams()::terminate);
     byPartition.remove(actor);
     actor.actor = null;
     actor.stopping = false;
     KeyInterceptor<C> interceptor = requireNonNull(actor.interceptor);
+    interceptor.endRecovery();
     Throwable cause = thrown == null ? interceptor.startFailure() : thrown;
     boolean startFailed = !stopRequested && !interceptor.wasReady();
     Refusal refusal = RefusalMessages.stopped();
@@ -546,7 +596,7 @@ public final class KeyedActors<C> {
     if (replace && actor.actor == null && actor.isBusy()) {
       // The successor receives the late messages of the started calls, and delays a handoff for
       // them.
-      start(actor, now);
+      start(actor, now, null);
     }
     if (actor.actor == null && !actor.isBusy() && (cause == null || stopRequested)) {
       actors.remove(actor.key);
@@ -599,6 +649,9 @@ public final class KeyedActors<C> {
   }
 
   private Behavior<KeyedMessage> onRelease(Release command) {
+    if (admission != null) {
+      admission.removeWaiting(command.partition()).forEach(this::retryWaiting);
+    }
     byPartition.stopAll(
         command.partition(),
         instance.nowNanos(),
@@ -687,6 +740,9 @@ public final class KeyedActors<C> {
 
   private Behavior<KeyedMessage> onPostStop() {
     ownership.onParentStopped();
+    if (admission != null) {
+      admission.close();
+    }
     byPartition.onAllTerminated();
     return Behaviors.same();
   }

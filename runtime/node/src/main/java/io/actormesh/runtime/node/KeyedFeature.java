@@ -41,6 +41,8 @@ record KeyedFeature(NodePersistence persistence, KeyedServices keyed) implements
     hooks.databaseProblem = persistence.health()::outage;
     hooks.detailedWarnings("handoff", keyed::warnings);
     hooks.warnings("partitions", keyed::unownedPartitions);
+    hooks.warnings("entities", keyed.memory()::warnings);
+    hooks.metrics(keyed.memory()::writeMetrics);
     hooks.metrics(persistence.health()::writeMetrics);
     hooks.onLeave(keyed::handOff, keyed::stopImmediately);
   }

@@ -210,6 +210,16 @@ public final class RefusalMessages {
         "the node does not currently hold the partition of " + service + " " + key);
   }
 
+  /** Creates the rejection for a call whose entity does not fit into the heap. */
+  public static Refusal heapFull(int entities) {
+    return new Refusal(
+            RefusalReason.OVERLOADED,
+            "the node's heap is full and all of its durable entities are busy, so it cannot start another. Raise -Xmx or add nodes",
+            1000,
+            false)
+        .withLimit("heap", entities);
+  }
+
   public static Refusal keyBusy(String service, String key, int maxCalls) {
     return Refusal.of(
             RefusalReason.QUEUE_FULL,

@@ -25,9 +25,12 @@ import io.actormesh.runtime.events.consumer.NodeConsumers;
 import io.actormesh.runtime.events.topic.TopicProtocol;
 import io.actormesh.runtime.fault.FaultSetup;
 import io.actormesh.runtime.host.Host;
+import io.actormesh.runtime.keyed.DurableLimits;
+import io.actormesh.runtime.keyed.EntityMemory;
 import io.actormesh.runtime.keyed.KeyedActors;
 import io.actormesh.runtime.keyed.KeyedDefinition;
 import io.actormesh.runtime.keyed.PartitionOwnership;
+import io.actormesh.runtime.keyed.RecoveryPermits;
 import io.actormesh.runtime.state.StoringService;
 import io.actormesh.runtime.telemetry.NodeWarning;
 import java.time.Duration;
@@ -55,6 +58,7 @@ import org.apache.pekko.cluster.Cluster;
 import org.apache.pekko.cluster.sharding.ClusterSharding;
 import org.apache.pekko.cluster.sharding.ClusterShardingSettings;
 import org.apache.pekko.cluster.sharding.ShardRegion;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The keyed services that this node hosts. Pekko Cluster Sharding is used only to assign partition
@@ -101,6 +105,8 @@ public final class KeyedServices {
   private final NodeConsumers consumers;
 
   private final MajorityLease lease;
+  private final EntityMemory memory;
+  private @Nullable DurableLimits limits;
   private final Map<String, KeyedService> services = new ConcurrentHashMap<>();
   private final List<Supplier<CompletionStage<EntryConfirmation>>> publishers =
       new CopyOnWriteArrayList<>();
@@ -125,6 +131,20 @@ public final class KeyedServices {
     this.consumers = consumers;
 
     this.lease = membership.lease();
+    this.memory = EntityMemory.ofJvm(node.timers());
+  }
+
+  public EntityMemory memory() {
+    return memory;
+  }
+
+  private synchronized DurableLimits limits() {
+    if (limits == null) {
+      int permits =
+          node.system().settings().config().getInt("pekko.persistence.max-concurrent-recoveries");
+      limits = new DurableLimits(memory, new RecoveryPermits(permits));
+    }
+    return limits;
   }
 
   /** Returns the cluster role of the nodes that may hold partitions of the service. */
@@ -228,7 +248,8 @@ public final class KeyedServices {
                     ownership,
                     factory(name, definition.behavior()),
                     deduplicated.orElse(null),
-                    definition.stores() ? FaultSetup.sourceOf(node.system()) : null))
+                    definition.stores() ? FaultSetup.sourceOf(node.system()) : null,
+                    definition.stores() ? limits() : null))
         .thenApplyAsync(
             hosted -> {
               KeyedCompatibilityCheck.check(
@@ -438,8 +459,10 @@ public final class KeyedServices {
   private void poll() {
     startMissing(membership.registry().snapshot(), false);
     persistence.reminders().sendDue();
+    persistence.resumeErasures();
     publishLinkState();
     repairUnowned();
+    memory.poll();
     node.timers().schedule(POLL_INTERVAL, this::poll);
   }
 
