@@ -1,0 +1,4 @@
+@NullMarked
+package io.actormesh.benchmarks.aged;
+
+import org.jspecify.annotations.NullMarked;
