@@ -98,6 +98,7 @@ record Cases(DiaryNode diary, History history, double scale) {
 
   String erase() throws Exception {
     int deleted = get(diary.node.entities("heavy").erase("erased1"));
+    check(scaled(600_000, scale), deleted);
     check(0, get(diary.count(DiaryNode.HEAVY, "erased1")));
     return String.format(Locale.ROOT, "%,d rows", deleted);
   }

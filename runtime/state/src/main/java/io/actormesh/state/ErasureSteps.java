@@ -25,6 +25,9 @@ final class ErasureSteps {
   /** Some idempotency keys outlive their entity, so their steps need a position. */
   private byte[] keysAfter = new byte[0];
 
+  /** The position of this run in the events, which spares the index entries of deleted ones. */
+  private long eventsAfter;
+
   private boolean marked;
   private int deleted;
 
@@ -107,11 +110,12 @@ final class ErasureSteps {
       return true;
     }
     // The first event stays as a tombstone, so that a recovery fails without a long replay.
-    long first = entities.tombstones.firstEvent(transaction, id);
+    long first = Math.max(eventsAfter, entities.tombstones.firstEvent(transaction, id));
     RowRange events = entities.events(id);
     Optional<Object> bound = events.boundAfter(transaction, database, first);
     if (bound.isPresent()) {
       deleted += events.deleteBetween(transaction, first, bound.get());
+      eventsAfter = ((Number) bound.get()).longValue() - 1;
     }
     return bound.isPresent();
   }

@@ -11,12 +11,11 @@ import io.actormesh.runtime.entity.EntityRequest.Reply;
 import io.actormesh.runtime.entity.EntityRequest.Status;
 import io.actormesh.runtime.failure.StageFailures;
 import java.net.URLEncoder;
-import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +37,7 @@ public final class EntityServer {
 
   private final Map<String, LocalEntities> services = new ConcurrentHashMap<>();
 
-  private final List<IncompleteErasures> erasures = new CopyOnWriteArrayList<>();
+  private final Map<String, IncompleteErasures> erasures = new ConcurrentHashMap<>();
   private final StoredDataAccess access;
 
   private EntityServer(StoredDataAccess access) {
@@ -59,22 +58,29 @@ public final class EntityServer {
 
   /** Makes {@link #resumeErasures} include a service that has been added and stores its state. */
   public void watchErasures(String service, Ticker ticker) {
-    erasures.add(new IncompleteErasures(service, requireNonNull(services.get(service)), ticker));
+    erasures.put(
+        service, new IncompleteErasures(service, requireNonNull(services.get(service)), ticker));
   }
 
   /** Continues the interrupted erasures, at most every few seconds. Does not block. */
   public void resumeErasures() {
-    erasures.forEach(IncompleteErasures::poll);
+    erasures.values().forEach(IncompleteErasures::poll);
   }
 
   private void onRequest(EntityRequest request) {
+    boolean erases = request.action() == EntityRequest.Action.ERASE;
+    Optional<IncompleteErasures> background =
+        Optional.ofNullable(erases ? erasures.get(request.service()) : null);
+    background.ifPresent(incomplete -> incomplete.onRequest(request.key()));
     var unused =
         CompletableFuture.completedStage(request)
             .thenCompose(this::serve)
             .exceptionally(EntityServer::failure)
             .thenAccept(
                 reply -> {
-                  if (request.action() == EntityRequest.Action.ERASE) {
+                  background.ifPresent(
+                      incomplete -> incomplete.onRequestEnded(request.key(), reply));
+                  if (erases) {
                     auditErasure(request.service(), request.key(), request.origin(), reply);
                   }
                   request.replyTo().tell(reply);

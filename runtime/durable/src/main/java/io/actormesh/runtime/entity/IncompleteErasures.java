@@ -5,8 +5,10 @@ import io.actormesh.runtime.entity.EntityRequest.Reply;
 import io.actormesh.runtime.failure.StageFailures;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,6 +23,10 @@ final class IncompleteErasures {
   private final LocalEntities entities;
   private final Ticker ticker;
   private final AtomicBoolean running = new AtomicBoolean();
+
+  /** The time of the last request for each key whose caller is still continuing its erasure. */
+  private final Map<String, Long> requested = new ConcurrentHashMap<>();
+
   private volatile long dueNanos;
   private volatile boolean failing;
 
@@ -29,6 +35,17 @@ final class IncompleteErasures {
     this.entities = entities;
     this.ticker = ticker;
     this.dueNanos = ticker.nowNanos() + INTERVAL_NANOS;
+  }
+
+  /** Leaves a key to its caller, whose result would otherwise lack the rows of other runs. */
+  void onRequest(String key) {
+    requested.put(key, ticker.nowNanos());
+  }
+
+  void onRequestEnded(String key, Reply reply) {
+    if (!reply.problem().equals(LocalEntities.ERASURE_CONTINUES)) {
+      requested.remove(key);
+    }
   }
 
   /** Starts a pass if one is due. Does not block. */
@@ -55,8 +72,9 @@ final class IncompleteErasures {
   /** Returns whether no erasure can continue immediately. */
   private CompletionStage<Boolean> resume(List<String> keys) {
     CompletionStage<Boolean> all = CompletableFuture.completedStage(true);
+    requested.values().removeIf(nanos -> ticker.nowNanos() - nanos > INTERVAL_NANOS);
     for (String key : keys) {
-      if (entities.ownership().serves(key)) {
+      if (entities.ownership().serves(key) && !requested.containsKey(key)) {
         all =
             all.thenCompose(
                 earlier ->
