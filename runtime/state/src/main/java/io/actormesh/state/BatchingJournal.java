@@ -3,7 +3,6 @@ package io.actormesh.state;
 import static scala.jdk.javaapi.CollectionConverters.asJava;
 
 import com.typesafe.config.Config;
-import io.actormesh.runtime.events.topic.TopicProtocol;
 import io.actormesh.runtime.state.ApplicationClock;
 import io.actormesh.runtime.state.EventOrigin;
 import io.actormesh.runtime.state.EventOrigins;
@@ -79,6 +78,7 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
   private final EventDeletion deletion;
   private final RetentionSteps retention;
   private final EventPages pages;
+  private final RecoveringActors recovering = new RecoveringActors();
   private final PacedReplays replays = new PacedReplays(context().dispatcher());
 
   /**
@@ -93,9 +93,6 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
    * rejected an event of a classic (untyped) actor.
    */
   private final Map<String, Long> highestBeforeGap = new ConcurrentHashMap<>();
-
-  /** The actors between their request for a replay and its start, by persistence ID. */
-  private final Map<String, ActorRef> recovering = new ConcurrentHashMap<>();
 
   BatchingJournal(Config section) {
     super(section);
@@ -249,7 +246,7 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
           } else {
             highestBeforeGap.remove(id);
           }
-          if ((Long) number > from && !id.startsWith(TopicProtocol.ID_PREFIX)) {
+          if ((Long) number > from) {
             recovering.put(id, actor);
           }
           return number;
@@ -278,7 +275,7 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
           return receiver.apply(event);
         };
     Replay replay = new Replay(id, from, to, max, checked);
-    ActorRef actor = recovering.remove(id);
+    ActorRef actor = recovering.take(id);
     return PooledStatements.asScala(
         takeFirstPage(replay)
             .map(CompletableFuture::completedFuture)

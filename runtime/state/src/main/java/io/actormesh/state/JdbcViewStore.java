@@ -52,7 +52,7 @@ final class JdbcViewStore implements ViewStore {
   /** The SQLSTATE of a serialization failure. */
   private static final String CONFLICT = "40001";
 
-  /** The sequence number that stands for a row beyond the size limit. */
+  /** The sequence number that marks a row beyond the size limit. */
   private static final long OMITTED = -1;
 
   private final DataSource pool;

@@ -64,7 +64,7 @@ final class PacedReplays {
   /**
    * Sends pages until the last one, or until the actor has stopped.
    *
-   * @param actor the actor, or null if it is unknown because two recover the same ID at once
+   * @param actor the actor, or null if two actors recover the same ID concurrently
    */
   CompletableFuture<Void> run(@Nullable ActorRef actor, Page page) {
     if (actor == null) {
@@ -108,7 +108,9 @@ final class PacedReplays {
                 });
   }
 
-  /** Returns whether the actor is alive. Any actor answers {@code Identify}, in mailbox order. */
+  /**
+   * Returns whether the actor is alive. Every actor replies to {@code Identify}, in mailbox order.
+   */
   private static CompletionStage<Boolean> whenProcessed(ActorRef actor) {
     return Patterns.ask(actor, new Identify(""), PAGE_TIMEOUT)
         .handle(

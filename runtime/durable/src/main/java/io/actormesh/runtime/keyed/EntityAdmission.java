@@ -6,7 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Predicate;
 
 /**
  * Decides when a durable entity may start, by the node's heap and recovery permits. Only the parent
@@ -28,9 +28,6 @@ final class EntityAdmission<C> {
   private final Consumer<KeyedMessage> parent;
   private final Set<KeyActor<C>> waiting = new LinkedHashSet<>();
   private volatile boolean anyWaiting;
-
-  /** The entity for which {@link #startWaiting} holds a permit. */
-  private @Nullable KeyActor<C> next;
 
   EntityAdmission(
       String service,
@@ -66,10 +63,6 @@ final class EntityAdmission<C> {
 
   /** Takes a permit for the recovery of an entity, or queues the entity and returns false. */
   boolean tryRecover(KeyActor<C> actor) {
-    if (actor.equals(next)) {
-      next = null;
-      return true;
-    }
     // The flag is set first, so that a recovery that ends in between reports its permit.
     anyWaiting = true;
     if (waiting.isEmpty() && permits.tryAcquire(service)) {
@@ -88,16 +81,17 @@ final class EntityAdmission<C> {
     }
   }
 
-  /** Passes the queued entities to {@code retry} while permits are free. */
-  void startWaiting(Consumer<KeyActor<C>> retry) {
+  /**
+   * Starts queued entities while permits are free.
+   *
+   * @param start returns whether the entity still had to start, and has taken over the permit
+   */
+  void startWaiting(Predicate<KeyActor<C>> start) {
     while (!waiting.isEmpty() && permits.tryAcquire(service)) {
       Iterator<KeyActor<C>> oldest = waiting.iterator();
       KeyActor<C> actor = oldest.next();
       oldest.remove();
-      next = actor;
-      retry.accept(actor);
-      if (next != null) {
-        next = null;
+      if (!start.test(actor)) {
         permits.release(service);
       }
     }

@@ -51,7 +51,7 @@ sealed class KeyInterceptor<C> extends ServiceInterceptor<C> permits Deduplicati
 
   private volatile boolean durable;
 
-  /** Returns the permit of the first recovery, or is null once that has ended. */
+  /** The callback that releases the permit of the first recovery, or null once it has run. */
   private @Nullable Runnable onRecoveryEnded;
 
   KeyInterceptor(Instance<C> instance, String key) {

@@ -454,18 +454,22 @@ public final class KeyedActors<C> {
   }
 
   private Behavior<KeyedMessage> onAdmissionRequest(EntityAdmission.Request request) {
+    EntityAdmission<C> limits = requireNonNull(admission);
     if (request == EntityAdmission.Request.START_WAITING) {
-      requireNonNull(admission).startWaiting(this::retryWaiting);
+      limits.startWaiting(actor -> startIfWaiting(actor, limits::onRecoveryEnded));
     } else {
-      requireNonNull(admission).passivateExcess(instance.nowNanos());
+      limits.passivateExcess(instance.nowNanos());
     }
     return Behaviors.same();
   }
 
-  private void retryWaiting(KeyActor<C> actor) {
-    if (actor.actor == null && actor.isBusy()) {
-      actor.removeCalls().forEach(delivery -> redeliver(actor, delivery));
+  private boolean startIfWaiting(KeyActor<C> actor, @Nullable Runnable onRecoveryEnded) {
+    long now = instance.nowNanos();
+    boolean waiting = actor.actor == null && actor.isBusy() && !actor.isBackingOff(now);
+    if (waiting) {
+      start(actor, now, onRecoveryEnded);
     }
+    return waiting;
   }
 
   /**
@@ -650,7 +654,10 @@ public final class KeyedActors<C> {
 
   private Behavior<KeyedMessage> onRelease(Release command) {
     if (admission != null) {
-      admission.removeWaiting(command.partition()).forEach(this::retryWaiting);
+      // Their calls have been accepted, so the release must wait for them.
+      for (KeyActor<C> actor : admission.removeWaiting(command.partition())) {
+        var unused = startIfWaiting(actor, null);
+      }
     }
     byPartition.stopAll(
         command.partition(),

@@ -25,7 +25,7 @@ public final class RecoveryPermits {
   synchronized boolean tryAcquire(String service) {
     int reserved = Math.max(1, permits / (2 * used.size()));
     int own = used.getOrDefault(service, 0);
-    // A single service leaves the waiting to Pekko.
+    // With a single service, Pekko's own queue is sufficient.
     boolean granted = own < reserved || used.size() == 1 || countTaken(reserved) < permits;
     if (granted) {
       used.put(service, own + 1);

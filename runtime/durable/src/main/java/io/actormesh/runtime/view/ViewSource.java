@@ -80,7 +80,7 @@ record ViewSource<P, R>(
                 keys.stream().filter(ColumnValues::isStorable).toList(),
                 RESULT_BYTES);
     if (!found.omitted().isEmpty()) {
-      throw tooLarge("Read fewer keys at once");
+      throw tooLarge("Read fewer keys per query");
     }
     found.rows().forEach(row -> stored.put(row.key(), row));
     Map<String, R> rows = new LinkedHashMap<>();
