@@ -28,8 +28,8 @@ final class ByteLimit {
   }
 
   /**
-   * Returns the table {@code sized}, whose last column {@code mesh_before} is the size of the
-   * earlier rows.
+   * Returns a table named "sized", whose last column {@code mesh_before} is the size of the earlier
+   * rows.
    */
   static String sized(String page, String size, String order) {
     return ("(SELECT candidates.*, sum("

@@ -6,16 +6,16 @@ import org.apache.pekko.serialization.Serialization;
 import scala.Function1;
 import scala.runtime.BoxedUnit;
 
-/** The events that a recovery still needs. One thread at a time uses an instance. */
+/** The events that a recovery still needs. The stages of one replay use an instance in sequence. */
 final class Replay {
 
   final String id;
   final long to;
 
   private final Function1<PersistentRepr, BoxedUnit> receiver;
-  private volatile long next;
-  private volatile long remaining;
-  private volatile boolean started;
+  private long next;
+  private long remaining;
+  private boolean started;
 
   /** Creates a replay with the arguments of {@code asyncReplayMessages}. */
   Replay(String id, long from, long to, long max, Function1<PersistentRepr, BoxedUnit> receiver) {
@@ -45,7 +45,7 @@ final class Replay {
     started = true;
     for (JournalRow row : page) {
       next = row.sequenceNumber() + 1;
-      remaining = remaining - 1;
+      remaining--;
       receiver.apply(row.read(serialization));
     }
     return !page.isEmpty() && next <= to && remaining > 0;
