@@ -1,5 +1,6 @@
 package io.actormesh.it.durable;
 
+import io.actormesh.test.Needs;
 import io.actormesh.test.NodeNetwork;
 import io.actormesh.test.Prerequisites;
 import io.actormesh.test.Program;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /** Runs a program that starts PostgreSQL and nodes in network namespaces of its own. */
+@Needs({"iproute2", "nftables"})
 final class Namespaces {
 
   private Namespaces() {}
