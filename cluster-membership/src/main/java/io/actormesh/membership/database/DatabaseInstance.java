@@ -5,7 +5,8 @@ package io.actormesh.membership.database;
  * names are part of the wire format.
  *
  * @param process the identity of the server process, which changes with a restart or a failover
- * @param schema the identity of the schema, which only standbys and physical copies share
+ * @param schema the identity of the schema. On PostgreSQL, only standbys and physical copies share
+ *     it. On MariaDB, it is the name of the database
  * @param system the ID that a server shares with its standbys, or an empty string if it is hidden
  * @param timeline the number that each promotion increases, or 0 if it is hidden
  */

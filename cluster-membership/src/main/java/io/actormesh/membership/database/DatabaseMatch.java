@@ -4,7 +4,7 @@ import java.util.Collections;
 
 /** The result of comparing the databases of two nodes. */
 public enum DatabaseMatch {
-  /** The nodes do not need the same database, or it is not PostgreSQL. */
+  /** The nodes do not need the same database, or its servers have no identity. */
   IRRELEVANT,
   SAME,
   /** The nodes have different databases, such as an original and its copy. */

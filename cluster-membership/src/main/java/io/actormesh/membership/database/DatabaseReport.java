@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param stored the services whose state the node stores or reads
  * @param verified whether the mesh has accepted the database for those services
  * @param instance the database that the node has reached last, or null if it has reached none or
- *     the database is not PostgreSQL
+ *     the database has no such identity
  * @param connected whether the node reaches its database now
  * @param renewal the last acknowledged renewal of the node's {@link Announcement}, or 0
  */

@@ -53,6 +53,7 @@ final class JdbcAnnouncements implements AnnouncementStore {
   /** The history at the start of the connection, or null if the database is not PostgreSQL. */
   private @Nullable DatabaseHistory history;
 
+  private boolean severalPrimaries;
   private long writes;
 
   JdbcAnnouncements(String url, StateSettings settings, HistoryGate gate) {
@@ -97,9 +98,7 @@ final class JdbcAnnouncements implements AnnouncementStore {
   private Probe probe(Connection open, boolean arbiter) throws SQLException {
     DatabaseHistory server = history;
     if (server == null) {
-      long now = Jdbc.query(open, database().timeQuery(), row -> row.getLong(1)).get(0);
-      boolean exists = Tables.exists(open, ReminderTable.NAME);
-      return new Probe(new AnnouncementRows.Status(now, 0, exists, false), null, exists);
+      return portableProbe(open);
     }
     if (primaries.refusal(server).isPresent()) {
       throw new SQLException("The server is a former primary");
@@ -129,6 +128,17 @@ final class JdbcAnnouncements implements AnnouncementStore {
         .get(0);
   }
 
+  private Probe portableProbe(Connection open) throws SQLException {
+    long now = Jdbc.query(open, database().timeQuery(), row -> row.getLong(1)).get(0);
+    boolean exists = Tables.exists(open, ReminderTable.NAME);
+    AnnouncementRows.Status status = new AnnouncementRows.Status(now, 0, exists, false);
+    if (!database().isMySqlDialect()) {
+      return new Probe(status, null, exists);
+    }
+    MariaDbStatus server = MariaDbStatus.read(open, severalPrimaries);
+    return new Probe(status, server.instance(), exists && !server.readOnly());
+  }
+
   private Connection connect() throws SQLException {
     Properties credentials = Connections.credentials(url, settings);
     Primaries.Session session =
@@ -137,6 +147,7 @@ final class JdbcAnnouncements implements AnnouncementStore {
     connection = opened;
     history = session == null ? null : session.history();
     opened.setNetworkTimeout(Runnable::run, TIMEOUT_MILLIS);
+    severalPrimaries = database().isMySqlDialect() && MariaDbStatus.hasSeveralPrimaries(opened);
     return opened;
   }
 

@@ -17,8 +17,10 @@ import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.test.CapturedLogs;
 import io.actormesh.test.UnusedPorts;
+import io.actormesh.test.database.MariaDbServer;
 import io.actormesh.test.database.PostgresDatabase;
 import io.actormesh.test.database.PostgresServer;
+import io.actormesh.test.database.Sql;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -176,6 +178,43 @@ class OneDatabaseTest {
         .hasMessageContainingAll(
             "failed to join", copy.url() + " is not the database " + production.url());
     first.appendToAll(2);
+  }
+
+  @Tag("full")
+  @Test
+  void onMariaDbNodesOfACopyAndOfAReadOnlyServerFailWithoutHavingJoined() throws Exception {
+    MariaDbServer server = MariaDbServer.start();
+    MariaDbServer replica = MariaDbServer.start();
+    try {
+      String production = server.createDatabase("shop");
+      Node first = start("first", production, "");
+      first.appendToAll(1);
+      String copy = copyOfShop(server, production);
+      String readOnly = replica.createDatabase("shop");
+      Sql.execute(readOnly, "set global read_only = on");
+
+      for (String url : List.of(copy, readOnly)) {
+        Node stray = start("stray", url, "actormesh.discovery.join-timeout = 5 s", first);
+        assertThatThrownBy(stray::running)
+            .hasMessageContainingAll("failed to join", url + " is not the database " + production);
+      }
+      Node second = start("second", production.replace("127.0.0.1", "localhost"), "", first);
+      await().atMost(60, SECONDS).until(() -> second.partitionOwners() == 2);
+      second.appendToAll(2);
+    } finally {
+      stop();
+      server.stop();
+      replica.stop();
+    }
+  }
+
+  private static String copyOfShop(MariaDbServer server, String production) throws SQLException {
+    String copy = server.createDatabase("staging");
+    for (String table : List.of("event_journal", "snapshot", "actormesh_reminder")) {
+      Sql.execute(copy, "create table " + table + " like shop." + table);
+      Sql.execute(production, "insert into staging." + table + " select * from " + table);
+    }
+    return copy;
   }
 
   @Tag("full")
