@@ -64,8 +64,9 @@ final class JoinDiagnosis {
   static String severalSilent(List<String> nodes) {
     return "the nodes "
         + nodes
-        + " may still run the mesh without the arbiter, and actormesh.discovery.replace-silent-nodes"
-        + " is off. If they have stopped, declare their addresses with meshctl lost";
+        + " respond neither to this node nor in the arbiter, but may still run the mesh together. If"
+        + " they have stopped, declare their addresses on this node with meshctl lost. This node does"
+        + " not assume that, because actormesh.discovery.replace-silent-nodes is off";
   }
 
   /** Returns the failure of a node whose last obstacle has a message that includes the fix. */

@@ -65,6 +65,12 @@ final class StrayMesh {
       return send("GET", 7626, path, "text/plain", "");
     }
 
+    String declareLost(Node first, Node second) {
+      String nodes = first.address() + "," + second.address();
+      return send(
+          "POST", 7626, "/mesh/v1/nodes/lost?confirm=true&nodes=" + nodes, "text/plain", "");
+    }
+
     String add(int key) {
       return send("POST", 8080, "/counter/add", "application/json", "{\"id\":\"k" + key + "\"}");
     }

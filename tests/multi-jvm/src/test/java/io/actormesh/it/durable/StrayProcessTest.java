@@ -43,6 +43,11 @@ class StrayProcessTest {
   }
 
   @Test
+  void replacementOfAnIsolatedZoneStartsNoSingletonUntilTheNodesAreDeclaredLost() throws Exception {
+    run(Scenario.ZONE);
+  }
+
+  @Test
   void forgottenMachineTakesOverOnlyWhenAnOperatorSaysSo() throws Exception {
     run(Scenario.FORGOTTEN_MACHINE);
   }

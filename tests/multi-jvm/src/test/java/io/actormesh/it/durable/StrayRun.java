@@ -23,6 +23,7 @@ final class StrayRun {
     STAGING,
     REPLICA,
     LONE_NODE,
+    ZONE,
     FORGOTTEN_MACHINE,
     PASSWORD_OF_OUTSIDER,
     PARTITION,
@@ -34,6 +35,7 @@ final class StrayRun {
   /** The ticks of a singleton in 45 s, which exceeds every wait before a takeover. */
   private static final int TAKEOVER_TICKS = 225;
 
+  private static final String EDITION = "-Dactormesh.edition=2027";
   private static final String POLICY = "/mesh/v1/policies/counter";
 
   private final Path folder;
@@ -68,6 +70,7 @@ final class StrayRun {
       case STAGING -> staging();
       case REPLICA -> replica();
       case LONE_NODE -> loneNode();
+      case ZONE -> zone();
       case FORGOTTEN_MACHINE -> forgottenMachine();
       case PASSWORD_OF_OUTSIDER -> passwordOfOutsider();
       case PARTITION -> partition();
@@ -165,6 +168,27 @@ final class StrayRun {
     mesh.assertOneSingleton();
   }
 
+  /** Cuts the zone of both nodes off from the database and from their replacement. */
+  private void zone() throws IOException {
+    Node a = join(0, EDITION);
+    Node b = join(1, EDITION);
+    mesh.isolate(2, 0, 1);
+    mesh.network.cutServer(0, database.port());
+    mesh.network.cutServer(1, database.port());
+
+    Node replacement = mesh.start(2, url, EDITION);
+    replacement.awaitReadiness(200, "may still run the mesh together", a.address(), b.address());
+    replacement.awaitPing();
+    a.awaitTicks(TAKEOVER_TICKS);
+    assertThat(replacement.process().output()).doesNotContain("TICK");
+
+    a.process().kill();
+    b.process().kill();
+    assertThat(replacement.declareLost(a, b)).startsWith("202");
+    replacement.awaitWrites();
+    mesh.assertOneSingleton();
+  }
+
   /** Starts machine 2 behind a firewall, and waits until both sides have named each other. */
   private Node startOutsider(Node member, String... options) throws IOException {
     mesh.isolate(2, 0, 1);
@@ -192,18 +216,15 @@ final class StrayRun {
 
     outsider.awaitReadiness(503, a.address());
     assertThat(outsider.process().output()).doesNotContain("TICK");
-    String lost = "/mesh/v1/nodes/lost?confirm=true&nodes=" + a.address() + "," + b.address();
-    assertThat(outsider.send("POST", 7626, lost, "text/plain", ""))
-        .startsWith("409")
-        .contains("still renews");
-    a.process().kill();
-    b.process().kill();
+    assertThat(outsider.declareLost(a, b)).startsWith("409").contains("still renews");
+    Node first = a;
+    Node second = b;
+    first.process().kill();
+    second.process().kill();
     // The declaration is refused until the last renewal is too old.
     await()
         .atMost(Duration.ofMinutes(1))
-        .untilAsserted(
-            () ->
-                assertThat(outsider.send("POST", 7626, lost, "text/plain", "")).startsWith("202"));
+        .untilAsserted(() -> assertThat(outsider.declareLost(first, second)).startsWith("202"));
     outsider.awaitWrites();
     mesh.assertOneSingleton();
   }
