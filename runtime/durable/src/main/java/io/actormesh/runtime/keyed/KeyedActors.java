@@ -11,7 +11,6 @@ import io.actormesh.runtime.fault.FaultSource.Point;
 import io.actormesh.runtime.host.Host;
 import io.actormesh.runtime.host.HostedService;
 import io.actormesh.runtime.host.actor.CallInterceptor;
-import io.actormesh.runtime.host.actor.RestartBackoff;
 import io.actormesh.runtime.host.instance.HostedCall;
 import io.actormesh.runtime.host.instance.Instance;
 import io.actormesh.runtime.host.instance.InstanceActor;
@@ -20,32 +19,31 @@ import io.actormesh.runtime.host.instance.KeyedMessage.Forward;
 import io.actormesh.runtime.host.instance.KeyedMessage.Passivate;
 import io.actormesh.runtime.host.instance.RunToken;
 import io.actormesh.runtime.host.refusal.RefusalMessages;
-import io.actormesh.runtime.host.refusal.StoreFailures;
+import io.actormesh.runtime.keyed.ParentRequests.Discard;
+import io.actormesh.runtime.keyed.ParentRequests.ListKeys;
+import io.actormesh.runtime.keyed.ParentRequests.Release;
+import io.actormesh.runtime.keyed.ParentRequests.Resume;
+import io.actormesh.runtime.keyed.ParentRequests.StopAll;
+import io.actormesh.runtime.keyed.ParentRequests.StopUnused;
+import io.actormesh.runtime.keyed.ParentRequests.Suspend;
 import io.actormesh.runtime.keyed.dedup.Deduplication;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
-import io.actormesh.runtime.time.LogThrottle;
 import io.actormesh.throttle.Limiter;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
-import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.PostStop;
-import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -58,49 +56,6 @@ import org.jspecify.annotations.Nullable;
  * idle. It never blocks on an entity.
  */
 public final class KeyedActors<C> {
-
-  /**
-   * A request to stop a partition's entities if they have not been used recently. The node
-   * continues to serve their keys.
-   *
-   * @param stopped completed when those entities have stopped
-   */
-  record StopUnused(int partition, CompletableFuture<Done> stopped) implements KeyedMessage {}
-
-  /**
-   * A request to stop all entities of a partition as soon as they have finished their calls.
-   *
-   * @param timeout the time after which entities are stopped even if they have unfinished calls
-   * @param onRetained receives the keys of the entities that are slow to stop
-   * @param released completed when all entities of the partition have stopped
-   */
-  record Release(
-      int partition,
-      Duration timeout,
-      Consumer<Set<String>> onRetained,
-      CompletableFuture<Done> released)
-      implements KeyedMessage {}
-
-  /**
-   * A request to stop the actor of a key and to buffer the key's new calls until {@link Resume}.
-   *
-   * @param stopped completed when the key has no actor
-   */
-  record Suspend(String key, CompletableFuture<Done> stopped) implements KeyedMessage {}
-
-  /** A request to release a suspension that was created by {@link Suspend}. */
-  record Resume(String key) implements KeyedMessage {}
-
-  /** A request for the keys that have an actor, calls or a restart backoff. */
-  record ListKeys(CompletableFuture<List<String>> keys) implements KeyedMessage {}
-
-  /** A request to stop all entities without waiting for their calls. */
-  enum StopAll implements KeyedMessage {
-    NOW
-  }
-
-  /** A request to stop the current entities, whose state the database may have lost. */
-  record Discard(CompletableFuture<Done> stopped) implements KeyedMessage {}
 
   private enum Tick implements KeyedMessage {
     CHECK_IDLE,
@@ -121,9 +76,6 @@ public final class KeyedActors<C> {
 
   private static final NonBlockingLogger LOG = NonBlockingLogger.of(KeyedActors.class);
 
-  private static final Props PROPS =
-      DispatcherSelector.sameAsParent().withMailboxFromConfig(KeyMailbox.PATH);
-
   private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
   private final ActorContext<KeyedMessage> context;
@@ -132,9 +84,7 @@ public final class KeyedActors<C> {
   private final PartitionOwnership ownership;
   private final KeyedSettings settings;
   private final KeyReader<C> keys;
-  private final @Nullable Deduplication deduplication;
-  private final Function<String, Behavior<C>> behavior;
-  private final @Nullable FaultSource faults;
+  private final EntityDefinition<C> definition;
 
   /** The entities by key, in approximately least-recently-used order. */
   private final Map<String, KeyActor<C>> actors = new LinkedHashMap<>();
@@ -150,8 +100,7 @@ public final class KeyedActors<C> {
   private final IdleActors<C> idleActors;
   private final @Nullable EntityAdmission<C> admission;
 
-  /** Limits the log during a database outage, in which the actor of every key fails. */
-  private final LogThrottle failureLog;
+  private final EntityFailures failures;
 
   private KeyedActors(
       ActorContext<KeyedMessage> context,
@@ -159,24 +108,20 @@ public final class KeyedActors<C> {
       Instance<C> instance,
       PartitionOwnership ownership,
       KeyReader<C> keys,
-      Function<String, Behavior<C>> behavior,
-      @Nullable Deduplication deduplication,
-      @Nullable FaultSource faults,
-      @Nullable DurableLimits limits) {
+      EntityDefinition<C> definition) {
     this.context = context;
     this.timers = timers;
     this.instance = instance;
-    this.failureLog = new LogThrottle(Duration.ofSeconds(1), instance.nowNanos());
+    this.failures = new EntityFailures(instance);
     this.ownership = ownership;
     this.settings = ownership.settings();
     this.keys = keys;
-    this.deduplication = deduplication;
-    this.behavior = behavior;
-    this.faults = faults;
+    this.definition = definition;
     ActorRef<KeyedMessage> self = context.getSelf();
     this.earlyCalls =
         new EarlyCalls<>(ownership, partition -> self.tell(new FlushEarlyCalls(partition)));
     this.idleActors = new IdleActors<>(actors, settings.idleAfter(), this::stop);
+    DurableLimits limits = definition.limits();
     this.admission =
         limits == null
             ? null
@@ -196,53 +141,31 @@ public final class KeyedActors<C> {
       PartitionOwnership ownership,
       Function<String, Behavior<C>> behavior,
       @Nullable Deduplication deduplication) {
-    return host(host, contract, ownership, behavior, deduplication, null, null);
+    return host(
+        host, contract, ownership, new EntityDefinition<>(behavior, deduplication, null, null));
   }
 
-  /**
-   * Starts hosting a keyed service whose entities may be durable.
-   *
-   * @param faults the faults of the test kit, or null on any other node and for entities that are
-   *     not persistent
-   * @param limits the node's limits, or null for entities that are not persistent
-   */
+  /** Starts hosting a keyed service whose entities may be durable. */
   public static <C> CompletionStage<HostedService> host(
       Host host,
       ServiceContract<C> contract,
       PartitionOwnership ownership,
-      Function<String, Behavior<C>> behavior,
-      @Nullable Deduplication deduplication,
-      @Nullable FaultSource faults,
-      @Nullable DurableLimits limits) {
+      EntityDefinition<C> definition) {
     KeyReader<C> keys = new KeyReader<>(contract, ownership.field());
     return host.hostKeyed(
-        contract,
-        ownership::holdsLease,
-        instance -> create(instance, ownership, keys, behavior, deduplication, faults, limits));
+        contract, ownership::holdsLease, instance -> create(instance, ownership, keys, definition));
   }
 
   private static <C> Behavior<RunToken> create(
       Instance<C> instance,
       PartitionOwnership ownership,
       KeyReader<C> keys,
-      Function<String, Behavior<C>> behavior,
-      @Nullable Deduplication deduplication,
-      @Nullable FaultSource faults,
-      @Nullable DurableLimits limits) {
+      EntityDefinition<C> definition) {
     return Behaviors.<KeyedMessage>setup(
             context ->
                 Behaviors.withTimers(
                     timers ->
-                        new KeyedActors<>(
-                                context,
-                                timers,
-                                instance,
-                                ownership,
-                                keys,
-                                behavior,
-                                deduplication,
-                                faults,
-                                limits)
+                        new KeyedActors<>(context, timers, instance, ownership, keys, definition)
                             .run()))
         .narrow();
   }
@@ -381,6 +304,7 @@ public final class KeyedActors<C> {
     if (call.oneWay() && !call.ordered()) {
       call.accept();
     }
+    FaultSource faults = definition.faults();
     if (faults != null) {
       injectRecovery(faults, actor, call, now);
     }
@@ -500,18 +424,9 @@ public final class KeyedActors<C> {
     if (byRef.size() >= settings.maxActors()) {
       idleActors.evictOne(now);
     }
-    KeyInterceptor<C> interceptor =
-        deduplication == null
-            ? new KeyInterceptor<>(instance, actor.key)
-            : new DeduplicatingInterceptor<>(instance, actor.key, deduplication);
+    KeyInterceptor<C> interceptor = definition.interceptor(instance, actor.key);
     interceptor.whenRecoveryEnds(onRecoveryEnded);
-    Behavior<Delivery<C>> intercepted =
-        Behaviors.<Object, C>intercept(
-                () -> interceptor, Behaviors.setup(actorContext -> behavior.apply(actor.key)))
-            .narrow();
-    String name = URLEncoder.encode(actor.key, StandardCharsets.UTF_8);
-    ActorRef<Delivery<C>> ref = context.spawn(intercepted, name, PROPS);
-    context.watch(ref);
+    ActorRef<Delivery<C>> ref = definition.spawn(context, actor.key, interceptor);
     actor.actor = ref;
     actor.interceptor = interceptor;
     actor.stopping = false;
@@ -568,19 +483,10 @@ public final class KeyedActors<C> {
     interceptor.endRecovery();
     Throwable cause = thrown == null ? interceptor.startFailure() : thrown;
     boolean startFailed = !stopRequested && !interceptor.wasReady();
-    Refusal refusal = RefusalMessages.stopped();
-    if (cause != null) {
-      String name = interceptor.describe();
-      backOff(actor, cause, now);
-      actor.rejection =
-          startFailed || StoreFailures.isStoreFailure(cause)
-              ? RefusalMessages.startFailed(name, cause)
-              : null;
-      refusal =
-          startFailed
-              ? RefusalMessages.startFailed(name, cause)
-              : RefusalMessages.actorFailed(name, cause);
-    }
+    Refusal refusal =
+        cause == null
+            ? RefusalMessages.stopped()
+            : failures.onFailed(actor, cause, startFailed, now);
     boolean replace = interceptor.isReplaceable() && !stopRequested;
     for (Delivery<C> delivery : actor.removeCalls()) {
       if (replace && delivery.started()) {
@@ -615,30 +521,6 @@ public final class KeyedActors<C> {
       timers.startSingleTimer(Tick.CHECK_PENDING_STOPS, POLL_INTERVAL);
     }
     return Behaviors.same();
-  }
-
-  private void backOff(KeyActor<C> actor, Throwable cause, long now) {
-    // Store failures do not increase the backoff, so that all keys recover promptly after an outage
-    // of any length.
-    actor.backoff =
-        StoreFailures.isStoreFailure(cause)
-            ? RestartBackoff.NONE
-            : actor.backoff.afterFailure(now - actor.spawnedNanos, instance.restartPolicy());
-    Duration delay = actor.backoff.delay(instance.restartPolicy());
-    actor.notBeforeNanos = now + delay.toNanos();
-    if (requireNonNull(actor.interceptor).startFailure() != null) {
-      return;
-    }
-    long omitted = failureLog.tryAcquire(now);
-    if (omitted >= 0) {
-      LOG.warn(
-          "The actor of service {} for key {} failed and can be restarted in {} ms{}: {}",
-          instance.service(),
-          actor.key,
-          delay.toMillis(),
-          omitted == 0 ? "" : " (" + omitted + " more failures since the last message)",
-          StoreFailures.describeFully(cause));
-    }
   }
 
   private Behavior<KeyedMessage> onIdleTick() {

@@ -169,7 +169,7 @@ public final class PartitionOwnership {
    */
   public CompletionStage<Done> stopUnused(int partition) {
     CompletableFuture<Done> stopped = new CompletableFuture<>();
-    send(new KeyedActors.StopUnused(partition, stopped), stopped);
+    send(new ParentRequests.StopUnused(partition, stopped), stopped);
     return stopped;
   }
 
@@ -198,7 +198,7 @@ public final class PartitionOwnership {
       return CompletableFuture.completedFuture(Done.getInstance());
     }
     releases.put(partition, released);
-    send(new KeyedActors.Release(partition, timeout, onRetained, released), released);
+    send(new ParentRequests.Release(partition, timeout, onRetained, released), released);
     return released;
   }
 
@@ -211,14 +211,14 @@ public final class PartitionOwnership {
     entitiesStopped = true;
     ActorRef<KeyedMessage> current = parent;
     if (current != null) {
-      current.tell(KeyedActors.StopAll.NOW);
+      current.tell(ParentRequests.StopAll.NOW);
     }
   }
 
   /** Stops the current entities without waiting for their calls. New entities can still start. */
   public CompletableFuture<Done> discardEntities() {
     CompletableFuture<Done> stopped = new CompletableFuture<>();
-    send(new KeyedActors.Discard(stopped), stopped);
+    send(new ParentRequests.Discard(stopped), stopped);
     return stopped;
   }
 
@@ -263,10 +263,10 @@ public final class PartitionOwnership {
   public <T> CompletionStage<T> whileStopped(
       String key, Executor executor, Supplier<CompletionStage<T>> task) {
     CompletableFuture<Done> stopped = new CompletableFuture<>();
-    send(new KeyedActors.Suspend(key, stopped), stopped);
+    send(new ParentRequests.Suspend(key, stopped), stopped);
     return stopped
         .thenComposeAsync(done -> task.get(), executor)
-        .whenComplete((result, failure) -> send(new KeyedActors.Resume(key), stopped));
+        .whenComplete((result, failure) -> send(new ParentRequests.Resume(key), stopped));
   }
 
   /** Stops each current entity once it has finished its calls. New entities can still start. */
@@ -276,7 +276,7 @@ public final class PartitionOwnership {
       return CompletableFuture.completedFuture(Done.getInstance());
     }
     CompletableFuture<List<String>> keys = new CompletableFuture<>();
-    current.tell(new KeyedActors.ListKeys(keys));
+    current.tell(new ParentRequests.ListKeys(keys));
     return keys.thenCompose(
         all ->
             CompletableFuture.allOf(

@@ -26,6 +26,7 @@ import io.actormesh.runtime.events.topic.TopicProtocol;
 import io.actormesh.runtime.fault.FaultSetup;
 import io.actormesh.runtime.host.Host;
 import io.actormesh.runtime.keyed.DurableLimits;
+import io.actormesh.runtime.keyed.EntityDefinition;
 import io.actormesh.runtime.keyed.EntityMemory;
 import io.actormesh.runtime.keyed.KeyedActors;
 import io.actormesh.runtime.keyed.KeyedDefinition;
@@ -246,10 +247,11 @@ public final class KeyedServices {
                     host,
                     contract,
                     ownership,
-                    factory(name, definition.behavior()),
-                    deduplicated.orElse(null),
-                    definition.stores() ? FaultSetup.sourceOf(node.system()) : null,
-                    definition.stores() ? limits() : null))
+                    new EntityDefinition<>(
+                        factory(name, definition.behavior()),
+                        deduplicated.orElse(null),
+                        definition.stores() ? FaultSetup.sourceOf(node.system()) : null,
+                        definition.stores() ? limits() : null)))
         .thenApplyAsync(
             hosted -> {
               KeyedCompatibilityCheck.check(
