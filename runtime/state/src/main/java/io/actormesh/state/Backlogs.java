@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Counts the pending events of consumers. A counter would be a contended row in every write, so
- * this class scans the rows and caches large results instead. It is thread-safe.
+ * this class scans the rows in pages and caches large results instead. It is thread-safe.
  */
 final class Backlogs {
 
@@ -23,13 +23,33 @@ final class Backlogs {
   /** The lifetime of a cached result as a multiple of its query time, which limits load to 2%. */
   private static final int CACHE_FACTOR = 50;
 
-  private static final String COUNT =
-      "SELECT count(*), sum(last_number - first_number + 1), min(since),"
-          + " count(DISTINCT CASE WHEN failed_number > 0 THEN entity_key END)"
-          + " FROM (SELECT first_number, last_number, since, failed_number, entity_key"
-          + (" FROM actormesh_pending WHERE consumer_id = ? LIMIT " + MAX_ROWS + ") p");
+  private static final String AGGREGATES =
+      "count(*) AS row_count, sum(last_number - first_number + 1) AS events, min(since) AS oldest,"
+          + " count(DISTINCT CASE WHEN failed_number > 0 THEN entity_key END) AS failing";
 
-  private record Count(long rows, ConsumerBacklog backlog) {}
+  private record Count(long rows, long events, long oldestMillis, long failingKeys) {
+    static final Count NONE = new Count(0, 0, Long.MAX_VALUE, 0);
+
+    static Count from(ResultSet row) throws SQLException {
+      return row.getLong(4) == 0
+          ? NONE
+          : new Count(row.getLong(4), row.getLong(5), row.getLong(6), row.getLong(7));
+    }
+
+    Count plus(Count other) {
+      return new Count(
+          rows + other.rows,
+          events + other.events,
+          Math.min(oldestMillis, other.oldestMillis),
+          failingKeys + other.failingKeys);
+    }
+
+    ConsumerBacklog backlog() {
+      Optional<Instant> oldest =
+          rows == 0 ? Optional.empty() : Optional.of(Instant.ofEpochMilli(oldestMillis));
+      return new ConsumerBacklog(events, failingKeys, oldest, rows >= MAX_ROWS);
+    }
+  }
 
   private record Cached(ConsumerBacklog backlog, Instant expiry) {}
 
@@ -48,7 +68,11 @@ final class Backlogs {
     if (cached != null) {
       return cached.backlog();
     }
-    Count count = Jdbc.query(connection, COUNT, Backlogs::toCount, consumerId).get(0);
+    Count count = Count.NONE;
+    PendingPages pages = new PendingPages(consumerId, AGGREGATES);
+    while (pages.hasNext() && count.rows() < MAX_ROWS) {
+      count = count.plus(pages.next(connection, Count::from));
+    }
     if (count.rows() > MAX_UNCACHED_ROWS) {
       Duration lifetime = Duration.between(start, clock.instant()).multipliedBy(CACHE_FACTOR);
       cache.put(consumerId, new Cached(count.backlog(), start.plus(lifetime)));
@@ -59,13 +83,5 @@ final class Backlogs {
   /** Discards a cached result after an operator has changed the backlog. */
   void invalidate(int consumerId) {
     cache.remove(consumerId);
-  }
-
-  private static Count toCount(ResultSet row) throws SQLException {
-    long rows = row.getLong(1);
-    Optional<Instant> oldest =
-        rows == 0 ? Optional.empty() : Optional.of(Instant.ofEpochMilli(row.getLong(3)));
-    return new Count(
-        rows, new ConsumerBacklog(row.getLong(2), row.getLong(4), oldest, rows == MAX_ROWS));
   }
 }

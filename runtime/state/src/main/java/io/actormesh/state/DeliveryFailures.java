@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Access to the failures of deliveries. A failure is stored in the pending row of its event, so it
@@ -40,6 +41,21 @@ final class DeliveryFailures {
       "UPDATE actormesh_pending SET next_attempt = CASE next_attempt WHEN 1 THEN 1 ELSE 0 END"
           + " WHERE "
           + FAILED;
+
+  private static final String END_OF_STEP =
+      ("SELECT entity_key FROM actormesh_pending WHERE " + FAILED)
+          + (" AND entity_key > ? ORDER BY entity_key LIMIT 1 OFFSET " + RowRange.STEP);
+
+  /**
+   * The oldest row of a key that is not parked. A failure is stored in the key's first row, and the
+   * first failures may be transient.
+   */
+  private static final String OLDEST_PROGRESSING =
+      "min(CASE WHEN coalesce((SELECT CASE WHEN f.failed_number > 0 THEN f.attempts END"
+          + " FROM actormesh_pending f WHERE f.consumer_id = p.consumer_id"
+          + " AND f.partition_id = p.partition_id AND f.entity_key = p.entity_key"
+          + " ORDER BY f.consumer_id, f.partition_id, f.entity_key, f.last_number LIMIT 1), 0) <= 3"
+          + " THEN since END) AS oldest";
 
   private DeliveryFailures() {}
 
@@ -75,8 +91,19 @@ final class DeliveryFailures {
     return Jdbc.update(connection, RETRY_ALL + " AND entity_key = ?", consumerId, key) > 0;
   }
 
+  /** Ends the backoff of all keys in steps, so that it never locks many rows. */
   static int retryAll(Connection connection, int consumerId) throws SQLException {
-    return Jdbc.update(connection, RETRY_ALL, consumerId);
+    int rows = 0;
+    for (String after = ""; ; ) {
+      Optional<String> last =
+          Jdbc.first(connection, END_OF_STEP, row -> row.getString(1), consumerId, after);
+      if (last.isEmpty()) {
+        return rows + Jdbc.update(connection, RETRY_ALL + " AND entity_key > ?", consumerId, after);
+      }
+      String step = RETRY_ALL + " AND entity_key > ? AND entity_key <= ?";
+      rows += Jdbc.update(connection, step, consumerId, after, last.get());
+      after = last.get();
+    }
   }
 
   static boolean reevaluate(Connection connection, int consumerId, String key) throws SQLException {
@@ -86,14 +113,16 @@ final class DeliveryFailures {
         > 0;
   }
 
-  /** Implements {@link ConsumerStore#hasProgressingEvents}. The first failures may be transient. */
+  /** Implements {@link ConsumerStore#hasProgressingEvents}. */
   static boolean hasProgressingEvents(Connection connection, int consumerId, Instant before)
       throws SQLException {
-    String sql =
-        "SELECT 1 FROM actormesh_pending WHERE consumer_id = ? AND since <= ? AND entity_key NOT IN"
-            + " (SELECT entity_key FROM actormesh_pending WHERE "
-            + FAILED
-            + " AND attempts > 3) LIMIT 1";
-    return Jdbc.exists(connection, sql, consumerId, before.toEpochMilli(), consumerId);
+    PendingPages pages = new PendingPages(consumerId, OLDEST_PROGRESSING);
+    long limit = before.toEpochMilli();
+    while (pages.hasNext()) {
+      if (pages.next(connection, row -> row.getObject(4) != null && row.getLong(4) <= limit)) {
+        return true;
+      }
+    }
+    return false;
   }
 }

@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -75,15 +76,32 @@ final class IdempotencyWrites implements Extension {
       Connection transaction, Database database, String persistenceId, byte[] after)
       throws SQLException {
     return Tables.existsInTransaction(transaction, IdempotencySql.TABLE)
-        ? (byte[])
-            new RowRange(
-                    IdempotencySql.TABLE,
-                    List.of("persistence_id"),
-                    List.of(persistenceId),
-                    "key_hash")
-                .boundAfter(transaction, database, after)
-                .orElse(null)
+        ? (byte[]) keysOf(persistenceId).boundAfter(transaction, database, after).orElse(null)
         : null;
+  }
+
+  /** Deletes an entity's keys whose outcome is unknown, in steps, and returns their number. */
+  static int releasePossiblyApplied(Connection connection, Database database, String persistenceId)
+      throws SQLException {
+    if (!Tables.exists(connection, IdempotencySql.TABLE)) {
+      return 0;
+    }
+    String rest = IdempotencySql.RELEASE_POSSIBLY_APPLIED + " AND key_hash > ?";
+    int deleted = 0;
+    for (Object after = new byte[0]; ; ) {
+      Optional<Object> last = keysOf(persistenceId).boundAfter(connection, database, after);
+      if (last.isEmpty()) {
+        return deleted + Jdbc.update(connection, rest, persistenceId, after);
+      }
+      deleted +=
+          Jdbc.update(connection, rest + " AND key_hash <= ?", persistenceId, after, last.get());
+      after = last.get();
+    }
+  }
+
+  private static RowRange keysOf(String persistenceId) {
+    return new RowRange(
+        IdempotencySql.TABLE, List.of("persistence_id"), List.of(persistenceId), "key_hash");
   }
 
   /**

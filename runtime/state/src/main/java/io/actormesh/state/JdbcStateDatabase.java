@@ -234,9 +234,7 @@ final class JdbcStateDatabase implements StateDatabase {
   public int releaseKeys(String persistenceId) {
     return run(
         connection ->
-            Tables.exists(connection, IdempotencySql.TABLE)
-                ? Jdbc.update(connection, IdempotencySql.RELEASE_POSSIBLY_APPLIED, persistenceId)
-                : 0);
+            IdempotencyWrites.releasePossiblyApplied(connection, database, persistenceId));
   }
 
   @Override

@@ -48,12 +48,13 @@ final class SnapshotTable {
             ORDER BY {sequenceNumber} DESC LIMIT 1) s
       """;
 
+  /** H2 reads an index in order only if the query sorts by all of its columns. */
   private static final String SELECT_MATCHING =
       """
       SELECT {sequenceNumber}, {created}, {snapshotSerId}, {snapshotSerManifest}, {snapshotPayload},
           {metaSerId}, {metaSerManifest}, {metaPayload}
         FROM {snapshot} WHERE {persistenceId} = ? AND {sequenceNumber} <= ? AND {created} <= ?
-        ORDER BY {sequenceNumber} DESC
+        ORDER BY {persistenceId} DESC, {sequenceNumber} DESC
       """;
 
   private static final String SELECT_LOWEST =
@@ -82,8 +83,13 @@ final class SnapshotTable {
   /** Returns an actor's latest snapshot that does not exceed a sequence number and a timestamp. */
   Optional<Row> latest(Connection connection, String id, long maxSequenceNumber, long maxCreated)
       throws SQLException {
-    try (PreparedStatement select = connection.prepareStatement(selectMatching.on(connection))) {
-      // Not every database has a LIMIT clause.
+    String limit =
+        Database.of(connection.getMetaData().getURL())
+            .map(database -> database.limit(0, 1))
+            .orElse("");
+    try (PreparedStatement select =
+        connection.prepareStatement(selectMatching.on(connection) + limit)) {
+      // A driver that wraps another one can report an unknown URL.
       select.setMaxRows(1);
       return Jdbc.rows(select, row -> toRow(id, row), id, maxSequenceNumber, maxCreated).stream()
           .findFirst();

@@ -1,0 +1,65 @@
+package io.actormesh.state;
+
+import static java.util.Objects.requireNonNull;
+
+import io.actormesh.state.Positions.Position;
+import java.sql.Connection;
+import java.sql.SQLException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A cursor that aggregates the pending rows of a consumer page by page, so that no statement reads
+ * a whole backlog. This class is not thread-safe.
+ */
+final class PendingPages {
+  static final int ROWS = 10_000;
+
+  /** H2 does not use an index for the comparison of rows, so the partition is repeated. */
+  private static final String REST =
+      " FROM actormesh_pending WHERE consumer_id = ?1 AND partition_id >= ?2"
+          + " AND (partition_id, entity_key, last_number) > (?2, ?3, ?4)"
+          + PendingKeys.IN_ORDER;
+
+  private record Page<T>(T value, @Nullable Position end) {}
+
+  private final NumberedSql query;
+  private final int consumerId;
+  private @Nullable Position after = Position.START;
+
+  /**
+   * Creates a cursor.
+   *
+   * @param aggregates a select list over the rows {@code p}, whose columns start at index 4 of the
+   *     result
+   */
+  PendingPages(int consumerId, String aggregates) {
+    this.consumerId = consumerId;
+    // One statement reads the page and its end, because a concurrent change would shift the end.
+    this.query =
+        new NumberedSql(
+            ("SELECT e.*, a.* FROM (SELECT " + aggregates)
+                + (" FROM (SELECT *" + REST + " LIMIT " + ROWS + ") p) a")
+                + (" LEFT JOIN (SELECT partition_id, entity_key, last_number" + REST)
+                + (" LIMIT 1 OFFSET " + (ROWS - 1) + ") e ON true"));
+  }
+
+  boolean hasNext() {
+    return after != null;
+  }
+
+  /** Returns the aggregates of the next page, which may have no rows. Blocks. */
+  <T> T next(Connection connection, Jdbc.RowReader<T> reader) throws SQLException {
+    Position start = requireNonNull(after);
+    Page<T> page =
+        Jdbc.query(
+                connection,
+                query.text(),
+                row ->
+                    new Page<>(
+                        reader.read(row), row.getObject(1) == null ? null : Position.from(row)),
+                query.arguments(consumerId, start.partition(), start.key(), start.number()))
+            .get(0);
+    after = page.end();
+    return page.value();
+  }
+}
