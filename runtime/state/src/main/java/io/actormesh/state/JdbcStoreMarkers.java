@@ -143,6 +143,7 @@ final class JdbcStoreMarkers implements StoreMarkers {
         return connection;
       }
       observe(connection, session.history());
+      gate.awaitConfirmation();
       return HistoryConnection.wrap(session, gate);
     } catch (SQLException | RuntimeException e) {
       connection.close();
@@ -163,7 +164,7 @@ final class JdbcStoreMarkers implements StoreMarkers {
     // A restored server can have a longer log than the original, so its position proves nothing.
     boolean lost = restarted && recent != null && !recent.existIn(connection);
     gate.observe(history, lost ? new HistoryGate.Positions(0, positions.flushed()) : positions);
-    if (recent != null && !gate.state().open()) {
+    if (recent != null && !gate.isIntact()) {
       recent.clear();
     }
   }

@@ -40,6 +40,9 @@ final class SendWindow {
   /** The reminders in flight whose outcome must not be stored. */
   private final Set<Id> discarded = new HashSet<>();
 
+  /** Whether the current query may have read rows that the database has lost. */
+  private boolean readDiscarded;
+
   private int main;
   private int express;
   private int expressLimit;
@@ -55,6 +58,7 @@ final class SendWindow {
   /** Marks the start of a query, whose result reflects all deliveries that have completed. */
   synchronized void beginRead() {
     releasedDuringRead.clear();
+    readDiscarded = false;
   }
 
   synchronized int inFlight() {
@@ -71,7 +75,8 @@ final class SendWindow {
    */
   synchronized boolean tryAcquire(Lane lane, String key, String name) {
     Id id = new Id(key, name);
-    if (availableSlots(lane) == 0
+    if (readDiscarded
+        || availableSlots(lane) == 0
         || releasedDuringRead.contains(id)
         || inFlight.putIfAbsent(id, lane) != null) {
       return false;
@@ -82,6 +87,7 @@ final class SendWindow {
 
   synchronized void discardAll() {
     discarded.addAll(inFlight.keySet());
+    readDiscarded = true;
   }
 
   synchronized boolean isDiscarded(String key, String name) {

@@ -3,11 +3,14 @@ package io.actormesh.runtime.state;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a node from using one history of its database with knowledge from another. The gate closes
- * when the history changes, and opens when the mesh has discarded that knowledge. This class is
+ * when the history changes, and opens when the mesh has discarded that knowledge. After a restart
+ * of the server, it opens without a discard if no node has lost a commit. This class is
  * thread-safe.
  */
 public final class HistoryGate {
@@ -15,7 +18,7 @@ public final class HistoryGate {
   /**
    * The state of the gate.
    *
-   * @param epoch a number that grows whenever the gate closes
+   * @param epoch a number that grows whenever this node must discard its knowledge
    * @param history the history that this node has last seen, or null if it must look again
    */
   public record State(long epoch, @Nullable DatabaseHistory history, boolean open) {}
@@ -32,7 +35,8 @@ public final class HistoryGate {
 
   private final Map<Lineage, DatabaseHistory> latest = new HashMap<>();
   private volatile State state = new State(0, null, true);
-  private volatile Runnable onClosed = () -> {};
+  private volatile @Nullable Runnable onClosed;
+  private volatile CountDownLatch confirmation = new CountDownLatch(0);
   private volatile @Nullable DatabaseHistory used;
 
   /** The highest durable position that this node has seen in the current history. */
@@ -72,7 +76,21 @@ public final class HistoryGate {
     }
   }
 
-  /** Records the history of a connection. A restart that has lost nothing leaves the gate open. */
+  /** Returns whether this node knows of no lost commit in its current history. */
+  public synchronized boolean isIntact() {
+    return state.open() || carriedOver;
+  }
+
+  /** Waits briefly for the peers to confirm a restart, so that the first statements do not fail. */
+  public void awaitConfirmation() {
+    try {
+      var unused = confirmation.await(1, TimeUnit.SECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Records the history of a connection. */
   public synchronized void observe(DatabaseHistory history, Positions positions) {
     if (history.isSameAs(state.history())) {
       flushed = Math.max(flushed, positions.flushed());
@@ -85,7 +103,13 @@ public final class HistoryGate {
               && flushed > 0
               && positions.recovered() >= flushed;
       flushed = positions.flushed();
-      if (before == null || carriedOver) {
+      Runnable coordinator = onClosed;
+      if (carriedOver && coordinator != null) {
+        // Only a peer may have lost commits, and its entities would still confirm them from memory.
+        confirmation = new CountDownLatch(1);
+        state = new State(state.epoch(), history, false);
+        coordinator.run();
+      } else if (before == null || carriedOver) {
         used = history;
         state = new State(state.epoch(), history, true);
       } else {
@@ -118,12 +142,17 @@ public final class HistoryGate {
     }
     used = state.history();
     state = new State(state.epoch(), state.history(), true);
+    confirmation.countDown();
     return true;
   }
 
   private void close(@Nullable DatabaseHistory next) {
     carriedOver = false;
     state = new State(state.epoch() + 1, next, false);
-    onClosed.run();
+    confirmation.countDown();
+    Runnable coordinator = onClosed;
+    if (coordinator != null) {
+      coordinator.run();
+    }
   }
 }

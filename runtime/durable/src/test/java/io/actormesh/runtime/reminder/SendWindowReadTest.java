@@ -9,6 +9,17 @@ import org.junit.jupiter.api.Test;
 class SendWindowReadTest {
 
   @Test
+  void resultOfAQueryFromBeforeADiscardIsNotSent() {
+    SendWindow window = new SendWindow();
+    window.beginRead();
+    window.discardAll();
+    assertThat(window.tryAcquire(Lane.MAIN, "ann", "report")).isFalse();
+
+    window.beginRead();
+    assertThat(window.tryAcquire(Lane.MAIN, "ann", "report")).isTrue();
+  }
+
+  @Test
   void reminderThatCompletesDuringQueryIsSentAgainOnlyIfLaterQueryReturnsIt() {
     SendWindow window = new SendWindow();
     assertThat(window.tryAcquire(Lane.MAIN, "ann", "report")).isTrue();

@@ -44,6 +44,20 @@ class HistoryGateTest {
   }
 
   @Test
+  void meshUsesARestartedServerOnlyAfterThePeersHaveConfirmedIt() {
+    gate.onClosed(() -> {});
+
+    gate.observe(RESTARTED, new HistoryGate.Positions(100, 120));
+
+    assertThat(gate.state()).isEqualTo(new HistoryGate.State(0, RESTARTED, false));
+    assertThat(gate.isIntact()).isTrue();
+    HistoryGate.State unconfirmed = gate.state();
+    assertThat(gate.onLossReported(RESTARTED).epoch()).isOne();
+    assertThat(gate.isIntact()).isFalse();
+    assertThat(gate.open(unconfirmed)).isFalse();
+  }
+
+  @Test
   void crashRecoveryWithinOneServerProcessCountsAsARestart() {
     HistoryGate fresh = new HistoryGate();
     fresh.observe(recovered("0/1"), new HistoryGate.Positions(50, 100));

@@ -6,7 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.actormesh.fixtures.Bank;
+import io.actormesh.fixtures.Lease;
+import io.actormesh.fixtures.Partitions;
 import io.actormesh.fixtures.ViewAdmin;
+import io.actormesh.router.keyed.HeldPartitions;
+import io.actormesh.runtime.node.Placement;
 import io.actormesh.test.Stages;
 import io.actormesh.test.database.PgBouncer;
 import io.actormesh.test.database.PostgresServer;
@@ -15,6 +19,7 @@ import io.actormesh.testkit.MeshCluster;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -159,21 +164,96 @@ class PromotionTest {
       bookOnAll(mesh, "lost");
       assertConsistent(mesh, server);
 
-      server.crash();
-      // Each switch skips the rest of a log file, as a new base backup does.
-      server.runScript(
-          """
-          chmod 700 backup
-          for i in 1 2 3; do
-            echo "CREATE TABLE filler$i (); SELECT pg_switch_wal();" | postgres --single -F -D backup postgres
-          done
-          rm -r data && mv backup data
-          """);
-      server.startProcess();
+      restoreWithALongerLog(server, "");
 
       awaitHealth(mesh, "has been restored");
       assertRepeatedCommandsAreStored(mesh, server);
     }
+  }
+
+  @Tag("full")
+  @Test
+  void reminderIsNotConfirmedByANodeThatHasNotSeenTheRestoredServerYet() throws Exception {
+    try (PostgresServer server = startPrimary()) {
+      server.execute("CREATE ROLE user0 LOGIN IN ROLE app; CREATE ROLE user1 LOGIN IN ROLE app");
+      server.execute("ALTER ROLE user0 SET ROLE app; ALTER ROLE user1 SET ROLE app");
+      try (MeshCluster mesh = startWithOwnUsers(server.url())) {
+        int host = awaitHostOfSecondPartition(mesh);
+        String key =
+            ACCOUNTS.stream()
+                .filter(id -> HeldPartitions.partitionOf(id, 2) == 1)
+                .findFirst()
+                .orElseThrow();
+        get(
+            mesh.client(Lease.CONTRACT)
+                .<Done>ask(to -> new Lease.Remind(key, "credit", Duration.ofDays(1), false, to)));
+        server.runScript("pg_basebackup --pgdata=backup --checkpoint=fast --no-sync");
+        get(mesh.client(Lease.CONTRACT).<Done>ask(to -> new Lease.Due(key, "credit", to)));
+
+        // The other node sends the reminders, and has lost no write of its own.
+        restoreWithALongerLog(
+            server,
+            "ALTER ROLE user"
+                + host
+                + " NOLOGIN; UPDATE actormesh_reminder SET due = 0, next_try = 0 WHERE name = 'credit';");
+        await()
+            .atMost(60, SECONDS)
+            .until(
+                () ->
+                    server.count("actormesh_reminder where name = 'credit' and failures = 0") == 0);
+        server.execute("ALTER ROLE user" + host + " LOGIN");
+
+        await().atMost(60, SECONDS).until(() -> server.count("event_journal") == 1);
+      }
+    }
+  }
+
+  private static MeshCluster startWithOwnUsers(String url) {
+    return MeshCluster.builder()
+        .nodes(2)
+        .config(Sql.settings(url) + "actormesh.keyed.partitions = 2")
+        .environment(index -> Map.of("MESH_STATE_USER", "user" + index))
+        .each(
+            (node, index) ->
+                node.hostWith(
+                    Lease.CONTRACT,
+                    Placement.keyed("id").storing(Lease.Event.class, Lease.Log.class),
+                    (clients, id) -> Lease.create(id, clients.reminders(Lease.CONTRACT))))
+        .start();
+  }
+
+  /** Returns the index of the node that holds only partition 1. */
+  private static int awaitHostOfSecondPartition(MeshCluster mesh) {
+    Partitions.awaitBalanced(mesh, "lease", 2);
+    String host =
+        mesh.node(0).services().lookup("lease").stream()
+            .filter(
+                endpoint ->
+                    HeldPartitions.parse(endpoint.labels().getOrDefault(HeldPartitions.LABEL, ""))
+                        .orElseThrow()
+                        .held()
+                        .get(1))
+            .findFirst()
+            .orElseThrow()
+            .endpoint();
+    return host.startsWith(mesh.node(0).name() + "/") ? 0 : 1;
+  }
+
+  /** Replaces the data directory with the base backup, after running statements in the latter. */
+  private static void restoreWithALongerLog(PostgresServer server, String statements)
+      throws Exception {
+    server.crash();
+    // Each switch skips the rest of a log file, as a new base backup does.
+    server.runScript(
+        """
+        chmod 700 backup
+        for i in 1 2 3; do
+          echo "@statements CREATE TABLE filler$i (); SELECT pg_switch_wal();" | postgres --single -F -D backup postgres
+        done
+        rm -r data && mv backup data
+        """
+            .replace("@statements", statements));
+    server.startProcess();
   }
 
   @Tag("full")

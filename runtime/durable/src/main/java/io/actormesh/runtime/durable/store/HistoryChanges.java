@@ -6,6 +6,7 @@ import io.actormesh.membership.cluster.Membership;
 import io.actormesh.membership.registry.PeerActors;
 import io.actormesh.runtime.durable.DerivedState;
 import io.actormesh.runtime.durable.DurableNode;
+import io.actormesh.runtime.durable.store.HistoryPeers.Confirmation;
 import io.actormesh.runtime.state.DatabaseHistory;
 import io.actormesh.runtime.state.HistoryGate;
 import io.actormesh.runtime.state.StateStore;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,6 +34,9 @@ public final class HistoryChanges {
   private static final Duration RETRY_INTERVAL = Duration.ofMillis(100);
   private static final Duration REPORT_AFTER = Duration.ofSeconds(5);
 
+  /** The time after which a peer that cannot reach a restarted server may have lost commits. */
+  private static final Duration CONFIRMATION_TIMEOUT = Duration.ofSeconds(5);
+
   private final DurableNode node;
   private final StateStore store;
   private final HistoryGate gate;
@@ -40,8 +45,11 @@ public final class HistoryChanges {
   private final HistoryReport report;
   private final AtomicBoolean changing = new AtomicBoolean();
   private final AtomicBoolean checking = new AtomicBoolean();
+  private final AtomicBoolean probing = new AtomicBoolean();
   private volatile long discardedEpoch;
   private volatile long discardedAt;
+  private volatile HistoryGate.@Nullable State confirming;
+  private volatile long confirmingSince;
 
   /** Starts serving the requests of other nodes. Call it before the node joins. */
   public HistoryChanges(DurableNode node, Membership membership, DerivedState derived) {
@@ -102,6 +110,9 @@ public final class HistoryChanges {
     if (history == null || state.open()) {
       return CompletableFuture.completedFuture(null);
     }
+    if (gate.isIntact()) {
+      return confirm(state, history);
+    }
     return derived
         .whenIdle()
         .thenCompose(idle -> peers.request(history))
@@ -116,6 +127,26 @@ public final class HistoryChanges {
             node.blocking());
   }
 
+  /** Opens the gate after a restart of the server, if the peers have lost nothing either. */
+  private CompletionStage<Void> confirm(HistoryGate.State state, DatabaseHistory history) {
+    if (!state.equals(confirming)) {
+      confirming = state;
+      confirmingSince = node.timers().nowMillis();
+    }
+    return peers
+        .confirm(history)
+        .thenAccept(
+            confirmation -> {
+              if (confirmation == Confirmation.INTACT) {
+                var unused = gate.open(state);
+              } else if (confirmation == Confirmation.DOUBTFUL
+                  && node.timers().nowMillis() - confirmingSince
+                      > CONFIRMATION_TIMEOUT.toMillis()) {
+                var unused = gate.onLossReported(history);
+              }
+            });
+  }
+
   private void open(HistoryGate.State state, DatabaseHistory history) {
     DatabaseHistory before = requireNonNull(gate.used());
     if (gate.open(state)) {
@@ -126,8 +157,27 @@ public final class HistoryChanges {
 
   private void onRequest(HistoryRequest request) {
     DatabaseHistory reported = request.history();
-    boolean discarded = reported == null || follow(reported);
-    request.replyTo().tell(new HistoryRequest.Reply(discarded, gate.state().history()));
+    if (reported != null) {
+      request.replyTo().tell(new HistoryRequest.Reply(follow(reported), gate.state().history()));
+      return;
+    }
+    // The history is read first, so that the verdict is never older than the history.
+    DatabaseHistory own = gate.state().history();
+    request.replyTo().tell(new HistoryRequest.Reply(gate.isIntact(), own));
+    if (own != null && probing.compareAndSet(false, true)) {
+      node.blocking().execute(this::probe);
+    }
+  }
+
+  /**
+   * Detects a restart of the server before the periodic check does, because a peer may be waiting.
+   */
+  private void probe() {
+    try {
+      var unused = store.checkHistory();
+    } finally {
+      probing.set(false);
+    }
   }
 
   /** Returns whether this node knows nothing of a history other than the reported one. */

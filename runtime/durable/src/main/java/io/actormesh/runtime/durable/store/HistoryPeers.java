@@ -8,16 +8,38 @@ import io.actormesh.membership.registry.PeerActors;
 import io.actormesh.runtime.state.DatabaseHistory;
 import io.actormesh.runtime.state.HistoryGate;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.jspecify.annotations.Nullable;
 
 /** The other members that may hold knowledge of the database. This class is thread-safe. */
 final class HistoryPeers {
+
+  /**
+   * The peers' verdict on a restarted server. The last constant that applies to any peer counts.
+   */
+  enum Confirmation {
+    INTACT,
+    NO_REPLY,
+    /** A peer has lost commits, or has not reached the restarted server. */
+    DOUBTFUL;
+
+    static Confirmation of(HistoryRequest.@Nullable Reply reply, DatabaseHistory restarted) {
+      if (reply == null) {
+        return NO_REPLY;
+      }
+      DatabaseHistory theirs = reply.history();
+      boolean unaffected = theirs != null && !theirs.database().equals(restarted.database());
+      boolean current = theirs == null || theirs.isSameAs(restarted);
+      return unaffected || (current && reply.discarded()) ? INTACT : DOUBTFUL;
+    }
+  }
 
   static final String ACTOR_NAME = "actormesh-history";
 
@@ -47,11 +69,30 @@ final class HistoryPeers {
     return obstacles;
   }
 
+  /** Asks the reachable peers whether a restarted server still has their commits. */
+  CompletionStage<Confirmation> confirm(DatabaseHistory restarted) {
+    CompletionStage<Confirmation> all = CompletableFuture.completedFuture(Confirmation.INTACT);
+    for (Member member : membership.view().members()) {
+      // A crashed node must not extend the outage until its removal.
+      if (mustAgree(member) && member.reachable()) {
+        all =
+            all.thenCombine(
+                ask(member.id(), null)
+                    .handle((reply, failure) -> Confirmation.of(reply, restarted)),
+                BinaryOperator.maxBy(Comparator.<Confirmation>naturalOrder()));
+      }
+    }
+    return all;
+  }
+
+  private CompletionStage<HistoryRequest.Reply> ask(
+      NodeId peer, @Nullable DatabaseHistory history) {
+    return servers.at(peer.address()).ask(replyTo -> new HistoryRequest(history, replyTo), TIMEOUT);
+  }
+
   private CompletionStage<Optional<String>> request(
       NodeId peer, @Nullable DatabaseHistory history) {
-    return servers
-        .at(peer.address())
-        .<HistoryRequest.Reply>ask(replyTo -> new HistoryRequest(history, replyTo), TIMEOUT)
+    return ask(peer, history)
         .handle(
             (reply, failure) ->
                 onReply(reply, history).map(obstacle -> "node " + name(peer) + " " + obstacle));

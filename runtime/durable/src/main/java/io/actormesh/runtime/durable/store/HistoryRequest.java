@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  * A request to discard all knowledge of other histories of a database. The class and component
  * names are part of the wire format.
  *
- * @param history the history that the sender waits to use, or null to request only the recipient's
+ * @param history the history that the sender waits to use, or null to let the recipient look at its
+ *     database without a discard
  */
 public record HistoryRequest(@Nullable DatabaseHistory history, ActorRef<Reply> replyTo)
     implements ControlMessage {
@@ -17,7 +18,8 @@ public record HistoryRequest(@Nullable DatabaseHistory history, ActorRef<Reply> 
   /**
    * The reply to a request.
    *
-   * @param discarded whether the sender may use its history, as far as the recipient is concerned
+   * @param discarded whether the sender may use its history, as far as the recipient is concerned.
+   *     For a request without a history, whether the recipient knows of no lost commit
    * @param history the recipient's history, or null if it has none
    */
   public record Reply(boolean discarded, @Nullable DatabaseHistory history)
