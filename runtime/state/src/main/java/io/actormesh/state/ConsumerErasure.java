@@ -25,14 +25,19 @@ final class ConsumerErasure {
   }
 
   /** Implements {@link StateDatabase#erasureObstacle}. */
-  Optional<String> obstacle(Connection connection, String id, Handled handled) throws SQLException {
+  Optional<String> obstacle(Connection connection, String id, Handled handled, boolean begun)
+      throws SQLException {
     return tables.exist(connection)
-        ? obstacle(connection, id, handled, ConsumerRegistry.of(connection, id))
+        ? obstacle(connection, id, handled, ConsumerRegistry.of(connection, id), begun)
         : Optional.empty();
   }
 
   private static Optional<String> obstacle(
-      Connection connection, String id, Handled handled, List<RegisteredConsumer> consumers)
+      Connection connection,
+      String id,
+      Handled handled,
+      List<RegisteredConsumer> consumers,
+      boolean begun)
       throws SQLException {
     for (RegisteredConsumer consumer : consumers) {
       String problem = "Cannot erase " + id + ": the consumer '" + consumer.name() + "' ";
@@ -40,7 +45,8 @@ final class ConsumerErasure {
         return Optional.of(
             problem + "is still being registered. Try again later, or retire the consumer");
       }
-      if (consumer.derivedTable().isEmpty()
+      if (!begun
+          && consumer.derivedTable().isEmpty()
           && !endsWith(connection, consumer, id, handled)
           && PendingKeys.first(connection, consumer, consumer.source().keyOf(id)).isPresent()) {
         return Optional.of(
@@ -58,15 +64,17 @@ final class ConsumerErasure {
   /**
    * Acknowledges the handled event, and returns the consumers of an entity.
    *
+   * @param begun whether the entity has tombstones. A consumer that has registered since then
+   *     cannot read its events, and must not keep them
    * @throws IllegalStateException if a consumer still needs the entity's events
    */
-  List<RegisteredConsumer> release(Connection transaction, String id, Handled handled)
-      throws SQLException {
+  List<RegisteredConsumer> release(
+      Connection transaction, String id, Handled handled, boolean begun) throws SQLException {
     if (!tables.exist(transaction)) {
       return List.of();
     }
     List<RegisteredConsumer> consumers = ConsumerRegistry.of(transaction, id);
-    Optional<String> obstacle = obstacle(transaction, id, handled, consumers);
+    Optional<String> obstacle = obstacle(transaction, id, handled, consumers, begun);
     if (obstacle.isPresent()) {
       throw new IllegalStateException(obstacle.get());
     }
@@ -81,17 +89,21 @@ final class ConsumerErasure {
   }
 
   /**
-   * Deletes a step of a view's pending rows or of the deferred deletions, unless there are only a
-   * few. It starts at the end, so that a view never applies events after a gap.
+   * Deletes a step of a consumer's pending rows or of the deferred deletions, unless there are only
+   * a few. It starts at the end, so that a view never applies events after a gap.
    *
    * @return whether it has deleted any
    */
   boolean deleteSome(
-      Connection transaction, Database database, List<RegisteredConsumer> consumers, String id)
+      Connection transaction,
+      Database database,
+      List<RegisteredConsumer> consumers,
+      String id,
+      boolean begun)
       throws SQLException {
     List<RowRange> ranges = new ArrayList<>();
     for (RegisteredConsumer consumer : consumers) {
-      if (consumer.derivedTable().isPresent()) {
+      if (begun || consumer.derivedTable().isPresent()) {
         ranges.add(PendingKeys.rows(consumer, consumer.source().keyOf(id)));
       }
     }
@@ -110,12 +122,15 @@ final class ConsumerErasure {
   /**
    * Deletes an entity's rows in views and their pending rows, and returns the number of the former.
    */
-  int eraseDerived(Connection transaction, List<RegisteredConsumer> consumers, String id)
+  int eraseDerived(
+      Connection transaction, List<RegisteredConsumer> consumers, String id, boolean begun)
       throws SQLException {
     int deleted = 0;
     for (RegisteredConsumer consumer : consumers) {
       if (consumer.derivedTable().isPresent()) {
         deleted += eraseDerived(transaction, consumer, consumer.derivedTable().get(), id);
+      } else if (begun) {
+        var unused = PendingKeys.rows(consumer, consumer.source().keyOf(id)).deleteAll(transaction);
       }
     }
     if (tables.exist(transaction)) {

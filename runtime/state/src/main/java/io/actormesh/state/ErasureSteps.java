@@ -59,10 +59,15 @@ final class ErasureSteps {
   /** Loads the progress of earlier runs, and returns whether there is any. */
   boolean resume(Connection connection) throws SQLException {
     marked = entities.tombstones.exist(connection, id);
-    if (marked) {
+    // A marker alone never erases events, which may have been written after the erasure.
+    boolean begun =
+        marked
+            || (ErasureMarkers.isWithoutTombstone(connection, erasure)
+                && entities.tombstones.isEmpty(connection, id));
+    if (begun) {
       keysAfter = ErasureMarkers.cursor(connection, erasure);
     }
-    return marked;
+    return begun;
   }
 
   /**
@@ -71,13 +76,18 @@ final class ErasureSteps {
    * @throws IllegalStateException if a consumer still needs the entity's events
    */
   boolean step(Connection transaction) throws SQLException {
-    List<RegisteredConsumer> registered = consumers.release(transaction, id, erasure.handled());
+    List<RegisteredConsumer> registered =
+        consumers.release(transaction, id, erasure.handled(), marked);
     if (deleteSome(transaction, registered)) {
       if (!marked) {
         deleted += entities.tombstones.place(transaction, id, entities.snapshots(id));
-        marked = true;
+        marked = entities.tombstones.exist(transaction, id);
       }
-      ErasureMarkers.write(transaction, erasure, keysAfter);
+      // A reminder that became due during the last step would start the entity again.
+      if (reminders.bound(transaction, database).isEmpty()) {
+        deleted += reminders.deleteAll(transaction);
+      }
+      ErasureMarkers.write(transaction, erasure, keysAfter, marked);
       return false;
     }
     deleted +=
@@ -92,10 +102,10 @@ final class ErasureSteps {
   /** Deletes a step of the first table that has too many rows, and returns whether one has. */
   private boolean deleteSome(Connection transaction, List<RegisteredConsumer> registered)
       throws SQLException {
-    if (consumers.deleteSome(transaction, database, registered, id)) {
+    if (consumers.deleteSome(transaction, database, registered, id, marked)) {
       return true;
     }
-    deleted += consumers.eraseDerived(transaction, registered, id);
+    deleted += consumers.eraseDerived(transaction, registered, id, marked);
     for (RowRange rows : List.of(reminders, entities.snapshots(id))) {
       Optional<Object> bound = rows.bound(transaction, database);
       if (bound.isPresent()) {

@@ -227,7 +227,13 @@ final class JdbcStateDatabase implements StateDatabase {
 
   @Override
   public Optional<String> erasureObstacle(String persistenceId, Handled handled) {
-    return run(connection -> consumerErasure.obstacle(connection, persistenceId, handled));
+    return run(
+        connection ->
+            consumerErasure.obstacle(
+                connection,
+                persistenceId,
+                handled,
+                entities.tombstones.exist(connection, persistenceId)));
   }
 
   @Override

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The marks of an entity whose erasure is incomplete. They replace its first and last event, or its
- * durable state, with a value that no release can read, so every recovery fails. All methods block.
+ * durable state, with a value that no release can read, so every recovery fails. An entity that has
+ * stored neither gets none. All methods block.
  */
 final class Tombstones {
 
@@ -45,7 +46,16 @@ final class Tombstones {
   boolean exist(Connection connection, String id) throws SQLException {
     String state = "SELECT 1 FROM {durable_state} WHERE {persistenceId} = ? AND {stateSerId} = ?";
     return ofEvent(connection, id, "{eventSerId}", "").orElse(0L) == SERIALIZER
+        // A concurrent retention can delete the first one.
+        || ofEvent(connection, id, "{eventSerId}", " DESC").orElse(0L) == SERIALIZER
         || (states != null && Jdbc.exists(connection, states.expand(state), id, SERIALIZER));
+  }
+
+  /** Returns whether an entity has neither an event nor a durable state. */
+  boolean isEmpty(Connection connection, String id) throws SQLException {
+    String state = "SELECT 1 FROM {durable_state} WHERE {persistenceId} = ?";
+    return firstEvent(connection, id) == 0
+        && (states == null || !Jdbc.exists(connection, states.expand(state), id));
   }
 
   /** Places the tombstones, and deletes the snapshots from which a recovery would not reach one. */

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.typesafe.config.ConfigFactory;
+import io.actormesh.runtime.state.ConsumerBacklog;
 import io.actormesh.runtime.state.ConsumerStore;
 import io.actormesh.runtime.state.EventPosition;
 import io.actormesh.runtime.state.RegisteredConsumer;
@@ -16,7 +17,9 @@ import io.actormesh.test.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.persistence.DeleteMessagesSuccess;
 import org.apache.pekko.persistence.DeleteSnapshotsSuccess;
@@ -151,6 +154,7 @@ abstract class PendingDeletionContract extends ConsumerStoreContract {
     int rows = run.rows();
     assertThat(run.complete()).isFalse();
     assertThat(db.database.incompleteErasures(source.service())).containsExactly("a");
+    assertThat(reminders()).isZero();
     while (!run.complete()) {
       // The actor stops by itself only if its recovery fails.
       db.kit
@@ -169,6 +173,77 @@ abstract class PendingDeletionContract extends ConsumerStoreContract {
     assertThat(db.persist(source, "a", "new")).containsExactly("new");
     assertThat(db.database.resumeErasure(erasure, Duration.ZERO).rows()).isZero();
     assertThat(storedEvents("a")).isOne();
+  }
+
+  @Test
+  void consumerThatRegistersDuringAnErasureDoesNotBlockIt() throws Exception {
+    StateDatabase.Erasure erasure = ConsumerFixture.erasure(source.persistenceId("a"));
+    db.fill(erasure.persistenceId(), 1, 4500, 1);
+    assertThat(db.database.erase(erasure, Duration.ZERO).complete()).isFalse();
+    RegisteredConsumer late = db.register("late-" + source.service(), source, true);
+
+    assertThat(db.database.resumeErasure(erasure, Duration.ofMinutes(1)).complete()).isTrue();
+
+    assertThat(storedEvents("a")).isZero();
+    assertThat(db.keys(late)).isEmpty();
+  }
+
+  @Test
+  void erasureContinuesIfARetentionHasDeletedItsFirstTombstone() throws Exception {
+    StateDatabase.Erasure erasure = ConsumerFixture.erasure(source.persistenceId("a"));
+    db.fill(erasure.persistenceId(), 1, 4500, 1);
+    assertThat(db.database.erase(erasure, Duration.ZERO).complete()).isFalse();
+    Sql.execute(
+        db.url,
+        "delete from event_journal where sequence_number = 1 and persistence_id = '"
+            + erasure.persistenceId()
+            + "'");
+
+    assertThat(db.database.resumeErasure(erasure, Duration.ofMinutes(1)).complete()).isTrue();
+
+    assertThat(storedEvents("a")).isZero();
+  }
+
+  @Test
+  void erasureOfAKeyWithOnlyRemindersContinues() throws Exception {
+    StateDatabase.Erasure erasure = ConsumerFixture.erasure(source.persistenceId("a"));
+    String numbers = db.url.startsWith("jdbc:h2:") ? "SYSTEM_RANGE" : "generate_series";
+    try (Connection connection = Sql.connect(db.url)) {
+      String sql =
+          "INSERT INTO actormesh_reminder SELECT ?, 'a', 'r' || x, 1, 0, 1, 0, 'type', ? FROM ";
+      Jdbc.update(connection, sql + numbers + "(1, 4500) n(x)", source.service(), new byte[1]);
+    }
+    assertThat(db.database.erase(erasure, Duration.ZERO).complete()).isFalse();
+
+    assertThat(db.database.resumeErasure(erasure, Duration.ofMinutes(1)).complete()).isTrue();
+
+    assertThat(reminders()).isZero();
+  }
+
+  @Test
+  void backlogOfSeveralPagesIsCountedAndRetriedExactly() throws Exception {
+    RegisteredConsumer consumer = fromNow();
+    int keys = 2 * PendingPages.ROWS + 7;
+    String numbers = db.url.startsWith("jdbc:h2:") ? "SYSTEM_RANGE" : "generate_series";
+    Sql.execute(
+        db.url,
+        ("insert into actormesh_pending select "
+                + consumer.id()
+                + ", mod(x, 8), 1, 2, x, 'k' || x, 1, 9, 5, 'e'")
+            + (" from " + numbers + "(1, " + keys + ") n(x)"));
+
+    assertThat(store.backlog(consumer))
+        .isEqualTo(
+            new ConsumerBacklog(2L * keys, keys, Optional.of(Instant.ofEpochMilli(1)), false));
+    assertThat(store.hasProgressingEvents(consumer, Instant.ofEpochMilli(keys))).isFalse();
+    Sql.execute(
+        db.url,
+        "update actormesh_pending set attempts = 1 where entity_key = 'k9999' and consumer_id = "
+            + consumer.id());
+    assertThat(store.hasProgressingEvents(consumer, Instant.ofEpochMilli(9999))).isTrue();
+    assertThat(store.hasProgressingEvents(consumer, Instant.ofEpochMilli(9998))).isFalse();
+    assertThat(store.retryAll(consumer)).isEqualTo(keys);
+    Sql.execute(db.url, "delete from actormesh_pending where consumer_id = " + consumer.id());
   }
 
   @Test

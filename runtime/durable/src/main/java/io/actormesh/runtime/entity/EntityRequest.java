@@ -86,6 +86,11 @@ public record EntityRequest(
       int count)
       implements ControlMessage {
 
+    /** Returns whether the erasure needs another run. */
+    boolean continuesErasure() {
+      return problem.equals(LocalEntities.ERASURE_CONTINUES);
+    }
+
     static Reply failure(Status status, String problem) {
       return new Reply(status, problem, List.of(), List.of(), List.of(), 0);
     }

@@ -113,7 +113,7 @@ public final class EntityServer {
         origin == null ? "-" : origin.node(),
         service,
         URLEncoder.encode(key, UTF_8),
-        reply.problem().equals(LocalEntities.ERASURE_CONTINUES) ? "IN_PROGRESS" : reply.status(),
+        reply.continuesErasure() ? "IN_PROGRESS" : reply.status(),
         reply.count());
   }
 

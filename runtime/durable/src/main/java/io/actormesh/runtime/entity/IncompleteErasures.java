@@ -43,7 +43,7 @@ final class IncompleteErasures {
   }
 
   void onRequestEnded(String key, Reply reply) {
-    if (!reply.problem().equals(LocalEntities.ERASURE_CONTINUES)) {
+    if (!reply.continuesErasure()) {
       requested.remove(key);
     }
   }
@@ -95,7 +95,7 @@ final class IncompleteErasures {
     if (reply.count() > 0) {
       EntityServer.auditErasure(service, key, null, reply);
     }
-    return !reply.problem().equals(LocalEntities.ERASURE_CONTINUES);
+    return !reply.continuesErasure();
   }
 
   private boolean onFailure(Throwable failure) {
