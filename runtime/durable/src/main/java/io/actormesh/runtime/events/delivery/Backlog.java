@@ -98,15 +98,19 @@ final class Backlog {
 
   /** Starts retries until {@code maxRetries} are in progress. */
   void startRetries(int maxRetries, OutageBackoff outage, long now) {
-    while (keys.retrying() < maxRetries && !keys.isFull() && outage.allowsRetry(now)) {
-      PendingKey pending = retries.poll();
+    while (keys.retrying() < maxRetries && !keys.isFull()) {
+      boolean allowed = outage.allowsRetry(now);
+      PendingKey pending =
+          allowed ? retries.poll() : outage.isTotal() ? null : retries.pollRecent();
       if (pending == null) {
         return;
       }
       // A key that is in memory is being looked up, which adds it to the queue again.
       if (keys.find(pending.key()) == null) {
         load(pending, source.partitionOf(pending.key()), true, now);
-        outage.onRetry(now);
+        if (allowed) {
+          outage.onRetry(now);
+        }
       }
     }
   }

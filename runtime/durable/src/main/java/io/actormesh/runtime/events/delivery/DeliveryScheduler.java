@@ -49,7 +49,7 @@ final class DeliveryScheduler {
     this.settings = settings;
     this.source = source;
     this.millis = millis;
-    this.scans = new PartitionScans(source.partitions(), outage::isActive);
+    this.scans = new PartitionScans(source.partitions(), outage::isTotal);
     this.keys =
         new KeyTable(
             limits,
@@ -164,14 +164,17 @@ final class DeliveryScheduler {
   }
 
   /**
-   * Lifts the backoff of the consumer.
+   * Reports a successful delivery to the backoff of the consumer.
    *
    * @param recovered whether a failed event has now succeeded, so that the others probably will
    */
   private void endOutage(boolean recovered) {
-    boolean wasActive = outage.isActive();
-    boolean retryAll = outage.reset() && recovered;
-    if (wasActive || retryAll) {
+    boolean wasTotal = outage.isTotal();
+    boolean retryAll = recovered && outage.onRetrySucceeded();
+    if (!recovered) {
+      outage.onFirstAttemptSucceeded();
+    }
+    if (wasTotal || retryAll) {
       scans.scanAll(retryAll, millis.getAsLong());
     }
   }

@@ -4,10 +4,14 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * The backoff of a consumer as a whole. If many deliveries of different keys fail without a
- * success, the cause is the target and not an event. Only a few retries per second then probe it,
+ * The backoff of a consumer as a whole. If many deliveries of different keys fail and no retry
+ * succeeds, the cause is the target and not an event. Only a few retries per second then probe it,
  * whatever the backlog. Every key still gets its first attempt, so that many failing keys delay no
- * healthy one. Times are in milliseconds. Not thread-safe.
+ * healthy one.
+ *
+ * <p>A successful first attempt does not end the backoff, because a handler may ignore an event
+ * without calling its target. It only exempts the first retries of each key. Times are in
+ * milliseconds. Not thread-safe.
  */
 final class OutageBackoff {
 
@@ -16,30 +20,39 @@ final class OutageBackoff {
   static final long PROBE_INTERVAL = 250;
 
   private final Set<String> keys = new HashSet<>();
-  private long failures;
+  private long failuresSinceRetry;
+  private long failuresSinceSuccess;
   private long nextProbe = Long.MIN_VALUE;
 
   void onFailed(String key) {
-    failures++;
+    failuresSinceRetry++;
+    failuresSinceSuccess++;
     if (keys.size() < MIN_KEYS) {
       keys.add(key);
     }
   }
 
+  void onFirstAttemptSucceeded() {
+    failuresSinceSuccess = 0;
+  }
+
   /** Ends the series of failures, and returns whether it has affected many keys. */
-  boolean reset() {
+  boolean onRetrySucceeded() {
     boolean general = keys.size() >= MIN_KEYS;
-    failures = 0;
+    failuresSinceRetry = 0;
+    failuresSinceSuccess = 0;
     keys.clear();
     return general;
   }
 
-  boolean isActive() {
-    return failures >= MIN_FAILURES && keys.size() >= MIN_KEYS;
+  /** Returns whether all deliveries fail, including the first attempts. */
+  boolean isTotal() {
+    return failuresSinceSuccess >= MIN_FAILURES && keys.size() >= MIN_KEYS;
   }
 
+  /** Returns whether any parked key may be retried now. */
   boolean allowsRetry(long now) {
-    return !isActive() || now >= nextProbe;
+    return failuresSinceRetry < MIN_FAILURES || keys.size() < MIN_KEYS || now >= nextProbe;
   }
 
   void onRetry(long now) {

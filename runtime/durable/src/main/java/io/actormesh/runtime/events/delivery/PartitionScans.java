@@ -26,7 +26,7 @@ final class PartitionScans {
   /** The average number of parked keys that scans may pass over in one millisecond. */
   private static final int PARKED_KEYS_PER_MILLI = 10;
 
-  /** The same rate while the consumer backs off as a whole. */
+  /** The corresponding number while the consumer backs off as a whole. */
   private static final int PARKED_KEYS_PER_MILLI_IN_OUTAGE = 4;
 
   private static final class Partition {

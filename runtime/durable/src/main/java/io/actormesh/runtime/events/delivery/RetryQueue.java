@@ -11,13 +11,20 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A bounded selection of the parked keys that are due for a retry. It keeps the most overdue keys,
- * so that keys which fail permanently cannot starve the others. Not thread-safe.
+ * so that keys which fail permanently cannot starve the others. The keys with few attempts have a
+ * separate capacity. Not thread-safe.
  */
 final class RetryQueue {
+  /** The number of failed attempts up to which a failure is likely to be transient. */
+  private static final int RECENT_ATTEMPTS = 3;
+
+  private static final Comparator<PendingKey> BY_DUE_TIME =
+      Comparator.comparing(RetryQueue::dueTime).thenComparing(PendingKey::key);
+
   private final int capacity;
   private final Set<String> keys = new HashSet<>();
-  private final NavigableSet<PendingKey> byDueTime =
-      new TreeSet<>(Comparator.comparing(RetryQueue::dueTime).thenComparing(PendingKey::key));
+  private final NavigableSet<PendingKey> recent = new TreeSet<>(BY_DUE_TIME);
+  private final NavigableSet<PendingKey> persistent = new TreeSet<>(BY_DUE_TIME);
 
   RetryQueue(int capacity) {
     this.capacity = capacity;
@@ -29,14 +36,25 @@ final class RetryQueue {
 
   /** Adds a key, and returns the key that was evicted for lack of room, if any. */
   @Nullable PendingKey offer(PendingKey key) {
+    NavigableSet<PendingKey> queue =
+        key.failure().orElseThrow().attempts() <= RECENT_ATTEMPTS ? recent : persistent;
     if (keys.add(key.key())) {
-      byDueTime.add(key);
+      queue.add(key);
     }
-    return keys.size() > capacity ? forget(byDueTime.pollLast()) : null;
+    return queue.size() > capacity ? forget(queue.pollLast()) : null;
   }
 
+  /** Removes the most overdue key. */
   @Nullable PendingKey poll() {
-    return forget(byDueTime.pollFirst());
+    boolean recentIsFirst =
+        persistent.isEmpty()
+            || (!recent.isEmpty() && BY_DUE_TIME.compare(recent.first(), persistent.first()) < 0);
+    return recentIsFirst ? pollRecent() : forget(persistent.pollFirst());
+  }
+
+  /** Removes the most overdue of the keys with few attempts. */
+  @Nullable PendingKey pollRecent() {
+    return forget(recent.pollFirst());
   }
 
   boolean hasRoomFor(int count) {

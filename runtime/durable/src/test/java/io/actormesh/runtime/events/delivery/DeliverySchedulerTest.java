@@ -152,6 +152,25 @@ class DeliverySchedulerTest {
   }
 
   @Test
+  void eventsThatTheHandlerIgnoresDoNotLiftTheBackoffAndEarlyRetriesDoNotWait() {
+    SimulatedNode node = node(SETTINGS);
+    node.handler = event -> event.key().startsWith("ignored") ? Outcome.SUCCEED : Outcome.FAIL;
+    IntStream.range(0, 5000).forEach(i -> node.commit("k" + i, 1, false));
+    long before = 0;
+    for (int step = 0; step < 1200; step++) {
+      before = step == 600 ? node.attempts : before;
+      node.commit("ignored" + step, 1, true);
+      node.runFor(100);
+    }
+    assertThat(node.attempts - before - 600).isBetween(60L, 300L);
+
+    node.commit("flaky", 1, true);
+    node.runFor(50);
+    node.handler = event -> event.key().equals("flaky") ? Outcome.SUCCEED : Outcome.FAIL;
+    node.runUntil(() -> node.handled("flaky") == 1, 3_000);
+  }
+
+  @Test
   void firstSuccessAfterAnOutageEndsTheBackoffOfAllKeys() {
     SimulatedNode node = node(SETTINGS);
     node.handler = event -> Outcome.FAIL;
