@@ -36,8 +36,6 @@ final class ReminderTable implements ReminderStore {
   private static final String SELECT =
       "SELECT " + COLUMNS + ", message FROM " + NAME + " WHERE service = ?";
 
-  private static final int PAGE_BYTES = 4 << 20;
-
   /** The number of index entries that a query reads if no index has its order or condition. */
   private static final int INDEX_PAGE = 10_000;
 

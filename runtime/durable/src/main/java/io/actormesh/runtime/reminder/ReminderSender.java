@@ -195,7 +195,10 @@ public final class ReminderSender<C> {
       if (window.availableSlots(Lane.MAIN) > 0) {
         int limit = window.inFlight() + window.availableSlots(Lane.MAIN);
         List<StoredReminder> due = store.findDue(service, now, limit);
-        hasBacklog = due.size() == limit;
+        hasBacklog =
+            due.size() == limit
+                || due.stream().mapToLong(each -> each.message().size()).sum()
+                    >= ReminderStore.PAGE_BYTES;
         due.forEach(reminder -> send(Lane.MAIN, reminder));
       }
       if (hasBacklog && window.availableSlots(Lane.EXPRESS) > 0) {

@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  */
 public interface ReminderStore extends AutoCloseable {
 
+  /** The size of the messages at which a result ends, even if it has fewer rows than its limit. */
+  int PAGE_BYTES = 4 << 20;
+
   /**
    * A pending one-time or periodic reminder. Timestamps are in milliseconds since the epoch, on the
    * database's clock.
@@ -70,7 +73,7 @@ public interface ReminderStore extends AutoCloseable {
 
   /**
    * Returns the reminders that became due within the given time range and have no failed
-   * deliveries, newest first.
+   * deliveries, newest first, up to {@link #PAGE_BYTES}.
    */
   List<StoredReminder> recentlyDue(String service, long afterMillis, long nowMillis, int limit);
 
@@ -82,7 +85,10 @@ public interface ReminderStore extends AutoCloseable {
    */
   long countDueBefore(String service, long dueMillis, long latestTryMillis);
 
-  /** Returns the reminders whose next delivery attempt is due, oldest first. */
+  /**
+   * Returns the reminders whose next delivery attempt is due, oldest first, up to {@link
+   * #PAGE_BYTES}.
+   */
   List<StoredReminder> findDue(String service, long nowMillis, int limit);
 
   /**

@@ -157,7 +157,7 @@ record LocalViewClient<R>(
     return query(
         limit,
         mapping -> QueryPlan.of(mapping, selection),
-        (source, plan) -> source.page(offset == 0 ? plan : plan.exact(), offset, limit, cursor));
+        (source, plan) -> source.page(offset == 0 ? plan : plan.exact(), selection, limit, cursor));
   }
 
   private <T> CompletionStage<T> query(

@@ -8,9 +8,13 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The filters, the order and the offset of a query, as the application has specified them. */
-record Selection(List<Filter> filters, List<Order> orders, int offset) {
-  static final Selection ALL = new Selection(List.of(), List.of(), 0);
+/**
+ * The filters, the order and the offset of a query, as the application has specified them.
+ *
+ * @param pagesByOffset whether the application has set an offset, even if it is 0
+ */
+record Selection(List<Filter> filters, List<Order> orders, int offset, boolean pagesByOffset) {
+  static final Selection ALL = new Selection(List.of(), List.of(), 0, false);
 
   enum Operator {
     EQUALS,
@@ -45,21 +49,21 @@ record Selection(List<Filter> filters, List<Order> orders, int offset) {
             operator,
             values.stream().map(RowField::unwrap).toList());
     return new Selection(
-        Stream.concat(filters.stream(), Stream.of(added)).toList(), orders, offset);
+        Stream.concat(filters.stream(), Stream.of(added)).toList(), orders, offset, pagesByOffset);
   }
 
   Selection orderBy(String field, boolean descending) {
     Order added = new Order(requireNonNull(field, "field"), descending);
     return new Selection(
-        filters, Stream.concat(orders.stream(), Stream.of(added)).toList(), offset);
+        filters, Stream.concat(orders.stream(), Stream.of(added)).toList(), offset, pagesByOffset);
   }
 
   Selection withOffset(int rows) {
-    return new Selection(filters, orders, rows);
+    return new Selection(filters, orders, rows, true);
   }
 
   /** Returns the same rows without an order and an offset. */
   Selection unordered() {
-    return new Selection(filters, List.of(), 0);
+    return new Selection(filters, List.of(), 0, false);
   }
 }

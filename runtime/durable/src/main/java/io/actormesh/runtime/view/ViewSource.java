@@ -121,7 +121,7 @@ record ViewSource<P, R>(
         .distinct();
   }
 
-  ViewPage<R> page(QueryPlan plan, int offset, int limit, String cursor) {
+  ViewPage<R> page(QueryPlan plan, Selection selection, int limit, String cursor) {
     String view = mapping.table().view();
     Position after =
         cursor.isEmpty()
@@ -131,14 +131,16 @@ record ViewSource<P, R>(
       return new ViewPage<>(List.of(), Optional.empty());
     }
     // The additional row shows whether another page follows.
-    long maxBytes = offset == 0 ? PAGE_BYTES : RESULT_BYTES;
+    long maxBytes = selection.pagesByOffset() ? RESULT_BYTES : PAGE_BYTES;
     List<ViewRow> stored =
-        state.store().scan(mapping.table(), plan.scan(after, offset, limit + 1), maxBytes);
+        state
+            .store()
+            .scan(mapping.table(), plan.scan(after, selection.offset(), limit + 1), maxBytes);
     boolean shortened =
         stored.size() <= limit
             && stored.stream().mapToLong(row -> requireNonNull(row.encoded()).size()).sum()
                 >= maxBytes;
-    if (shortened && offset > 0) {
+    if (shortened && selection.pagesByOffset()) {
       // The caller would add the limit to the offset, and miss rows.
       throw tooLarge("Use a smaller limit, or a cursor instead of an offset");
     }
