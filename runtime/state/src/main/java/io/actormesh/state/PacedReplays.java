@@ -31,8 +31,11 @@ final class PacedReplays {
   /** The size of the first page, which needs no slot because Pekko limits the recoveries. */
   static final int FIRST_PAGE_BYTES = 64 * 1024;
 
-  /** The number of pages of one service that are being read or processed. */
-  static final int SLOTS = 4;
+  /**
+   * The number of pages of one service that are being read or processed. More pages than processors
+   * would not shorten the recoveries, and would make other actors wait for a thread.
+   */
+  static final int SLOTS = Math.min(4, Runtime.getRuntime().availableProcessors());
 
   /**
    * The time after which a page gives up its slot, so that a slow event handler blocks no other.
@@ -64,7 +67,8 @@ final class PacedReplays {
   /**
    * Sends pages until the last one, or until the actor has stopped.
    *
-   * @param actor the actor, or null if two actors recover the same ID concurrently
+   * @param actor the actor, or null if it is unknown, as when two actors recover the same ID
+   *     concurrently. The pages are then sent without backpressure
    */
   CompletableFuture<Void> run(@Nullable ActorRef actor, Page page) {
     if (actor == null) {

@@ -4,10 +4,10 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Divides Pekko's limit on concurrent recoveries among the services. Half of the permits are
- * reserved in equal parts, so long recoveries of one service cannot delay those of another. A
- * service that gets no permit therefore always has a recovery whose end it can wait for. This class
- * is thread-safe.
+ * Divides Pekko's limit on concurrent recoveries among the services. A service takes at most two
+ * thirds of the permits that the others leave, so its long recoveries cannot delay those of
+ * another. One permit is reserved for each service, so a denied service always has a running
+ * recovery that will free a permit. This class is thread-safe.
  */
 public final class RecoveryPermits {
 
@@ -23,20 +23,19 @@ public final class RecoveryPermits {
   }
 
   synchronized boolean tryAcquire(String service) {
-    int reserved = Math.max(1, permits / (2 * used.size()));
     int own = used.getOrDefault(service, 0);
     // With a single service, Pekko's own queue is sufficient.
-    boolean granted = own < reserved || used.size() == 1 || countTaken(reserved) < permits;
+    boolean granted = own == 0 || used.size() == 1 || own < 2 * (permits - countTaken());
     if (granted) {
       used.put(service, own + 1);
     }
     return granted;
   }
 
-  private int countTaken(int reserved) {
+  private int countTaken() {
     int taken = 0;
     for (int count : used.values()) {
-      taken += Math.max(reserved, count);
+      taken += Math.max(1, count);
     }
     return taken;
   }

@@ -26,10 +26,11 @@ class RecoveryPermitsTest {
     permits.join("b");
     permits.join("c");
 
-    assertThat(acquireAll("a")).isEqualTo(34);
-    assertThat(acquireAll("b")).isEqualTo(8);
-    assertThat(acquireAll("c")).isEqualTo(8);
-    permits.release("a");
-    assertThat(acquireAll("b")).isOne();
+    assertThat(acquireAll("a")).isEqualTo(32);
+    assertThat(acquireAll("b")).isEqualTo(12);
+    assertThat(acquireAll("c")).isEqualTo(4);
+    IntStream.range(0, 32).forEach(i -> permits.release("a"));
+    assertThat(acquireAll("b")).isEqualTo(18);
+    assertThat(acquireAll("a")).isGreaterThan(1);
   }
 }
