@@ -17,6 +17,11 @@ final class HeapLimit {
   private static final double FULL = 0.9;
   private static final double MAX_KEPT = 0.75;
 
+  /** Other data can keep the heap above the target, so the limit also grows slowly up to here. */
+  private static final double GROW_BELOW = 0.75;
+
+  private static final double MIN_GROWTH_FACTOR = 1.1;
+
   /** The growth that lowers the limit again before a collection has shown its effect. */
   private static final double GROWTH = 0.02;
 
@@ -40,9 +45,9 @@ final class HeapLimit {
     ratio = Math.max(retained, promoted - GARBAGE);
     if (ratio < LIFT_BELOW) {
       limit = NONE;
-    } else if (ratio < TARGET && collected) {
+    } else if (ratio < GROW_BELOW && collected) {
       // Without a limit, the next measurement of some collectors would again find a full heap.
-      limit = Math.max(limit, (int) (entities * TARGET / ratio));
+      limit = Math.max(limit, (int) (entities * Math.max(MIN_GROWTH_FACTOR, TARGET / ratio)));
     }
     boolean stillFull = collected && retained >= LIMIT_FROM;
     ratioAtLimit = Math.min(ratioAtLimit, ratio);

@@ -87,6 +87,20 @@ class EntityMemoryTest {
   }
 
   @Test
+  void limitRecoversWhileOtherDataKeepsTheHeapAboveTheTarget() {
+    EntityMemory.Share carts = service(HeapLimit.MIN_ENTITIES);
+    collect(0.99, 0.99);
+
+    for (int round = 0; round < 50; round++) {
+      int before = memory.limit();
+      collect(0.7 + round / 10_000.0, 0.7);
+      carts.add(memory.limit() - before);
+    }
+
+    assertThat(memory.limit()).isGreaterThan(1000);
+  }
+
+  @Test
   void entityIsRejectedOnlyIfNoServiceHasAnIdleOne() {
     EntityMemory.Share busy = service(900);
     EntityMemory.Share other = service(100);
