@@ -18,7 +18,7 @@ import java.util.Optional;
  */
 final class Backfill {
 
-  /** The number of journal rows that one step scans for persistence IDs. */
+  /** The number of persistence IDs in one step, or of journal rows if no index has their range. */
   private static final int ROWS = 1000;
 
   /**
@@ -98,7 +98,8 @@ final class Backfill {
       throws SQLException {
     String prefix = consumer.source().idPrefix();
     Optional<String> limit = IdRanges.limit(prefix);
-    if (limit.isPresent() && (!postgres || IdRanges.isIndexed(transaction, journal))) {
+    if (limit.isPresent()
+        && (!postgres || IdRanges.isIndexed(transaction, journal, "event_journal"))) {
       List<String> ids =
           IdRanges.read(
               transaction,

@@ -53,10 +53,12 @@ final class Backlogs {
 
   private record Cached(ConsumerBacklog backlog, Instant expiry) {}
 
+  private final Database database;
   private final InstantSource clock;
   private final Map<Integer, Cached> cache = new ConcurrentHashMap<>();
 
-  Backlogs(InstantSource clock) {
+  Backlogs(Database database, InstantSource clock) {
+    this.database = database;
     this.clock = clock;
   }
 
@@ -69,7 +71,7 @@ final class Backlogs {
       return cached.backlog();
     }
     Count count = Count.NONE;
-    PendingPages pages = new PendingPages(consumerId, AGGREGATES);
+    PendingPages pages = new PendingPages(database, consumerId, AGGREGATES);
     while (pages.hasNext() && count.rows() < MAX_ROWS) {
       count = count.plus(pages.next(connection, Count::from));
     }

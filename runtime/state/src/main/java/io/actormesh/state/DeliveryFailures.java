@@ -114,9 +114,10 @@ final class DeliveryFailures {
   }
 
   /** Implements {@link ConsumerStore#hasProgressingEvents}. */
-  static boolean hasProgressingEvents(Connection connection, int consumerId, Instant before)
+  static boolean hasProgressingEvents(
+      Connection connection, Database database, int consumerId, Instant before)
       throws SQLException {
-    PendingPages pages = new PendingPages(consumerId, OLDEST_PROGRESSING);
+    PendingPages pages = new PendingPages(database, consumerId, OLDEST_PROGRESSING);
     long limit = before.toEpochMilli();
     while (pages.hasNext()) {
       if (pages.next(connection, row -> row.getObject(4) != null && row.getLong(4) <= limit)) {

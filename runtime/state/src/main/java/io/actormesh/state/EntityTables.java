@@ -1,5 +1,7 @@
 package io.actormesh.state;
 
+import static java.util.Objects.requireNonNull;
+
 import com.typesafe.config.Config;
 import io.actormesh.runtime.state.StateDatabase.Row;
 import io.actormesh.state.JournalRow.Value;
@@ -13,6 +15,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.apache.pekko.util.ByteString;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Queries that list, read and delete the data that entities have stored in the JDBC plugin's
@@ -41,7 +44,10 @@ final class EntityTables {
 
   private static final String DELETE = "DELETE FROM {%s} WHERE {persistenceId} = ?";
 
-  /** The stored size at which a page of events ends. Its reply has at most half as much JSON. */
+  /**
+   * The stored size at which a page of events ends. It is twice the limit of 128 KiB that the admin
+   * API applies to the JSON of a page.
+   */
   private static final int PAGE_BYTES = 256 * 1024;
 
   final Tombstones tombstones;
@@ -49,6 +55,7 @@ final class EntityTables {
   private final Database database;
   private final SqlTemplate journal;
   private final SqlTemplate snapshots;
+  private final @Nullable SqlTemplate states;
   private final List<String> rangeQueries = new ArrayList<>();
   private final List<String> idQueries = new ArrayList<>();
   private final List<String> readQueries = new ArrayList<>();
@@ -69,8 +76,9 @@ final class EntityTables {
     deletes.add(snapshots.expand(String.format(Locale.ROOT, DELETE, "snapshot")));
     tables.add(journal.expand("{event_journal}"));
     tables.add(snapshots.expand("{snapshot}"));
-    SqlTemplate states = null;
-    if (!database.isMySqlDialect()) {
+    if (database.isMySqlDialect()) {
+      states = null;
+    } else {
       states =
           new SqlTemplate(
               config.getConfig("jdbc-durable-state-store.tables"), List.of("durable_state"), quote);
@@ -88,7 +96,8 @@ final class EntityTables {
     Optional<String> end = IdRanges.limit(prefix);
     if (end.isPresent()
         && database == Database.POSTGRESQL
-        && IdRanges.isIndexed(connection, journal)) {
+        && IdRanges.isIndexed(connection, journal, "event_journal")
+        && IdRanges.isIndexed(connection, requireNonNull(states), "durable_state")) {
       String union =
           "SELECT id FROM (("
               + String.join(") UNION (", rangeQueries)

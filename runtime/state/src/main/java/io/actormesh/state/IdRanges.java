@@ -47,13 +47,11 @@ final class IdRanges {
         : Optional.of(prefix.substring(0, last) + (char) (prefix.charAt(last) + 1));
   }
 
-  /** Returns whether {@link #query} can use an index of the journal in PostgreSQL. */
-  static boolean isIndexed(Connection connection, SqlTemplate journal) throws SQLException {
+  /** Returns whether {@link #query} can use an index of a table in PostgreSQL. */
+  static boolean isIndexed(Connection connection, SqlTemplate names, String table)
+      throws SQLException {
     return Jdbc.exists(
-        connection,
-        HAS_INDEX,
-        journal.expand("{event_journal}"),
-        journal.expand("{persistenceId}"));
+        connection, HAS_INDEX, names.expand("{" + table + "}"), names.expand("{persistenceId}"));
   }
 
   /**

@@ -66,7 +66,7 @@ final class JdbcConsumerStore implements ConsumerStore {
     this.redeliveries = new Redeliveries(journal, clock);
     this.warnings = PostgresWarnings.of(system);
     this.positions = positions;
-    this.backlogs = new Backlogs(clock);
+    this.backlogs = new Backlogs(database, clock);
     this.cleanUp = new ConsumerCleanUp(database, journal, writers, clock);
     this.listeners = CommitListeners.of(system);
   }
@@ -232,7 +232,8 @@ final class JdbcConsumerStore implements ConsumerStore {
   @Override
   public boolean hasProgressingEvents(RegisteredConsumer consumer, Instant before) {
     return run(
-        connection -> DeliveryFailures.hasProgressingEvents(connection, consumer.id(), before));
+        connection ->
+            DeliveryFailures.hasProgressingEvents(connection, database, consumer.id(), before));
   }
 
   @Override

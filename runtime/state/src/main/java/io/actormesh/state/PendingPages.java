@@ -14,11 +14,9 @@ import org.jspecify.annotations.Nullable;
 final class PendingPages {
   static final int ROWS = 10_000;
 
-  /** H2 does not use an index for the comparison of rows, so the partition is repeated. */
   private static final String REST =
-      " FROM actormesh_pending WHERE consumer_id = ?1 AND partition_id >= ?2"
-          + " AND (partition_id, entity_key, last_number) > (?2, ?3, ?4)"
-          + PendingKeys.IN_ORDER;
+      " FROM actormesh_pending WHERE consumer_id = ?1"
+          + " AND (partition_id, entity_key, last_number) > (?2, ?3, ?4)";
 
   private record Page<T>(T value, @Nullable Position end) {}
 
@@ -32,14 +30,19 @@ final class PendingPages {
    * @param aggregates a select list over the rows {@code p}, whose columns start at index 4 of the
    *     result
    */
-  PendingPages(int consumerId, String aggregates) {
+  PendingPages(Database database, int consumerId, String aggregates) {
     this.consumerId = consumerId;
+    // H2 uses no index for the comparison of rows. PostgreSQL would count the partition twice in
+    // its
+    // estimate, and sort the rest of the backlog.
+    String rest =
+        REST + (database == Database.H2 ? " AND partition_id >= ?2" : "") + PendingKeys.IN_ORDER;
     // One statement reads the page and its end, because a concurrent change would shift the end.
     this.query =
         new NumberedSql(
             ("SELECT e.*, a.* FROM (SELECT " + aggregates)
-                + (" FROM (SELECT *" + REST + " LIMIT " + ROWS + ") p) a")
-                + (" LEFT JOIN (SELECT partition_id, entity_key, last_number" + REST)
+                + (" FROM (SELECT *" + rest + " LIMIT " + ROWS + ") p) a")
+                + (" LEFT JOIN (SELECT partition_id, entity_key, last_number" + rest)
                 + (" LIMIT 1 OFFSET " + (ROWS - 1) + ") e ON true"));
   }
 
