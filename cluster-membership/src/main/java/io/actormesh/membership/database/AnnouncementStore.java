@@ -9,7 +9,7 @@ public interface AnnouncementStore extends AutoCloseable {
   /**
    * The state of the database after an exchange.
    *
-   * @param instance the identity of the database, or null if it is not PostgreSQL
+   * @param instance the identity of the database, or null if its server has none
    * @param written whether the announcement has been stored, which needs a writable table
    */
   record Reply(@Nullable DatabaseInstance instance, boolean written, List<Entry> entries) {}

@@ -49,7 +49,7 @@ public final class DatabaseClient {
   private int candidacy;
   private boolean verified;
 
-  /** Whether this node may have formed its mesh while it could not read the announcements. */
+  /** Whether this node may have formed its mesh while it could not exchange announcements. */
   private boolean unchecked;
 
   private DatabaseClient(
@@ -161,9 +161,11 @@ public final class DatabaseClient {
     entries = reply.entries();
     publish(true);
     if (joined && unchecked) {
-      checkAfterFormation(reply.entries());
+      checkAfterFormation(reply);
     } else if (!joined && candidacy > 0) {
       decide(rule.evaluate(reply.entries(), announced));
+      // Without tables, concurrent founders cannot see each other.
+      unchecked |= decision.equals(FoundingRule.PROCEED) && own != null && !reply.written();
       if (rule.isCandidate() && !announced) {
         exchange();
       }
@@ -179,14 +181,14 @@ public final class DatabaseClient {
     }
   }
 
-  private void checkAfterFormation(List<Entry> all) {
+  private void checkAfterFormation(AnnouncementStore.Reply reply) {
     MembershipView members = view.get();
     Decision result =
         rule.evaluateRunning(
-            all.stream()
+            reply.entries().stream()
                 .filter(entry -> members.member(entry.announcement().process()).isEmpty())
                 .toList());
-    unchecked = result instanceof Decision.Wait;
+    unchecked = result instanceof Decision.Wait || (use.isRequired() && !reply.written());
     decide(result);
   }
 

@@ -9,8 +9,15 @@ package io.actormesh.membership.database;
  *     it. On MariaDB, it is the name of the database
  * @param system the ID that a server shares with its standbys, or an empty string if it is hidden
  * @param timeline the number that each promotion increases, or 0 if it is hidden
+ * @param subscriber whether logical replication currently writes to the mesh's tables
  */
-public record DatabaseInstance(String process, String schema, String system, long timeline) {
+public record DatabaseInstance(
+    String process, String schema, String system, long timeline, boolean subscriber) {
+
+  /** Creates the identity of a database that is not a logical replica. */
+  public DatabaseInstance(String process, String schema, String system, long timeline) {
+    this(process, schema, system, timeline, false);
+  }
 
   boolean isSameAs(DatabaseInstance other) {
     return process.equals(other.process) && schema.equals(other.schema);

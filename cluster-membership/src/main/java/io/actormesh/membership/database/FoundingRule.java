@@ -78,7 +78,10 @@ public final class FoundingRule {
             addresses(founders) + " may be about to form a mesh with the same services");
   }
 
-  /** Evaluates only the meshes that have formed. A second renewal proves that one is running. */
+  /**
+   * Evaluates only the meshes that have formed. A mesh counts as running once a member has renewed
+   * its announcement between two reads.
+   */
   Decision evaluateRunning(List<Entry> entries) {
     List<Announcement> members =
         rivals(entries).stream().filter(rival -> rival.stage() != Stage.FOUNDING).toList();
@@ -109,7 +112,7 @@ public final class FoundingRule {
       if ((use.arbiter() && other.arbiter()) || other.stage() == Stage.WITHOUT_MAJORITY) {
         return false;
       }
-      // A voter of a second mesh with this name would keep the first one from using the arbiter.
+      // This node's row in the arbiter would prevent the other mesh from switching to the arbiter.
       if (use.arbiter()) {
         return true;
       }

@@ -1,6 +1,7 @@
 package io.actormesh.membership.formation;
 
 import io.actormesh.membership.NodeId;
+import io.actormesh.membership.database.DatabaseInstance;
 import io.actormesh.membership.database.DatabaseMatch;
 import io.actormesh.membership.database.DatabaseReport;
 import io.actormesh.membership.formation.ProbeResult.NodeStatus;
@@ -160,6 +161,14 @@ final class DatabaseCheck {
   /** Evaluates a node that runs an earlier release, has no database, or has not tried it yet. */
   private Finding withoutReport(
       String node, DatabaseReport own, @Nullable Presence presence, boolean declared) {
+    DatabaseInstance instance = own.instance();
+    // All writes of the node reach a replica, so nothing else would reveal it.
+    if (instance != null
+        && instance.subscriber()
+        && !evidence.hasJoined()
+        && (own.arbiter() || !own.stored().isEmpty())) {
+      return new Finding(Outcome.UNDECIDED, DatabaseDiagnosis.subscriber(node, own));
+    }
     boolean accepted =
         declared
             || !own.arbiter()

@@ -40,6 +40,17 @@ final class DatabaseDiagnosis {
             + " To move to the replica, stop all nodes before you start any of them on it.");
   }
 
+  static Obstacle subscriber(String node, DatabaseReport own) {
+    return new Obstacle(
+        "its database "
+            + own.location()
+            + " is a logical replica, and node "
+            + node
+            + " may use the original",
+        CORRECT_URL
+            + " If that node uses the replica too, disable the subscription with ALTER SUBSCRIPTION.");
+  }
+
   static Obstacle forked(String node, DatabaseReport own, DatabaseReport peer) {
     return new Obstacle(
         mismatch(node, own, peer)

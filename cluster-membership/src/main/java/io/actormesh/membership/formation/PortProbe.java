@@ -18,7 +18,7 @@ public final class PortProbe {
 
   private static final int TIMEOUT_MILLIS = 1_000;
 
-  /** The timeout that allows for one lost packet, which TCP repeats after a second. */
+  /** The timeout that allows for one lost packet, which TCP retransmits after a second. */
   private static final int OPEN_TIMEOUT_MILLIS = 2_000;
 
   /** Probes use their own threads, because the application can exhaust the blocking dispatcher. */

@@ -46,7 +46,7 @@ final class UnreachedVoters {
   }
 
   /** Applies the arbiter's latest reply. Call this method about as often as the rows are read. */
-  @SuppressWarnings("ReferenceEquality") // A repeated status is no evidence of a later renewal.
+  @SuppressWarnings("ReferenceEquality") // The same status object does not indicate a new renewal.
   synchronized void onStatus(ArbiterStatus status, long now) {
     if (status == lastStatus) {
       return;

@@ -41,7 +41,7 @@ final class AnnouncementRows {
   /** The age at which a marker of {@code MeshMarkers}, which is renewed every 10 s, is late. */
   private static final long MARKER_EXPIRY_MILLIS = 15_000;
 
-  /** The time for which a row proves that its database is no older copy. */
+  /** The time for which a row proves that its database is not an older copy. */
   private static final long RETENTION_MILLIS = Duration.ofDays(1).toMillis();
 
   private static final String IN_REMINDERS =

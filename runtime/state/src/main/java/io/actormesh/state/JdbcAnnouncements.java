@@ -42,6 +42,12 @@ final class JdbcAnnouncements implements AnnouncementStore {
       """
           .replace("@process", PostgresHistory.PROCESS);
 
+  private static final String ACTIVE_SUBSCRIPTION =
+      """
+      SELECT 1 FROM pg_subscription_rel r JOIN pg_stat_subscription s ON s.subid = r.srsubid
+        WHERE r.srrelid = to_regclass('actormesh_reminder') AND s.received_lsn IS NOT NULL
+      """;
+
   private record Probe(
       AnnouncementRows.Status status, @Nullable DatabaseInstance instance, boolean writable) {}
 
@@ -54,6 +60,7 @@ final class JdbcAnnouncements implements AnnouncementStore {
   private @Nullable DatabaseHistory history;
 
   private boolean severalPrimaries;
+  private boolean subscriber;
   private long writes;
 
   JdbcAnnouncements(String url, StateSettings settings, HistoryGate gate) {
@@ -121,7 +128,8 @@ final class JdbcAnnouncements implements AnnouncementStore {
                       server.process(),
                       row.getString("schema_id"),
                       server.system(),
-                      server.timeline()),
+                      server.timeline(),
+                      subscriber),
                   row.getBoolean("writes"));
             },
             arbiter)
@@ -148,7 +156,20 @@ final class JdbcAnnouncements implements AnnouncementStore {
     history = session == null ? null : session.history();
     opened.setNetworkTimeout(Runnable::run, TIMEOUT_MILLIS);
     severalPrimaries = database().isMySqlDialect() && MariaDbStatus.hasSeveralPrimaries(opened);
+    subscriber = session != null && isSubscriber(opened);
     return opened;
+  }
+
+  private static boolean isSubscriber(Connection open) throws SQLException {
+    try {
+      return Jdbc.exists(open, ACTIVE_SUBSCRIPTION);
+    } catch (SQLException e) {
+      // A hosted server can hide these catalogs, which raises an error of class 42.
+      if (String.valueOf(e.getSQLState()).startsWith("42")) {
+        return false;
+      }
+      throw e;
+    }
   }
 
   private Database database() throws SQLException {

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 record MariaDbStatus(@Nullable DatabaseInstance instance, boolean readOnly) {
   /**
    * Containers share their host name and port with those of other environments. The upper bytes of
-   * UUID_SHORT are the server's ID and its start time in seconds, which tell them apart. FOR UPDATE
-   * keeps a proxy from sending the query to a replica.
+   * UUID_SHORT are the server's ID and its start time in seconds, which distinguish such servers.
+   * FOR UPDATE keeps a proxy from sending the query to a replica.
    */
   private static final String STATUS =
       "SELECT CONCAT_WS('/', @@hostname, @@port, UUID_SHORT() >> 24), DATABASE(), @@read_only + 0"

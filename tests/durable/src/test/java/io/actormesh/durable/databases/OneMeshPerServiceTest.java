@@ -122,6 +122,23 @@ class OneMeshPerServiceTest {
 
   @Tag("full")
   @Test
+  void atMostOneOfSeveralFoundersOnADatabaseWithoutTablesKeepsRunning() {
+    List<CompletableFuture<?>> ends =
+        IntStream.range(0, 3)
+            .<CompletableFuture<?>>mapToObj(
+                number ->
+                    start(diaries("diary"), "cluster.name = m" + number)
+                        .thenCompose(MeshNode::whenTerminated))
+            .toList();
+
+    await()
+        .atMost(90, SECONDS)
+        .untilAsserted(
+            () -> assertThat(ends).filteredOn(CompletableFuture::isDone).hasSizeGreaterThan(1));
+  }
+
+  @Tag("full")
+  @Test
   void meshThatHasFormedWithoutItsDatabaseStopsWhenItFindsTheOtherMesh() throws Exception {
     MeshNode production = get(start(diaries("diary"), ""));
     String user = database.name() + "_late";

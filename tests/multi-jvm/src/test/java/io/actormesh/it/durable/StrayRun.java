@@ -326,6 +326,12 @@ final class StrayRun {
     mesh.start(
             3, publish(PostgresServer.restore(database)), "-Dactormesh.discovery.join-timeout=10s")
         .awaitFailedStart("does not renew its row", "actormesh_member");
+    database.execute("CREATE PUBLICATION complete FOR ALL TABLES");
+    mesh.start(
+            2,
+            subscribe(PostgresServer.restore(database), "complete"),
+            "-Dactormesh.discovery.join-timeout=10s")
+        .awaitFailedStart("is a logical replica");
 
     for (String[] release : List.of(new String[0], previous)) {
       for (int machine = 0; machine < nodes.length; machine++) {
