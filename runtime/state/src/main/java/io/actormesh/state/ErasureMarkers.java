@@ -30,25 +30,14 @@ final class ErasureMarkers {
         .orElse(new byte[0]);
   }
 
-  /**
-   * Returns whether the erasure has begun for an entity that has neither events nor a durable
-   * state.
-   */
-  static boolean isWithoutTombstone(Connection connection, Erasure erasure) throws SQLException {
-    String sql = "SELECT 1 FROM " + ReminderTable.NAME + OF_KEY + " AND due = 1";
-    return Jdbc.exists(connection, sql, erasure.service(), erasure.key());
-  }
-
-  static void write(Connection transaction, Erasure erasure, byte[] cursor, boolean hasTombstone)
-      throws SQLException {
-    String update = "UPDATE " + ReminderTable.NAME + " SET message = ?, due = ?" + OF_KEY;
-    int due = hasTombstone ? 0 : 1;
-    if (Jdbc.update(transaction, update, cursor, due, erasure.service(), erasure.key()) == 0) {
+  static void write(Connection transaction, Erasure erasure, byte[] cursor) throws SQLException {
+    String update = "UPDATE " + ReminderTable.NAME + " SET message = ?" + OF_KEY;
+    if (Jdbc.update(transaction, update, cursor, erasure.service(), erasure.key()) == 0) {
       String insert =
           ("INSERT INTO " + ReminderTable.NAME)
-              + " (message, due, name, actor_key, message_type, service, every, next_try, failures)"
-              + (" VALUES (?, ?, ?, ?, ?, '$erasure', 0, " + Long.MAX_VALUE + ", 0)");
-      Jdbc.update(transaction, insert, cursor, due, erasure.service(), erasure.key(), FORMAT);
+              + " (message, name, actor_key, message_type, service, due, every, next_try, failures)"
+              + (" VALUES (?, ?, ?, ?, '$erasure', 0, 0, " + Long.MAX_VALUE + ", 0)");
+      Jdbc.update(transaction, insert, cursor, erasure.service(), erasure.key(), FORMAT);
     }
   }
 

@@ -59,15 +59,10 @@ final class ErasureSteps {
   /** Loads the progress of earlier runs, and returns whether there is any. */
   boolean resume(Connection connection) throws SQLException {
     marked = entities.tombstones.exist(connection, id);
-    // A marker alone never erases events, which may have been written after the erasure.
-    boolean begun =
-        marked
-            || (ErasureMarkers.isWithoutTombstone(connection, erasure)
-                && entities.tombstones.isEmpty(connection, id));
-    if (begun) {
+    if (marked) {
       keysAfter = ErasureMarkers.cursor(connection, erasure);
     }
-    return begun;
+    return marked;
   }
 
   /**
@@ -80,14 +75,20 @@ final class ErasureSteps {
         consumers.release(transaction, id, erasure.handled(), marked);
     if (deleteSome(transaction, registered)) {
       if (!marked) {
+        boolean wasEmpty = entities.tombstones.isEmpty(transaction, id);
+        deleted -= wasEmpty ? entities.tombstones.insert(transaction, id) : 0;
         deleted += entities.tombstones.place(transaction, id, entities.snapshots(id));
-        marked = entities.tombstones.exist(transaction, id);
+        marked = true;
+        // The trigger makes an inserted tombstone pending.
+        if (wasEmpty) {
+          deleted += consumers.eraseDerived(transaction, registered, id, true);
+        }
       }
       // A reminder that became due during the last step would start the entity again.
       if (reminders.bound(transaction, database).isEmpty()) {
         deleted += reminders.deleteAll(transaction);
       }
-      ErasureMarkers.write(transaction, erasure, keysAfter, marked);
+      ErasureMarkers.write(transaction, erasure, keysAfter);
       return false;
     }
     deleted +=

@@ -7,8 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The marks of an entity whose erasure is incomplete. They replace its first and last event, or its
- * durable state, with a value that no release can read, so every recovery fails. An entity that has
- * stored neither gets none. All methods block.
+ * durable state, with a value that no release can read, so every recovery fails. All methods block.
  */
 final class Tombstones {
 
@@ -20,6 +19,20 @@ final class Tombstones {
 
   private static final String EVENT =
       " FROM {event_journal} WHERE {persistenceId} = ? ORDER BY {persistenceId}%1$s, {sequenceNumber}%1$s";
+
+  private static final String INSERT_EVENT =
+      """
+      INSERT INTO {event_journal} ({persistenceId}, {eventSerId}, {eventPayload}, {deleted},
+          {sequenceNumber}, {writer}, {writeTimestamp}, {adapterManifest}, {eventSerManifest})
+        VALUES (?, ?, ?, ?, 1, 'erasure', 0, '', '')
+      """;
+
+  private static final String INSERT_STATE =
+      """
+      INSERT INTO {durable_state} ({persistenceId}, {stateSerId}, {statePayload}, {globalOffset},
+          {revision}, {stateTimestamp})
+        VALUES (?, ?, ?, 0, 1, 0)
+      """;
 
   private final SqlTemplate journal;
   private final @Nullable SqlTemplate states;
@@ -56,6 +69,15 @@ final class Tombstones {
     String state = "SELECT 1 FROM {durable_state} WHERE {persistenceId} = ?";
     return firstEvent(connection, id) == 0
         && (states == null || !Jdbc.exists(connection, states.expand(state), id));
+  }
+
+  /** Gives an empty entity a tombstone of each kind, and returns the number of inserted rows. */
+  int insert(Connection transaction, String id) throws SQLException {
+    int rows =
+        Jdbc.update(transaction, journal.expand(INSERT_EVENT), id, SERIALIZER, new byte[0], false);
+    return states == null
+        ? rows
+        : rows + Jdbc.update(transaction, states.expand(INSERT_STATE), id, SERIALIZER, new byte[0]);
   }
 
   /** Places the tombstones, and deletes the snapshots from which a recovery would not reach one. */

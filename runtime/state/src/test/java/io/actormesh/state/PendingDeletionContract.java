@@ -205,7 +205,8 @@ abstract class PendingDeletionContract extends ConsumerStoreContract {
   }
 
   @Test
-  void erasureOfAKeyWithOnlyRemindersContinues() throws Exception {
+  void keyWithOnlyRemindersIsUnavailableUntilItsErasureEnds() throws Exception {
+    RegisteredConsumer consumer = fromNow();
     StateDatabase.Erasure erasure = ConsumerFixture.erasure(source.persistenceId("a"));
     String numbers = db.url.startsWith("jdbc:h2:") ? "SYSTEM_RANGE" : "generate_series";
     try (Connection connection = Sql.connect(db.url)) {
@@ -213,11 +214,17 @@ abstract class PendingDeletionContract extends ConsumerStoreContract {
           "INSERT INTO actormesh_reminder SELECT ?, 'a', 'r' || x, 1, 0, 1, 0, 'type', ? FROM ";
       Jdbc.update(connection, sql + numbers + "(1, 4500) n(x)", source.service(), new byte[1]);
     }
-    assertThat(db.database.erase(erasure, Duration.ZERO).complete()).isFalse();
+    StateDatabase.Erased first = db.database.erase(erasure, Duration.ZERO);
+    db.kit
+        .createTestProbe()
+        .expectTerminated(db.kit.spawn(new Notes(erasure.persistenceId())), Duration.ofSeconds(30));
+    assertThat(db.keys(consumer)).isEmpty();
 
-    assertThat(db.database.resumeErasure(erasure, Duration.ofMinutes(1)).complete()).isTrue();
+    StateDatabase.Erased rest = db.database.resumeErasure(erasure, Duration.ofMinutes(1));
 
+    assertThat(first.rows() + rest.rows()).isEqualTo(4500);
     assertThat(reminders()).isZero();
+    assertThat(db.persist(source, "a", "new")).containsExactly("new");
   }
 
   @Test
