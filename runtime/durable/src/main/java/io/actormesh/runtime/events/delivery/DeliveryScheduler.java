@@ -104,7 +104,8 @@ final class DeliveryScheduler {
 
   /** Requests a scan of the partitions, whose retries the wall clock has made due early. */
   void rescan(BitSet partitions) {
-    endOutage(false);
+    outage.reset();
+    scans.scanAll(false, millis.getAsLong());
     partitions.stream().forEach(partition -> scans.scanAt(partition, millis.getAsLong()));
     serial.onTick();
   }
@@ -152,7 +153,7 @@ final class DeliveryScheduler {
         deliveries.onDelivered(state, task);
         serial.requestAcknowledgement(state);
         boolean retry = state.retrying || task.attempt() > 1;
-        endOutage(retry);
+        onDeliverySucceeded(retry, task.attempt());
         if (retry) {
           backlog.onRetrySucceeded(millis.getAsLong());
         }
@@ -163,15 +164,13 @@ final class DeliveryScheduler {
     return true;
   }
 
-  /**
-   * Reports a successful delivery to the backoff of the consumer.
-   *
-   * @param recovered whether a failed event has now succeeded, so that the others probably will
-   */
-  private void endOutage(boolean recovered) {
+  /** Lifts the backoff of the consumer, and that of all keys if the target has recovered. */
+  private void onDeliverySucceeded(boolean retry, int attempt) {
     boolean wasTotal = outage.isTotal();
-    boolean retryAll = recovered && outage.onRetrySucceeded();
-    if (!recovered) {
+    boolean retryAll = retry && outage.indicatesRecovery(attempt);
+    if (retry) {
+      outage.reset();
+    } else {
       outage.onFirstAttemptSucceeded();
     }
     if (wasTotal || retryAll) {

@@ -36,13 +36,18 @@ final class OutageBackoff {
     failuresSinceSuccess = 0;
   }
 
-  /** Ends the series of failures, and returns whether it has affected many keys. */
-  boolean onRetrySucceeded() {
-    boolean general = keys.size() >= MIN_KEYS;
+  /**
+   * Returns whether a successful retry shows that the failures of the other keys have ended too.
+   */
+  boolean indicatesRecovery(int attempt) {
+    // Beside keys that fail permanently, a brief fault of one key proves nothing.
+    return keys.size() >= MIN_KEYS && (isTotal() || attempt > RetryQueue.RECENT_ATTEMPTS);
+  }
+
+  void reset() {
     failuresSinceRetry = 0;
     failuresSinceSuccess = 0;
     keys.clear();
-    return general;
   }
 
   /** Returns whether all deliveries fail, including the first attempts. */

@@ -1,11 +1,12 @@
 package io.actormesh.runtime.events.delivery;
 
+import io.actormesh.runtime.state.DeliveryFailure;
 import io.actormesh.runtime.state.PendingKey;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.NavigableSet;
-import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -16,13 +17,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class RetryQueue {
   /** The number of failed attempts up to which a failure is likely to be transient. */
-  private static final int RECENT_ATTEMPTS = 3;
+  static final int RECENT_ATTEMPTS = 8;
 
   private static final Comparator<PendingKey> BY_DUE_TIME =
       Comparator.comparing(RetryQueue::dueTime).thenComparing(PendingKey::key);
 
   private final int capacity;
-  private final Set<String> keys = new HashSet<>();
+  private final Map<String, PendingKey> keys = new HashMap<>();
   private final NavigableSet<PendingKey> recent = new TreeSet<>(BY_DUE_TIME);
   private final NavigableSet<PendingKey> persistent = new TreeSet<>(BY_DUE_TIME);
 
@@ -34,14 +35,22 @@ final class RetryQueue {
     return key.failure().orElseThrow().nextAttempt();
   }
 
-  /** Adds a key, and returns the key that was evicted for lack of room, if any. */
+  /** Adds or replaces a key, and returns the key that was evicted for lack of room, if any. */
   @Nullable PendingKey offer(PendingKey key) {
-    NavigableSet<PendingKey> queue =
-        key.failure().orElseThrow().attempts() <= RECENT_ATTEMPTS ? recent : persistent;
-    if (keys.add(key.key())) {
-      queue.add(key);
+    PendingKey outdated = keys.put(key.key(), key);
+    if (outdated != null) {
+      queueOf(outdated).remove(outdated);
     }
+    NavigableSet<PendingKey> queue = queueOf(key);
+    queue.add(key);
     return queue.size() > capacity ? forget(queue.pollLast()) : null;
+  }
+
+  /** Treats a retry that an operator has requested like a first one. */
+  private NavigableSet<PendingKey> queueOf(PendingKey key) {
+    DeliveryFailure failure = key.failure().orElseThrow();
+    boolean requested = !failure.nextAttempt().isAfter(DeliveryFailure.REEVALUATE);
+    return requested || failure.attempts() <= RECENT_ATTEMPTS ? recent : persistent;
   }
 
   /** Removes the most overdue key. */
