@@ -71,7 +71,9 @@ final class HistoryConnection implements InvocationHandler {
     if (!state.open()) {
       // The pool keeps the connection, so that queued statements fail without waiting for one.
       throw new SQLException(
-          "The database's history has changed, and the mesh is discarding its outdated state",
+          gate.isIntact()
+              ? "The database has restarted, and the other nodes have not checked their writes yet"
+              : "The database's history has changed, and the mesh is discarding its outdated state",
           "55000");
     }
     if (!pooled || !connection.getAutoCommit()) {

@@ -105,7 +105,7 @@ public final class HistoryGate {
       flushed = positions.flushed();
       Runnable coordinator = onClosed;
       if (carriedOver && coordinator != null) {
-        // Only a peer may have lost commits, and its entities would still confirm them from memory.
+        // This node has lost no commit, but a peer may have, and would confirm it from memory.
         confirmation = new CountDownLatch(1);
         state = new State(state.epoch(), history, false);
         coordinator.run();

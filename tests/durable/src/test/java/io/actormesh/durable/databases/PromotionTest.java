@@ -203,7 +203,11 @@ class PromotionTest {
                     server.count("actormesh_reminder where name = 'credit' and failures = 0") == 0);
         server.execute("ALTER ROLE user" + host + " LOGIN");
 
-        await().atMost(60, SECONDS).until(() -> server.count("event_journal") == 1);
+        await()
+            .atMost(60, SECONDS)
+            .until(() -> server.count("actormesh_reminder where name = 'credit'") == 0);
+        assertThat(server.count("event_journal where persistence_id = 'lease|" + key + "'"))
+            .isOne();
       }
     }
   }

@@ -34,8 +34,11 @@ public final class HistoryChanges {
   private static final Duration RETRY_INTERVAL = Duration.ofMillis(100);
   private static final Duration REPORT_AFTER = Duration.ofSeconds(5);
 
-  /** The time after which a peer that cannot reach a restarted server may have lost commits. */
+  /** The time after which a missing confirmation of a restart is treated as lost commits. */
   private static final Duration CONFIRMATION_TIMEOUT = Duration.ofSeconds(5);
+
+  /** The corresponding time for a silent peer, which leaves time to detect its failure. */
+  private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(15);
 
   private final DurableNode node;
   private final StateStore store;
@@ -137,11 +140,11 @@ public final class HistoryChanges {
         .confirm(history)
         .thenAccept(
             confirmation -> {
+              Duration timeout =
+                  confirmation == Confirmation.NO_REPLY ? REPLY_TIMEOUT : CONFIRMATION_TIMEOUT;
               if (confirmation == Confirmation.INTACT) {
                 var unused = gate.open(state);
-              } else if (confirmation == Confirmation.DOUBTFUL
-                  && node.timers().nowMillis() - confirmingSince
-                      > CONFIRMATION_TIMEOUT.toMillis()) {
+              } else if (node.timers().nowMillis() - confirmingSince > timeout.toMillis()) {
                 var unused = gate.onLossReported(history);
               }
             });

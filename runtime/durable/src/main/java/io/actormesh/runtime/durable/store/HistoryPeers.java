@@ -21,9 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** The other members that may hold knowledge of the database. This class is thread-safe. */
 final class HistoryPeers {
 
-  /**
-   * The peers' verdict on a restarted server. The last constant that applies to any peer counts.
-   */
+  /** A peer's verdict on a restarted server, ordered by severity. The most severe one applies. */
   enum Confirmation {
     INTACT,
     NO_REPLY,

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * A request to discard all knowledge of other histories of a database. The class and component
  * names are part of the wire format.
  *
- * @param history the history that the sender waits to use, or null to let the recipient look at its
- *     database without a discard
+ * @param history the history that the sender waits to use, or null to request the recipient's
+ *     history and a check of its database
  */
 public record HistoryRequest(@Nullable DatabaseHistory history, ActorRef<Reply> replyTo)
     implements ControlMessage {
