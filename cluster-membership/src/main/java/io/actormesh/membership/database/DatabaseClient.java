@@ -161,7 +161,7 @@ public final class DatabaseClient {
     entries = reply.entries();
     publish(true);
     if (joined && unchecked) {
-      checkAfterFormation(reply);
+      checkAfterFormation(reply.entries(), reply.written() && stage == Stage.RUNNING);
     } else if (!joined && candidacy > 0) {
       decide(rule.evaluate(reply.entries(), announced));
       // Without tables, concurrent founders cannot see each other.
@@ -181,14 +181,17 @@ public final class DatabaseClient {
     }
   }
 
-  private void checkAfterFormation(AnnouncementStore.Reply reply) {
+  /**
+   * Ends the check only after this node has announced its mesh, so that one of two sees the other.
+   */
+  private void checkAfterFormation(List<Entry> all, boolean announced) {
     MembershipView members = view.get();
     Decision result =
         rule.evaluateRunning(
-            reply.entries().stream()
+            all.stream()
                 .filter(entry -> members.member(entry.announcement().process()).isEmpty())
                 .toList());
-    unchecked = result instanceof Decision.Wait || (use.isRequired() && !reply.written());
+    unchecked = result instanceof Decision.Wait || (use.isRequired() && !announced);
     decide(result);
   }
 

@@ -9,7 +9,8 @@ package io.actormesh.membership.database;
  *     it. On MariaDB, it is the name of the database
  * @param system the ID that a server shares with its standbys, or an empty string if it is hidden
  * @param timeline the number that each promotion increases, or 0 if it is hidden
- * @param subscriber whether logical replication currently writes to the mesh's tables
+ * @param subscriber whether logical replication writes to the mesh's tables, which a node checks
+ *     only before its join
  */
 public record DatabaseInstance(
     String process, String schema, String system, long timeline, boolean subscriber) {

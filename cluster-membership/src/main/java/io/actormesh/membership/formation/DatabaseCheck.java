@@ -162,7 +162,7 @@ final class DatabaseCheck {
   private Finding withoutReport(
       String node, DatabaseReport own, @Nullable Presence presence, boolean declared) {
     DatabaseInstance instance = own.instance();
-    // All writes of the node reach a replica, so nothing else would reveal it.
+    // Replication copies the peer's renewals, so they do not prove a shared database.
     if (instance != null
         && instance.subscriber()
         && !evidence.hasJoined()

@@ -44,11 +44,11 @@ final class DatabaseDiagnosis {
     return new Obstacle(
         "its database "
             + own.location()
-            + " is a logical replica, and node "
+            + " is a logical replica that still receives changes, and node "
             + node
-            + " may use the original",
+            + " cannot confirm that it uses the same one",
         CORRECT_URL
-            + " If that node uses the replica too, disable the subscription with ALTER SUBSCRIPTION.");
+            + " If the mesh has moved to the replica, disable the subscription with ALTER SUBSCRIPTION.");
   }
 
   static Obstacle forked(String node, DatabaseReport own, DatabaseReport peer) {

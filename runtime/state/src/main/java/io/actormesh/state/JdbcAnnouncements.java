@@ -45,7 +45,8 @@ final class JdbcAnnouncements implements AnnouncementStore {
   private static final String ACTIVE_SUBSCRIPTION =
       """
       SELECT 1 FROM pg_subscription_rel r JOIN pg_stat_subscription s ON s.subid = r.srsubid
-        WHERE r.srrelid = to_regclass('actormesh_reminder') AND s.received_lsn IS NOT NULL
+        WHERE r.srrelid IN (to_regclass('actormesh_reminder'), to_regclass('actormesh_member'))
+          AND s.received_lsn IS NOT NULL
       """;
 
   private record Probe(
@@ -60,7 +61,6 @@ final class JdbcAnnouncements implements AnnouncementStore {
   private @Nullable DatabaseHistory history;
 
   private boolean severalPrimaries;
-  private boolean subscriber;
   private long writes;
 
   JdbcAnnouncements(String url, StateSettings settings, HistoryGate gate) {
@@ -74,7 +74,7 @@ final class JdbcAnnouncements implements AnnouncementStore {
     boolean succeeded = false;
     try {
       Connection open = connection == null ? connect() : connection;
-      Probe probe = probe(open, own != null && own.arbiter());
+      Probe probe = probe(open, own != null && own.arbiter(), reads);
       if (own != null && probe.writable()) {
         write(open, own, probe.status().now());
       }
@@ -102,7 +102,7 @@ final class JdbcAnnouncements implements AnnouncementStore {
     }
   }
 
-  private Probe probe(Connection open, boolean arbiter) throws SQLException {
+  private Probe probe(Connection open, boolean arbiter, boolean beforeJoin) throws SQLException {
     DatabaseHistory server = history;
     if (server == null) {
       return portableProbe(open);
@@ -110,6 +110,7 @@ final class JdbcAnnouncements implements AnnouncementStore {
     if (primaries.refusal(server).isPresent()) {
       throw new SQLException("The server is a former primary");
     }
+    boolean subscriber = beforeJoin && isSubscriber(open);
     return Jdbc.query(
             open,
             POSTGRESQL_STATUS,
@@ -156,7 +157,6 @@ final class JdbcAnnouncements implements AnnouncementStore {
     history = session == null ? null : session.history();
     opened.setNetworkTimeout(Runnable::run, TIMEOUT_MILLIS);
     severalPrimaries = database().isMySqlDialect() && MariaDbStatus.hasSeveralPrimaries(opened);
-    subscriber = session != null && isSubscriber(opened);
     return opened;
   }
 

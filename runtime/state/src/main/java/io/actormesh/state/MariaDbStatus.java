@@ -18,7 +18,8 @@ record MariaDbStatus(@Nullable DatabaseInstance instance, boolean readOnly) {
    * FOR UPDATE keeps a proxy from sending the query to a replica.
    */
   private static final String STATUS =
-      "SELECT CONCAT_WS('/', @@hostname, @@port, UUID_SHORT() >> 24), DATABASE(), @@read_only + 0"
+      "SELECT CONCAT_WS('/', @@hostname, @@port, UUID_SHORT() >> 24), DATABASE(),"
+          + " CAST(@@read_only AS CHAR) NOT IN ('0', 'OFF')"
           + " FOR UPDATE";
 
   private static final String SEVERAL_PRIMARIES =

@@ -32,9 +32,8 @@ final class PendingPages {
    */
   PendingPages(Database database, int consumerId, String aggregates) {
     this.consumerId = consumerId;
-    // H2 uses no index for the comparison of rows. PostgreSQL would count the partition twice in
-    // its
-    // estimate, and sort the rest of the backlog.
+    // Only H2 needs this condition to use the index. On PostgreSQL, it lowers the row estimate and
+    // causes a sort.
     String rest =
         REST + (database == Database.H2 ? " AND partition_id >= ?2" : "") + PendingKeys.IN_ORDER;
     // One statement reads the page and its end, because a concurrent change would shift the end.
