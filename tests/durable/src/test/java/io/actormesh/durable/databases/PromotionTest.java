@@ -186,26 +186,25 @@ class PromotionTest {
                 .orElseThrow();
         get(
             mesh.client(Lease.CONTRACT)
-                .<Done>ask(to -> new Lease.Remind(key, "credit", Duration.ofDays(1), false, to)));
+                .<Done>ask(to -> new Lease.Remind(key, "once", Duration.ofDays(1), false, to)));
         server.runScript("pg_basebackup --pgdata=backup --checkpoint=fast --no-sync");
-        get(mesh.client(Lease.CONTRACT).<Done>ask(to -> new Lease.Due(key, "credit", to)));
+        get(mesh.client(Lease.CONTRACT).<Done>ask(to -> new Lease.Due(key, "once", to)));
 
         // The other node sends the reminders, and has lost no write of its own.
         restoreWithALongerLog(
             server,
             "ALTER ROLE user"
                 + host
-                + " NOLOGIN; UPDATE actormesh_reminder SET due = 0, next_try = 0 WHERE name = 'credit';");
+                + " NOLOGIN; UPDATE actormesh_reminder SET due = 0, next_try = 0 WHERE name = 'once';");
         await()
             .atMost(60, SECONDS)
             .until(
-                () ->
-                    server.count("actormesh_reminder where name = 'credit' and failures = 0") == 0);
+                () -> server.count("actormesh_reminder where name = 'once' and failures = 0") == 0);
         server.execute("ALTER ROLE user" + host + " LOGIN");
 
         await()
             .atMost(60, SECONDS)
-            .until(() -> server.count("actormesh_reminder where name = 'credit'") == 0);
+            .until(() -> server.count("actormesh_reminder where name = 'once'") == 0);
         assertThat(server.count("event_journal where persistence_id = 'lease|" + key + "'"))
             .isOne();
       }
