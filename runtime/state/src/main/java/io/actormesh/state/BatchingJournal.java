@@ -74,6 +74,8 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
   private final EventOrigins origins = EventOrigins.of(context().system());
   private final CommitListeners listeners = CommitListeners.of(context().system());
   private final RecentCommits commits = RecentCommits.of(context().system());
+  private final JournalProbes probes = JournalProbes.of(context().system());
+  private final boolean usesProbes = probes.includes(self());
   private final BatchQueue<Insert> writes;
   private final EventDeletion deletion;
   private final RetentionSteps retention;
@@ -199,7 +201,12 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
                 })
             .toCompletableFuture();
     writesInFlight.put(id, stored);
-    var unused = stored.whenComplete((done, failure) -> writesInFlight.remove(id, stored));
+    var unused =
+        stored.whenComplete(
+            (done, failure) -> {
+              probes.onWriteEnded(id);
+              writesInFlight.remove(id, stored);
+            });
     return PooledStatements.asScala(stored.thenApply(done -> result));
   }
 
@@ -229,6 +236,10 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
     // Pekko calls this method while it handles the actor's request, but the replay only later.
     ActorRef actor = context().sender();
     CompletableFuture<?> write = writesInFlight.get(id);
+    if (usesProbes && write == null && probes.confirms(id, actor, from)) {
+      highestBeforeGap.remove(id);
+      return Future.successful(from);
+    }
     Future<Object> highest =
         breaker.run(
             () ->

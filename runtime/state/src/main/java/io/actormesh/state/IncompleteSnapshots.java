@@ -89,7 +89,8 @@ final class IncompleteSnapshots {
       if (row.isEmpty()) {
         break;
       }
-      Optional<SelectedSnapshot> complete = readIfComplete(row.get());
+      Optional<SelectedSnapshot> complete =
+          row.filter(found -> !FoldSnapshots.isMarked(found)).flatMap(this::readIfComplete);
       if (complete.isPresent()) {
         return complete;
       }

@@ -43,7 +43,7 @@ record JournalRow(
     List<String> tags) {
 
   /** The ID of Pekko's serializer for byte arrays, which every reader of the journal has. */
-  private static final int BYTE_ARRAY_SERIALIZER = 4;
+  static final int BYTE_ARRAY_SERIALIZER = 4;
 
   /** A serialized object. */
   // The array is only passed between the serializer and the driver, and is never compared.
@@ -125,15 +125,19 @@ record JournalRow(
       tags = List.copyOf(CollectionConverters.asJava(tagged.tags()));
     }
     Option<Object> metadata = event.metadata();
-    return new JournalRow(
-        event.persistenceId(),
-        event.sequenceNr(),
-        event.writerUuid(),
-        timestamp,
-        event.manifest(),
-        Value.of(payload, serialization),
-        metadata.isEmpty() ? null : Value.of(metadata.get(), serialization),
-        tags);
+    JournalRow row =
+        new JournalRow(
+            event.persistenceId(),
+            event.sequenceNr(),
+            event.writerUuid(),
+            timestamp,
+            event.manifest(),
+            payload instanceof PreparedEvent prepared
+                ? prepared.value()
+                : Value.of(payload, serialization),
+            metadata.isEmpty() ? null : Value.of(metadata.get(), serialization),
+            tags);
+    return payload instanceof PreparedEvent prepared ? row.with(prepared.origin()) : row;
   }
 
   /** Returns a copy with the origin as its metadata, unless the event has metadata of its own. */

@@ -65,16 +65,22 @@ record JournalSql(String insert, String insertTagged, String selectFirstPages) {
               + " ORDER BY {sequenceNumber} LIMIT (SELECT ?::bigint)");
 
   /**
-   * The query for the first page of events of several actors. For an actor without events in the
-   * range, it returns one row whose event columns are null.
-   *
-   * <p>The first statement lists the actors with an open write. It is separate, so that the second
-   * one takes its snapshot afterward. The driver sends both in one round trip.
+   * The query for the actors with an open write. It is a separate statement, so that the next one
+   * takes its snapshot afterward. The driver sends both in one round trip.
    */
-  private static final String SELECT_FIRST_PAGES =
+  static final String SELECT_OPEN_WRITES =
       """
       SELECT k.place FROM unnest([varchar]) WITH ORDINALITY AS k(id, place)
       WHERE NOT pg_try_advisory_xact_lock_shared(hashtextextended(k.id, 7355026));
+      """;
+
+  /**
+   * The query for the first page of events of several actors. For an actor without events in the
+   * range, it returns one row whose event columns are null.
+   */
+  private static final String SELECT_FIRST_PAGES =
+      SELECT_OPEN_WRITES
+          + """
       SELECT e.*, k.place, h.highest
         FROM unnest([varchar], [bigint]) WITH ORDINALITY AS k(id, start, place)
           CROSS JOIN LATERAL (SELECT max({sequenceNumber}) AS highest FROM {event_journal}

@@ -129,8 +129,11 @@ final class JournalTable {
     return pages;
   }
 
-  /** Runs the query for first pages, reads its first result, and advances to the second. */
-  private static Set<Integer> openWrites(PreparedStatement select) throws SQLException {
+  /**
+   * Runs {@link JournalSql#SELECT_OPEN_WRITES} and the query after it, and advances to the latter's
+   * result.
+   */
+  static Set<Integer> openWrites(PreparedStatement select) throws SQLException {
     Set<Integer> indexes = new HashSet<>();
     select.execute();
     try (ResultSet places = select.getResultSet()) {

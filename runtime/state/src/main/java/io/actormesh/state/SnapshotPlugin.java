@@ -2,12 +2,14 @@ package io.actormesh.state;
 
 import com.typesafe.config.Config;
 import io.actormesh.runtime.codec.Drift;
+import io.actormesh.runtime.state.EntityFunctions;
 import io.actormesh.runtime.state.StoringService;
 import java.io.NotSerializableException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.ActorPath;
+import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.dispatch.Futures;
 import org.apache.pekko.persistence.SelectedSnapshot;
 import org.apache.pekko.persistence.SnapshotMetadata;
@@ -39,10 +41,13 @@ public final class SnapshotPlugin extends JdbcSnapshotStore {
   private final PooledStatements statements = new PooledStatements(db());
   private final SnapshotTable table;
   private final IncompleteSnapshots incomplete;
+  private final FoldVersions functions = FoldVersions.of(context().system());
+  private final JournalProbes probes = JournalProbes.of(context().system());
+  private final FoldSnapshots folds;
   private final boolean customDao;
 
   /** The batched lookup of latest snapshots, or null if the database is not PostgreSQL. */
-  private final @Nullable BatchedLookup<String, Optional<SnapshotTable.Row>> latest;
+  private final @Nullable BatchedLookup<String, SnapshotTable.Latest> latest;
 
   /**
    * Creates the snapshot store. Pekko calls this constructor with the plugin's configuration
@@ -50,9 +55,12 @@ public final class SnapshotPlugin extends JdbcSnapshotStore {
    */
   public SnapshotPlugin(Config section) {
     super(section);
-    table = new SnapshotTable(section.getConfig("tables"));
     Config journalTables = context().system().settings().config().getConfig("jdbc-journal.tables");
+    table =
+        new SnapshotTable(
+            section.getConfig("tables"), probes.includes(self()) ? journalTables : null);
     incomplete = new IncompleteSnapshots(table, journalTables, serialization);
+    folds = new FoldSnapshots(table, section.getConfig("tables"), journalTables, serialization);
     customDao = !section.getString("dao").equals(DefaultSnapshotDao.class.getName());
     latest =
         slickDb().profile() instanceof PostgresProfile
@@ -62,24 +70,60 @@ public final class SnapshotPlugin extends JdbcSnapshotStore {
 
   @Override
   public Future<Option<SelectedSnapshot>> loadAsync(String id, SnapshotSelectionCriteria criteria) {
-    return breaker.run(() -> load(id, criteria));
+    ActorRef actor = context().sender();
+    return breaker.run(() -> load(actor, id, criteria));
   }
 
-  private Future<Option<SelectedSnapshot>> load(String id, SnapshotSelectionCriteria criteria) {
+  private Future<Option<SelectedSnapshot>> load(
+      ActorRef actor, String id, SnapshotSelectionCriteria criteria) {
     if (customDao) {
       return super.loadAsync(id, criteria);
     }
     CompletableFuture<Optional<SnapshotTable.Row>> row =
         latest != null && criteria.equals(SnapshotSelectionCriteria.latest())
-            ? latest.get(id, id)
+            ? readLatest(latest, actor, id)
             : statements.run(
                 connection ->
                     table.latest(
                         connection, id, criteria.maxSequenceNr(), criteria.maxTimestamp()));
+    EntityFunctions<?> entity = functions.find(actor.path(), id);
     // Deserializing on the plugin's dispatcher frees the database thread for the next batch.
     return PooledStatements.asScala(row)
-        .flatMap(found -> PooledStatements.asScala(read(found)), ec())
+        .flatMap(found -> PooledStatements.asScala(select(entity, found, criteria)), ec())
         .map(OptionConverters::toScala, ec());
+  }
+
+  private CompletableFuture<Optional<SnapshotTable.Row>> readLatest(
+      BatchedLookup<String, SnapshotTable.Latest> lookup, ActorRef actor, String id) {
+    JournalProbes.Probe probe = probes.begin(id, actor);
+    return lookup
+        .get(id, id)
+        .thenApply(
+            found -> {
+              probe.complete(found.highest());
+              return found.snapshot();
+            });
+  }
+
+  private CompletableFuture<Optional<SelectedSnapshot>> select(
+      @Nullable EntityFunctions<?> entity,
+      Optional<SnapshotTable.Row> row,
+      SnapshotSelectionCriteria criteria) {
+    if (row.isEmpty()) {
+      return CompletableFuture.completedFuture(Optional.empty());
+    }
+    if (entity != null) {
+      Optional<SelectedSnapshot> current = folds.readIfCurrent(row.get(), entity);
+      return current.isPresent()
+          ? CompletableFuture.completedFuture(current)
+          : statements.run(connection -> folds.select(connection, row.get(), entity));
+    }
+    // An EventSourcedBehavior that replaces functions need not know the type of their state.
+    return FoldSnapshots.isMarked(row.get())
+        ? statements
+            .run(connection -> folds.latestUnmarked(connection, row.get(), criteria.maxTimestamp()))
+            .thenCompose(this::read)
+        : read(row);
   }
 
   private CompletableFuture<Optional<SelectedSnapshot>> read(Optional<SnapshotTable.Row> row) {
@@ -124,10 +168,10 @@ public final class SnapshotPlugin extends JdbcSnapshotStore {
   @Override
   public Future<BoxedUnit> saveAsync(SnapshotMetadata metadata, Object snapshot) {
     ActorPath actor = context().sender().path();
-    return breaker.run(() -> StoringService.runAs(actor, () -> save(metadata, snapshot)));
+    return breaker.run(() -> StoringService.runAs(actor, () -> save(actor, metadata, snapshot)));
   }
 
-  private Future<BoxedUnit> save(SnapshotMetadata metadata, Object snapshot) {
+  private Future<BoxedUnit> save(ActorPath actor, SnapshotMetadata metadata, Object snapshot) {
     // Pekko only logs a failed snapshot and does not report it to any caller, so the exception
     // message must explain the fix.
     if (Try.apply(() -> serialization.findSerializerFor(snapshot)).isFailure()) {
@@ -137,6 +181,17 @@ public final class SnapshotPlugin extends JdbcSnapshotStore {
                   + snapshot.getClass().getName()
                   + ". Add this type to Placement.keyed(...).storing(...)"));
     }
-    return super.saveAsync(metadata, snapshot);
+    EntityFunctions<?> entity = functions.find(actor, metadata.persistenceId());
+    if (entity == null || !entity.stateType().isInstance(snapshot)) {
+      return super.saveAsync(metadata, snapshot);
+    }
+    return super.saveAsync(FoldSnapshots.mark(metadata, entity), snapshot)
+        .flatMap(
+            saved ->
+                PooledStatements.asScala(
+                    statements
+                        .run(connection -> folds.deleteEarlier(connection, metadata))
+                        .thenApply(deleted -> saved)),
+            ec());
   }
 }

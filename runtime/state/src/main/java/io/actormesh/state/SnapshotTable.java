@@ -3,14 +3,14 @@ package io.actormesh.state;
 import com.typesafe.config.Config;
 import io.actormesh.runtime.codec.Drift;
 import io.actormesh.state.JournalRow.Value;
+import java.sql.Array;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.pekko.persistence.SelectedSnapshot;
 import org.apache.pekko.persistence.SnapshotMetadata;
 import org.apache.pekko.serialization.Serialization;
@@ -37,16 +37,27 @@ final class SnapshotTable {
     }
   }
 
+  /**
+   * The starting point of a recovery.
+   *
+   * @param highest the highest sequence number in the journal, or {@link JournalTable#WRITE_OPEN}
+   *     if it is unknown
+   */
+  record Latest(Optional<Row> snapshot, long highest) {}
+
   private static final String SELECT_LATEST =
       """
-      SELECT s.*, k.place
-        FROM unnest([varchar]) WITH ORDINALITY AS k(id, place),
-          LATERAL (SELECT {sequenceNumber}, {created},
+      SELECT s.*, k.place, %s
+        FROM unnest([varchar]) WITH ORDINALITY AS k(id, place)
+          LEFT JOIN LATERAL (SELECT {sequenceNumber}, {created},
               {snapshotSerId}, {snapshotSerManifest}, {snapshotPayload},
               {metaSerId}, {metaSerManifest}, {metaPayload}
             FROM {snapshot} WHERE {persistenceId} = k.id
-            ORDER BY {sequenceNumber} DESC LIMIT 1) s
+            ORDER BY {sequenceNumber} DESC LIMIT 1) s ON true
       """;
+
+  private static final String SELECT_HIGHEST =
+      "(SELECT max({sequenceNumber}) FROM {event_journal} WHERE {persistenceId} = k.id)";
 
   /** H2 reads an index in order only if the query sorts by all of its columns. */
   private static final String SELECT_MATCHING =
@@ -62,15 +73,26 @@ final class SnapshotTable {
 
   private final LazySql selectLowest;
   private final String selectLatest;
+  private final boolean probesJournal;
   private final LazySql selectMatching;
 
   /**
    * Creates an instance that uses the table and column names in the plugin's {@code tables}
    * section.
+   *
+   * @param journalTables the tables of the journal to probe, or null
    */
-  SnapshotTable(Config tables) {
+  SnapshotTable(Config tables, @Nullable Config journalTables) {
     SqlTemplate template = new SqlTemplate(tables, List.of("snapshot"));
-    selectLatest = template.expand(SELECT_LATEST);
+    probesJournal = journalTables != null;
+    if (journalTables == null) {
+      selectLatest = template.expand(SELECT_LATEST.formatted(JournalTable.WRITE_OPEN));
+    } else {
+      SqlTemplate journal = new SqlTemplate(journalTables, List.of("event_journal"));
+      selectLatest =
+          journal.expand(JournalSql.SELECT_OPEN_WRITES)
+              + template.expand(SELECT_LATEST).replace("%s", journal.expand(SELECT_HIGHEST));
+    }
     selectMatching = new LazySql(template, SELECT_MATCHING);
     selectLowest = new LazySql(template, SELECT_LOWEST);
   }
@@ -106,17 +128,30 @@ final class SnapshotTable {
   }
 
   /** Returns the latest snapshot of each actor, in the order of {@code ids}. Needs PostgreSQL. */
-  List<Optional<Row>> latest(Connection connection, List<String> ids) throws SQLException {
-    List<Optional<Row>> rows = new ArrayList<>(Collections.nCopies(ids.size(), Optional.empty()));
+  List<Latest> latest(Connection connection, List<String> ids) throws SQLException {
+    Latest[] results = new Latest[ids.size()];
     try (PreparedStatement select = connection.prepareStatement(selectLatest)) {
-      select.setArray(1, connection.createArrayOf("varchar", ids.toArray(String[]::new)));
-      try (ResultSet resultSet = select.executeQuery()) {
-        while (resultSet.next()) {
-          int index = resultSet.getInt(9) - 1;
-          rows.set(index, Optional.of(toRow(ids.get(index), resultSet)));
+      Array array = connection.createArrayOf("varchar", ids.toArray(String[]::new));
+      select.setArray(1, array);
+      Set<Integer> open = Set.of();
+      if (probesJournal) {
+        select.setArray(2, array);
+        open = JournalTable.openWrites(select);
+      } else {
+        select.execute();
+      }
+      try (ResultSet row = select.getResultSet()) {
+        while (row.next()) {
+          int index = row.getInt(9) - 1;
+          results[index] =
+              new Latest(
+                  row.getObject(1) == null
+                      ? Optional.empty()
+                      : Optional.of(toRow(ids.get(index), row)),
+                  open.contains(index) ? JournalTable.WRITE_OPEN : row.getLong(10));
         }
       }
     }
-    return rows;
+    return List.of(results);
   }
 }

@@ -1,5 +1,10 @@
 package io.actormesh.manual;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.actormesh.manual.Counter.Add;
+import io.actormesh.manual.Counter.Added;
+import io.actormesh.manual.Counter.Count;
 import io.actormesh.runtime.contract.FormerName;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.MeshNode;
@@ -7,6 +12,7 @@ import io.actormesh.runtime.node.Placement;
 import io.actormesh.testkit.StoredSchema;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.apache.pekko.actor.testkit.typed.javadsl.TestInbox;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
@@ -47,6 +53,17 @@ final class PersistenceSnippets {
     public EventHandler<Contents, Event> eventHandler() {
       return (state, event) -> state;
     }
+  }
+
+  static void startCounter() {
+    MeshNode.builder().host(Counter.ENTITY, Placement.keyed("id")).start();
+  }
+
+  static void testCounter() {
+    var result =
+        Counter.ENTITY.apply(new Count(2), new Add("a", 3, TestInbox.<Count>create().getRef()));
+    assertThat(result.events()).containsExactly(new Added(3));
+    assertThat(result.reply()).contains(new Count(5));
   }
 
   static MeshNode start() {

@@ -68,12 +68,15 @@ final class DeduplicatingInterceptor<C> extends KeyInterceptor<C> {
     if (incoming.needsLookup()) {
       lookedUp = incoming;
       paused = true;
+      if (group != null) {
+        group.onLookup();
+      }
       deferFirst(delivery);
       incoming.lookUp(() -> self.tell(Lookup.COMPLETED));
       return Behaviors.same();
     }
     if (calls == null) {
-      calls = deduplication.newEntity(Adapter.toClassic(self));
+      calls = deduplication.newEntity(Adapter.toClassic(self), group != null);
     }
     return incoming.begin(calls) ? super.start(delivery, context, target) : skip(delivery);
   }
@@ -129,7 +132,14 @@ final class DeduplicatingInterceptor<C> extends KeyInterceptor<C> {
               .map(PersistenceSetup::persistenceId)
               .orElse(null);
     }
-    if (calls != null) {
+    if (calls == null) {
+      return;
+    }
+    GroupCommit.Staged staged = group == null ? null : group.takeStaged();
+    if (group != null && staged != null) {
+      group.onReplyStaged(calls.onStaged(staged.hasEvents(), staged.reply()));
+    }
+    if (group == null || !group.isOpen() || failed) {
       calls.afterBehavior(started, phase(), failed);
     }
   }

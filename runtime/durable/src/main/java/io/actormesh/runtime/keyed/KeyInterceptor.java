@@ -1,7 +1,5 @@
 package io.actormesh.runtime.keyed;
 
-import static java.util.Objects.requireNonNull;
-
 import io.actormesh.runtime.host.actor.ActorPhase;
 import io.actormesh.runtime.host.actor.ReplyRefs;
 import io.actormesh.runtime.host.actor.ServiceInterceptor;
@@ -49,6 +47,9 @@ sealed class KeyInterceptor<C> extends ServiceInterceptor<C> permits Deduplicati
   /** The attribution of writes, or null unless the behavior is persistent and has recovered. */
   private @Nullable WriteAttribution writes;
 
+  /** The link to a behavior that commits commands together, or null for any other. */
+  @Nullable GroupCommit group;
+
   private volatile boolean durable;
 
   /** The callback that releases the permit of the first recovery, or null once it has run. */
@@ -82,7 +83,7 @@ sealed class KeyInterceptor<C> extends ServiceInterceptor<C> permits Deduplicati
   @Override
   public Behavior<C> aroundStart(TypedActorContext<Object> context, PreStartTarget<C> target) {
     try {
-      return super.aroundStart(context, target);
+      return GroupCommit.offer(link -> group = link, () -> super.aroundStart(context, target));
     } catch (RuntimeException e) {
       startFailure = e;
       instance.exceptions().log("The actor of " + describe() + " failed to start", e);
@@ -147,12 +148,19 @@ sealed class KeyInterceptor<C> extends ServiceInterceptor<C> permits Deduplicati
   /** Passes a call that is still waiting for a reply to the behavior. */
   Behavior<C> start(Delivery<C> delivery, TypedActorContext<?> context, ReceiveTarget<C> target) {
     delivery.markStarted();
+    if (group != null) {
+      group.beforeCall(deferred != null);
+    }
     if (writes != null) {
       writes.begin(context, delivery.call().context());
     }
     try {
       return run(delivery.call(), delivery.message(), context, target);
     } finally {
+      if (group != null) {
+        // An idle entity must not retain its last reply.
+        var unused = group.takeStaged();
+      }
       delivery.onHandlerReturned();
     }
   }
@@ -228,12 +236,17 @@ sealed class KeyInterceptor<C> extends ServiceInterceptor<C> permits Deduplicati
 
   @Override
   protected boolean hasDeferred() {
-    return deferred != null;
+    return deferred != null || (group != null && group.isOpen());
   }
 
   @Override
+  @SuppressWarnings("unchecked") // The context is this actor's, regardless of its type argument.
   protected Behavior<C> runDeferred(TypedActorContext<?> context, ReceiveTarget<C> target) {
-    ArrayDeque<Delivery<C>> waiting = requireNonNull(deferred);
+    ArrayDeque<Delivery<C>> waiting = deferred;
+    // The calls for which a group has waited may have expired, or may have been repeats.
+    if (waiting == null || (group != null && group.isFull())) {
+      return receiveOther((TypedActorContext<Object>) context, GroupCommit.Request.COMMIT, target);
+    }
     Delivery<C> oldest = waiting.removeFirst();
     if (waiting.isEmpty()) {
       deferred = null;

@@ -14,6 +14,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.japi.function.Function2;
+import org.jspecify.annotations.Nullable;
 
 /** Runs the functions of {@link ServiceHandlers}, so that a failure affects only its own call. */
 final class FunctionCalls {
@@ -38,16 +39,26 @@ final class FunctionCalls {
       M message,
       ServiceClients clients,
       Function2<M, ServiceClients, ? extends CompletionStage<?>> handler) {
-    WorkScope scope = WorkScope.current();
-    HostedCall<?> call =
-        scope != null && scope.originOf(message) instanceof HostedCall<?> hosted ? hosted : null;
+    HostedCall<?> call = callOf(message);
     MeshRequest request = call == null ? MeshRequest.none() : MeshRequest.ofMessage(message);
+    keepOpen(target, call, () -> handler.apply(message, clients.forRequest(request)));
+  }
+
+  /** Returns the call of the message that this thread is handling, or null if it has none. */
+  static @Nullable HostedCall<?> callOf(Object message) {
+    WorkScope scope = WorkScope.current();
+    return scope != null && scope.originOf(message) instanceof HostedCall<?> hosted ? hosted : null;
+  }
+
+  /** Ends a one-way call when the stage of its work completes, and logs a failure. */
+  static void keepOpen(
+      String target, @Nullable HostedCall<?> call, Callable<? extends CompletionStage<?>> work) {
     CompletableFuture<Void> ended = new CompletableFuture<>();
     if (call != null) {
       call.setPendingReply(ended);
     }
     var unused =
-        FunctionCalls.<Object>invoke(() -> handler.apply(message, clients.forRequest(request)))
+        FunctionCalls.<Object>invoke(work)
             .whenComplete(
                 (value, failure) -> {
                   if (failure != null) {

@@ -165,6 +165,15 @@ public final class MeshNodeBuilder {
   }
 
   /**
+   * Hosts a keyed service whose entities are pure functions. The placement needs no {@link
+   * KeyedPlacement#storing}, because the entity declares its types.
+   */
+  @CanIgnoreReturnValue
+  public <C> MeshNodeBuilder host(DurableEntity<C, ?, ?> entity, KeyedPlacement placement) {
+    return host(entity.contract(), entity.storedIn(placement), key -> entity.behavior(key, true));
+  }
+
+  /**
    * Hosts a topic on this node, unless {@code MESH_SERVICES} excludes its name. The topic's
    * messages are stored in the database that is configured under {@code actormesh.state}, which all
    * its hosts must share. Publishers and subscribers need neither this method nor a database.

@@ -7,7 +7,6 @@ import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.host.MeshReplies;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
@@ -44,11 +43,13 @@ import org.apache.pekko.pattern.StatusReply;
 public final class ServiceHandlers<C> {
 
   private final ServiceContract<C> contract;
+  private final HandledOperations<C> operations;
   private final ServiceClients clients;
   private final Map<Operation<C>, Consumer<C>> handlers = new HashMap<>();
 
   ServiceHandlers(ServiceContract<C> contract, ServiceClients clients) {
     this.contract = requireNonNull(contract, "contract");
+    this.operations = new HandledOperations<>(contract);
     this.clients = clients;
   }
 
@@ -108,7 +109,7 @@ public final class ServiceHandlers<C> {
   public <M extends C> ServiceHandlers<C> onOneWayAsync(
       Class<M> type, Function2<M, ServiceClients, ? extends CompletionStage<?>> handler) {
     requireNonNull(handler, "handler");
-    Operation<C> operation = unhandledOperation(type, true);
+    Operation<C> operation = operations.add(type, true);
     String target = contract.name() + "/" + operation.name();
     handlers.put(
         operation, message -> FunctionCalls.consume(target, type.cast(message), clients, handler));
@@ -123,19 +124,7 @@ public final class ServiceHandlers<C> {
    * @throws IllegalStateException if an operation of the contract has no handler
    */
   public Behavior<C> build() {
-    List<String> missing =
-        contract.operations().stream()
-            .filter(operation -> !handlers.containsKey(operation))
-            .map(operation -> operation.messageType().getSimpleName())
-            .toList();
-    if (!missing.isEmpty()) {
-      throw new IllegalStateException(
-          "Service "
-              + contract.name()
-              + " has no handler for "
-              + String.join(", ", missing)
-              + " (expected: one for each operation). Add the missing functions before build()");
-    }
+    operations.requireComplete();
     return new FunctionBehavior<>(handlers);
   }
 
@@ -147,7 +136,7 @@ public final class ServiceHandlers<C> {
     requireNonNull(replyTo, "replyTo");
     requireNonNull(handler, "handler");
     handlers.put(
-        unhandledOperation(type, false),
+        operations.add(type, false),
         message -> {
           M request = type.cast(message);
           ActorRef<T> recipient = replyTo.apply(request);
@@ -162,33 +151,5 @@ public final class ServiceHandlers<C> {
       Function2<M, ServiceClients, ? extends R> handler) {
     requireNonNull(handler, "handler");
     return (message, bound) -> completedFuture(handler.apply(message, bound));
-  }
-
-  private Operation<C> unhandledOperation(Class<?> type, boolean oneWay) {
-    String subject = "type: " + type.getName();
-    Operation<C> operation =
-        contract.operations().stream()
-            .filter(each -> each.messageType() == type)
-            .findFirst()
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        subject
-                            + " (expected: the message of an operation of service "
-                            + contract.name()
-                            + ")"));
-    if (operation.oneWay() != oneWay) {
-      throw new IllegalArgumentException(
-          subject
-              + (oneWay
-                  ? " has a reply (expected: a one-way operation). Use on or onStatus"
-                  : " is one-way (expected: an operation with a reply). Use onOneWay"));
-    }
-    if (handlers.containsKey(operation)) {
-      throw new IllegalArgumentException(
-          subject
-              + " (expected: a message without a handler). It already has a handler, so remove one of the two");
-    }
-    return operation;
   }
 }

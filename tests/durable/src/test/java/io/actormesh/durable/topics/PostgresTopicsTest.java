@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 
 /** Runs the tests of topics on a real PostgreSQL. */
-@Tag("extended")
+@Tag("full")
 class PostgresTopicsTest extends TopicDeliveryContract {
 
   private @Nullable PostgresDatabase database;

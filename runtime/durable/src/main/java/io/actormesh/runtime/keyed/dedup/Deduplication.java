@@ -96,8 +96,9 @@ public final class Deduplication {
     return new IncomingCall(this, operation.request(call, message, persistenceId, owner, nowNanos));
   }
 
-  public EntityCalls newEntity(ActorRef actor) {
-    return new EntityCalls(actor, environment.store(), environment.timers());
+  /** Returns the calls of an actor; {@code groups} is whether its commands can share a write. */
+  public EntityCalls newEntity(ActorRef actor, boolean groups) {
+    return new EntityCalls(actor, groups, environment.store(), environment.timers());
   }
 
   InstantSource clock() {

@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * handled. The behavior may have stashed or remembered any other unanswered call, so the write
  * marks each of those as possibly applied.
  *
+ * <p>A behavior that commits commands together reports the outcome of each. Its write belongs to
+ * all calls that have staged events.
+ *
  * <p>The public methods run on the entity's thread. This lock is taken before that of a call.
  */
 public final class EntityCalls {
@@ -42,6 +45,7 @@ public final class EntityCalls {
   private static final Duration LAST_WRITE_TIMEOUT = Duration.ofMinutes(10);
 
   private final ActorRef actor;
+  private final boolean groups;
   private final IdempotencyStore store;
   private final Timers timers;
 
@@ -50,6 +54,9 @@ public final class EntityCalls {
 
   /** The calls to which the current message, or the write that it caused, belongs. */
   private final List<FirstCall> handled = new ArrayList<>(1);
+
+  /** The call that a grouping behavior is deciding, or null if that call has no key. */
+  private @Nullable FirstCall deciding;
 
   /** Whether a write may still be in the journal's mailbox. */
   private boolean writing;
@@ -63,7 +70,8 @@ public final class EntityCalls {
   private volatile CompletableFuture<Boolean> handlerReturned =
       CompletableFuture.completedFuture(true);
 
-  EntityCalls(ActorRef actor, IdempotencyStore store, Timers timers) {
+  EntityCalls(ActorRef actor, boolean groups, IdempotencyStore store, Timers timers) {
+    this.groups = groups;
     this.actor = actor;
     this.store = store;
     this.timers = timers;
@@ -75,7 +83,11 @@ public final class EntityCalls {
       return;
     }
     handled.add(call);
-    if (call.commitsReply() && handlerReturned.isDone()) {
+    if (groups) {
+      deciding = call;
+      call.markStaged();
+    }
+    if ((groups || call.commitsReply()) && handlerReturned.isDone()) {
       handlerReturned = new CompletableFuture<>();
     }
     if (open.isEmpty()) {
@@ -93,10 +105,30 @@ public final class EntityCalls {
     }
   }
 
+  /**
+   * Keeps the current call in the next write if it has events, and adds its reply to that write.
+   *
+   * @return the size of the added reply in bytes
+   */
+  public int onStaged(boolean hasEvents, @Nullable Object reply) {
+    FirstCall call = deciding;
+    deciding = null;
+    if (call == null) {
+      return 0;
+    }
+    if (hasEvents) {
+      return call.announce(reply);
+    }
+    handled.remove(call);
+    call.excludeFromWrites();
+    return 0;
+  }
+
   /** Ends the attribution after a message, unless the message has caused a write. */
   public void afterBehavior(@Nullable Behavior<?> started, ActorPhase phase, boolean failed) {
+    deciding = null;
     if (!handlerReturned.isDone()) {
-      if (started != null && phase == ActorPhase.WRITING && !failed) {
+      if (!groups && started != null && phase == ActorPhase.WRITING && !failed) {
         handled.forEach(call -> call.announceReply(started));
       }
       handlerReturned.complete(true);

@@ -2,6 +2,7 @@ package io.actormesh.runtime.keyed.dedup;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.actormesh.runtime.host.actor.PendingReplies;
 import io.actormesh.runtime.host.instance.ReplyGuard;
 import io.actormesh.runtime.link.Refusal;
@@ -63,6 +64,12 @@ final class FirstCall implements ReplyGuard {
   private @Nullable HeldReply reply;
   private boolean storing;
 
+  /** Whether the call belongs to a group of commands whose write has not begun. */
+  private boolean staged;
+
+  /** Whether the call is known to cause no event, although it waits for the write of its group. */
+  private boolean withoutEvents;
+
   /** Whether the behavior has handled the call without a write or a reply. */
   private boolean deferred;
 
@@ -89,12 +96,17 @@ final class FirstCall implements ReplyGuard {
 
   /** Adds the reply to the pending write, if the behavior can compute it in advance. */
   void announceReply(Behavior<?> writing) {
-    Object message =
-        commitsReply() ? PendingReplies.compute(writing, request.call().replyRef()) : null;
+    announce(commitsReply() ? PendingReplies.compute(writing, request.call().replyRef()) : null);
+  }
+
+  /** Adds a reply to the pending write, unless it is null, and returns its size in bytes. */
+  @CanIgnoreReturnValue
+  int announce(@Nullable Object message) {
     KeyEntry entry = message == null ? null : new HeldReply(service, request, message).entry();
     synchronized (this) {
       announced = entry;
     }
+    return entry == null ? 0 : entry.reply().size();
   }
 
   boolean belongsTo(EntityCalls calls) {
@@ -109,6 +121,19 @@ final class FirstCall implements ReplyGuard {
     return handling;
   }
 
+  synchronized void markStaged() {
+    staged = true;
+  }
+
+  void excludeFromWrites() {
+    synchronized (this) {
+      staged = false;
+      handling = false;
+      withoutEvents = true;
+    }
+    storeIfReady();
+  }
+
   synchronized boolean isHandling() {
     return handling;
   }
@@ -121,6 +146,7 @@ final class FirstCall implements ReplyGuard {
         reply = null;
       }
       deferred |= handling && reply == null;
+      staged = false;
       handling = false;
     }
     storeIfReady();
@@ -129,10 +155,11 @@ final class FirstCall implements ReplyGuard {
   /** Returns the entry to commit with the actor's next write, if any. */
   synchronized Optional<Write> takeWrite() {
     Status status = handling ? Status.APPLIED : Status.POSSIBLY_APPLIED;
-    if (!handling && !isUnwritten()) {
+    if (withoutEvents || (!handling && !isUnwritten())) {
       return Optional.empty();
     }
     handling = false;
+    staged = false;
     writing = true;
 
     KeyEntry replied =
@@ -221,6 +248,10 @@ final class FirstCall implements ReplyGuard {
     synchronized (this) {
       if (storing) {
         return !requireNonNull(reply).permitsFailure();
+      }
+      // The entity takes calls while a group is open, so a repeat must still find this call.
+      if (staged && reply == null && !SERVICE_FAILURES.contains(refusal.reason())) {
+        return false;
       }
       if (mayResume() && refusal.reason() != RefusalReason.UNHANDLED) {
         return false;

@@ -1,0 +1,115 @@
+package io.actormesh.runtime.node;
+
+import static java.util.Objects.requireNonNull;
+
+import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.state.EntityFunctions;
+import io.actormesh.runtime.state.EntityFunctions.Handler;
+import io.actormesh.runtime.state.EntityFunctions.Step;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.Behavior;
+
+/**
+ * An event-sourced entity that consists of pure functions: an empty state, a decision for each
+ * command, and a fold of events into the state. Immutable.
+ *
+ * <pre>{@code
+ * DurableEntity.builder(CONTRACT, Added.class, Count.class)
+ *     .emptyState(key -> new Count(0))
+ *     .fold((count, added) -> new Count(count.value() + added.amount()))
+ *     .on(Add.class, Add::replyTo, (count, add) -> persist(new Added(add.amount()), next -> next))
+ *     .build();
+ * }</pre>
+ *
+ * <p>The functions must have no side effects, and must not modify a state. The mesh relies on that:
+ * it decides all waiting commands of an entity, commits their events together, and then replies. It
+ * also takes snapshots. Running the entity requires the {@code actormesh-state} module.
+ *
+ * @param <C> the protocol of the service
+ * @param <E> the type of the events
+ * @param <S> the type of the state
+ * @see MeshNodeBuilder#host(DurableEntity, KeyedPlacement)
+ */
+public final class DurableEntity<C, E, S> {
+
+  private static final class Storage {
+    static final Optional<EntityFunctions.Behaviors> BEHAVIORS =
+        ServiceLoader.load(EntityFunctions.Behaviors.class, DurableEntity.class.getClassLoader())
+            .findFirst();
+  }
+
+  private final ServiceContract<C> contract;
+  private final Class<E> eventType;
+  private final EntityFunctions<S> functions;
+
+  DurableEntity(ServiceContract<C> contract, Class<E> eventType, EntityFunctions<S> functions) {
+    this.contract = contract;
+    this.eventType = eventType;
+    this.functions = functions;
+  }
+
+  /** Returns a builder. Both types follow the rules of {@link KeyedPlacement#storing}. */
+  public static <C, E, S> DurableEntityBuilder<C, E, S> builder(
+      ServiceContract<C> contract, Class<E> eventType, Class<S> stateType) {
+    return new DurableEntityBuilder<>(contract, eventType, stateType);
+  }
+
+  /** Returns the state of a key that has no events. */
+  public S emptyState(String key) {
+    return functions.emptyState().apply(requireNonNull(key, "key"));
+  }
+
+  /**
+   * Decides a command and folds its events, without an actor or a database. An exception of a
+   * function is propagated. The command's reply reference is not used, and may be null.
+   */
+  public EntityResult<E, S> apply(S state, C command) {
+    Handler<S> handler = functions.handlers().apply(requireNonNull(command, "command"));
+    if (handler == null) {
+      throw new IllegalArgumentException(
+          "command: "
+              + command.getClass().getName()
+              + " (expected: the message of an operation of service "
+              + contract.name()
+              + ")");
+    }
+    Step<S> step = handler.apply(requireNonNull(state, "state"), command);
+    return new EntityResult<>(
+        step.events().stream().map(eventType::cast).toList(), step.state(), step.reply());
+  }
+
+  /**
+   * Returns an ordinary persistent behavior for a key, which can be wrapped or run in Pekko's test
+   * kits. It commits each command separately.
+   */
+  public Behavior<C> behavior(String key) {
+    return behavior(key, false);
+  }
+
+  Behavior<C> behavior(String key, boolean hosted) {
+    return Storage.BEHAVIORS
+        .orElseThrow(
+            () ->
+                new IllegalStateException(
+                    "The entities of "
+                        + contract.name()
+                        + " need a journal. Add the dependency io.actormesh:actormesh-state"))
+        .create(functions, requireNonNull(key, "key"), hosted)
+        .narrow();
+  }
+
+  ServiceContract<C> contract() {
+    return contract;
+  }
+
+  /** Returns a placement that also declares the types of the events and the state. */
+  KeyedPlacement storedIn(KeyedPlacement placement) {
+    return placement.storing(
+        Stream.of(eventType, functions.stateType())
+            .distinct()
+            .filter(type -> !placement.stored().contains(type))
+            .toArray(Class<?>[]::new));
+  }
+}

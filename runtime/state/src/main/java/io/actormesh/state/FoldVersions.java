@@ -1,0 +1,92 @@
+package io.actormesh.state;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import io.actormesh.runtime.host.actor.SupervisorNames;
+import io.actormesh.runtime.state.EntityFunctions;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.pekko.actor.AbstractExtensionId;
+import org.apache.pekko.actor.ActorPath;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.actor.Extension;
+import org.apache.pekko.persistence.jdbc.snapshot.dao.DefaultSnapshotDao;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The entities of an actor system that are pure functions, and what its plugins can do for them.
+ * Pekko tells a snapshot store only the actor and its persistence ID. This class is thread-safe.
+ */
+final class FoldVersions implements Extension {
+
+  private static final AbstractExtensionId<FoldVersions> ID =
+      new AbstractExtensionId<>() {
+        @Override
+        public FoldVersions createExtension(ExtendedActorSystem system) {
+          return new FoldVersions(system.settings().config());
+        }
+      };
+
+  /** The IDs with one prefix in one service, which is empty for an actor outside any service. */
+  private record Range(String service, String prefix) {}
+
+  private final Map<Range, EntityFunctions<?>> byRange = new ConcurrentHashMap<>();
+  private final boolean preparesEvents;
+  private final boolean versionsSnapshots;
+
+  private FoldVersions(Config config) {
+    Config journal = plugin(config, "journal");
+    Config snapshots = plugin(config, "snapshot-store");
+    // An event adapter is selected by the class of the event, and must see it before its encoding.
+    preparesEvents =
+        (hasClass(journal, PostgresJournal.class) || hasClass(journal, PortableJournal.class))
+            && (!journal.hasPath("event-adapter-bindings")
+                || journal.getObject("event-adapter-bindings").isEmpty());
+    versionsSnapshots =
+        hasClass(snapshots, SnapshotPlugin.class)
+            && snapshots.getString("dao").equals(DefaultSnapshotDao.class.getName());
+  }
+
+  private static Config plugin(Config config, String kind) {
+    String path = config.getString("pekko.persistence." + kind + ".plugin");
+    return path.isEmpty() || !config.hasPath(path) ? ConfigFactory.empty() : config.getConfig(path);
+  }
+
+  private static boolean hasClass(Config plugin, Class<?> type) {
+    return plugin.hasPath("class") && plugin.getString("class").equals(type.getName());
+  }
+
+  static FoldVersions of(ActorSystem system) {
+    return ID.get(system);
+  }
+
+  /** Returns whether the journal accepts a {@link PreparedEvent}. */
+  boolean preparesEvents() {
+    return preparesEvents;
+  }
+
+  /** Returns whether the snapshot store keeps the version of a fold. */
+  boolean versionsSnapshots() {
+    return versionsSnapshots;
+  }
+
+  void register(ActorPath actor, EntityFunctions<?> functions) {
+    byRange.put(new Range(SupervisorNames.serviceOf(actor), functions.idPrefix()), functions);
+  }
+
+  /** Returns the functions of the actor with a persistence ID, or null if it has none. */
+  @Nullable EntityFunctions<?> find(ActorPath actor, String id) {
+    String service = byRange.isEmpty() ? "" : SupervisorNames.serviceOf(actor);
+    EntityFunctions<?> found = null;
+    for (Map.Entry<Range, EntityFunctions<?>> each : byRange.entrySet()) {
+      String prefix = each.getKey().prefix();
+      if (each.getKey().service().equals(service)
+          && id.startsWith(prefix)
+          && (found == null || prefix.length() > found.idPrefix().length())) {
+        found = each.getValue();
+      }
+    }
+    return found;
+  }
+}

@@ -1,0 +1,29 @@
+package io.actormesh.state;
+
+import io.actormesh.runtime.keyed.GroupCommit;
+import io.actormesh.runtime.state.EntityFunctions;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * Creates the behaviors of entities that are pure functions. This class is public for the service
+ * loader.
+ *
+ * @hidden
+ */
+@ApiStatus.Internal
+public final class FunctionBehaviors implements EntityFunctions.Behaviors {
+
+  @Override
+  public <S> Behavior<Object> create(EntityFunctions<S> functions, String key, boolean hosted) {
+    return Behaviors.setup(
+        context -> {
+          FoldVersions folds = FoldVersions.of(context.getSystem().classicSystem());
+          folds.register(context.getSelf().path(), functions);
+          EventPreparer preparer = folds.preparesEvents() ? new EventPreparer(context) : null;
+          GroupCommit link = hosted && preparer != null ? GroupCommit.connect().orElse(null) : null;
+          return new FunctionEntity<>(functions, key, preparer, link, folds.versionsSnapshots());
+        });
+  }
+}
