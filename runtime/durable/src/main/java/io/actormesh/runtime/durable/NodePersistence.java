@@ -46,6 +46,7 @@ public final class NodePersistence {
   private final StateHealth health;
   private @Nullable CompletionStage<Done> prepared;
   private @Nullable EntityServer server;
+  private volatile boolean warmedUp;
 
   /**
    * Creates an instance without connecting to the database.
@@ -94,6 +95,11 @@ public final class NodePersistence {
     return prepared;
   }
 
+  /** Returns whether the database is prepared and healthy, so that an entity can recover. */
+  public boolean canRecover() {
+    return warmedUp && health.notReadyReason().isEmpty() && health.outage().isEmpty();
+  }
+
   private CompletionStage<Done> prepare(StateStore store) {
     StateSettings settings = node.settings().state();
     return CompletableFuture.runAsync(() -> store.prepare(settings), blocking)
@@ -107,10 +113,11 @@ public final class NodePersistence {
 
   private CompletionStage<Done> warmUp(StateStore store) {
     Duration duration = Collections.min(List.of(node.settings().warmUp(), MAX_WARM_UP));
-    CompletableFuture<Done> warmedUp =
+    CompletableFuture<Done> ended =
         store.warmUp(node.system(), node.settings().state(), duration).toCompletableFuture();
+    var unused = ended.thenRun(() -> warmedUp = true);
     return node.timers()
-        .completeOnTimeout(warmedUp, Done.getInstance(), WARM_UP_MARGIN.plus(duration));
+        .completeOnTimeout(ended, Done.getInstance(), WARM_UP_MARGIN.plus(duration));
   }
 
   /**

@@ -394,7 +394,8 @@ final class NodeParts {
         node.dispatchers,
         node.streams,
         environment,
-        plan().hostings().stream().anyMatch(hosting -> hosting.keyed().isPresent()));
+        plan().hostings().stream().anyMatch(hosting -> hosting.keyed().isPresent()),
+        durable().persistence::canRecover);
   }
 
   OverdueHandlers overdueHandlers() {

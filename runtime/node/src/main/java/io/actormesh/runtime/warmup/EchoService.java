@@ -1,6 +1,9 @@
 package io.actormesh.runtime.warmup;
 
+import static io.actormesh.runtime.node.EntityDecision.reply;
+
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.node.DurableEntity;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -42,6 +45,19 @@ final class EchoService {
   record Echoed(String text, List<Item> items) {}
 
   record Item(String name, int count, double price) {}
+
+  /** Returns the service as a durable entity that never stores an event. */
+  static DurableEntity<Command, Item, Item> durable() {
+    return DurableEntity.builder(CONTRACT, Item.class, Item.class)
+        .emptyState(key -> new Item(key, 0, 0))
+        .fold((state, event) -> event)
+        .on(
+            Echo.class,
+            Echo::replyTo,
+            (state, echo) -> reply(new Echoed(echo.name(), echo.items())))
+        .on(Find.class, Find::replyTo, (state, find) -> reply(new Echoed("", List.of(state))))
+        .build();
+  }
 
   static Behavior<Command> create() {
     return Behaviors.receive(Command.class)

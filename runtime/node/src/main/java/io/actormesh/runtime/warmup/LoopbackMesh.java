@@ -45,6 +45,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.Behavior;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -181,12 +183,15 @@ final class LoopbackMesh {
     return new NodeEntry(node, NodeState.READY, 1, services);
   }
 
-  /** Starts the echo service and returns a stage that completes when it accepts calls. */
-  CompletionStage<?> serve() {
+  /**
+   * Starts the echo service and returns a stage that completes when it accepts calls.
+   *
+   * @param entity creates the behavior of a key, if the service is keyed
+   */
+  CompletionStage<?> serve(Function<String, Behavior<EchoService.Command>> entity) {
     return ownership == null
         ? host.host(EchoService.CONTRACT, EchoService::create)
-        : KeyedActors.host(
-            host, EchoService.CONTRACT, ownership, key -> EchoService.create(), null);
+        : KeyedActors.host(host, EchoService.CONTRACT, ownership, entity, null);
   }
 
   CallMetrics metrics() {

@@ -12,12 +12,16 @@ import io.actormesh.runtime.warmup.EchoService.Echoed;
 import io.actormesh.runtime.warmup.EchoService.Item;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -71,10 +75,17 @@ public final class WarmUp {
   private static final int KEY_COUNT = 50;
 
   /**
+   * The number of rounds per round that starts durable entities. That path is as long as the rest
+   * of a call, and a new node needs it for every key of the partitions that it receives.
+   */
+  private static final int RECOVERY_INTERVAL = 3;
+
+  /**
    * The node components that the warm-up requests pass through.
    *
    * @param clients the environment in which the node creates its clients
    * @param keyed whether the node hosts a keyed service
+   * @param canRecover returns whether durable entities can recover from the node's database
    */
   public record Node(
       ActorSystem<Void> system,
@@ -82,7 +93,8 @@ public final class WarmUp {
       HostDispatchers dispatchers,
       StreamRunner streams,
       ClientEnvironment clients,
-      boolean keyed) {}
+      boolean keyed,
+      BooleanSupplier canRecover) {}
 
   private final Node node;
   private final Ticker ticker;
@@ -90,7 +102,9 @@ public final class WarmUp {
   private final CompletableFuture<Done> done = new CompletableFuture<>();
   private final CompletableFuture<Done> systemTerminated;
   private int rounds;
+  private int directRequests;
   private int completedRequests;
+  private boolean recoveryFailed;
   private volatile boolean stopped;
   private volatile Predicate<Duration> stopCondition = elapsed -> false;
 
@@ -163,11 +177,18 @@ public final class WarmUp {
 
   private void runRound(long deadlineNanos, @Nullable Supplier<IngressSettings> ingress)
       throws Exception {
-    LoopbackMesh mesh = new LoopbackMesh(node, node.keyed() && rounds++ % 2 == 0);
+    int round = rounds++;
+    if (round % RECOVERY_INTERVAL == RECOVERY_INTERVAL - 1
+        && !recoveryFailed
+        && node.canRecover().getAsBoolean()) {
+      recoverEntities(deadlineNanos);
+      return;
+    }
+    LoopbackMesh mesh = new LoopbackMesh(node, node.keyed() && round % 2 == 0);
     try {
-      await(mesh.serve());
+      await(mesh.serve(key -> EchoService.create()));
       if (ingress == null) {
-        repeat(deadlineNanos, () -> newDirectRequester(mesh));
+        repeat(deadlineNanos, () -> newDirectRequester(mesh, KEY_COUNT));
       } else {
         sendHttpRequests(deadlineNanos, mesh, ingress.get());
       }
@@ -176,11 +197,32 @@ public final class WarmUp {
     }
   }
 
-  private Requester newDirectRequester(LoopbackMesh mesh) {
+  /**
+   * Starts durable entities for new keys. They store nothing, so each costs the database a lookup.
+   */
+  private void recoverEntities(long deadlineNanos) throws Exception {
+    LoopbackMesh mesh = new LoopbackMesh(node, true);
+    try {
+      await(mesh.serve(EchoService.durable()::behavior));
+      List<Requester> burst =
+          Collections.nCopies(BURST_SIZE, newDirectRequester(mesh, Integer.MAX_VALUE));
+      do {
+        send(burst);
+      } while (shouldContinue(deadlineNanos));
+    } catch (ExecutionException | TimeoutException e) {
+      // The node's health check reports the database, and the other rounds do not need it.
+      recoveryFailed = true;
+      LOG.debug("The warm-up continues without durable entities", e);
+    } finally {
+      await(mesh.close());
+    }
+  }
+
+  private Requester newDirectRequester(LoopbackMesh mesh, int keys) {
     ServiceClient<EchoService.Command> client = mesh.clients().client(EchoService.CONTRACT);
     List<Item> items = List.of(new Item("one", 1, 0.5));
     return () -> {
-      String name = "warm-up-" + completedRequests % KEY_COUNT;
+      String name = "warm-up-" + directRequests++ % keys;
       CompletionStage<Echoed> reply = client.ask(replyTo -> new Echo(name, items, replyTo));
       return () -> await(reply);
     };

@@ -73,7 +73,8 @@ class WarmUpTest {
               plain.dispatchers(),
               plain.streams(),
               plain.clients(),
-              true);
+              true,
+              () -> false);
       WarmUp warmUp =
           WarmUp.start(keyed, Duration.ofHours(1), http ? () -> IngressStart.settings(plan) : null);
       AtomicInteger rounds = new AtomicInteger();
