@@ -15,10 +15,7 @@ public final class Application {
   static MeshNodeBuilder node(MeshNodeBuilder node) {
     node.host(Greeter.CONTRACT, Greeter::create)
         .hostWith(Trials.CONTRACT, clients -> Trials.create(clients.clock()))
-        .host(
-            Guest.CONTRACT,
-            Placement.keyed("name").storing(Guest.Event.class, Guest.State.class),
-            Guest::new)
+        .host(Guest.ENTITY, Placement.keyed("name"))
         .hostWith(Reception.CONTRACT, Reception::create);
 
     node.hostWith(Invitations.CONTRACT, Invitations::create).expose(Invitations.CONTRACT);

@@ -1,22 +1,32 @@
 package com.example.hello;
 
+import static io.actormesh.runtime.node.EntityDecision.persist;
+import static io.actormesh.runtime.node.EntityDecision.reply;
+
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.node.DurableEntity;
 import java.time.Duration;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.pattern.StatusReply;
-import org.apache.pekko.persistence.typed.PersistenceId;
-import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
-import org.apache.pekko.persistence.typed.javadsl.Effect;
-import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 
 /** A durable entity that counts the visits of one guest. */
-public final class Guest extends EventSourcedBehavior<Guest.Command, Guest.Event, Guest.State> {
+public final class Guest {
   public static final ServiceContract<Command> CONTRACT =
       ServiceContract.builder("guest", Command.class)
           .operation(AddVisit.class, op -> op.deduplicated(Duration.ofDays(1)).internal())
           .operation(Find.class, op -> op.idempotent())
           .errors(NotFound.class)
+          .build();
+
+  public static final DurableEntity<Command, Visited, State> ENTITY =
+      DurableEntity.builder(CONTRACT, Visited.class, State.class)
+          .emptyState(name -> new State(0, 0))
+          .fold((state, event) -> new State(state.visits() + 1, state.nights() + event.nights()))
+          .on(
+              AddVisit.class,
+              AddVisit::replyTo,
+              (state, add) -> persist(new Visited(add.nights()), next -> next))
+          .onStatus(Find.class, Find::replyTo, (state, find) -> reply(known(state, find.name())))
           .build();
 
   public sealed interface Command {}
@@ -25,9 +35,7 @@ public final class Guest extends EventSourcedBehavior<Guest.Command, Guest.Event
 
   public record Find(String name, ActorRef<StatusReply<State>> replyTo) implements Command {}
 
-  public sealed interface Event {}
-
-  public record Visited(int nights) implements Event {}
+  public record Visited(int nights) {}
 
   public record State(int visits, long nights) {}
 
@@ -39,43 +47,12 @@ public final class Guest extends EventSourcedBehavior<Guest.Command, Guest.Event
     }
   }
 
-  public Guest(String name) {
-    super(PersistenceId.ofUniqueId("guest|" + name));
-  }
+  private Guest() {}
 
-  @Override
-  public State emptyState() {
-    return new State(0, 0);
-  }
-
-  @Override
-  public CommandHandler<Command, Event, State> commandHandler() {
-    return newCommandHandlerBuilder()
-        .forAnyState()
-        .onCommand(AddVisit.class, this::onAddVisit)
-        .onCommand(Find.class, this::onFind)
-        .build();
-  }
-
-  private Effect<Event, State> onAddVisit(AddVisit add) {
-    return Effect().persist(new Visited(add.nights())).thenReply(add.replyTo(), state -> state);
-  }
-
-  private Effect<Event, State> onFind(State state, Find find) {
-    StatusReply<State> reply =
-        state.visits() == 0
-            ? StatusReply.error(new NotFound("Unknown guest: " + find.name()))
-            : StatusReply.success(state);
-    return Effect().reply(find.replyTo(), reply);
-  }
-
-  @Override
-  public EventHandler<State, Event> eventHandler() {
-    return newEventHandlerBuilder()
-        .forAnyState()
-        .onEvent(
-            Visited.class,
-            (state, event) -> new State(state.visits() + 1, state.nights() + event.nights()))
-        .build();
+  private static State known(State state, String name) {
+    if (state.visits() == 0) {
+      throw new NotFound("Unknown guest: " + name);
+    }
+    return state;
   }
 }

@@ -1,6 +1,11 @@
 package io.actormesh.samples.conduit;
 
+import static io.actormesh.runtime.node.EntityDecision.persist;
+import static io.actormesh.runtime.node.EntityDecision.reply;
+
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.node.DurableEntity;
+import io.actormesh.runtime.node.EntityDecision;
 import io.actormesh.runtime.view.View;
 import io.actormesh.samples.conduit.Api.ArticleEdit;
 import jakarta.validation.Valid;
@@ -13,20 +18,20 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.pattern.StatusReply;
-import org.apache.pekko.persistence.typed.PersistenceId;
-import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
-import org.apache.pekko.persistence.typed.javadsl.Effect;
-import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
-import org.jspecify.annotations.Nullable;
 
 /** One article with its comments and the users who have marked it as a favorite. */
-final class Articles
-    extends EventSourcedBehavior<Articles.Command, Articles.Change, Articles.State> {
+final class Articles {
   static final ServiceContract<Command> CONTRACT =
       ServiceContract.builder("articles", Command.class)
           .operation(Apply.class, op -> op.deduplicated(Duration.ofDays(1)))
           .errors(ApiError.class)
+          .build();
+  static final DurableEntity<Command, Change, State> ENTITY =
+      DurableEntity.builder(CONTRACT, Change.class, State.class)
+          .emptyState(slug -> new State(Optional.empty(), "", Map.of(), 0))
+          .fold(Articles::fold)
+          .onStatus(Get.class, Get::replyTo, (state, get) -> reply(published(state)))
+          .onStatus(Apply.class, Apply::replyTo, Articles::apply)
           .build();
   static final View<Summary> SUMMARIES =
       View.of("articles", 1, CONTRACT, Summary.class)
@@ -36,9 +41,7 @@ final class Articles
           .index("tags", "createdAt")
           .index("fans", "createdAt");
 
-  sealed interface Command {
-    ActorRef<StatusReply<State>> replyTo();
-  }
+  sealed interface Command {}
 
   record Get(String slug, ActorRef<StatusReply<State>> replyTo) implements Command {}
 
@@ -80,9 +83,7 @@ final class Articles
   record State(
       Optional<Summary> summary, String body, Map<Integer, Commented> comments, int lastId) {}
 
-  Articles(String slug) {
-    super(PersistenceId.ofUniqueId("articles|" + slug));
-  }
+  private Articles() {}
 
   private static Optional<Summary> after(Optional<Summary> row, Change change) {
     return change instanceof Published published
@@ -90,55 +91,46 @@ final class Articles
         : row.filter(any -> !(change instanceof Deleted)).map(summary -> summary.after(change));
   }
 
-  @Override
-  public State emptyState() {
-    return new State(Optional.empty(), "", Map.of(), 0);
-  }
-
-  @Override
-  public CommandHandler<Command, Change, State> commandHandler() {
-    return (state, command) -> {
-      ApiError error = check(state, command);
-      if (error != null) {
-        return Effect().reply(command.replyTo(), StatusReply.error(error));
-      }
-      return (command instanceof Apply apply ? Effect().persist(apply.change()) : Effect().none())
-          .thenReply(command.replyTo(), StatusReply::success);
-    };
-  }
-
-  private static @Nullable ApiError check(State state, Command command) {
-    Change change = command instanceof Apply apply ? apply.change() : null;
-    String user = command instanceof Apply apply ? apply.user() : "";
+  private static State published(State state) {
     if (state.summary().isEmpty()) {
-      return change instanceof Published ? null : new ApiError(404, "article", "not found");
+      throw new ApiError(404, "article", "not found");
     }
+    return state;
+  }
+
+  private static EntityDecision<Change, State, State> apply(State state, Apply apply) {
+    if (state.summary().isPresent() || !(apply.change() instanceof Published)) {
+      authorize(published(state), apply.user(), apply.change());
+    }
+    return persist(apply.change(), next -> next);
+  }
+
+  private static void authorize(State state, String user, Change change) {
     if (change instanceof Uncommented removal) {
       Commented comment = state.comments().get(removal.id());
-      return comment == null
-          ? new ApiError(404, "comment", "not found")
-          : comment.author().equals(user) ? null : new ApiError(403, "comment", "forbidden");
+      if (comment == null) {
+        throw new ApiError(404, "comment", "not found");
+      }
+      if (!comment.author().equals(user)) {
+        throw new ApiError(403, "comment", "forbidden");
+      }
+    } else if (!(change instanceof Favorited || change instanceof Commented)
+        && !state.summary().orElseThrow().author().equals(user)) {
+      throw new ApiError(403, "article", "forbidden");
     }
-    boolean forAnyone =
-        change == null || change instanceof Favorited || change instanceof Commented;
-    boolean allowed = forAnyone || state.summary().get().author().equals(user);
-    return allowed ? null : new ApiError(403, "article", "forbidden");
   }
 
-  @Override
-  public EventHandler<State, Change> eventHandler() {
-    return (state, change) -> {
-      String body = change instanceof Published published ? published.body() : state.body();
-      var comments = new TreeMap<>(state.comments());
-      int lastId = state.lastId();
-      if (change instanceof Edited edited) {
-        body = edited.edit().body().orElse(body);
-      } else if (change instanceof Commented comment) {
-        comments.put(++lastId, comment);
-      } else if (change instanceof Uncommented removal) {
-        comments.remove(removal.id());
-      }
-      return new State(after(state.summary(), change), body, comments, lastId);
-    };
+  private static State fold(State state, Change change) {
+    String body = change instanceof Published published ? published.body() : state.body();
+    var comments = new TreeMap<>(state.comments());
+    int lastId = state.lastId();
+    if (change instanceof Edited edited) {
+      body = edited.edit().body().orElse(body);
+    } else if (change instanceof Commented comment) {
+      comments.put(++lastId, comment);
+    } else if (change instanceof Uncommented removal) {
+      comments.remove(removal.id());
+    }
+    return new State(after(state.summary(), change), body, comments, lastId);
   }
 }

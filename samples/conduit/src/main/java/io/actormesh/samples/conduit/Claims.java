@@ -1,19 +1,26 @@
 package io.actormesh.samples.conduit;
 
+import static io.actormesh.runtime.node.EntityDecision.persist;
+import static io.actormesh.runtime.node.EntityDecision.reply;
+
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.node.DurableEntity;
+import io.actormesh.runtime.node.EntityDecision;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.persistence.typed.PersistenceId;
-import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
-import org.apache.pekko.persistence.typed.javadsl.Effect;
-import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 
 /**
  * The user who has last claimed a name or an e-mail address. Only that user's account shows whether
  * the claim has succeeded.
  */
-final class Claims extends EventSourcedBehavior<Claims.Command, Claims.Claim, Claims.Claim> {
+final class Claims {
   static final ServiceContract<Command> CONTRACT = ServiceContract.of("claims", Command.class);
+  static final DurableEntity<Command, Claim, Claim> ENTITY =
+      DurableEntity.builder(CONTRACT, Claim.class, Claim.class)
+          .emptyState(key -> new Claim(0, ""))
+          .fold((previous, next) -> next)
+          .on(Get.class, Get::replyTo, (claim, get) -> reply(claim))
+          .on(Take.class, Take::replyTo, Claims::take)
+          .build();
 
   sealed interface Command {}
 
@@ -24,33 +31,11 @@ final class Claims extends EventSourcedBehavior<Claims.Command, Claims.Claim, Cl
 
   record Claim(long version, String owner) {}
 
-  Claims(String key) {
-    super(PersistenceId.ofUniqueId("claims|" + key));
-  }
+  private Claims() {}
 
-  @Override
-  public Claim emptyState() {
-    return new Claim(0, "");
-  }
-
-  @Override
-  public CommandHandler<Command, Claim, Claim> commandHandler() {
-    return newCommandHandlerBuilder()
-        .forAnyState()
-        .onCommand(Get.class, (state, get) -> Effect().reply(get.replyTo(), state))
-        .onCommand(Take.class, this::onTake)
-        .build();
-  }
-
-  private Effect<Claim, Claim> onTake(Claim state, Take take) {
-    var next = new Claim(state.version() + 1, take.owner());
-    return state.equals(take.read())
-        ? Effect().persist(next).thenReply(take.replyTo(), any -> true)
-        : Effect().reply(take.replyTo(), false);
-  }
-
-  @Override
-  public EventHandler<Claim, Claim> eventHandler() {
-    return (state, event) -> event;
+  private static EntityDecision<Claim, Claim, Boolean> take(Claim claim, Take take) {
+    return claim.equals(take.read())
+        ? persist(new Claim(claim.version() + 1, take.owner()), next -> true)
+        : reply(false);
   }
 }

@@ -21,9 +21,9 @@ public final class ConduitApp {
 
   static MeshNodeBuilder describe(MeshNodeBuilder node, String secret) {
     return node.config(ConfigFactory.parseMap(Map.of("actormesh.ingress.auth.jwt.secret", secret)))
-        .host(Users.CONTRACT, keyed("id").storing(Users.Change.class), Users::new)
-        .host(Claims.CONTRACT, keyed("key").storing(Claims.Claim.class), Claims::new)
-        .host(Articles.CONTRACT, keyed("slug").storing(Articles.Change.class), Articles::new)
+        .host(Users.ENTITY, keyed("id"))
+        .host(Claims.ENTITY, keyed("key"))
+        .host(Articles.ENTITY, keyed("slug"))
         .view(Users.AUTHORS)
         .view(Articles.SUMMARIES)
         .hostWith(Api.CONTRACT, new Conduit(new Credentials(secret))::behavior)

@@ -1,6 +1,11 @@
 package io.actormesh.samples.conduit;
 
+import static io.actormesh.runtime.node.EntityDecision.persist;
+import static io.actormesh.runtime.node.EntityDecision.reply;
+
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.node.DurableEntity;
+import io.actormesh.runtime.node.EntityDecision;
 import io.actormesh.runtime.view.View;
 import java.util.List;
 import java.util.Locale;
@@ -9,18 +14,20 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.persistence.typed.PersistenceId;
-import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
-import org.apache.pekko.persistence.typed.javadsl.Effect;
-import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 
 /**
  * The account of one user. Its key is a random ID, because the name and the e-mail address can
  * change.
  */
-final class Users extends EventSourcedBehavior<Users.Command, Users.Change, Users.Account> {
+final class Users {
   static final ServiceContract<Command> CONTRACT = ServiceContract.of("users", Command.class);
+  static final DurableEntity<Command, Change, Account> ENTITY =
+      DurableEntity.builder(CONTRACT, Change.class, Account.class)
+          .emptyState(Account::empty)
+          .fold(Account::after)
+          .on(Get.class, Get::replyTo, (account, get) -> reply(account))
+          .on(Save.class, Save::replyTo, Users::save)
+          .build();
   static final View<Author> AUTHORS =
       View.of("authors", 1, CONTRACT, Author.class)
           .fold(Details.class, (row, event) -> Optional.of(event.value().author()));
@@ -59,9 +66,7 @@ final class Users extends EventSourcedBehavior<Users.Command, Users.Change, User
     }
   }
 
-  Users(String id) {
-    super(PersistenceId.of("users", id));
-  }
+  private Users() {}
 
   /** Returns a copy of a set of users with or without one of them. */
   static Set<String> toggle(Set<String> users, String user, boolean member) {
@@ -70,28 +75,9 @@ final class Users extends EventSourcedBehavior<Users.Command, Users.Change, User
         .collect(Collectors.toSet());
   }
 
-  @Override
-  public Account emptyState() {
-    return Account.empty(persistenceId().entityId());
-  }
-
-  @Override
-  public CommandHandler<Command, Change, Account> commandHandler() {
-    return newCommandHandlerBuilder()
-        .forAnyState()
-        .onCommand(Get.class, (state, get) -> Effect().reply(get.replyTo(), state))
-        .onCommand(Save.class, this::onSave)
-        .build();
-  }
-
-  private Effect<Change, Account> onSave(Account state, Save save) {
-    return state.version() == save.version()
-        ? Effect().persist(save.change()).thenReply(save.replyTo(), any -> true)
-        : Effect().reply(save.replyTo(), false);
-  }
-
-  @Override
-  public EventHandler<Account, Change> eventHandler() {
-    return Account::after;
+  private static EntityDecision<Change, Account, Boolean> save(Account account, Save save) {
+    return account.version() == save.version()
+        ? persist(save.change(), next -> true)
+        : reply(false);
   }
 }
