@@ -13,13 +13,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.HdrHistogram.Histogram;
 
 /**
- * A load generator that repeats one GET request over HTTP/1.1 connections, which stay open between
- * runs. Latency is measured from the time at which a request was due, so it includes the wait for a
- * free connection. Not thread-safe.
+ * A load generator that sends requests over HTTP/1.1 connections, which stay open between runs.
+ * Latency is measured from the time at which a request was due, so it includes the wait for a free
+ * connection. Not thread-safe.
  */
 public final class HttpLoad implements AutoCloseable {
 
@@ -31,7 +32,7 @@ public final class HttpLoad implements AutoCloseable {
   private static final long GRACE_PERIOD_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   private final List<Integer> ports;
-  private final byte[] request;
+  private final Supplier<byte[]> requests;
   private final Selector selector = Selector.open();
   private final List<Deque<KeepAliveConnection>> idle = new ArrayList<>();
 
@@ -59,11 +60,22 @@ public final class HttpLoad implements AutoCloseable {
    * @param target the path and query of the request
    */
   public HttpLoad(List<Integer> ports, String target) throws IOException {
+    this(
+        ports,
+        repeat(
+            ("GET " + target + " HTTP/1.1\r\nHost: localhost\r\n\r\n")
+                .getBytes(StandardCharsets.US_ASCII)));
+  }
+
+  /** Creates a generator that obtains the bytes of each request from a supplier. */
+  public HttpLoad(List<Integer> ports, Supplier<byte[]> requests) throws IOException {
     this.ports = ports;
+    this.requests = requests;
     ports.forEach(port -> idle.add(new ArrayDeque<>()));
-    this.request =
-        ("GET " + target + " HTTP/1.1\r\nHost: localhost\r\n\r\n")
-            .getBytes(StandardCharsets.US_ASCII);
+  }
+
+  private static Supplier<byte[]> repeat(byte[] request) {
+    return () -> request;
   }
 
   /** Keeps a fixed number of requests in flight. */
@@ -141,7 +153,7 @@ public final class HttpLoad implements AutoCloseable {
         pool.isEmpty() ? new KeepAliveConnection(ports.get(turn), selector) : pool.pop();
     busy.put(connection, pool);
     try {
-      connection.send(request, dueNanos);
+      connection.send(requests.get(), dueNanos);
     } catch (IOException closed) {
       discard(connection);
     }
@@ -153,7 +165,11 @@ public final class HttpLoad implements AutoCloseable {
       int status = connection.onSelected();
       Deque<KeepAliveConnection> pool = status > 0 ? busy.remove(connection) : null;
       if (pool != null) {
-        pool.push(connection);
+        if (connection.isClosing()) {
+          connection.close();
+        } else {
+          pool.push(connection);
+        }
         if (status == 200) {
           latency.recordValue(System.nanoTime() - connection.dueNanos());
         } else {

@@ -46,12 +46,16 @@ public final class EventStore {
 
   /** Recreates the tables and forces a checkpoint to flush the previous contender's writes. */
   public void reset() throws SQLException {
+    execute("DROP SCHEMA public CASCADE; CREATE SCHEMA public");
+    execute("CHECKPOINT");
+    new JdbcStateStore().prepare(new StateSettings(url, "", "", Path.of("unused"), 1, true));
+  }
+
+  public void execute(String sql) throws SQLException {
     try (Connection connection = DriverManager.getConnection(url);
         Statement statement = connection.createStatement()) {
-      statement.execute("DROP SCHEMA public CASCADE; CREATE SCHEMA public");
-      statement.execute("CHECKPOINT");
+      statement.execute(sql);
     }
-    new JdbcStateStore().prepare(new StateSettings(url, "", "", Path.of("unused"), 1, true));
   }
 
   public long countEvents() throws SQLException {
@@ -60,10 +64,19 @@ public final class EventStore {
 
   /** Returns the number of rows in a table. */
   public long countRows(String table) throws SQLException {
+    return number("SELECT count(*) FROM " + table);
+  }
+
+  /** Returns the ID of the process whose children are the server's backends. */
+  public long serverPid() throws SQLException {
+    return number("SELECT split_part(pg_read_file('postmaster.pid'), chr(10), 1)::bigint");
+  }
+
+  private long number(String query) throws SQLException {
     try (Connection connection = DriverManager.getConnection(url);
         Statement statement = connection.createStatement();
-        ResultSet count = statement.executeQuery("SELECT count(*) FROM " + table)) {
-      return count.next() ? count.getLong(1) : 0;
+        ResultSet row = statement.executeQuery(query)) {
+      return row.next() ? row.getLong(1) : 0;
     }
   }
 

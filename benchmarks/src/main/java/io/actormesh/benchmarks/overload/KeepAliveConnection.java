@@ -23,6 +23,7 @@ public final class KeepAliveConnection {
   private final ByteBuffer response = ByteBuffer.allocate(8192);
   private ByteBuffer unsent = ByteBuffer.allocate(0);
   private long dueNanos;
+  private boolean closing;
 
   public KeepAliveConnection(int port, Selector selector) throws IOException {
     channel = SocketChannel.open();
@@ -37,6 +38,11 @@ public final class KeepAliveConnection {
   /** Returns the scheduled send time of the current request. */
   public long dueNanos() {
     return dueNanos;
+  }
+
+  /** Returns whether the server closes the connection after its last response. */
+  public boolean isClosing() {
+    return closing;
   }
 
   public void send(byte[] request, long due) throws IOException {
@@ -73,10 +79,12 @@ public final class KeepAliveConnection {
       return 0;
     }
     Matcher length = LENGTH.matcher(text);
-    int bodyLength = length.find() ? Integer.parseInt(length.group(1)) : 0;
-    return text.length() < headersEnd + 4 + bodyLength
-        ? 0
-        : Integer.parseInt(text.substring(9, 12));
+    boolean complete =
+        length.find()
+            ? text.length() >= headersEnd + 4 + Integer.parseInt(length.group(1))
+            : !text.contains("chunked\r\n") || text.endsWith("\r\n0\r\n\r\n");
+    closing = complete && text.contains("\r\nConnection: close\r\n");
+    return complete ? Integer.parseInt(text.substring(9, 12)) : 0;
   }
 
   public void close() {
