@@ -44,12 +44,15 @@ final class FoldSnapshots {
   private final LazySql selectEvent;
   private final LazySql deleteEarlier;
   private final Serialization serialization;
+  private final IncompleteSnapshots warnings;
 
   FoldSnapshots(
       SnapshotTable table,
       Config snapshotTables,
       Config journalTables,
-      Serialization serialization) {
+      Serialization serialization,
+      IncompleteSnapshots warnings) {
+    this.warnings = warnings;
     this.table = table;
     this.selectEvent =
         new LazySql(new SqlTemplate(journalTables, List.of("event_journal")), SELECT_EVENT);
@@ -143,8 +146,9 @@ final class FoldSnapshots {
       return earlier;
     }
     // As for any entity, a field that the events cannot supply starts from its default.
-    return Optional.of(
-        read(latest, functions, new Drift())
+    Drift drift = new Drift();
+    SelectedSnapshot incomplete =
+        read(latest, functions, drift)
             .orElseThrow(
                 () ->
                     new IllegalArgumentException(
@@ -154,6 +158,8 @@ final class FoldSnapshots {
                             + functions.stateType().getName()
                             + " with foldVersion "
                             + functions.foldVersion()
-                            + ", and the events that it replaces have been deleted. Restore the former state type and foldVersion, or erase the entity")));
+                            + ", and the events that it replaces have been deleted. Restore the former state type and foldVersion, or erase the entity"));
+    warnings.warnOfDefaults(incomplete, drift.missingFields(), IncompleteSnapshots.EVENTS_DELETED);
+    return Optional.of(incomplete);
   }
 }

@@ -26,6 +26,8 @@ final class IncompleteSnapshots {
   /** Bounds the additional time of a recovery, because a deployment recovers all entities. */
   static final int MAX_REPLAYED_EVENTS = 10_000;
 
+  static final String EVENTS_DELETED = "events that it replaces have been deleted";
+
   private static final int MAX_EARLIER_SNAPSHOTS = 16;
   private static final int EVENTS_PER_QUERY = 250;
 
@@ -68,17 +70,22 @@ final class IncompleteSnapshots {
       }
       return earlier;
     }
+    warnOfDefaults(latest, missing, obstacle.get());
+    return Optional.of(latest);
+  }
+
+  /** Reports that a recovery uses a snapshot that lacks fields. */
+  void warnOfDefaults(SelectedSnapshot snapshot, List<String> missing, String obstacle) {
     if (reported.add(List.of(missing, obstacle))) {
       LOG.warn(
           "The latest snapshot of {} lacks {}, and {}. These fields therefore start from their"
               + " defaults at event {}. If they must reflect earlier events, correct them with a"
               + " new event. Further occurrences are not logged.",
-          id,
+          snapshot.metadata().persistenceId(),
           missing,
-          obstacle.get(),
-          end);
+          obstacle,
+          snapshot.metadata().sequenceNr());
     }
-    return Optional.of(latest);
   }
 
   private Optional<SelectedSnapshot> earlierComplete(Connection connection, String id, long end)
@@ -128,7 +135,7 @@ final class IncompleteSnapshots {
               to,
               false);
       if (events.size() <= to - from) {
-        return Optional.of("events that it replaces have been deleted");
+        return Optional.of(EVENTS_DELETED);
       }
       try {
         events.forEach(event -> event.read(serialization));

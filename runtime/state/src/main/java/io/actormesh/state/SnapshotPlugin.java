@@ -60,7 +60,9 @@ public final class SnapshotPlugin extends JdbcSnapshotStore {
         new SnapshotTable(
             section.getConfig("tables"), probes.includes(self()) ? journalTables : null);
     incomplete = new IncompleteSnapshots(table, journalTables, serialization);
-    folds = new FoldSnapshots(table, section.getConfig("tables"), journalTables, serialization);
+    folds =
+        new FoldSnapshots(
+            table, section.getConfig("tables"), journalTables, serialization, incomplete);
     customDao = !section.getString("dao").equals(DefaultSnapshotDao.class.getName());
     latest =
         slickDb().profile() instanceof PostgresProfile

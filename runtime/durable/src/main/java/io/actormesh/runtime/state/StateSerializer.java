@@ -141,7 +141,8 @@ public final class StateSerializer extends SerializerWithStringManifest {
               + byManifest.keySet()
               + "). If the type or its service was renamed, annotate the type with @FormerName(\""
               + manifest.substring(manifest.indexOf('/') + 1)
-              + "\")");
+              + "\"). If it has become a subtype of another stored type, also list it in"
+              + " Placement.keyed(...).storing(...)");
     }
     return stored.codec();
   }

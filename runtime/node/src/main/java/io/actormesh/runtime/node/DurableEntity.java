@@ -104,6 +104,20 @@ public final class DurableEntity<C, E, S> {
     return contract;
   }
 
+  /** Rejects an entity of another service whose persistence IDs could equal those of this one. */
+  void requireDistinctIds(DurableEntity<?, ?, ?> other) {
+    String own = functions.idPrefix();
+    String others = other.functions.idPrefix();
+    if (!contract.name().equals(other.contract.name())
+        && (own.startsWith(others) || others.startsWith(own))) {
+      throw new IllegalArgumentException(
+          String.format(
+              "The services %s and %s could share events, because their persistence IDs start with"
+                  + " '%s' and '%s'. Pass distinct texts to persistenceIdPrefix",
+              other.contract.name(), contract.name(), others, own));
+    }
+  }
+
   /** Returns a placement that also declares the types of the events and the state. */
   KeyedPlacement storedIn(KeyedPlacement placement) {
     return placement.storing(

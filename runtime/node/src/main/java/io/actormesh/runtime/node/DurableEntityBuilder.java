@@ -99,9 +99,15 @@ public final class DurableEntityBuilder<C, E, S> {
     return this;
   }
 
-  /** Sets the function that returns the state after an event. It is required. */
+  /** Sets the function that returns the state after any event. Call it exactly once. */
   @CanIgnoreReturnValue
   public DurableEntityBuilder<C, E, S> fold(BiFunction<S, E, S> function) {
+    if (fold != null) {
+      throw new IllegalStateException(
+          "The entity of service "
+              + contract.name()
+              + " already has a fold. Handle all kinds of events in one function");
+    }
     fold = requireNonNull(function, "function");
     return this;
   }
@@ -125,7 +131,7 @@ public final class DurableEntityBuilder<C, E, S> {
    */
   @CanIgnoreReturnValue
   public DurableEntityBuilder<C, E, S> persistenceIdPrefix(String prefix) {
-    if (prefix.isEmpty()) {
+    if (requireNonNull(prefix, "prefix").isEmpty()) {
       throw new IllegalArgumentException(
           "prefix: '' (expected: the text that precedes the key, such as 'Cart|')");
     }

@@ -41,6 +41,7 @@ import org.jspecify.annotations.Nullable;
 public final class MeshNodeBuilder {
 
   private final List<Hosting<?>> hostings = new ArrayList<>();
+  private final List<DurableEntity<?, ?, ?>> entities = new ArrayList<>();
   private final List<ExposedService<?>> exposed = new ArrayList<>();
   private final List<HttpRoutes> httpRoutes = new ArrayList<>();
   private final Map<String, Map<String, HealthCheck>> checks = new TreeMap<>();
@@ -170,6 +171,8 @@ public final class MeshNodeBuilder {
    */
   @CanIgnoreReturnValue
   public <C> MeshNodeBuilder host(DurableEntity<C, ?, ?> entity, KeyedPlacement placement) {
+    entities.forEach(entity::requireDistinctIds);
+    entities.add(entity);
     return host(entity.contract(), entity.storedIn(placement), key -> entity.behavior(key, true));
   }
 

@@ -10,11 +10,16 @@ import io.actormesh.fixtures.Ledger.Balance;
 import io.actormesh.fixtures.Ledger.Command;
 import io.actormesh.fixtures.Ledger.Overdrawn;
 import io.actormesh.fixtures.Ledger.Posted;
+import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.DurableEntity;
 import io.actormesh.runtime.node.EntityResult;
+import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.runtime.node.MeshNodeBuilder;
+import io.actormesh.runtime.node.Placement;
 import java.util.List;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestInbox;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.pattern.StatusReply;
 import org.apache.pekko.persistence.testkit.javadsl.EventSourcedBehaviorTestKit;
 import org.junit.jupiter.api.Test;
@@ -52,6 +57,8 @@ class DurableEntityTest {
         .hasMessageContainingAll("stateType: long", "record");
     assertThatThrownBy(() -> DurableEntity.builder(Ledger.CONTRACT, List.class, Balance.class))
         .hasMessageContaining("eventType: java.util.List");
+    assertThatThrownBy(() -> builder.fold(Balance::after))
+        .hasMessageContaining("already has a fold");
     assertThatThrownBy(() -> builder.foldVersion(0)).hasMessageContaining("expected: >= 1");
     assertThatThrownBy(() -> builder.persistenceIdPrefix("")).hasMessageContaining("prefix");
     assertThatThrownBy(() -> builder.onOneWay(Ledger.Read.class, (state, read) -> List.of()))
@@ -61,6 +68,22 @@ class DurableEntityTest {
                 Ledger.builder()
                     .on(Ledger.Read.class, Ledger.Read::replyTo, (state, read) -> reply(state)))
         .hasMessageContaining("already has a handler");
+  }
+
+  record Look(String id, ActorRef<Balance> replyTo) {}
+
+  @Test
+  void servicesCannotSharePersistenceIds() {
+    var other =
+        DurableEntity.builder(ServiceContract.of("other", Look.class), Posted.class, Balance.class)
+            .emptyState(id -> empty)
+            .fold(Balance::after)
+            .on(Look.class, Look::replyTo, (state, look) -> reply(state))
+            .persistenceIdPrefix("ledger|")
+            .build();
+    MeshNodeBuilder node = MeshNode.builder().host(ledger, Placement.keyed("id"));
+    assertThatThrownBy(() -> node.host(other, Placement.keyed("id")))
+        .hasMessageContainingAll("ledger and other", "persistenceIdPrefix");
   }
 
   @Test

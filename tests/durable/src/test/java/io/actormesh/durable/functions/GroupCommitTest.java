@@ -35,6 +35,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -59,7 +60,12 @@ class GroupCommitTest {
   @RegisterExtension final CapturedLogs crossedUsers = CapturedLogs.of(CrossedUsers.class);
 
   private final String id = UUID.randomUUID().toString();
-  private final ServiceClient<Command> client = mesh.client(Ledger.CONTRACT);
+  private ServiceClient<Command> client;
+
+  @BeforeEach
+  void createClient() {
+    client = mesh.client(Ledger.CONTRACT);
+  }
 
   @BeforeAll
   @Timeout(value = 3, unit = TimeUnit.MINUTES)

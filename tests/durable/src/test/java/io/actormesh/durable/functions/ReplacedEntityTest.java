@@ -56,7 +56,7 @@ class ReplacedEntityTest {
           return state.after(new Posted(event.name(), version * event.cents()));
         };
     return node ->
-        node.host(Ledger.builder().fold(fold).foldVersion(version).build(), Placement.keyed("id"));
+        node.host(Ledger.builder(fold).foldVersion(version).build(), Placement.keyed("id"));
   }
 
   private static Consumer<MeshNodeBuilder> behavior(boolean deletesEvents) {

@@ -131,12 +131,13 @@ class SequentialModelTest {
   private static List<Posted> stored(MeshCluster mesh, String id) throws Exception {
     ObjectMapper json = new ObjectMapper();
     List<Posted> events = new ArrayList<>();
-    for (List<EntityEvent> page;
-        !(page = get(mesh.entities("ledger").events(id, events.size() + 1L, 500))).isEmpty(); ) {
+    List<EntityEvent> page;
+    do {
+      page = get(mesh.entities("ledger").events(id, events.size() + 1L, 500));
       for (EntityEvent event : page) {
         events.add(json.readValue(event.json(), Posted.class));
       }
-    }
+    } while (!page.isEmpty());
     return events;
   }
 

@@ -200,7 +200,7 @@ class TransfersTest {
       assertThat(JSON.readValue(stored, Balance.class)).isEqualTo(model);
       total += model.cents();
     }
-    assertThat(total).isEqualTo(ACCOUNTS.size() * FUNDS);
+    assertThat(total).isEqualTo((long) ACCOUNTS.size() * FUNDS);
     String events = "event_journal where persistence_id like 'ledger|%'";
     assertThat(deployment.database().count(events)).isEqualTo(acknowledged.size());
     long commits =
