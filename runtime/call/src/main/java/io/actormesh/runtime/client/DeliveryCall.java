@@ -8,6 +8,7 @@ import io.actormesh.runtime.replay.CallContent;
 import io.actormesh.runtime.replay.DeliveryScope;
 import io.actormesh.runtime.replay.MessageFingerprint;
 import io.actormesh.runtime.replay.ScopedCall;
+import io.actormesh.runtime.replay.StepRequest;
 import java.util.List;
 import java.util.Objects;
 import org.jetbrains.annotations.ApiStatus;
@@ -56,10 +57,12 @@ public record DeliveryCall(DeliveryScope scope, ScopedCall scoped, @Nullable Str
 
   /** Adds a step that calls an external service to a scope. */
   static DeliveryCall joinExternal(DeliveryScope scope, Call<?> call, DeliveryStep step) {
+    StepRequest request = (StepRequest) Objects.requireNonNull(step.content());
     CallContent content =
-        new CallContent(MessageFingerprint.ofText(String.valueOf(step.content())), 0, List.of());
+        new CallContent(MessageFingerprint.ofText(request.summary()), 0, List.of());
     ScopedCall scoped =
         new ScopedCall(call.target.path(), false, step.name(), null, content, field -> "");
+    scoped.setStreamedBody(request.streamedBody());
     scope.add(scoped);
     return new DeliveryCall(scope, scoped, null);
   }

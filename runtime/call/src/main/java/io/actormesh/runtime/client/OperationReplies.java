@@ -6,6 +6,7 @@ import io.actormesh.runtime.contract.ReplyKind;
 import io.actormesh.runtime.contract.Shape;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.MeshFailure;
+import java.time.Instant;
 import org.apache.pekko.Done;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +26,7 @@ final class OperationReplies implements StepReplies {
   }
 
   @Override
-  public Outcome classify(Call<?> call, Outcome outcome) {
+  public Outcome classify(Call<?> call, Outcome outcome, Instant now) {
     MeshFailure failure = outcome.failure();
     return failure != null
             && failure.code() == FailureCode.REPLY_LOST

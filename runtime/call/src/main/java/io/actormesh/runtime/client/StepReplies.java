@@ -1,5 +1,6 @@
 package io.actormesh.runtime.client;
 
+import java.time.Instant;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -11,7 +12,7 @@ import org.jetbrains.annotations.ApiStatus;
 public interface StepReplies {
 
   /** Returns the outcome of a completed call, in which only a success is a reply. */
-  Outcome classify(Call<?> call, Outcome outcome);
+  Outcome classify(Call<?> call, Outcome outcome, Instant now);
 
   byte[] encode(Object reply);
 

@@ -17,6 +17,7 @@ import io.actormesh.runtime.replay.DeliveryTag;
 import io.actormesh.runtime.replay.StepRecord;
 import io.actormesh.runtime.replay.StepRecord.State;
 import io.actormesh.runtime.replay.StepRow;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -41,16 +42,31 @@ record StoredStep<C>(
     Executor executor) {
   private static final int MAX_FAILURE_CHARS = 300;
 
-  /** Runs the step after any concurrent call with the same ID, whose outcome it then finds. */
-  void start(String id) {
+  /** The longest delay that a target can request, which is the retention of a step's record. */
+  private static final Duration MAX_DELAY = Duration.ofDays(7);
+
+  /**
+   * Runs the step after any concurrent call with the same ID, whose outcome it then finds.
+   *
+   * @param conflict completes with the reason why the ID belongs to another request, if any
+   */
+  void start(String id, CompletionStage<Optional<String>> conflict) {
     CompletableFuture<Boolean> ended = new CompletableFuture<>();
+    CompletionStage<Boolean> turn = delivery().scope().enqueueStep(id, ended);
+    CompletionStage<Outcome> outcome =
+        conflict.thenCompose(
+            reason ->
+                reason.isPresent()
+                    ? completedFuture(
+                        failure(FailureCode.IDEMPOTENCY_KEY_REUSED, Started.NO, reason.get()))
+                    : turn.thenCompose(ready -> row.read())
+                        .thenComposeAsync(this::resume, executor));
     var unused =
-        delivery()
-            .scope()
-            .enqueueStep(id, ended)
-            .thenCompose(turn -> row.read())
-            .thenComposeAsync(this::resume, executor)
-            .whenComplete((outcome, failure) -> ended.complete(true))
+        outcome
+            .whenComplete(
+                (done, failure) -> {
+                  var unusedEnd = turn.thenRun(() -> ended.complete(true));
+                })
             .whenCompleteAsync(this::complete, executor);
   }
 
@@ -71,6 +87,10 @@ record StoredStep<C>(
     if (isExhausted(stored)) {
       return abandon(stored);
     }
+    Duration wait = Duration.between(steps.node.clock().instant(), stored.notBefore());
+    if (!wait.isNegative() && !wait.isZero() && !delivery().scope().attempt().forced()) {
+      return completedFuture(postpone(stored, wait));
+    }
     CompletionStage<?> announced =
         step.limit() == null
             ? completedFuture(true)
@@ -78,6 +98,25 @@ record StoredStep<C>(
     return announced
         .thenComposeAsync(done -> send(), executor)
         .thenComposeAsync(sent -> store(stored, sent), executor);
+  }
+
+  /** Fails the call without an attempt, because its target has asked for a delay. */
+  private Outcome postpone(StepRecord stored, Duration wait) {
+    delivery().scope().delayRedelivery(wait);
+    String message =
+        "The step '"
+            + step.name()
+            + "' waits until "
+            + stored.notBefore()
+            + ", as its target has requested. "
+            + stored.payload().utf8String();
+    return Outcome.failed(
+        MeshFailure.of(
+            call.detail(
+                FailureCode.OVERLOADED,
+                stored.mayHaveRun() ? Started.MAYBE : Started.NO,
+                message,
+                wait)));
   }
 
   private boolean isExhausted(StepRecord stored) {
@@ -142,7 +181,8 @@ record StoredStep<C>(
   }
 
   private CompletionStage<Outcome> store(StepRecord before, Call<C> sent) {
-    Outcome outcome = replies.classify(sent, requireNonNull(sent.outcome()));
+    Outcome outcome =
+        replies.classify(sent, requireNonNull(sent.outcome()), steps.node.clock().instant());
     MeshFailure failure = outcome.failure();
     if (failure == null) {
       return storeReply(before, outcome);
@@ -161,14 +201,23 @@ record StoredStep<C>(
                   answer(before, State.REJECTED, ByteString.fromString(failure.detail().message())))
               .thenApply(done -> outcome);
     }
-    if (step.limit() == null && before.state() == State.OPEN) {
+    Duration delay = failure.detail().retryAfter().orElse(null);
+    if (step.limit() == null && before.state() == State.OPEN && delay == null) {
       return completedFuture(outcome);
     }
     // A service also passes this conflict on after it has started.
     boolean conflict = failure.code() == FailureCode.IDEMPOTENCY_KEY_REUSED;
     StepRecord next =
         before.afterAttempt(conflict || failure.started() != Started.NO, describe(failure));
-    return isExhausted(next) ? abandon(next) : row.write(next).thenApply(done -> outcome);
+    if (isExhausted(next)) {
+      return abandon(next);
+    }
+    if (delay != null) {
+      Duration wait = delay.compareTo(MAX_DELAY) < 0 ? delay : MAX_DELAY;
+      delivery().scope().delayRedelivery(wait);
+      next = next.waitingUntil(steps.node.clock().instant().plus(wait));
+    }
+    return row.write(next).thenApply(done -> outcome);
   }
 
   private CompletionStage<Outcome> storeReply(StepRecord before, Outcome outcome) {

@@ -1,15 +1,19 @@
 package io.actormesh.runtime.client;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.Started;
 import io.actormesh.runtime.replay.DeliveryScope;
 import io.actormesh.runtime.replay.DerivedIds;
+import io.actormesh.runtime.replay.ReusedNames;
 import io.actormesh.runtime.replay.StepRow;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
@@ -56,16 +60,28 @@ final class StoredSteps {
           step,
           "this node has no state database. Make the call in an event consumer, or call a deduplicated operation without a limit");
     } else {
-      String id = claim(call, delivery, step);
-      if (id != null) {
-        StepRow row = table.apply(delivery.scope().source(), delivery.scope().id() + " " + id);
-        new StoredStep<>(this, call, step, replies, row, executor).start(id);
+      Claim claim = claim(call, delivery, step);
+      if (delivery.scope().conflict() != null) {
+        call.fail(
+            FailureCode.IDEMPOTENCY_KEY_REUSED, Started.NO, DeliveryScope.AFTER_CONFLICT, null);
+        return;
       }
+      StepRow row =
+          table.apply(delivery.scope().source(), delivery.scope().id() + " " + claim.id());
+      new StoredStep<>(this, call, step, replies, row, executor)
+          .start(claim.id(), claim.conflict());
     }
   }
 
-  /** Returns the ID of a step within its delivery, or fails the call and returns null. */
-  private static @Nullable String claim(Call<?> call, DeliveryCall delivery, DeliveryStep step) {
+  /**
+   * The result of reserving a step.
+   *
+   * @param id the ID of the step within its delivery
+   * @param conflict completes with the reason why the call must not use that step, if any
+   */
+  private record Claim(String id, CompletionStage<Optional<String>> conflict) {}
+
+  private static Claim claim(Call<?> call, DeliveryCall delivery, DeliveryStep step) {
     boolean actor = call.target.protocol() == ActorProtocol.INSTANCE;
     // The key field is unknown while a service has no endpoints, which is when a limit matters.
     boolean perEntity = actor && step.limit() == null;
@@ -74,22 +90,15 @@ final class StoredSteps {
       call.delivery = new DeliveryCall(delivery.scope(), delivery.scoped(), entity);
     }
     String id = DerivedIds.of(call.target.path(), entity, requireNonNull(step.name())).toString();
-    if (delivery.scope().conflict() != null) {
-      call.fail(FailureCode.IDEMPOTENCY_KEY_REUSED, Started.NO, DeliveryScope.AFTER_CONFLICT, null);
-    } else if (delivery.scope().tryClaimStep(id, delivery.scoped(), actor)) {
-      return id;
-    } else if (perEntity && call.target.route().endpoints().endpoints().isEmpty()) {
+    boolean claimed = delivery.scope().tryClaimStep(id, delivery.scoped(), actor);
+    if (!claimed && perEntity && call.target.route().endpoints().endpoints().isEmpty()) {
       // The message may be for another entity. DeliveryCall.admit decides once there is an
       // endpoint.
-      return id + delivery.scoped().content().hashText();
-    } else {
-      call.fail(
-          FailureCode.IDEMPOTENCY_KEY_REUSED,
-          Started.NO,
-          "The step '" + step.name() + "'" + DeliveryScope.ALREADY_USED,
-          null);
+      return new Claim(
+          id + delivery.scoped().content().hashText(), completedFuture(Optional.empty()));
     }
-    return null;
+    return new Claim(
+        id, ReusedNames.check(delivery.scope().attempt(), id, delivery.scoped(), claimed));
   }
 
   /** Runs a step as an ordinary call, unless that would ignore a limit. */

@@ -5,6 +5,7 @@ import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.DeliveryContext;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.MeshFailure;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,8 +22,6 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class DeliveryScope implements DeliveryContext {
-  public static final String ALREADY_USED =
-      " was already used for a different message in this delivery. Use a different one for each call.";
   public static final String AFTER_CONFLICT =
       "The call was not sent, because an earlier call of this delivery was not recognized.";
 
@@ -42,6 +41,7 @@ public final class DeliveryScope implements DeliveryContext {
   private final Map<String, CompletionStage<Boolean>> stepEnds = new HashMap<>();
   private volatile @Nullable String source;
   private volatile boolean alwaysLimited;
+  private Duration retryDelay = Duration.ZERO;
   private int calls;
   private @Nullable String id;
   private @Nullable ScopedCall last;
@@ -166,6 +166,7 @@ public final class DeliveryScope implements DeliveryContext {
    */
   public synchronized boolean tryClaimStep(String stepId, ScopedCall call, boolean comparable) {
     ScopedCall earlier = steps.get(stepId);
+    call.earlier = earlier;
     if (earlier != null
         && !(TargetCalls.isSame(call, earlier) && (comparable || earlier.error != null))) {
       return false;
@@ -179,6 +180,16 @@ public final class DeliveryScope implements DeliveryContext {
       String stepId, CompletionStage<Boolean> end) {
     return Objects.requireNonNullElse(
         stepEnds.put(stepId, end), CompletableFuture.completedFuture(true));
+  }
+
+  /** Records that a step must not be attempted again for some time. */
+  public synchronized void delayRedelivery(Duration delay) {
+    retryDelay = retryDelay.isZero() || delay.compareTo(retryDelay) < 0 ? delay : retryDelay;
+  }
+
+  /** Returns the time until the first waiting step may run again, or zero if none is waiting. */
+  synchronized Duration retryDelay() {
+    return retryDelay;
   }
 
   public @Nullable DeliveryTag parent() {
@@ -206,11 +217,7 @@ public final class DeliveryScope implements DeliveryContext {
           .identify(each);
     }
     unidentified.remove(call.operation);
-    if (call.reusesName) {
-      return (call.explicitKey == null ? "The step '" + call.step + "'" : "The idempotency key")
-          + ALREADY_USED;
-    }
-    return conflict == null ? null : AFTER_CONFLICT;
+    return ReusedNames.check(attempt, call).orElse(conflict == null ? null : AFTER_CONFLICT);
   }
 
   /**

@@ -5,6 +5,8 @@ import static java.util.Objects.requireNonNull;
 import io.actormesh.runtime.call.AmbientContext;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.failure.MeshFailure;
+import io.actormesh.runtime.failure.StageFailures;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -31,8 +33,11 @@ public final class HandlerOutcome {
   private static final class AttributedFailure extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    AttributedFailure(String message, Throwable cause) {
+    private final Duration retryDelay;
+
+    AttributedFailure(String message, Throwable cause, Duration retryDelay) {
       super(message, cause, false, false);
+      this.retryDelay = retryDelay;
     }
 
     @Override
@@ -63,6 +68,13 @@ public final class HandlerOutcome {
               }
               return Done.getInstance();
             });
+  }
+
+  /** Returns the time for which the steps of a failed delivery must wait, or zero. */
+  public static Duration retryDelay(Throwable failure) {
+    return StageFailures.unwrap(failure) instanceof AttributedFailure attributed
+        ? attributed.retryDelay
+        : Duration.ZERO;
   }
 
   private static CompletionStage<?> start(
@@ -98,12 +110,14 @@ public final class HandlerOutcome {
       return attribute(scope, thrown.getCause());
     }
     String note = note(scope, thrown);
-    if (note.isEmpty()) {
+    if (note.isEmpty() && scope.retryDelay().isZero()) {
       return thrown;
     }
     String text = thrown.toString();
     return new AttributedFailure(
-        text.substring(0, Math.min(text.length(), MAX_DESCRIPTION_LENGTH)) + note, thrown);
+        text.substring(0, Math.min(text.length(), MAX_DESCRIPTION_LENGTH)) + note,
+        thrown,
+        scope.retryDelay());
   }
 
   private static String note(DeliveryScope scope, Throwable thrown) {

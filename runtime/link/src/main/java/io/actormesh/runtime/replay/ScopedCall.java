@@ -1,5 +1,7 @@
 package io.actormesh.runtime.replay;
 
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -23,8 +25,16 @@ public final class ScopedCall {
    */
   volatile boolean recordFailed;
 
-  /** Whether an earlier call of this attempt has the same name and a different message. */
-  boolean reusesName;
+  /** The operation and the entity, once the call has been identified. */
+  String target = "";
+
+  /** The first call of this attempt with the same name and target, or null if this is that call. */
+  @Nullable ScopedCall firstWithName;
+
+  /** The previous call of this attempt that has claimed the same stored step, or null. */
+  volatile @Nullable ScopedCall earlier;
+
+  volatile @Nullable Supplier<CompletionStage<String>> streamedBody;
 
   /** The failure or the error reply that the handler has received, or null. */
   @Nullable Throwable error;
@@ -76,6 +86,11 @@ public final class ScopedCall {
 
   public void setStoredId(int id) {
     storedId = id;
+  }
+
+  /** Sets the function that hashes the part of the request that the content does not cover. */
+  public void setStreamedBody(@Nullable Supplier<CompletionStage<String>> hash) {
+    streamedBody = hash;
   }
 
   public void onRecordFailed() {

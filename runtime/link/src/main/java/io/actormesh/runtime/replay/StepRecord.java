@@ -1,6 +1,7 @@
 package io.actormesh.runtime.replay;
 
 import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.List;
 import org.apache.pekko.util.ByteString;
 
@@ -11,7 +12,8 @@ import org.apache.pekko.util.ByteString;
  * @param mayHaveRun whether a call without a reply may have taken effect
  * @param complete whether no delivery can have made the call without this record
  * @param call the hash that identifies the answered call in the error of a delivery
- * @param failures the number of failed deliveries before the answer
+ * @param failures the number of failed deliveries before the answer. In an open record, these two
+ *     numbers hold {@link #notBefore} instead, which older releases ignore
  * @param payload the encoded reply, or the text of the rejection or of the last failure
  */
 public record StepRecord(
@@ -59,6 +61,26 @@ public record StepRecord(
       State answer, int answeredCall, int failedDeliveries, ByteString content) {
     return new StepRecord(
         answer, attempts + 1, mayHaveRun, complete, answeredCall, failedDeliveries, content);
+  }
+
+  /** Returns a copy of an open record whose next attempt must not start before the given time. */
+  public StepRecord waitingUntil(Instant time) {
+    long millis = time.plusNanos(999_999).toEpochMilli();
+    return new StepRecord(
+        State.OPEN,
+        attempts,
+        mayHaveRun,
+        complete,
+        (int) (millis >>> Integer.SIZE),
+        (int) millis,
+        payload);
+  }
+
+  /** Returns the earliest time of the next attempt. */
+  public Instant notBefore() {
+    return state == State.OPEN
+        ? Instant.ofEpochMilli((long) call << Integer.SIZE | Integer.toUnsignedLong(failures))
+        : Instant.EPOCH;
   }
 
   public StepRecord abandoned() {

@@ -51,8 +51,8 @@ final class TargetCalls {
 
       key = IdempotencyKeys.forStep(scope.id(), DerivedIds.of(requireNonNull(step)).toString());
     }
-    ScopedCall first = named.putIfAbsent(key, call);
-    call.reusesName = first != null && !isSame(call, first);
+    call.firstWithName = named.putIfAbsent(key, call);
+    call.target = target;
     call.key = key;
     call.tag = tag(call, key, position, occurrence);
   }

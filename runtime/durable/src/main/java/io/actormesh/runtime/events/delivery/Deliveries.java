@@ -3,6 +3,7 @@ package io.actormesh.runtime.events.delivery;
 import io.actormesh.runtime.events.ConsumerSettings;
 import io.actormesh.runtime.events.delivery.KeyState.Step;
 import io.actormesh.runtime.state.StoredEvent;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -119,17 +120,17 @@ final class Deliveries {
     state.onDelivered(task.events());
   }
 
-  void onFailed(KeyState state, Task.Deliver task, String error) {
+  void onFailed(KeyState state, Task.Deliver task, String error, Duration delay) {
     if (task.events().size() > 1) {
       state.onBatchFailed(task.events());
     } else {
-      fail(state, task.events().get(0).sequenceNumber(), error);
+      fail(state, task.events().get(0).sequenceNumber(), error, delay);
     }
   }
 
-  void fail(KeyState state, long sequenceNumber, String error) {
+  void fail(KeyState state, long sequenceNumber, String error, Duration delay) {
     failures++;
-    state.onFailed(backoff.after(sequenceNumber, state.failures(sequenceNumber) + 1, error));
+    state.onFailed(backoff.after(sequenceNumber, state.failures(sequenceNumber) + 1, error, delay));
   }
 
   KeyState endRead(Task.Read read) {

@@ -3,6 +3,7 @@ package io.actormesh.runtime.events.delivery;
 import io.actormesh.runtime.events.ConsumerSettings;
 import io.actormesh.runtime.events.ConsumerStats;
 import io.actormesh.runtime.events.EventProcessor;
+import io.actormesh.runtime.replay.HandlerOutcome;
 import io.actormesh.runtime.state.ConsumerStore;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.StoreUnavailableException;
@@ -182,7 +183,8 @@ public final class DeliveryEngine {
                 task.events().forEach(event -> delays.record(now - event.time().toEpochMilli()));
               }
               String error = failure == null ? null : FailureLog.describe(failure);
-              update(() -> scheduler.onDelivered(task, error));
+              Duration delay = failure == null ? Duration.ZERO : HandlerOutcome.retryDelay(failure);
+              update(() -> scheduler.onDelivered(task, error, delay));
               if (failure != null && task.events().size() == 1 && !closed.isDone()) {
                 long number = task.events().get(0).sequenceNumber();
                 deliveryFailures.log("handle event " + number + " of key " + task.key(), failure);

@@ -4,6 +4,7 @@ import io.actormesh.runtime.events.ConsumerSettings;
 import io.actormesh.runtime.events.ConsumerStats;
 import io.actormesh.runtime.state.EventSource;
 import io.actormesh.runtime.state.StoredEvent;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -138,16 +139,17 @@ final class DeliveryScheduler {
    * Handles the outcome of a delivery.
    *
    * @param error the description of the failure, or null if the delivery has succeeded
+   * @param delay the minimum time until the retry of a failed delivery
    * @return false if an outcome has already been reported, in which case this one is ignored
    */
-  boolean onDelivered(Task.Deliver task, @Nullable String error) {
+  boolean onDelivered(Task.Deliver task, @Nullable String error, Duration delay) {
     if (!deliveries.end(task)) {
       return false;
     }
     KeyState state = keys.get(task.key());
     if (state.endTask()) {
       if (error != null) {
-        deliveries.onFailed(state, task, error);
+        deliveries.onFailed(state, task, error, delay);
         outage.onFailed(task.key());
       } else {
         deliveries.onDelivered(state, task);
@@ -195,7 +197,7 @@ final class DeliveryScheduler {
   void onReadFailed(Task.Read read, @Nullable String error) {
     KeyState state = deliveries.endRead(read);
     if (state.endTask() && error != null) {
-      deliveries.fail(state, state.nextRead(), error);
+      deliveries.fail(state, state.nextRead(), error, Duration.ZERO);
     } else {
       state.reset();
       serial.pause();

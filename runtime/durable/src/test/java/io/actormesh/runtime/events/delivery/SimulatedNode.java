@@ -199,7 +199,9 @@ final class SimulatedNode {
     if (outcome == Outcome.SUCCEED && last.sequenceNumber() > handled(task.key())) {
       handled.put(task.key(), last.position());
     }
-    check(scheduler.onDelivered(task, outcome == Outcome.SUCCEED ? null : "failed"), "ignored");
+    check(
+        scheduler.onDelivered(task, outcome == Outcome.SUCCEED ? null : "failed", Duration.ZERO),
+        "ignored");
   }
 
   private void check(boolean condition, String problem) {

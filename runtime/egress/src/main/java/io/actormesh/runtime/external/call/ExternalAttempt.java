@@ -150,7 +150,9 @@ final class ExternalAttempt implements ResponseHandler {
     cancelTimer();
     exchange.recordResponse(response);
     ExternalSpans.onResponse(attempt.span(), response);
-    AttemptFailure fault = ExternalFailures.of(response);
+    AttemptFailure fault =
+        ExternalFailures.of(
+            response, Duration.ofNanos(Math.max(0, call.deadlineNanos - ticker.nowNanos())));
     if (fault != null) {
       exchange.holdErrorResponse(response);
       attempt.fail(fault);

@@ -42,14 +42,15 @@ public final class ExternalCalls extends DestinationCalls<ExternalExchange, Upst
       @Nullable String owner,
       RequestBinding binding,
       DeliveryStep step) {
+    ExternalRequest sent = step.name() == null ? request : StepRequests.withHashedBody(request);
     return start(
-        new ExternalExchange(request, false),
+        new ExternalExchange(sent, false),
         request.operation(),
         request.http().idempotent(),
         options,
         owner,
         binding,
-        step.name() == null ? step : step.comparing(null, request.http().target()));
+        step.name() == null ? step : step.comparing(null, StepRequests.of(sent)));
   }
 
   @Override

@@ -12,6 +12,7 @@ import io.actormesh.runtime.link.LinkFailure;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.util.AsciiString;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Map;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -38,10 +39,22 @@ final class ExternalFailures {
 
   private ExternalFailures() {}
 
-  /** Returns the server fault that a response reports, or null if it reports none. */
-  static @Nullable AttemptFailure of(UpstreamResponse response) {
+  /**
+   * Returns the server fault that a response reports, or null if it reports none.
+   *
+   * @param maxDelay the limit for the requested delay, during which balancers avoid the endpoint
+   */
+  static @Nullable AttemptFailure of(UpstreamResponse response, Duration maxDelay) {
     if (response.status() >= 500) {
-      return failed(Evidence.FAILED, "HTTP status " + response.status());
+      Duration delay = RetryAfter.of(response.headers(), InstantSource.system().instant());
+      return new AttemptFailure(
+          FailureCode.SERVICE_FAILED,
+          Started.MAYBE,
+          Evidence.FAILED,
+          "The service responded with HTTP status " + response.status() + ".",
+          Phase.SENT,
+          delay == null || delay.compareTo(maxDelay) < 0 ? delay : maxDelay,
+          null);
     }
     AttemptFailure trailersOnly = ofTrailers(response.headers());
     return trailersOnly == null ? ofTrailers(response.trailers()) : trailersOnly;
@@ -57,8 +70,7 @@ final class ExternalFailures {
     // A negative pushback is the server's request not to retry.
     String pushback = trailers.get("grpc-retry-pushback-ms", "");
     Evidence evidence = UNAVAILABLE.equals(status) ? Evidence.MAY_HAVE_RUN : Evidence.FAILED;
-    Duration delay =
-        pushback.matches("\\d{1,9}") ? Duration.ofMillis(Long.parseLong(pushback)) : null;
+    Duration delay = RetryAfter.ofGrpc(trailers);
     return new AttemptFailure(
         FailureCode.SERVICE_FAILED,
         Started.MAYBE,
@@ -67,11 +79,6 @@ final class ExternalFailures {
         Phase.SENT,
         delay,
         null);
-  }
-
-  private static AttemptFailure failed(Evidence evidence, String status) {
-    return failure(
-        FailureCode.SERVICE_FAILED, true, evidence, "The service responded with " + status + ".");
   }
 
   /**

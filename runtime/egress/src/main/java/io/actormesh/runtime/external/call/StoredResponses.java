@@ -14,6 +14,8 @@ import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -34,7 +36,7 @@ record StoredResponses(ExternalExchange exchange) implements StepReplies {
   private static final int MAX_QUOTED_BYTES = 1000;
 
   @Override
-  public Outcome classify(Call<?> call, Outcome outcome) {
+  public Outcome classify(Call<?> call, Outcome outcome, Instant now) {
     UpstreamResponse response =
         outcome.reply() == null ? exchange.takeErrorResponse() : (UpstreamResponse) outcome.reply();
     if (response == null) {
@@ -42,6 +44,7 @@ record StoredResponses(ExternalExchange exchange) implements StepReplies {
     }
     int status = response.status();
     String text = "HTTP " + status + ": " + response.body().take(MAX_QUOTED_BYTES).utf8String();
+    Duration delay = RetryAfter.of(response.headers(), now);
     if (exchange.request().isGrpc()) {
       HttpHeaders end =
           response.headers().contains(GrpcHeaders.STATUS)
@@ -49,16 +52,17 @@ record StoredResponses(ExternalExchange exchange) implements StepReplies {
               : response.trailers();
       GrpcStatus grpc = GrpcStatus.parse(end.get(GrpcHeaders.STATUS));
       status = INCONCLUSIVE.contains(grpc) ? 500 : grpc.httpStatus();
+      delay = delay == null ? RetryAfter.ofGrpc(end) : delay;
       text = grpc + ": " + end.get(GrpcHeaders.MESSAGE, "");
     }
     if (status < 300 || status == 303 || status == 304) {
       return new Outcome(response, null);
     }
     FailureCode code =
-        RETRY_LATER.contains(status)
+        RETRY_LATER.contains(status) || (status / 100 == 4 && delay != null)
             ? FailureCode.OVERLOADED
             : status / 100 == 4 ? FailureCode.REJECTED : FailureCode.SERVICE_FAILED;
-    return new Outcome(null, MeshFailure.of(call.detail(code, code.started(), text, null)));
+    return new Outcome(null, MeshFailure.of(call.detail(code, code.started(), text, delay)));
   }
 
   @Override
