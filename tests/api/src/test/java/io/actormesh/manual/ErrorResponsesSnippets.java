@@ -20,6 +20,14 @@ final class ErrorResponsesSnippets {
     node.expose(orders, http -> http.status(NotFound.class, 404).get("/orders/{id}", Find.class));
   }
 
+  record ApiError(String message) {}
+
+  void describe(MeshNodeBuilder node) {
+    node.errorResponses(
+        ApiError.class,
+        failure -> failure.respond(failure.status(), new ApiError(failure.detail())));
+  }
+
   void map(MeshNodeBuilder node) {
     node.errorResponses(
         failure ->

@@ -2,8 +2,10 @@ package io.actormesh.manual;
 
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.client.MeshRequest;
+import io.actormesh.runtime.ingress.AuthenticationScheme;
 import io.actormesh.runtime.ingress.HttpCaller;
 import io.actormesh.runtime.node.MeshNodeBuilder;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -23,6 +25,7 @@ final class SecureTheIngressSnippets {
 
   void authenticate(MeshNodeBuilder node, Sessions sessions) {
     node.authenticator(
+        List.of(AuthenticationScheme.header("X-Session")),
         (headers, clients) ->
             headers
                 .firstValue("X-Session")

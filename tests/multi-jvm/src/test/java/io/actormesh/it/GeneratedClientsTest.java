@@ -12,6 +12,7 @@ import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.test.Prerequisites;
 import io.actormesh.test.Program;
+import io.actormesh.testkit.MeshCluster;
 import java.io.File;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -92,13 +93,7 @@ class GeneratedClientsTest {
 
   @Test
   void typeScriptClientFromOpenapiTypescriptWorks() throws Exception {
-    Path work = folder.resolve("typescript");
-    Files.createDirectories(work);
-    try (Stream<Path> files = Files.list(CALLERS)) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        Files.copy(file, work.resolve(file.getFileName()));
-      }
-    }
+    Path work = copyFiles(CALLERS, folder.resolve("typescript"));
     run(work, "npm", "ci", "--no-progress", "--prefer-offline");
     String generator = "node_modules/openapi-typescript/bin/cli.js";
     run(work, "node", generator, api.toString(), "-o", "api.ts");
@@ -108,32 +103,77 @@ class GeneratedClientsTest {
         .containsExactlyElementsOf(expectedOutput("t2"));
   }
 
+  @Test
+  void generatedClientSendsFormsAndFiles() throws Exception {
+    Path tools = copyFiles(CALLERS, folder.resolve("tools"));
+    Path work = copyFiles(CALLERS.resolve("files"), tools.resolve("files"));
+    run(tools, "npm", "ci", "--no-progress", "--prefer-offline");
+    try (MeshCluster mesh =
+        MeshCluster.builder()
+            .config("actormesh.ingress.auth.required = on")
+            .each((builder, index) -> new Archive().declare(builder))
+            .start()) {
+      Path document =
+          Files.writeString(work.resolve("openapi.json"), Http.get(mesh.uri("/openapi.json")));
+      generate("7.14.0", document, work.resolve("client"), "--generator-name=typescript-fetch");
+      run(work, "node", "../node_modules/typescript/bin/tsc");
+
+      String base = mesh.uri("/").toString().replaceFirst("/$", "");
+      assertThat(run(work, "node", "caller.js", base, Archive.SESSION).lines())
+          .containsExactly(
+              "5",
+              "Plan plan.bin",
+              "image/png 131072",
+              "a&b[1, 2]",
+              "c[3, 4]",
+              "404 No such file.");
+    }
+  }
+
+  private static Path copyFiles(Path source, Path target) throws IOException {
+    Files.createDirectories(target);
+    try (Stream<Path> files = Files.list(source)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        Files.copy(file, target.resolve(file.getFileName()));
+      }
+    }
+    return target;
+  }
+
   private static List<String> expectedOutput(String last) {
     return List.of(
         "Hello, Ann!", "west wing", "t1", "t2", "t3", last, "422 MESH-REJECTED sold out");
   }
 
   private static List<String> runJavaClient(String version) throws Exception {
-    Path generator = GENERATORS.resolve("openapi-generator-cli-" + version + ".jar");
-    Prerequisites.require(
-        Files.exists(generator), "OpenAPI Generator " + version + ", which Maven downloads");
     Path generated = folder.resolve("java-" + version);
-    run(
-        folder,
-        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-        "-XX:TieredStopAtLevel=1",
-        "-XX:+UseSerialGC",
-        "-jar",
-        generator.toAbsolutePath().toString(),
-        "generate",
-        "--input-spec=" + api,
+    generate(
+        version,
+        api,
+        generated,
         "--generator-name=java",
         "--library=native",
-        "--output=" + generated,
         "--global-property=apis,models,supportingFiles,apiTests=false,modelTests=false,"
             + "apiDocs=false,modelDocs=false",
         "--additional-properties=openApiNullable=false,useJakartaEe=true");
     return call(compile(generated));
+  }
+
+  private static void generate(String version, Path document, Path output, String... options) {
+    Path generator = GENERATORS.resolve("openapi-generator-cli-" + version + ".jar");
+    Prerequisites.require(
+        Files.exists(generator), "OpenAPI Generator " + version + ", which Maven downloads");
+    Program.java(
+            "-XX:TieredStopAtLevel=1",
+            "-XX:+UseSerialGC",
+            "-jar",
+            generator.toAbsolutePath().toString())
+        .arguments("generate", "--input-spec=" + document, "--output=" + output)
+        .arguments(options)
+        .in(folder)
+        .timeout(Duration.ofMinutes(5))
+        .run()
+        .assertSuccess();
   }
 
   private static Path compile(Path generated) throws IOException {

@@ -51,6 +51,6 @@ public final class ExternalValues {
    */
   public static Object headerValue(Shape shape, List<String> values, String label) {
     return JsonParameters.headerValue(
-        shape, JsonParameters.parserFor(shape).orElseThrow(), values, label);
+        shape, JsonParameters.parserFor(shape, false).orElseThrow(), values, label);
   }
 }

@@ -16,8 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes messages and replies as JSON for HTTP clients. Parsing is strict and reports the
- * specific error: an unknown, missing or duplicate field, a wrong type (types are never coerced), a
- * null in a non-nullable field, trailing content, invalid UTF-8, or nesting deeper than 100 levels.
+ * specific error: an unknown, missing or duplicate field, a wrong type (unless {@link InputRules}
+ * allow a conversion), a null in a non-nullable field, trailing content, invalid UTF-8, or nesting
+ * deeper than 100 levels.
  *
  * <p>Records and maps are encoded as objects, collections as arrays, enums as their names, {@code
  * java.time} values as ISO-8601 text, and {@code byte[]} as Base64. A sealed interface is encoded
@@ -33,7 +34,7 @@ public final class JsonMessages {
   private final Map<Shape, JacksonValue> codecsByShape = new ConcurrentHashMap<>();
 
   private final MessageValidator validator;
-  private final boolean ignoresUnknown;
+  private final InputRules rules;
 
   private record JsonCodecs(
       JsonObject message,
@@ -46,15 +47,15 @@ public final class JsonMessages {
 
   /** Creates an instance. The codecs of each operation are built on first use. */
   public JsonMessages() {
-    this(MessageValidator.DEFAULT, false);
+    this(MessageValidator.DEFAULT, InputRules.STRICT);
   }
 
   /**
    * Creates an instance that checks the elements of streams with the given validator, and that may
-   * skip unknown fields.
+   * be lenient.
    */
-  public JsonMessages(MessageValidator validator, boolean ignoresUnknown) {
-    this.ignoresUnknown = ignoresUnknown;
+  public JsonMessages(MessageValidator validator, InputRules rules) {
+    this.rules = rules;
     this.validator = validator;
   }
 
@@ -108,7 +109,7 @@ public final class JsonMessages {
       Map<String, List<String>> parameters,
       @Nullable ActorRef<?> replyTo,
       @Nullable Source<?, NotUsed> argument) {
-    return read(operation, JsonBinding.DEFAULT, json, parameters, replyTo, argument);
+    return read(operation, JsonBinding.DEFAULT, json, parameters, Map.of(), replyTo, argument);
   }
 
   /**
@@ -116,6 +117,7 @@ public final class JsonMessages {
    *
    * @param parameters the values of the path and query parameters, headers and cookies, keyed by
    *     component name
+   * @param files the contents of a raw body or of file parts, keyed by component name
    * @throws JsonProblem if the body and parameters do not form a valid message
    */
   public <C> C read(
@@ -123,12 +125,14 @@ public final class JsonMessages {
       JsonBinding binding,
       byte[] json,
       Map<String, List<String>> parameters,
+      Map<String, byte[]> files,
       @Nullable ActorRef<?> replyTo,
       @Nullable Source<?, NotUsed> argument) {
     JsonCodecs codecs = codecsFor(operation);
     try {
       @Nullable Object[] fields = codecs.message().newFieldArray();
       FieldProblem problems = codecs.body().readInto(fields, json, binding);
+      codecs.parameters().setFiles(fields, files);
       problems = codecs.parameters().readInto(fields, parameters, binding, problems);
       if (problems == null) {
         codecs.body().checkPresent(fields, binding);
@@ -240,13 +244,13 @@ public final class JsonMessages {
   }
 
   private JsonCodecs build(Operation<?> operation) {
-    JsonValues requests = new JsonValues(JsonTarget.REQUEST, ignoresUnknown);
+    JsonValues requests = new JsonValues(JsonTarget.REQUEST, rules);
     JsonValues replies = new JsonValues(JsonTarget.REPLY);
     JsonObject message = requests.message(operation.message());
     return new JsonCodecs(
         message,
         new JsonBody(message),
-        new JsonParameters(message.mapping()),
+        new JsonParameters(message.mapping(), rules.converts()),
         operation.reply().map(replies::of).orElse(null),
         operation.replyElement().map(replies::of).orElse(null),
         operation.argumentElement().map(requests::of).orElse(null),

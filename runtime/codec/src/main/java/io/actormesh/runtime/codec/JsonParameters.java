@@ -2,6 +2,8 @@ package io.actormesh.runtime.codec;
 
 import io.actormesh.runtime.codec.mapping.JsonField;
 import io.actormesh.runtime.codec.mapping.ObjectMapping;
+import io.actormesh.runtime.codec.mapping.ValueMapping;
+import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.CompositeShape.Component;
 import io.actormesh.runtime.contract.Shape;
 import java.util.ArrayList;
@@ -20,10 +22,11 @@ final class JsonParameters {
   private final List<JsonField> jsonFields;
   private final List<Optional<MapKeyText>> parsers;
 
-  JsonParameters(ObjectMapping message) {
+  JsonParameters(ObjectMapping message, boolean lenient) {
     this.components = message.shape().components();
     this.jsonFields = message.components();
-    this.parsers = components.stream().map(component -> parserFor(component.shape())).toList();
+    this.parsers =
+        components.stream().map(component -> parserFor(component.shape(), lenient)).toList();
   }
 
   /** Reads the parameters, and returns their problems together with the earlier ones, or null. */
@@ -78,6 +81,23 @@ final class JsonParameters {
           "specified both in the body and as a parameter, with different values");
     }
     fields[position] = value;
+  }
+
+  /** Sets the components that have the type {@code byte[]}, or one that is carried as such. */
+  void setFiles(@Nullable Object[] fields, Map<String, byte[]> files) {
+    files.forEach(
+        (name, bytes) ->
+            fields[position(name)] = wrap(components.get(position(name)).shape(), bytes));
+  }
+
+  private static Object wrap(Shape shape, byte[] bytes) {
+    if (shape instanceof Shape.Maybe maybe) {
+      return Optional.of(wrap(maybe.value(), bytes));
+    }
+    return shape instanceof CompositeShape composite
+        ? JsonSingleValue.create(
+            composite, ValueMapping.of(composite).creator().orElseThrow(), bytes)
+        : bytes;
   }
 
   /** Fails if a required header or cookie is missing, or if the body has supplied its component. */
@@ -155,11 +175,11 @@ final class JsonParameters {
    * Returns the parser for one parameter value, or empty if the shape (or its element type, for a
    * collection) has no text form.
    */
-  static Optional<MapKeyText> parserFor(Shape shape) {
+  static Optional<MapKeyText> parserFor(Shape shape, boolean lenient) {
     if (shape instanceof Shape.Maybe maybe) {
-      return parserFor(maybe.value());
+      return parserFor(maybe.value(), lenient);
     }
-    return JsonText.parser(shape instanceof Shape.Items items ? items.element() : shape);
+    return JsonText.parser(shape instanceof Shape.Items items ? items.element() : shape, lenient);
   }
 
   private static Set<Object> toSet(List<Object> elements) {

@@ -1,8 +1,12 @@
 package io.actormesh.runtime.codec;
 
+import io.actormesh.runtime.codec.mapping.Conversion;
 import io.actormesh.runtime.codec.mapping.ValueMapping;
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.Shape;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZonedDateTime;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
@@ -20,9 +24,37 @@ public final class JsonText {
     return parser(shape).isPresent();
   }
 
-  static Optional<MapKeyText> parser(Shape shape) {
+  /** Returns whether the values of a shape, or of an {@code Optional} of it, are points in time. */
+  public static boolean denotesInstant(Shape shape) {
+    Class<?> type = carried(shape).rawType();
+    return type == Instant.class || type == OffsetDateTime.class || type == ZonedDateTime.class;
+  }
+
+  /** Returns the shape from which an {@code Optional} or a single-valued type is read. */
+  public static Shape carried(Shape shape) {
     if (shape instanceof Shape.Maybe maybe) {
-      return parser(maybe.value());
+      return carried(maybe.value());
+    }
+    return shape instanceof CompositeShape composite && composite.jsonForm().isEmpty()
+        ? ValueMapping.of(composite).creator().map(Conversion::shape).orElse(shape)
+        : shape;
+  }
+
+  static Optional<MapKeyText> parser(Shape shape) {
+    return parser(shape, false);
+  }
+
+  /** Returns the parser of a shape, which may also accept the spellings of {@link LenientText}. */
+  static Optional<MapKeyText> parser(Shape shape, boolean lenient) {
+    Optional<MapKeyText> strict = strictParser(shape);
+    return lenient && carried(shape) instanceof Shape.Scalar scalar
+        ? strict.map(parser -> text -> parser.read(LenientText.normalize(scalar, text)))
+        : strict;
+  }
+
+  private static Optional<MapKeyText> strictParser(Shape shape) {
+    if (shape instanceof Shape.Maybe maybe) {
+      return strictParser(maybe.value());
     }
     if (!(shape instanceof CompositeShape composite)) {
       return simple(shape);

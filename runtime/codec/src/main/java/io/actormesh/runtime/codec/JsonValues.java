@@ -18,18 +18,21 @@ final class JsonValues {
   /** Whether the decoders skip the fields that they do not know. */
   final boolean ignoresUnknown;
 
+  private final boolean converts;
+
   JsonValues(JsonTarget target) {
-    this(target, false);
+    this(target, InputRules.STRICT);
   }
 
-  JsonValues(JsonTarget target, boolean ignoresUnknown) {
-    this.ignoresUnknown = ignoresUnknown;
+  JsonValues(JsonTarget target, InputRules rules) {
+    this.ignoresUnknown = rules == InputRules.IGNORING;
+    this.converts = rules.converts();
     this.target = target;
   }
 
   JacksonValue of(Shape shape) {
     if (shape instanceof Shape.Scalar scalar) {
-      return JacksonScalars.of(scalar, JSON);
+      return converts ? LenientScalar.of(scalar) : JacksonScalars.of(scalar, JSON);
     }
     if (shape instanceof Shape.Constants constants) {
       return target == JsonTarget.DIAGNOSTIC

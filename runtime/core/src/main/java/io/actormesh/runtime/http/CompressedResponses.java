@@ -3,6 +3,7 @@ package io.actormesh.runtime.http;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.HttpEntities;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
@@ -39,6 +40,17 @@ public final class CompressedResponses {
 
   /** Returns the response, compressed if it is eligible and the request accepts gzip. */
   public static HttpResponse compressIfAccepted(HttpRequest request, HttpResponse response) {
+    return compressIfAccepted(request, response, tag -> tag.startsWith("W/") ? tag : "W/" + tag);
+  }
+
+  /**
+   * Returns the response, compressed if it is eligible and the request accepts gzip.
+   *
+   * @param retag returns the entity tag of the compressed bytes, which differ from the original
+   *     ones
+   */
+  public static HttpResponse compressIfAccepted(
+      HttpRequest request, HttpResponse response, UnaryOperator<String> retag) {
     if (!(response.entity() instanceof HttpEntity.Strict body)
         || body.getData().size() < MIN_SIZE
         || !isText(body.getContentType())
@@ -51,7 +63,14 @@ public final class CompressedResponses {
       return response.addHeader(VARY);
     }
     List<HttpHeader> headers = new ArrayList<>(List.of(GZIP, VARY));
-    response.getHeaders().forEach(header -> headers.add(weakenEtag(header)));
+    response
+        .getHeaders()
+        .forEach(
+            header ->
+                headers.add(
+                    header.is("etag")
+                        ? RawHeader.create("ETag", retag.apply(header.value()))
+                        : header));
     return response.withHeaders(headers).withEntity(compressed(body));
   }
 
@@ -76,15 +95,6 @@ public final class CompressedResponses {
         || subtype.endsWith("javascript")
         || subtype.endsWith("xml")
         || subtype.startsWith("openmetrics");
-  }
-
-  /**
-   * Converts a strong {@code ETag} to a weak one, because a strong validator guarantees identical
-   * bytes and compression changes them. Other headers are returned unchanged.
-   */
-  private static HttpHeader weakenEtag(HttpHeader header) {
-    boolean strong = header.lowercaseName().equals("etag") && !header.value().startsWith("W/");
-    return strong ? RawHeader.create("ETag", "W/" + header.value()) : header;
   }
 
   private static boolean acceptsGzip(HttpRequest request) {

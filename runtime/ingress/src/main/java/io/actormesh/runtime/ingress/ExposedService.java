@@ -155,8 +155,8 @@ public final class ExposedService<C> {
         new RouteTemplate(
             "/" + contract.name() + "/" + operation.name(),
             List.of(
-                new RouteTemplate.Segment(contract.name(), false),
-                new RouteTemplate.Segment(operation.name(), false)),
+                new RouteTemplate.Segment(contract.name(), false, ""),
+                new RouteTemplate.Segment(operation.name(), false, "")),
             List.of());
     // If the operation takes a stream, the request body is that stream, and the other message
     // components come from the query.
@@ -168,7 +168,8 @@ public final class ExposedService<C> {
         operation,
         query,
         RequestMapping.DEFAULT,
-        ResponseMapping.DEFAULT);
+        ResponseMapping.DEFAULT,
+        Optional.empty());
   }
 
   /** Returns the routes of the services as access rules see them. */

@@ -19,13 +19,13 @@ import java.util.function.Consumer;
 
 /**
  * Declares the HTTP routes of a service. A path template consists of literal segments and {@code
- * {parameters}}, each of which fills a whole segment. It may end with query parameters, as in
- * {@code /orders/{id}/lines{?page,size}}. Each path or query parameter is bound to the component of
- * the message record that has the same name. The remaining components are read from the JSON body.
- * GET and DELETE requests have no body, so their remaining components are read from the query,
- * whether or not the template lists them. {@link RouteOptions} binds components to headers, cookies
- * or the whole body, passes a path parameter as the entity key, and sets the statuses and headers
- * of responses.
+ * {parameters}}, each of which starts a segment and may have a literal suffix. It may end with
+ * query parameters, as in {@code /orders/{id}/lines{?page,size}}. Each path or query parameter is
+ * bound to the component of the message record that has the same name. The remaining components are
+ * read from the JSON body. GET and DELETE requests have no body, so their remaining components are
+ * read from the query, whether or not the template lists them. {@link RouteOptions} binds
+ * components to headers, cookies or the whole body, passes a path parameter as the entity key, and
+ * sets the statuses and headers of responses.
  *
  * <p>Routes are validated when the service is exposed, and all problems are reported in a single
  * {@link RouteException}. Not thread-safe.

@@ -4,10 +4,11 @@ import io.actormesh.runtime.ingress.route.Route;
 import io.actormesh.runtime.ingress.route.RouteMatch;
 import io.actormesh.runtime.ingress.route.RouteTemplate;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.TreeMap;
 
 /**
  * A node of the routing tree, which represents one path segment. It is modified only while the
@@ -16,7 +17,14 @@ import org.jspecify.annotations.Nullable;
 final class RouteNode {
 
   private final Map<String, RouteNode> literals = new HashMap<>();
-  private @Nullable RouteNode parameter;
+
+  /** The nodes of parameters by their suffix, with the longest suffix first. */
+  private final Map<String, RouteNode> parameters =
+      new TreeMap<>(
+          Comparator.comparingInt(String::length)
+              .reversed()
+              .thenComparing(Comparator.naturalOrder()));
+
   private final List<Route<?>> routes = new ArrayList<>();
 
   void add(Route<?> route) {
@@ -31,9 +39,7 @@ final class RouteNode {
     if (!segment.parameter()) {
       return literals.computeIfAbsent(segment.text(), text -> new RouteNode());
     }
-    RouteNode child = parameter == null ? new RouteNode() : parameter;
-    parameter = child;
-    return child;
+    return parameters.computeIfAbsent(segment.suffix(), suffix -> new RouteNode());
   }
 
   /**
@@ -51,10 +57,18 @@ final class RouteNode {
     if (literal != null) {
       literal.match(segments, position + 1, values, matches);
     }
-    if (parameter != null && !segment.isEmpty()) {
-      values.add(segment);
-      parameter.match(segments, position + 1, values, matches);
-      values.remove(values.size() - 1);
-    }
+    parameters.forEach(
+        (suffix, parameter) -> {
+          String value =
+              segment.endsWith(suffix)
+                  ? segment.substring(0, segment.length() - suffix.length())
+                  : "";
+          // Without its suffix, a segment such as "...png" would pass a parent directory.
+          if (!value.isEmpty() && !value.equals(".") && !value.equals("..")) {
+            values.add(value);
+            parameter.match(segments, position + 1, values, matches);
+            values.remove(values.size() - 1);
+          }
+        });
   }
 }

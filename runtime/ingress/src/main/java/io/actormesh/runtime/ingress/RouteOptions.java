@@ -3,14 +3,18 @@ package io.actormesh.runtime.ingress;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.actormesh.runtime.contract.ContractFindings;
 import io.actormesh.runtime.ingress.route.HeaderParameter;
+import io.actormesh.runtime.ingress.route.RequestContent;
 import io.actormesh.runtime.ingress.route.RequestMapping;
 import io.actormesh.runtime.ingress.route.RouteDeclaration;
 import io.actormesh.runtime.ingress.route.RouteDeclaration.ReplyStatus;
 import io.actormesh.runtime.ingress.route.RouteDeclaration.ResponseHeader;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -28,8 +32,9 @@ import java.util.Set;
  *
  * <p>The service has already processed the request when it replies, so statuses and headers that
  * make clients retry, such as 429, 5xx and {@code Retry-After}, cannot be declared. If the reply is
- * a stream, only the statuses of errors can be set. Options do not apply to the operation's default
- * route. Invalid options are reported in a {@link RouteException}. Not thread-safe.
+ * a stream, only the statuses of errors can be set, unless the route {@linkplain #produces sends it
+ * as a file}. Options do not apply to the operation's default route. Invalid options are reported
+ * in a {@link RouteException}. Not thread-safe.
  */
 public final class RouteOptions {
 
@@ -44,6 +49,17 @@ public final class RouteOptions {
   private Optional<Integer> status = Optional.empty();
   private Optional<Integer> errorStatus = Optional.empty();
   private boolean notFoundIfEmpty;
+  private final Set<String> commaSeparated = new HashSet<>();
+  private final Map<String, String> fileNames = new HashMap<>();
+  private final Map<String, String> fileTypes = new HashMap<>();
+  private boolean form;
+  private Optional<String> rawBody = Optional.empty();
+  private List<String> acceptedTypes = List.of();
+  private OptionalLong maxBody = OptionalLong.empty();
+  private Optional<String> responseBody = Optional.empty();
+  private Optional<String> mediaType = Optional.empty();
+  private Optional<String> attachment = Optional.empty();
+  private Optional<String> operationId = Optional.empty();
   private Optional<String> replyComponent = Optional.empty();
 
   RouteOptions(ContractFindings findings) {
@@ -73,6 +89,78 @@ public final class RouteOptions {
   public RouteOptions body(String component) {
     checkFirstCall("body");
     body = Optional.of(component);
+    return this;
+  }
+
+  /**
+   * Reads the remaining components from a URL-encoded or multipart form instead of JSON. Its fields
+   * bind like query parameters. A component of type {@code byte[]} or {@code Source<byte[],
+   * NotUsed>} receives the file part with its name. A streamed file must be the last part.
+   */
+  @CanIgnoreReturnValue
+  public RouteOptions form() {
+    checkFirstCall("form");
+    form = true;
+    return this;
+  }
+
+  /**
+   * Binds the unparsed body to a component of type {@code byte[]}, {@code String} or {@code
+   * Source<byte[], NotUsed>}. Components without another binding are read from the query.
+   *
+   * @param mediaTypes the accepted types, such as {@code image/png} or {@code image/*}
+   */
+  @CanIgnoreReturnValue
+  public RouteOptions rawBody(String component, String... mediaTypes) {
+    checkFirstCall("rawBody");
+    rawBody = Optional.of(component);
+    acceptedTypes = List.of(mediaTypes);
+    return this;
+  }
+
+  /**
+   * Binds the name of a form's file to a component. The client chooses the name, so do not use it
+   * as a path.
+   *
+   * @param file the component that receives the content of the file
+   */
+  @CanIgnoreReturnValue
+  public RouteOptions fileName(String file, String component) {
+    checkFirstCall("fileName(" + file + ")");
+    fileNames.put(file, component);
+    return this;
+  }
+
+  /**
+   * Binds the media type of a form's file, or of a raw body, to a component.
+   *
+   * @param file the component that receives the content
+   */
+  @CanIgnoreReturnValue
+  public RouteOptions fileType(String file, String component) {
+    checkFirstCall("fileType(" + file + ")");
+    fileTypes.put(file, component);
+    return this;
+  }
+
+  /**
+   * Sets the size limit of a form or a raw body that is streamed to a {@code Source}. The default
+   * is {@code ingress.max-body}.
+   */
+  @CanIgnoreReturnValue
+  public RouteOptions maxBody(long bytes) {
+    checkFirstCall("maxBody");
+    maxBody = OptionalLong.of(bytes);
+    return this;
+  }
+
+  /**
+   * Splits the query parameter or form field of a list or set at its commas, as in {@code
+   * ?tags=a,b}.
+   */
+  @CanIgnoreReturnValue
+  public RouteOptions commaSeparated(String component) {
+    commaSeparated.add(component);
     return this;
   }
 
@@ -172,21 +260,92 @@ public final class RouteOptions {
     return this;
   }
 
+  /**
+   * Sends a component of the reply, or of each element of a file, as the body. The other components
+   * remain available to headers.
+   *
+   * @param component the name of the component, or a path such as {@code image.data}
+   */
+  @CanIgnoreReturnValue
+  public RouteOptions responseBody(String component) {
+    checkFirstCall("responseBody");
+    responseBody = Optional.of(component);
+    return this;
+  }
+
+  /**
+   * Sets the media type of successful responses, and sends a {@code String} or a {@code byte[]}
+   * unchanged instead of as JSON. A stream of such values becomes one file.
+   *
+   * @param template the media type, with the placeholders of {@link #responseHeader(String,
+   *     String)}. In a stream, {@code reply} is the first element
+   */
+  @CanIgnoreReturnValue
+  public RouteOptions produces(String template) {
+    checkFirstCall("produces");
+    mediaType = Optional.of(template);
+    return this;
+  }
+
+  /**
+   * Makes browsers save the response as a file, by setting {@code Content-Disposition}.
+   *
+   * @param template the name of the file, with the same placeholders as in {@link #produces}
+   */
+  @CanIgnoreReturnValue
+  public RouteOptions attachment(String template) {
+    checkFirstCall("attachment");
+    attachment = Optional.of(template);
+    return this;
+  }
+
+  /**
+   * Sets the ID of the route in the OpenAPI document, from which generators derive the name of a
+   * method.
+   */
+  @CanIgnoreReturnValue
+  public RouteOptions operationId(String id) {
+    checkFirstCall("operationId");
+    if (id.isBlank()) {
+      findings.add("the operation ID is blank", "Pass a name such as addOwner");
+    }
+    operationId = Optional.of(id);
+    return this;
+  }
+
+  private Optional<RequestContent> content() {
+    if (form && rawBody.isPresent()) {
+      findings.add("both form() and rawBody() are declared", "Keep only one of the calls");
+    } else if (!form && rawBody.isEmpty()) {
+      if (!fileNames.isEmpty() || !fileTypes.isEmpty() || maxBody.isPresent()) {
+        findings.add(
+            "fileName(), fileType() and maxBody() have no effect on a JSON body",
+            "Add form() or rawBody()");
+      }
+      return Optional.empty();
+    }
+    return Optional.of(new RequestContent(rawBody, acceptedTypes, fileNames, fileTypes, maxBody));
+  }
+
   RouteDeclaration declaration() {
     return new RouteDeclaration(
-        new RequestMapping(entityKey, body, requestHeaders),
+        new RequestMapping(entityKey, body, requestHeaders, commaSeparated, content()),
         status,
         replyStatuses,
         errorStatuses,
         errorStatus,
         notFoundIfEmpty,
         replyComponent,
-        responseHeaders);
+        responseHeaders,
+        new RouteDeclaration.Content(responseBody, mediaType, attachment),
+        operationId);
   }
 
   private void checkFirstCall(String option) {
     if (!called.add(option)) {
-      findings.add(option + "() is called more than once", "Keep only one of the calls");
+      findings.add(
+          option + (option.endsWith(")") ? "" : "()") + " is called more than once",
+          "Keep only one of the calls");
     }
   }
 }

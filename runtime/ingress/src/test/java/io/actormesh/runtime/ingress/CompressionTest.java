@@ -101,7 +101,8 @@ class CompressionTest {
                 .header("Accept-Encoding", "gzip")
                 .header("If-None-Match", etag));
 
-    assertThat(etag).startsWith("W/\"");
+    assertThat(etag).startsWith("\"").endsWith("-mesh-gzip\"");
+    assertThat(revalidated.headers().firstValue("ETag")).contains(etag);
     assertThat(new String(gunzip(page.body()), StandardCharsets.UTF_8)).contains("\"openapi\"");
     assertThat(revalidated.statusCode()).isEqualTo(304);
   }

@@ -10,6 +10,7 @@ import io.actormesh.runtime.config.IngressSecurity;
 import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.http.TlsSettings;
 import io.actormesh.runtime.ingress.connection.ConnectionLimits;
+import io.actormesh.runtime.ingress.request.ApiDeclarations;
 import io.actormesh.runtime.ingress.request.ApiSettings;
 import io.actormesh.runtime.ingress.request.IngressSettings;
 import io.actormesh.runtime.ingress.request.IngressWiring;
@@ -98,7 +99,8 @@ public final class IngressFixture implements AutoCloseable {
                 CompletableFuture.completedFuture(authorization.equals("Bearer admin")),
             records,
             null,
-            null);
+            null,
+            ApiDeclarations.NONE);
     ingress =
         Ingress.start(system, settings, List.of(service), applicationRoutes, wiring)
             .toCompletableFuture()

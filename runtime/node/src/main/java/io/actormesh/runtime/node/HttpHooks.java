@@ -5,7 +5,12 @@ import static java.util.Objects.requireNonNull;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import io.actormesh.runtime.config.IngressSecurity;
+import io.actormesh.runtime.ingress.AuthenticationScheme;
 import io.actormesh.runtime.ingress.HttpFailure;
+import io.actormesh.runtime.ingress.openapi.MappedErrors;
+import io.actormesh.runtime.ingress.request.ApiDeclarations;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.jspecify.annotations.Nullable;
@@ -13,15 +18,22 @@ import org.jspecify.annotations.Nullable;
 /** The application's functions for the ingress, each of which is null if there is none. */
 record HttpHooks(
     @Nullable HttpAuthenticator authenticator,
-    @Nullable Function<HttpFailure, HttpResponse> errors) {
-  static final HttpHooks NONE = new HttpHooks(null, null);
+    @Nullable Function<HttpFailure, HttpResponse> errors,
+    ApiDeclarations declarations) {
+  static final HttpHooks NONE = new HttpHooks(null, null, ApiDeclarations.NONE);
 
-  HttpHooks withAuthenticator(HttpAuthenticator added) {
-    return new HttpHooks(first(authenticator, added, "authenticator"), errors);
+  HttpHooks withAuthenticator(HttpAuthenticator added, List<AuthenticationScheme> schemes) {
+    return new HttpHooks(
+        first(authenticator, added, "authenticator"),
+        errors,
+        new ApiDeclarations(schemes, declarations.errors()));
   }
 
-  HttpHooks withErrors(Function<HttpFailure, HttpResponse> added) {
-    return new HttpHooks(authenticator, first(errors, added, "errorResponses"));
+  HttpHooks withErrors(Function<HttpFailure, HttpResponse> added, MappedErrors declared) {
+    return new HttpHooks(
+        authenticator,
+        first(errors, added, "errorResponses"),
+        new ApiDeclarations(declarations.schemes(), Optional.of(declared)));
   }
 
   private static <T> T first(@Nullable T existing, T added, String method) {

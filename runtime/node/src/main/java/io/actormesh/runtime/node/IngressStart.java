@@ -57,7 +57,8 @@ final class IngressStart {
             explainAuthorizer(plan.settings(), HttpThreads.ADMIN.executor(node.system())),
             node.telemetry().requests(node.timers()),
             authenticator == null ? null : headers -> authenticator.authenticate(headers, clients),
-            plan.http().errors());
+            plan.http().errors(),
+            plan.http().declarations());
     Optional<ClusterIngress> clusters = clusterIngress(node);
 
     return Ingress.start(

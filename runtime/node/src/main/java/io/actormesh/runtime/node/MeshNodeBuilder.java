@@ -12,9 +12,11 @@ import io.actormesh.runtime.events.Subscription;
 import io.actormesh.runtime.events.Topic;
 import io.actormesh.runtime.external.Externals;
 import io.actormesh.runtime.health.HealthCheck;
+import io.actormesh.runtime.ingress.AuthenticationScheme;
 import io.actormesh.runtime.ingress.ExposedService;
 import io.actormesh.runtime.ingress.HttpFailure;
 import io.actormesh.runtime.ingress.IngressRoutes;
+import io.actormesh.runtime.ingress.openapi.MappedErrors;
 import io.actormesh.runtime.time.Timers;
 import io.actormesh.runtime.view.View;
 import io.actormesh.runtime.warmup.ClassPreloader;
@@ -273,14 +275,39 @@ public final class MeshNodeBuilder {
   /** Sets the function that authenticates the requests of the ingress. */
   @CanIgnoreReturnValue
   public MeshNodeBuilder authenticator(HttpAuthenticator authenticator) {
-    application.http = application.http.withAuthenticator(authenticator);
+    application.http = application.http.withAuthenticator(authenticator, List.of());
+    return this;
+  }
+
+  /**
+   * Sets the function that authenticates the requests of the ingress, and tells clients where it
+   * expects their credentials.
+   */
+  @CanIgnoreReturnValue
+  public MeshNodeBuilder authenticator(
+      List<AuthenticationScheme> schemes, HttpAuthenticator authenticator) {
+    application.http = application.http.withAuthenticator(authenticator, List.copyOf(schemes));
     return this;
   }
 
   /** Sets the function that turns each {@link HttpFailure} into a response. It must not block. */
   @CanIgnoreReturnValue
   public MeshNodeBuilder errorResponses(Function<HttpFailure, HttpResponse> responses) {
-    application.http = application.http.withErrors(responses);
+    application.http = application.http.withErrors(responses, MappedErrors.UNDECLARED);
+    return this;
+  }
+
+  /**
+   * Sets the function that turns each {@link HttpFailure} into a response, and describes its
+   * responses in the OpenAPI document.
+   *
+   * @param body the type of the JSON body of all those responses
+   * @param statuses all statuses that the function returns, or none if it keeps the default ones
+   */
+  @CanIgnoreReturnValue
+  public MeshNodeBuilder errorResponses(
+      Class<?> body, Function<HttpFailure, HttpResponse> responses, int... statuses) {
+    application.http = application.http.withErrors(responses, MappedErrors.of(body, statuses));
     return this;
   }
 

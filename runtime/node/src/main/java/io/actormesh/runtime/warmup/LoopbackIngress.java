@@ -5,6 +5,7 @@ import io.actormesh.runtime.config.IngressSecurity;
 import io.actormesh.runtime.ingress.ExposedService;
 import io.actormesh.runtime.ingress.connection.ConnectionLimits;
 import io.actormesh.runtime.ingress.observe.IngressObserver;
+import io.actormesh.runtime.ingress.request.ApiDeclarations;
 import io.actormesh.runtime.ingress.request.CallGateway;
 import io.actormesh.runtime.ingress.request.IngressSettings;
 import io.actormesh.runtime.ingress.request.IngressWiring;
@@ -51,7 +52,8 @@ final class LoopbackIngress {
             ignored -> CompletableFuture.completedStage(false),
             null,
             null,
-            null);
+            null,
+            ApiDeclarations.NONE);
     IngressSettings loopbackSettings =
         new IngressSettings(
             new IngressSettings.Listener(

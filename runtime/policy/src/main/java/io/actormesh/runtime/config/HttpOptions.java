@@ -2,7 +2,6 @@ package io.actormesh.runtime.config;
 
 import io.actormesh.runtime.memory.DefaultLimits;
 import java.util.List;
-import java.util.Map;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -16,8 +15,7 @@ import org.jetbrains.annotations.ApiStatus;
  *     do not retry, if a non-idempotent call fails after it may have started
  * @param maxConcurrentStreams the maximum number of concurrent streams on an HTTP/2 connection, or
  *     0 for {@code auto}
- * @param ignoresUnknownInput whether routes ignore unknown fields and parameters, and bodies that
- *     they do not read
+ * @param unknownInput the handling of input that does not match a route's declaration
  * @hidden
  */
 @ApiStatus.Internal
@@ -27,7 +25,7 @@ public record HttpOptions(
     List<String> ignoredQueryParameters,
     UnknownOutcomeScope unknownOutcome,
     int maxConcurrentStreams,
-    boolean ignoresUnknownInput) {
+    UnknownInput unknownInput) {
 
   private static final TextRule PARAMETER =
       TextRule.of(
@@ -47,6 +45,26 @@ public record HttpOptions(
     NONE
   }
 
+  /**
+   * The values of {@code ingress.unknown-input}.
+   *
+   * @hidden
+   */
+  public enum UnknownInput {
+    REJECT,
+    /** Values that convert exactly are accepted. */
+    CONVERT,
+    /** Values are converted, and unknown fields, parameters and bodies are ignored. */
+    IGNORE
+  }
+
+  /**
+   * Returns whether routes ignore unknown fields and parameters, and bodies that they do not read.
+   */
+  public boolean ignoresUnknownInput() {
+    return unknownInput == UnknownInput.IGNORE;
+  }
+
   public HttpOptions {
     ignoredQueryParameters = List.copyOf(ignoredQueryParameters);
   }
@@ -63,6 +81,6 @@ public record HttpOptions(
         ingress.stringList("ignored-query-parameters", PARAMETER),
         ingress.choice("unknown-outcome-status", UnknownOutcomeScope.class),
         ingress.integerOrAuto("max-concurrent-streams", 100_000, DefaultLimits.AUTO),
-        ingress.choice("unknown-input", Map.of("reject", false, "ignore", true)));
+        ingress.choice("unknown-input", UnknownInput.class));
   }
 }

@@ -23,6 +23,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Authenticates requests by API key or JWT. Thread-safe. Only {@link #refresh} may block. */
@@ -208,9 +209,15 @@ public final class Authenticator {
 
   /**
    * Returns the {@code WWW-Authenticate} challenges, one for each enabled authentication scheme.
+   *
+   * @param declared the challenges of the application's authenticator, without which it is assumed
+   *     to read a token
    */
-  public List<String> challenges() {
-    return challenges;
+  public List<String> challenges(List<String> declared) {
+    Stream<String> configured =
+        challenges.stream()
+            .filter(each -> declared.isEmpty() || tokens != null || !each.startsWith(tokenPrefix));
+    return Stream.concat(declared.stream(), configured).distinct().toList();
   }
 
   /**

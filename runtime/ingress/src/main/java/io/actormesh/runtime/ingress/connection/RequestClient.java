@@ -29,6 +29,8 @@ public final class RequestClient {
   /** Written on the event loop before the request is passed to the handler. */
   private @Nullable String contentType;
 
+  private @Nullable String compressedTags;
+
   private volatile boolean timeoutDisabled;
   private volatile boolean abortsOnHalfClose;
   private volatile boolean malformed;
@@ -118,6 +120,17 @@ public final class RequestClient {
    */
   public @Nullable String contentType() {
     return contentType;
+  }
+
+  /**
+   * Returns the original text of a precondition that has the tag of a compressed response, or null.
+   */
+  public @Nullable String compressedTags() {
+    return compressedTags;
+  }
+
+  public void setCompressedTags(String header) {
+    compressedTags = header;
   }
 
   public void setContentType(@Nullable String header) {

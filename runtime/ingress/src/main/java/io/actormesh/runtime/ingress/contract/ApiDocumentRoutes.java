@@ -1,6 +1,7 @@
 package io.actormesh.runtime.ingress.contract;
 
 import io.actormesh.runtime.config.IngressSecurity;
+import io.actormesh.runtime.ingress.AuthenticationScheme;
 import io.actormesh.runtime.ingress.ExposedRoutes;
 import io.actormesh.runtime.ingress.observe.IngressObserver;
 import io.actormesh.runtime.ingress.openapi.ApiInfo;
@@ -10,6 +11,7 @@ import io.actormesh.runtime.ingress.openapi.DocsPage;
 import io.actormesh.runtime.ingress.openapi.OpenApi;
 import io.actormesh.runtime.ingress.request.ApiSettings;
 import io.actormesh.runtime.ingress.request.IngressSettings;
+import io.actormesh.runtime.ingress.request.IngressWiring;
 import io.actormesh.runtime.ingress.route.Route;
 import io.actormesh.runtime.ingress.route.RouteMethod;
 import io.actormesh.runtime.ingress.route.RouteStream;
@@ -46,10 +48,9 @@ public final class ApiDocumentRoutes {
   private final ExposedRoutes routes;
   private final IngressObserver observer;
 
-  public ApiDocumentRoutes(
-      IngressSettings settings, ExposedRoutes routes, IngressObserver observer) {
+  public ApiDocumentRoutes(IngressSettings settings, ExposedRoutes routes, IngressWiring wiring) {
     this.routes = routes;
-    this.observer = observer;
+    this.observer = wiring.observer();
     ApiSettings api = settings.api();
     IdentityHashMap<Route<?>, RouteStream> streams = new IdentityHashMap<>();
     routes.services().forEach(service -> service.streams().forEach(streams::put));
@@ -61,7 +62,8 @@ public final class ApiDocumentRoutes {
               api.server(),
               settings.requests().acceptPriority(),
               !settings.security().auth().required(),
-              securitySchemes(settings.security().auth()));
+              securitySchemes(settings.security().auth(), wiring.declarations().schemes()),
+              wiring.declarations().errors());
       add(
           DOCUMENT,
           ContentTypes.APPLICATION_JSON,
@@ -118,15 +120,17 @@ public final class ApiDocumentRoutes {
     pages.put(path, new StaticPage(type, content, headers, observer.route(label)));
   }
 
-  private static List<ApiSecurity> securitySchemes(IngressSecurity.Auth auth) {
+  private static List<ApiSecurity> securitySchemes(
+      IngressSecurity.Auth auth, List<AuthenticationScheme> declared) {
     List<ApiSecurity> schemes = new ArrayList<>();
+    declared.forEach(scheme -> schemes.add(scheme.toApiSecurity()));
     if (auth.apiKeys().configured()) {
       schemes.add(new ApiSecurity("apiKey", ApiSecurity.Kind.API_KEY, auth.apiKeys().header()));
     }
     boolean bearer = auth.jwt().filter(jwt -> jwt.scheme().equalsIgnoreCase("Bearer")).isPresent();
     if (bearer) {
       schemes.add(new ApiSecurity("bearer", ApiSecurity.Kind.JWT, ""));
-    } else if (auth.application() || auth.jwt().isPresent()) {
+    } else if ((auth.application() && declared.isEmpty()) || auth.jwt().isPresent()) {
       // Client generators know only the registered schemes, so the client supplies the whole
       // header.
       schemes.add(new ApiSecurity("authorization", ApiSecurity.Kind.API_KEY, "Authorization"));
@@ -146,7 +150,8 @@ public final class ApiDocumentRoutes {
         route.method().takesBody(),
         stream == null ? Optional.empty() : stream.lastEventId(),
         route.request(),
-        route.response());
+        route.response(),
+        route.operationId());
   }
 
   private static List<HttpHeader> docsHeaders() {

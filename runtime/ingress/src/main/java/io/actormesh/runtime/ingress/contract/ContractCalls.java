@@ -40,6 +40,7 @@ final class ContractCalls {
   private final CallHeaderParser headerParser;
   private final RequestCompletion completion;
   private final RequestMessages messages;
+  private final FormRequests forms;
   private final StreamRequestHandler streams;
 
   ContractCalls(IngressContext context, ExposedRoutes routes, RequestMessages messages) {
@@ -50,6 +51,7 @@ final class ContractCalls {
     this.headerParser = context.headerParser;
     this.completion = context.completion;
     this.messages = messages;
+    this.forms = new FormRequests(context, messages);
     IngressSettings settings = context.settings();
     var responses =
         new StreamResponses(
@@ -59,7 +61,7 @@ final class ContractCalls {
             settings, context.streams, messages, completion, responses, wiring.ticker());
     this.streams =
         new StreamRequestHandler(
-            routes, context.streams, bodies, messages, completion, responses, webSockets);
+            routes, context.streams, bodies, messages, forms, completion, responses, webSockets);
   }
 
   <C> CompletionStage<HttpResponse> serve(
@@ -79,8 +81,12 @@ final class ContractCalls {
     }
     Map<String, List<String>> parameters = messages.parameters(route, match.values(), request);
     messages.checkBody(route, request);
-    // The type of a body that the route discards does not matter.
-    bodies.check(request, head, route.method().takesBody());
+    if (route.request().content().isPresent()) {
+      forms.check(exchange, route);
+    } else {
+      // The type of a body that the route discards does not matter.
+      bodies.check(request, head, route.method().takesBody());
+    }
     if (RequestBody.isBuffered(request)) {
       return send(exchange, route, parameters, requested, bodies.bytes(exchange))
           .handle((reply, failure) -> completion.finish(exchange, reply, failure));
@@ -121,7 +127,11 @@ final class ContractCalls {
     if (exchange.record != null) {
       exchange.record.onBodyRead(body.length, wiring.ticker().nowNanos() - exchange.startedNanos);
     }
-    return call(exchange, route, requested, messages.read(route, body, parameters));
+    return route.request().content().isEmpty()
+        ? call(exchange, route, requested, messages.read(route, body, parameters))
+        : forms
+            .read(exchange, route, parameters, body)
+            .thenCompose(message -> call(exchange, route, requested, message));
   }
 
   private <C> CompletionStage<Object> call(

@@ -133,7 +133,7 @@ public final class ContractRoutes {
 
     @Override
     public boolean readsJson() {
-      return route.method().takesBody();
+      return route.method().takesBody() && route.request().content().isEmpty();
     }
 
     @Override

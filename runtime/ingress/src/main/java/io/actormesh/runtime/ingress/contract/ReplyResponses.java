@@ -1,21 +1,21 @@
 package io.actormesh.runtime.ingress.contract;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.problem.Responses;
 import io.actormesh.runtime.ingress.request.RequestExchange;
-import io.actormesh.runtime.ingress.route.HeaderTemplate;
 import io.actormesh.runtime.ingress.route.ResponseCase;
+import io.actormesh.runtime.ingress.route.ResponseContent;
 import io.actormesh.runtime.ingress.route.ResponseMapping;
 import io.actormesh.runtime.ingress.route.Route;
-import java.util.ArrayList;
-import java.util.List;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
-import org.apache.pekko.http.javadsl.model.HttpHeader;
+import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.headers.RawHeader;
+import org.apache.pekko.util.ByteString;
 
 /** Converts replies other than streams to responses. Thread-safe. */
 final class ReplyResponses {
@@ -35,7 +35,8 @@ final class ReplyResponses {
    */
   HttpResponse response(RequestExchange exchange, Route<?> route, Object reply) {
     if (!route.response().cases().isEmpty()) {
-      return declaredResponse(exchange, route.response(), reply);
+      return Preconditions.apply(
+          exchange.request, route, declaredResponse(exchange, route.response(), reply));
     }
     if (route.operation().oneWay()) {
       return Responses.accepted();
@@ -50,33 +51,50 @@ final class ReplyResponses {
       RequestExchange exchange, ResponseMapping mapping, Object reply) {
     Object content = mapping.content(reply);
     ResponseCase selected = mapping.select(content);
-    List<HttpHeader> headers = new ArrayList<>(selected.headers().size());
-    for (HeaderTemplate header : selected.headers()) {
-      String value = header.expand(exchange.entityKey, exchange.message, reply);
-      if (value != null) {
-        headers.add(RawHeader.create(header.name(), value));
-      }
+    DeclaredHeaders headers = new DeclaredHeaders(exchange, mapping, reply);
+    HttpResponse response = HttpResponse.create();
+    if (content != null && selected.body().isPresent()) {
+      response =
+          mapping.body().isPresent()
+              ? declaredBody(exchange, mapping.body().get(), headers, reply)
+              : json(exchange, messages.writeValue(selected.body().get(), content));
     }
-    HttpResponse response =
-        content == null || selected.body().isEmpty()
-            ? HttpResponse.create()
-            : json(exchange, messages.writeValue(selected.body().get(), content));
-    return response.withStatus(selected.status()).withHeaders(headers);
+    return response.withStatus(selected.status()).withHeaders(headers.of(selected));
+  }
+
+  private HttpResponse declaredBody(
+      RequestExchange exchange, ResponseContent content, DeclaredHeaders headers, Object reply) {
+    ContentType type = headers.contentType(content);
+    Object value = content.value(reply);
+    byte[] body;
+    if (content.kind() == ResponseContent.Kind.JSON) {
+      body = value == null ? "null".getBytes(UTF_8) : messages.writeValue(content.shape(), value);
+    } else {
+      body = DeclaredHeaders.encode(value, type);
+    }
+    charge(exchange, "reply", body);
+    return HttpResponse.create().withEntity(type, ByteString.fromArrayUnsafe(body));
   }
 
   private HttpResponse json(RequestExchange exchange, byte[] json) {
-    if (json.length > maxResponse) {
+    charge(exchange, "JSON reply", json);
+    return Responses.json(json);
+  }
+
+  private void charge(RequestExchange exchange, String kind, byte[] body) {
+    if (body.length > maxResponse) {
       throw new InvalidRequestException(
           ProblemDetails.of(
                   FailureCode.REPLY_TOO_LARGE,
-                  "The JSON reply of "
-                      + json.length
+                  "The "
+                      + kind
+                      + " of "
+                      + body.length
                       + " bytes exceeds the limit of "
                       + maxResponse
                       + " bytes.")
               .withLimit("ingress.max-response", maxResponse));
     }
-    exchange.recordBytes(json.length);
-    return Responses.json(json);
+    exchange.recordBytes(body.length);
   }
 }

@@ -7,6 +7,8 @@ import io.actormesh.runtime.ingress.request.RequestBody;
 import io.actormesh.runtime.ingress.request.RequestExchange;
 import io.actormesh.runtime.ingress.route.Route;
 import io.actormesh.runtime.telemetry.StreamEnd;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.NotUsed;
@@ -15,34 +17,35 @@ import org.apache.pekko.stream.javadsl.Source;
 /** Adapts a request body to the streaming argument of an operation. */
 final class RequestBodyStream {
 
-  private final RequestBody bodies;
   private final OpenStream stream;
   private final CompletableFuture<Object> bodyFailure = new CompletableFuture<>();
-  private final Source<Object, NotUsed> elements;
 
-  RequestBodyStream(
-      RequestBody bodies,
-      RequestMessages messages,
-      RequestExchange exchange,
-      Route<?> route,
-      OpenStream stream) {
-    this.bodies = bodies;
+  RequestBodyStream(OpenStream stream) {
     this.stream = stream;
-    this.elements =
-        bodies
-            .elements(
-                exchange,
-                (json, number) -> {
-                  Object element = messages.readElement(route, json, "Line " + number);
-                  stream.recordElementReceived(json.length);
-                  return element;
-                },
-                bodyFailure)
-            .via(stream.throttle());
   }
 
-  Source<Object, NotUsed> elements() {
-    return elements;
+  /** Returns the elements of an NDJSON body. */
+  Source<Object, NotUsed> elements(
+      RequestBody bodies, RequestMessages messages, RequestExchange exchange, Route<?> route) {
+    return bodies
+        .elements(
+            exchange,
+            (json, number) -> {
+              Object element = messages.readElement(route, json, "Line " + number);
+              stream.recordElementReceived(json.length);
+              return element;
+            },
+            bodyFailure)
+        .via(stream.throttle());
+  }
+
+  /** Reads a form or a raw body up to the start of its file. */
+  <C> CompletionStage<FormRequests.Upload<C>> file(
+      FormRequests forms,
+      RequestExchange exchange,
+      Route<C> route,
+      Map<String, List<String>> parameters) {
+    return forms.start(exchange, route, parameters, stream, bodyFailure);
   }
 
   /**
@@ -78,13 +81,6 @@ final class RequestBodyStream {
               }
             });
     return result;
-  }
-
-  /**
-   * Discards the elements that the service has not consumed. Called when the response is available.
-   */
-  void discardRemaining() {
-    bodies.discardElements(elements);
   }
 
   private static void cancel(CompletionStage<Object> reply) {

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.ingress.contract;
 
 import io.actormesh.runtime.codec.CodecException;
+import io.actormesh.runtime.codec.InputRules;
 import io.actormesh.runtime.codec.JsonMessages;
 import io.actormesh.runtime.codec.JsonProblem;
 import io.actormesh.runtime.codec.MessageValidator;
@@ -12,6 +13,7 @@ import io.actormesh.runtime.ingress.request.IngressSettings;
 import io.actormesh.runtime.ingress.route.Route;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -38,7 +40,14 @@ final class RequestMessages {
 
   RequestMessages(IngressSettings settings, MessageValidator validator) {
     this.ignoresUnknown = settings.http().ignoresUnknownInput();
-    this.json = new JsonMessages(validator, ignoresUnknown);
+    this.json =
+        new JsonMessages(
+            validator,
+            switch (settings.http().unknownInput()) {
+              case REJECT -> InputRules.STRICT;
+              case CONVERT -> InputRules.CONVERTING;
+              case IGNORE -> InputRules.IGNORING;
+            });
     this.requestParameters = new RequestParameters(settings);
   }
 
@@ -106,14 +115,56 @@ final class RequestMessages {
             && !EMPTY_BODY.matcher(new String(body, StandardCharsets.UTF_8)).matches())) {
       checkContent(route);
     }
+    return decode(
+        route,
+        route.method().takesBody() ? withoutByteOrderMark(body) : new byte[0],
+        parameters,
+        Map.of(),
+        argument);
+  }
+
+  /** Decodes a message from a form or a raw body, and from the parameters. */
+  <C> C read(
+      Route<C> route,
+      BodyValues body,
+      Map<String, List<String>> parameters,
+      @Nullable Source<?, NotUsed> argument) {
+    Map<String, List<String>> all = new LinkedHashMap<>(parameters);
+    all.putAll(requestParameters.readForm(route, body.fields));
+    all.putAll(body.texts);
+    try {
+      return decode(route, new byte[0], all, body.files, argument);
+    } catch (InvalidRequestException invalid) {
+      boolean mayFollow =
+          argument != null
+              && route.formFields().stream()
+                  .anyMatch(
+                      name ->
+                          route.component(name).required()
+                              && !all.containsKey(name)
+                              && !body.files.containsKey(name));
+      throw mayFollow
+          ? new InvalidRequestException(
+              invalid
+                  .problem()
+                  .withDetail(invalid.problem().detail() + " Send the fields before the file."))
+          : invalid;
+    }
+  }
+
+  boolean ignoresField(Route<?> route, String name) {
+    return requestParameters.ignoresField(route, name);
+  }
+
+  private <C> C decode(
+      Route<C> route,
+      byte[] body,
+      Map<String, List<String>> parameters,
+      Map<String, byte[]> files,
+      @Nullable Source<?, NotUsed> argument) {
     try {
       return json.read(
-          route.operation(),
-          route.request().json(),
-          route.method().takesBody() ? withoutByteOrderMark(body) : new byte[0],
-          parameters,
-          null,
-          argument);
+          route.operation(), route.request().json(), body, parameters, files, null, argument);
     } catch (JsonProblem e) {
       throw new InvalidRequestException(
           ProblemDetails.of(FailureCode.BAD_REQUEST, String.valueOf(e.getMessage()) + ".")

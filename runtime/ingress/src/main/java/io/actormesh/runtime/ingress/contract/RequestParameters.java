@@ -1,5 +1,7 @@
 package io.actormesh.runtime.ingress.contract;
 
+import io.actormesh.runtime.codec.JsonText;
+import io.actormesh.runtime.contract.Shape;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 
 /** Reads the path and query parameters, headers and cookies that routes bind. Immutable. */
@@ -60,6 +63,7 @@ final class RequestParameters {
       }
     }
     Map<String, List<String>> parameters = names.byComponent(received);
+    splitLists(mapping, parameters);
     for (int i = 0; i < values.size(); i++) {
       String name = route.parameters().get(i);
       if (!mapping.isKeyOnly(name, route.operation().message())) {
@@ -68,6 +72,70 @@ final class RequestParameters {
     }
     mapping.readHeaders(request, route.operation().message(), parameters);
     return parameters;
+  }
+
+  /**
+   * Returns the fields of a form, keyed by the name of the message component.
+   *
+   * @throws InvalidRequestException if the form has a field that is not accepted
+   */
+  Map<String, List<String>> readForm(Route<?> route, Map<String, List<String>> fields) {
+    QueryNames names = route.queryNames();
+    Set<String> accepted = names.accepted(route.formFields());
+    Map<String, List<String>> received = QueryForms.readFields(fields, accepted, ignoredParameters);
+    for (String name : received.keySet()) {
+      if (!accepted.contains(name)) {
+        Stream<String> expected =
+            Stream.concat(
+                route.formFields().stream().map(names::jsonName),
+                route.operation().argumentName().stream());
+        throw new InvalidRequestException(
+            ProblemDetails.of(
+                FailureCode.BAD_REQUEST,
+                "Unknown form field '"
+                    + name
+                    + "'. "
+                    + route.label()
+                    + " accepts "
+                    + expected.sorted().toList()
+                    + "."));
+      }
+    }
+    Map<String, List<String>> parameters = names.renamed(received);
+    splitLists(route.request(), parameters);
+    for (String name : route.formFields()) {
+      if (JsonText.carried(route.component(name).shape()) instanceof Shape.Scalar scalar
+          && scalar.name().equals("boolean")) {
+        // A browser sends a checkbox as "on", and omits it if it is not checked.
+        parameters.computeIfPresent(
+            name, (any, values) -> values.equals(List.of("on")) ? List.of("true") : values);
+        if (route.component(name).type() == boolean.class) {
+          parameters.putIfAbsent(name, List.of("false"));
+        }
+      }
+    }
+    return parameters;
+  }
+
+  /** Returns whether a form may contain a field without an effect. */
+  boolean ignoresField(Route<?> route, String name) {
+    return QueryForms.read(
+            Map.of(name, List.of()),
+            route.queryNames().accepted(route.formFields()),
+            ignoredParameters)
+        .isEmpty();
+  }
+
+  private static void splitLists(RequestMapping mapping, Map<String, List<String>> parameters) {
+    for (String list : mapping.commaSeparated()) {
+      parameters.computeIfPresent(
+          list,
+          (name, values) ->
+              values.stream()
+                  .filter(value -> !value.isEmpty())
+                  .flatMap(value -> Stream.of(value.split(",", -1)))
+                  .toList());
+    }
   }
 
   private static String unknownParameterMessage(Route<?> route, Set<String> query, String name) {

@@ -3,6 +3,7 @@ package io.actormesh.runtime.ingress.contract;
 import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.ingress.ExposedRoutes;
+import io.actormesh.runtime.ingress.contract.FormRequests.Upload;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.request.OpenStream;
 import io.actormesh.runtime.ingress.request.OpenStreams;
@@ -29,6 +30,7 @@ import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.stream.javadsl.Source;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +48,7 @@ final class StreamRequestHandler {
   private final OpenStreams openStreams;
   private final RequestBody bodies;
   private final RequestMessages messages;
+  private final FormRequests forms;
   private final RequestCompletion completion;
   private final StreamResponses responses;
   private final WebSocketHandler sockets;
@@ -55,6 +58,7 @@ final class StreamRequestHandler {
       OpenStreams openStreams,
       RequestBody bodies,
       RequestMessages messages,
+      FormRequests forms,
       RequestCompletion completion,
       StreamResponses responses,
       WebSocketHandler sockets) {
@@ -62,6 +66,7 @@ final class StreamRequestHandler {
     this.openStreams = openStreams;
     this.bodies = bodies;
     this.messages = messages;
+    this.forms = forms;
     this.completion = completion;
     this.responses = responses;
     this.sockets = sockets;
@@ -82,12 +87,49 @@ final class StreamRequestHandler {
     if (exchange.head.webSocket() && exchange.request.method() == HttpMethods.GET) {
       return sockets.handle(exchange, match, route, stream, call);
     }
-    if (exchange.request.method() == HttpMethods.HEAD) {
+    boolean sendsFile = route.operation().streamsReply() && route.response().body().isPresent();
+    if (exchange.request.method() == HttpMethods.HEAD && !sendsFile) {
       return handleHead(exchange);
     }
+    Function<C, CompletionStage<Object>> untilResponse =
+        sendsFile
+            ? message ->
+                thenCancelable(call.apply(message), reply -> responses.awaitFile(route, reply))
+            : call;
     return route.operation().streamsArgument()
-        ? handleStreamingArgument(exchange, match, route, stream, call)
-        : handleStreamingReply(exchange, match, route, stream, call);
+        ? handleStreamingArgument(exchange, match, route, stream, untilResponse)
+        : handleStreamingReply(exchange, match, route, stream, untilResponse);
+  }
+
+  /** Continues a call with a stage whose cancellation still cancels the call. */
+  private static CompletionStage<Object> thenCancelable(
+      CompletionStage<Object> call, Function<Object, CompletionStage<Object>> next) {
+    CompletableFuture<Object> result = call.thenCompose(next).toCompletableFuture();
+    var unused = result.whenComplete((value, failure) -> call.toCompletableFuture().cancel(false));
+    return result;
+  }
+
+  /**
+   * Opens the stream of a request, and sets the factory of its response if the reply is a stream.
+   */
+  private OpenStream open(RequestExchange exchange, Route<?> route, RouteStream stream) {
+    boolean streamsReply = route.operation().streamsReply();
+    if (streamsReply && route.response().body().isEmpty()) {
+      StreamMedia media = ContentNegotiation.choose(exchange.request.getHeaders());
+      OpenStream elements = openStreams.open(exchange);
+      exchange.responseFactory =
+          reply -> responses.response(exchange, route, stream, media, elements, reply);
+      return elements;
+    }
+    if (!streamsReply && route.request().content().isEmpty()) {
+      return openStreams.open(exchange);
+    }
+    // A file has an end, so a drain waits for it as for any other request.
+    OpenStream file = openStreams.openFinite(exchange, true);
+    if (streamsReply) {
+      exchange.responseFactory = reply -> responses.fileResponse(exchange, route, file, reply);
+    }
+    return file;
   }
 
   /**
@@ -108,13 +150,15 @@ final class StreamRequestHandler {
       RouteStream stream,
       Function<C, CompletionStage<Object>> call) {
     HttpRequest request = exchange.request;
-    StreamMedia media = ContentNegotiation.choose(request.getHeaders());
     Map<String, List<String>> parameters = parameters(match, route, stream, request);
+    boolean json = route.request().content().isEmpty();
     messages.checkBody(route, request);
-    bodies.check(request, exchange.head);
-    OpenStream openStream = openStreams.open(exchange);
-    exchange.responseFactory =
-        reply -> responses.response(exchange, route, stream, media, openStream, reply);
+    if (json) {
+      bodies.check(request, exchange.head);
+    } else {
+      forms.check(exchange, route);
+    }
+    OpenStream openStream = open(exchange, route, stream);
     return endOnFailure(
         openStream,
         () ->
@@ -123,7 +167,9 @@ final class StreamRequestHandler {
                 .thenCompose(
                     body -> {
                       exchange.recordBytes(body.length);
-                      return call.apply(messages.read(route, body, parameters));
+                      return json
+                          ? call.apply(messages.read(route, body, parameters))
+                          : forms.read(exchange, route, parameters, body).thenCompose(call);
                     })
                 .handle((reply, failure) -> finishRequest(exchange, openStream, reply, failure)));
   }
@@ -135,39 +181,48 @@ final class StreamRequestHandler {
       RouteStream stream,
       Function<C, CompletionStage<Object>> call) {
     HttpRequest request = exchange.request;
-    boolean streamsReply = route.operation().streamsReply();
-    StreamMedia media = streamsReply ? ContentNegotiation.choose(request.getHeaders()) : null;
     Map<String, List<String>> parameters = parameters(match, route, stream, request);
-    bodies.checkStream(request, exchange.head);
-    OpenStream openStream = openStreams.open(exchange);
-    if (media != null) {
-      exchange.responseFactory =
-          reply -> responses.response(exchange, route, stream, media, openStream, reply);
+    boolean ndjson = route.request().content().isEmpty();
+    if (ndjson) {
+      bodies.checkStream(request, exchange.head);
+    } else {
+      forms.check(exchange, route);
     }
+    OpenStream openStream = open(exchange, route, stream);
+    RequestBodyStream body = new RequestBodyStream(openStream);
+    Function<Upload<C>, CompletionStage<HttpResponse>> send =
+        upload ->
+            body.replyOrBodyFailure(call.apply(upload.message()))
+                .handle(
+                    (reply, failure) ->
+                        finishUpload(exchange, upload.discard(), openStream, reply, failure));
     return endOnFailure(
         openStream,
         () -> {
-          RequestBodyStream upload =
-              new RequestBodyStream(bodies, messages, exchange, route, openStream);
-          C message = messages.read(route, NO_BODY, parameters, upload.elements());
-          exchange.bodyConsumed = true;
+          if (ndjson) {
+            Source<Object, NotUsed> elements = body.elements(bodies, messages, exchange, route);
+            C message = messages.read(route, NO_BODY, parameters, elements);
+            exchange.bodyConsumed = true;
+            completion.release(exchange);
+            return send.apply(new Upload<>(message, () -> bodies.discardElements(elements)));
+          }
+          CompletionStage<Upload<C>> upload = body.file(forms, exchange, route, parameters);
           completion.release(exchange);
           return upload
-              .replyOrBodyFailure(call.apply(message))
-              .handle(
-                  (reply, failure) -> finishUpload(exchange, upload, openStream, reply, failure));
+              .thenCompose(send)
+              .exceptionally(failure -> finishRequest(exchange, openStream, null, failure));
         });
   }
 
   private HttpResponse finishUpload(
       RequestExchange exchange,
-      RequestBodyStream upload,
+      Runnable discard,
       OpenStream openStream,
       @Nullable Object reply,
       @Nullable Throwable failure) {
     HttpResponse response = finishRequest(exchange, openStream, reply, failure);
     if (exchange.responseFactory == null || exchange.hasFailed(response)) {
-      upload.discardRemaining();
+      discard.run();
       openStream.end(StreamEnd.COMPLETED);
     }
     return response;

@@ -3,11 +3,14 @@ package io.actormesh.runtime.ingress.contract;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.MeshFailure;
+import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.request.OpenStream;
 import io.actormesh.runtime.ingress.request.RequestCompletion;
 import io.actormesh.runtime.ingress.request.RequestExchange;
+import io.actormesh.runtime.ingress.route.ResponseCase;
+import io.actormesh.runtime.ingress.route.ResponseContent;
 import io.actormesh.runtime.ingress.route.Route;
 import io.actormesh.runtime.ingress.route.RouteStream;
 import io.actormesh.runtime.ingress.stream.JsonArrayEncoder;
@@ -18,18 +21,23 @@ import io.actormesh.runtime.ingress.stream.StreamMedia;
 import io.actormesh.runtime.ingress.stream.StreamSettings;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.HttpEntities;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
+import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -88,6 +96,65 @@ final class StreamResponses {
         elements
             .via(openStream.throttle())
             .via(new StreamBody(encoder, openStream, problemMapper(exchange), settings, ticker)));
+  }
+
+  /**
+   * A streamed reply whose first element has been read, unless it is empty or no header needs it.
+   */
+  private record File(@Nullable Object first, Source<Object, NotUsed> elements) {}
+
+  /** Completes with the argument for {@link #fileResponse} when the headers of a file are known. */
+  CompletionStage<Object> awaitFile(Route<?> route, Object reply) {
+    if (!(reply instanceof Source)) {
+      // The reply is the explanation of the request.
+      return CompletableFuture.completedFuture(reply);
+    }
+    if (!route.response().readsReply()) {
+      return CompletableFuture.completedFuture(new File(null, elements(reply)));
+    }
+    return elements(reply)
+        .initialTimeout(settings.writeTimeout())
+        .prefixAndTail(1)
+        .runWith(Sink.head(), system)
+        .handle(
+            (start, failure) -> {
+              if (failure != null) {
+                Throwable cause = StageFailures.unwrap(failure);
+                throw cause instanceof MeshFailure mesh
+                    ? mesh
+                    : new InvalidRequestException(serviceFailure(cause));
+              }
+              return new File(
+                  start.first().isEmpty() ? null : start.first().get(0),
+                  Source.from(start.first()).concat(start.second()));
+            });
+  }
+
+  /** Returns a response whose body is the concatenation of a reply's elements. */
+  HttpResponse fileResponse(
+      RequestExchange exchange, Route<?> route, OpenStream openStream, Object awaited) {
+    File file = (File) awaited;
+    abandonIfUnread(openStream, file.elements());
+    ResponseContent content = route.response().body().orElseThrow();
+    ResponseCase only = route.response().cases().get(0);
+    DeclaredHeaders headers = new DeclaredHeaders(exchange, route.response(), file.first());
+    ContentType type = headers.contentType(content);
+    Source<ByteString, NotUsed> body =
+        file.elements()
+            .<Object>map(element -> DeclaredHeaders.encode(content.value(element), type))
+            .via(openStream.throttle())
+            .via(new FileBody(openStream, problemMapper(exchange), settings, ticker));
+    HttpResponse head =
+        HttpResponse.create().withStatus(only.status()).withHeaders(headers.of(only));
+    HttpResponse response =
+        Preconditions.apply(
+            exchange.request,
+            route,
+            only.body().isEmpty() ? head : head.withEntity(HttpEntities.createChunked(type, body)));
+    if (response.entity().isStrict() || exchange.request.method() == HttpMethods.HEAD) {
+      openStream.abandon();
+    }
+    return response;
   }
 
   @SuppressWarnings("unchecked") // The reply of a streaming operation is always a Source.

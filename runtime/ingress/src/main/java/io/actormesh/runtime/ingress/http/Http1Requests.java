@@ -358,6 +358,8 @@ final class Http1Requests extends ChannelInboundHandlerAdapter {
    * @param last whether the response contained {@code Connection: close}
    */
   void onResponseWritten(boolean last) {
+    // The rest of the body is discarded, so its reader would wait forever.
+    truncate();
     writer = null;
     body = null;
     trailers = List.of();

@@ -2,6 +2,7 @@ package io.actormesh.runtime.ingress.http;
 
 import io.actormesh.runtime.ingress.connection.RequestClient;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
+import io.actormesh.runtime.ingress.request.CompressedTags;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpVersion;
@@ -121,7 +122,7 @@ final class RequestReader {
     if (hostValues.size() > 1 || (hostValues.isEmpty() && hostRequired)) {
       throw new RejectedRequestException(400, "the request must have exactly one Host header.");
     }
-    Seq<HttpHeader> headers = headers(head.headers().iteratorCharSequence());
+    Seq<HttpHeader> headers = headers(head.headers().iteratorCharSequence(), client);
     Uri target = uri(head.uri(), hostValues.isEmpty() ? "" : hostValues.get(0), client);
     return request(method, target, headers, entity, protocol, client);
   }
@@ -136,7 +137,7 @@ final class RequestReader {
     return request(
         method,
         uri(head.path().toString(), authority == null ? "" : authority.toString(), client),
-        headers(head),
+        headers(head, client),
         entity,
         HttpProtocols.HTTP$div2$u002E0(),
         client);
@@ -271,25 +272,27 @@ final class RequestReader {
     return HttpMethods.custom(name, false, false, RequestEntityAcceptances.Expected);
   }
 
-  private Seq<HttpHeader> headers(Iterator<Map.Entry<CharSequence, CharSequence>> all) {
+  private Seq<HttpHeader> headers(
+      Iterator<Map.Entry<CharSequence, CharSequence>> all, RequestClient client) {
     List<HttpHeader> headers = new ArrayList<>(16);
     while (all.hasNext()) {
       Map.Entry<CharSequence, CharSequence> header = all.next();
       if (!isPseudoOrEntityHeader(header.getKey())) {
-        headers.add(header(headers.size(), header.getKey(), header.getValue()));
+        headers.add(header(headers.size(), header.getKey(), header.getValue(), client));
       }
     }
     return seq(headers.toArray(HttpHeader[]::new));
   }
 
-  private Seq<HttpHeader> headers(Http2Headers all) {
+  private Seq<HttpHeader> headers(Http2Headers all, RequestClient client) {
     List<HttpHeader> headers = new ArrayList<>(all.size());
     for (Map.Entry<CharSequence, CharSequence> header : all) {
       if (!isPseudoOrEntityHeader(header.getKey())) {
         // An entry of the HPACK table caches its strings, so a repeated header is compared by
         // identity.
         headers.add(
-            header(headers.size(), header.getKey().toString(), header.getValue().toString()));
+            header(
+                headers.size(), header.getKey().toString(), header.getValue().toString(), client));
       }
     }
     return seq(headers.toArray(HttpHeader[]::new));
@@ -299,7 +302,13 @@ final class RequestReader {
    * Returns a header object, reusing the header at the same index of the previous request if its
    * name and value are equal.
    */
-  private HttpHeader header(int index, CharSequence name, CharSequence value) {
+  private HttpHeader header(
+      int index, CharSequence name, CharSequence value, RequestClient client) {
+    if (CompressedTags.isReturned(name, value)) {
+      client.setCompressedTags(value.toString());
+      return (HttpHeader)
+          RawHeader.create(name.toString(), CompressedTags.restore(value.toString()));
+    }
     HttpHeader cached = index < MAX_CACHED_HEADERS ? cachedHeaders[index] : null;
     if (cached != null
         && cached.name().contentEquals(name)

@@ -22,6 +22,7 @@ import java.util.Optional;
  *     any value in the path, query or body; empty if there is no such component
  * @param request the components that are bound to the whole body, to headers and to cookies
  * @param response the declared statuses and response headers
+ * @param id the declared operation ID
  */
 public record ApiRoute(
     String method,
@@ -34,7 +35,8 @@ public record ApiRoute(
     boolean takesBody,
     Optional<String> lastEventId,
     RequestMapping request,
-    ResponseMapping response) {
+    ResponseMapping response,
+    Optional<String> id) {
   /** Creates an instance with defensive copies of the lists. */
   public ApiRoute {
     pathParameters = List.copyOf(pathParameters);
@@ -63,7 +65,8 @@ public record ApiRoute(
         takesBody,
         lastEventId,
         RequestMapping.DEFAULT,
-        ResponseMapping.DEFAULT);
+        ResponseMapping.DEFAULT,
+        Optional.empty());
   }
 
   /** Returns whether the component is bound to a path or query parameter, a header or a cookie. */
@@ -81,6 +84,22 @@ public record ApiRoute(
   /** Returns whether the operation takes a stream, replies with a stream, or both. */
   boolean isStreaming() {
     return operation.streamsReply() || operation.streamsArgument();
+  }
+
+  /** Returns whether the reply is a stream of elements, as opposed to a file or a single value. */
+  boolean sendsElements() {
+    return operation.streamsReply() && response.body().isEmpty();
+  }
+
+  /** Returns whether the ingress evaluates the preconditions of requests. */
+  boolean isConditional() {
+    return method.equals("GET")
+        && response.cases().stream()
+            .flatMap(each -> each.headers().stream())
+            .anyMatch(
+                header ->
+                    header.name().equalsIgnoreCase("ETag")
+                        || header.name().equalsIgnoreCase("Last-Modified"));
   }
 
   /**

@@ -26,9 +26,11 @@ public final class OpenApi {
 
   private OpenApi(ApiInfo info) {
     this.info = info;
-    this.problems = new ProblemResponses(!info.security().isEmpty(), schemas);
+    this.problems = new ProblemResponses(info, schemas);
     this.operations = new OperationWriter(info, schemas, problems, docs);
-    schemas.define(ProblemResponses.SCHEMA, ProblemResponses.schema());
+    if (info.errors().flatMap(MappedErrors::body).isEmpty()) {
+      schemas.define(ProblemResponses.SCHEMA, ProblemResponses.schema());
+    }
   }
 
   /** Returns the document as JSON. The output does not depend on the order of the routes. */
@@ -44,6 +46,7 @@ public final class OpenApi {
 
   private ObjectNode write(List<ApiRoute> routes) {
     schemas.declare(routes.stream().<Operation<?>>map(ApiRoute::operation).toList());
+    routes.forEach(route -> route.id().ifPresent(operations::reserveId));
     ObjectNode document = JsonTrees.object("openapi", "3.1.0");
     document.set("info", JsonTrees.object("title", info.title()).put("version", info.version()));
     document.putArray("servers").add(JsonTrees.object("url", info.server()));
@@ -96,10 +99,16 @@ public final class OpenApi {
     ArrayNode requirements = document.putArray("security");
     for (ApiSecurity security : info.security()) {
       ObjectNode scheme = JsonTrees.object();
-      if (security.kind() == ApiSecurity.Kind.JWT) {
-        scheme.put("type", "http").put("scheme", "bearer").put("bearerFormat", "JWT");
-      } else {
-        scheme.put("type", "apiKey").put("in", "header").put("name", security.header());
+      switch (security.kind()) {
+        case JWT -> scheme.put("type", "http").put("scheme", "bearer").put("bearerFormat", "JWT");
+        case HTTP -> scheme.put("type", "http").put("scheme", security.header());
+        case API_KEY ->
+            scheme.put("type", "apiKey").put("in", "header").put("name", security.header());
+        case COOKIE ->
+            scheme.put("type", "apiKey").put("in", "cookie").put("name", security.header());
+      }
+      if (schemes.has(security.name())) {
+        continue;
       }
       schemes.set(security.name(), scheme);
       requirements.add(JsonTrees.object().set(security.name(), JsonTrees.object().arrayNode()));

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.actormesh.runtime.codec.JsonSamples;
+import io.actormesh.runtime.codec.JsonText;
 import io.actormesh.runtime.codec.mapping.JsonField;
 import io.actormesh.runtime.contract.CompositeShape.Component;
 import io.actormesh.runtime.contract.Operation;
@@ -43,7 +44,7 @@ final class OperationWriter {
    */
   ObjectNode write(ApiRoute route, List<String> pathNames) {
     Operation<?> operation = route.operation();
-    ObjectNode node = JsonTrees.object("operationId", id(route));
+    ObjectNode node = JsonTrees.object("operationId", route.id().orElseGet(() -> id(route)));
     node.putArray("tags").add(route.service());
     Optional<String> text = docs.of(operation.messageType());
     text.ifPresent(all -> node.put("summary", firstSentence(all)));
@@ -56,7 +57,9 @@ final class OperationWriter {
     body(route, example).ifPresent(body -> node.set("requestBody", body));
     ObjectNode responses = JsonTrees.object();
     replies.addTo(responses, route);
-    if (route.isStreaming()) {
+    if (route.isStreaming()
+        && route.request().content().isEmpty()
+        && route.response().body().isEmpty()) {
       addWebSocket(route, node, responses);
     }
     problems.addTo(responses, route);
@@ -64,6 +67,11 @@ final class OperationWriter {
     // These extension fields identify the service and operation that the route calls.
     node.put("x-service", route.service()).put("x-operation", operation.name());
     return node;
+  }
+
+  /** Keeps the derived IDs from using a declared one. */
+  void reserveId(String id) {
+    ids.add(id);
   }
 
   private String id(ApiRoute route) {
@@ -105,11 +113,21 @@ final class OperationWriter {
     for (String name : route.queryParameters()) {
       Component component = component(route, name);
       ObjectNode parameter = parameter(route, component, example).put("in", "query");
+      if (route.request().commaSeparated().contains(name)) {
+        parameter.put("style", "form").put("explode", false);
+      }
       parameters.add(parameter.put("required", isRequired(route, component)));
     }
     for (HeaderParameter header : route.request().headers()) {
       Component component = component(route, header.component());
       ObjectNode parameter = parameter(route, component, example).put("name", header.name());
+      if (!header.cookie()
+          && JsonText.denotesInstant(component.shape())
+          && header.name().regionMatches(true, 0, "If-", 0, 3)) {
+        parameter
+            .put("example", "Mon, 04 May 2026 10:00:00 GMT")
+            .set("schema", JsonTrees.object("type", "string"));
+      }
       parameters.add(
           parameter.put("in", header.location()).put("required", isRequired(route, component)));
     }
@@ -171,6 +189,9 @@ final class OperationWriter {
     Operation<?> operation = route.operation();
     if (!route.takesBody()) {
       return Optional.empty();
+    }
+    if (route.request().content().isPresent()) {
+      return Optional.of(FormBodies.describe(route, schemas));
     }
     if (operation.argumentElement().isPresent()) {
       return Optional.of(streamBody(operation.argumentElement().get()));

@@ -1,5 +1,8 @@
 package io.actormesh.runtime.ingress.openapi;
 
+import static java.util.Objects.requireNonNull;
+
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.actormesh.runtime.contract.CompositeShape;
@@ -8,11 +11,16 @@ import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.Started;
 import io.actormesh.runtime.ingress.problem.RetryStatuses;
 import io.actormesh.runtime.ingress.route.ErrorCase;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -48,13 +56,22 @@ final class ProblemResponses {
           FailureCode.IDEMPOTENCY_KEY_IN_USE,
           FailureCode.REPLY_LOST);
 
+  private static final Set<FailureCode> STREAM_CODES =
+      EnumSet.of(
+          FailureCode.STREAM_LIMIT,
+          FailureCode.STREAM_UNREAD,
+          FailureCode.TOO_MANY_STREAMS,
+          FailureCode.ARGUMENT_FAILED);
+
   private final boolean secured;
+  private final Optional<MappedErrors> mapped;
   private final Schemas schemas;
   private final TreeMap<String, ObjectNode> definitions = new TreeMap<>();
 
-  ProblemResponses(boolean secured, Schemas schemas) {
+  ProblemResponses(ApiInfo info, Schemas schemas) {
     this.schemas = schemas;
-    this.secured = secured;
+    this.secured = !info.security().isEmpty();
+    this.mapped = info.errors();
   }
 
   /**
@@ -89,15 +106,21 @@ final class ProblemResponses {
               .filter(code -> RetryStatuses.isRetried(code.httpStatus()))
               .toList());
     }
+    Map<String, ObjectNode> described = new TreeMap<>();
     byStatus.forEach(
-        (status, codes) -> {
-          ObjectNode definition = withErrors(definition(status, codes), status, route);
-          if (responses.get(status.toString()) instanceof ObjectNode reply) {
-            merge(reply, definition);
-          } else {
-            responses.set(status.toString(), reference(status, definition));
-          }
-        });
+        (status, codes) ->
+            described.put(status.toString(), withErrors(definition(status, codes), status, route)));
+    mapped
+        .map(errors -> errors.describe(described, schemas))
+        .orElse(described)
+        .forEach(
+            (status, definition) -> {
+              if (responses.get(status) instanceof ObjectNode reply) {
+                merge(reply, definition);
+              } else {
+                responses.set(status, reference(status, definition));
+              }
+            });
   }
 
   /**
@@ -147,8 +170,21 @@ final class ProblemResponses {
     reply.put(
         "description",
         reply.path("description").asText() + "\n\n" + problem.path("description").asText());
-    reply.withObjectProperty("content").setAll(problem.withObjectProperty("content"));
-    reply.set("x-codes", problem.get("x-codes"));
+    ObjectNode content = reply.withObjectProperty("content");
+    for (Map.Entry<String, JsonNode> media : problem.withObjectProperty("content").properties()) {
+      JsonNode own = content.replace(media.getKey(), media.getValue());
+      if (own != null) {
+        content
+            .putObject(media.getKey())
+            .putObject("schema")
+            .putArray("anyOf")
+            .add(own.get("schema"))
+            .add(media.getValue().get("schema"));
+      }
+    }
+    if (problem.has("x-codes")) {
+      reply.set("x-codes", problem.get("x-codes"));
+    }
   }
 
   /** Returns the shared response definitions that routes refer to. */
@@ -167,14 +203,16 @@ final class ProblemResponses {
       return route.operation().deduplicated();
     }
     return switch (code.httpStatus()) {
-      case 401, 403 -> secured;
+      case 401 -> secured;
+      case 403 ->
+          secured || (code == FailureCode.FORBIDDEN && route.request().content().isPresent());
       case 499 -> false;
-      case 406 -> route.operation().streamsReply();
+      case 406 -> route.sendsElements();
       case 422 -> route.operation().replyKind() == ReplyKind.STATUS;
       default ->
           !NON_ROUTE_CODES.contains(code)
               && (route.takesBody() || !BODY_CODES.contains(code))
-              && (streams || !code.name().startsWith("STREAM"));
+              && (streams || !STREAM_CODES.contains(code));
     };
   }
 
@@ -182,7 +220,7 @@ final class ProblemResponses {
    * Returns a reference to the response for the given status. Routes with the same codes share one
    * definition.
    */
-  private ObjectNode reference(int status, ObjectNode definition) {
+  private ObjectNode reference(String status, ObjectNode definition) {
     for (int number = 1; ; number++) {
       String name = "Problem" + status + (number == 1 ? "" : "-" + number);
       if (definitions.computeIfAbsent(name, n -> definition).equals(definition)) {
@@ -230,94 +268,16 @@ final class ProblemResponses {
    * extension members.
    */
   static ObjectNode schema() {
-    ObjectNode schema =
-        JsonTrees.object("type", "object")
-            .put(
-                "description",
-                "Describes why a request failed (RFC 9457) and whether it is safe to retry.");
-    ObjectNode properties = JsonTrees.object();
-    properties.set("type", JsonTrees.object("type", "string").put("format", "uri"));
-    properties.set("title", stringSchema("A summary of the error code's meaning."));
-    properties.set(
-        "status", JsonTrees.object("type", "integer").put("description", "The HTTP status."));
-    properties.set("detail", stringSchema("A description of this occurrence of the problem."));
-    properties.set("code", stringSchema("The stable, machine-readable error code."));
-    properties.set("service", stringSchema("The called service. Absent if no route matched."));
-    properties.set("operation", stringSchema("The called operation. Absent if no route matched."));
-    properties.set("path", stringSchema("The JSON path of the invalid part of the request."));
-    properties.set(
-        "started",
-        enumSchema(
-            "Whether the service started processing the call. If 'no', a retry is safe.",
-            "no",
-            "maybe",
-            "yes"));
-    properties.set(
-        "phase",
-        enumSchema(
-            "The phase that the call was in when its deadline expired.",
-            "unsent",
-            "sent",
-            "queued",
-            "running"));
-    ObjectNode attempts =
-        JsonTrees.object("type", "array")
-            .put("description", "The attempts that were made, in order.");
-    attempts.set("items", attempt());
-    properties.set("attempts", attempts);
-    properties.set("limit", limit());
-    properties.set("errors", fieldErrors());
-    properties.set("fix", stringSchema("A suggestion for fixing the problem."));
-    properties.set("requestId", stringSchema("The request ID, as in the X-Request-Id header."));
-    schema.set("properties", properties);
-    // requestId is optional, because a request that the HTTP parser rejects may not have an ID.
-    schema.set("required", JsonTrees.array(List.of("type", "title", "status", "detail", "code")));
-    return schema;
-  }
-
-  private static ObjectNode fieldErrors() {
-    ObjectNode list =
-        JsonTrees.object("type", "array").put("description", "The invalid fields of the request.");
-    ObjectNode properties = list.putObject("items").put("type", "object").putObject("properties");
-    properties.set("field", stringSchema("The path of the field, such as lines[2].quantity."));
-    properties.set("message", stringSchema("The problem with the field."));
-    return list;
-  }
-
-  private static ObjectNode limit() {
-    ObjectNode limit =
-        JsonTrees.object("type", "object")
-            .put("description", "The limit that was reached, if any.");
-    ObjectNode properties = JsonTrees.object();
-    properties.set(
-        "name",
-        stringSchema("The name of the limit, as used in the configuration and in metrics."));
-    properties.set("value", JsonTrees.object("type", "integer").put("format", "int64"));
-    limit.set("properties", properties);
-    return limit;
-  }
-
-  private static ObjectNode attempt() {
-    ObjectNode attempt = JsonTrees.object("type", "object");
-    ObjectNode properties = JsonTrees.object();
-    properties.set("endpoint", JsonTrees.object("type", "string"));
-    properties.set("elapsedMs", JsonTrees.object("type", "integer").put("format", "int64"));
-    properties.set("code", JsonTrees.object("type", "string"));
-    properties.set(
-        "started",
-        enumSchema("Whether the endpoint started processing the call.", "no", "maybe", "yes"));
-    attempt.set("properties", properties);
-    return attempt;
-  }
-
-  private static ObjectNode stringSchema(String description) {
-    return JsonTrees.object("type", "string").put("description", description);
+    try (InputStream json = ProblemResponses.class.getResourceAsStream("problem-schema.json")) {
+      return (ObjectNode) JsonTrees.tree(requireNonNull(json).readAllBytes());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private static ObjectNode enumSchema(String description, String... values) {
-    ObjectNode schema = stringSchema(description);
-    ArrayNode all = schema.putArray("enum");
-    Arrays.stream(values).forEach(all::add);
-    return schema;
+    return JsonTrees.object("type", "string")
+        .put("description", description)
+        .set("enum", JsonTrees.array(List.of(values)));
   }
 }

@@ -7,6 +7,7 @@ import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.Shape;
 import io.actormesh.runtime.ingress.route.HeaderTemplate;
 import io.actormesh.runtime.ingress.route.ResponseCase;
+import io.actormesh.runtime.ingress.route.ResponseContent;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +36,7 @@ final class ReplyWriter {
   /** Adds a response for each status that a reply can have to the {@code responses} object. */
   void addTo(ObjectNode responses, ApiRoute route) {
     Operation<?> operation = route.operation();
-    if (operation.streamsReply()) {
+    if (route.sendsElements()) {
       responses.set("200", response("A stream of elements.", streamContent(operation)));
       return;
     }
@@ -43,18 +44,29 @@ final class ReplyWriter {
     List<ResponseCase> all = declared.isEmpty() ? List.of(ResponseCase.of(operation)) : declared;
     all.stream()
         .collect(Collectors.groupingBy(ResponseCase::status, TreeMap::new, Collectors.toList()))
-        .forEach((status, cases) -> responses.set(status.toString(), response(operation, cases)));
+        .forEach((status, cases) -> responses.set(status.toString(), response(route, cases)));
+    if (route.isConditional()) {
+      responses.putIfAbsent("304", response("The client's copy is current.", JsonTrees.object()));
+      responses.putIfAbsent(
+          "412", response("A precondition of the request has failed.", JsonTrees.object()));
+    }
   }
 
-  private ObjectNode response(Operation<?> operation, List<ResponseCase> cases) {
+  private ObjectNode response(ApiRoute route, List<ResponseCase> cases) {
+    Operation<?> operation = route.operation();
     String text =
         cases.stream()
             .map(reply -> description(operation, reply))
             .distinct()
             .collect(Collectors.joining("\n\n"));
+    List<Shape> bodies = cases.stream().flatMap(c -> c.body().stream()).distinct().toList();
+    Optional<ResponseContent> declared = route.response().body().filter(any -> !bodies.isEmpty());
     ObjectNode response =
-        response(text, content(cases.stream().flatMap(c -> c.body().stream()).distinct().toList()));
+        response(text, declared.map(this::content).orElseGet(() -> content(bodies)));
     Map<String, ObjectNode> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    declared
+        .flatMap(ResponseContent::fileName)
+        .ifPresent(name -> headers.put(name.name(), header(name)));
     for (ResponseCase reply : cases) {
       reply.headers().forEach(header -> headers.putIfAbsent(header.name(), header(header)));
     }
@@ -75,6 +87,19 @@ final class ReplyWriter {
     return reply.status() < 300
         ? "The operation succeeded and has no response body."
         : docs.of(reply.type()).orElse("The service's reply. The response has no body.");
+  }
+
+  private ObjectNode content(ResponseContent declared) {
+    String type =
+        declared.mediaType().map(template -> template.constantValue().orElse("*/*")).orElse(JSON);
+    return JsonTrees.object()
+        .set(
+            type,
+            switch (declared.kind()) {
+              case JSON -> media(declared.shape());
+              case TEXT -> JsonTrees.object().set("schema", JsonTrees.object("type", "string"));
+              case BYTES -> JsonTrees.object().set("schema", FormBodies.binary());
+            });
   }
 
   private ObjectNode content(List<Shape> bodies) {

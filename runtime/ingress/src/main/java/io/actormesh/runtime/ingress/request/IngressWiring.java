@@ -48,4 +48,5 @@ public record IngressWiring(
     Function<String, CompletionStage<Boolean>> explainAuthorizer,
     @Nullable RequestRecords records,
     @Nullable Function<HttpHeaders, CompletionStage<Optional<HttpCaller>>> authenticator,
-    @Nullable Function<HttpFailure, HttpResponse> errors) {}
+    @Nullable Function<HttpFailure, HttpResponse> errors,
+    ApiDeclarations declarations) {}

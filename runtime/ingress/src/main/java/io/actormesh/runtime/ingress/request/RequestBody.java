@@ -9,12 +9,14 @@ import io.actormesh.runtime.ingress.stream.NdjsonElements;
 import io.actormesh.runtime.memory.MemoryBudget;
 import io.actormesh.throttle.share.Claimant;
 import io.actormesh.throttle.stream.ByteLimit;
+import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
+import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
@@ -22,8 +24,11 @@ import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.MediaType;
 import org.apache.pekko.http.javadsl.model.RequestEntity;
 import org.apache.pekko.stream.Materializer;
+import org.apache.pekko.stream.StreamLimitReachedException;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.util.ByteString;
+import scala.concurrent.duration.FiniteDuration;
 
 /** Reads or discards request bodies, subject to size limits and timeouts. */
 public final class RequestBody {
@@ -126,6 +131,71 @@ public final class RequestBody {
           "Unsupported Content-Type " + type + " for a stream (expected: application/x-ndjson).");
     }
     BodyCoding.check(head);
+  }
+
+  /**
+   * Validates the declared length and the encoding of a form or a raw body.
+   *
+   * @param routeLimit the route's own limit on the size, if it has one
+   * @param streamed whether the route could declare such a limit
+   */
+  public void checkUnparsed(RequestExchange exchange, OptionalLong routeLimit, boolean streamed) {
+    if (exchange.request.entity().getContentLengthOption().orElse(0)
+        > routeLimit.orElse(settings.requests().maxBody())) {
+      throw new InvalidRequestException(
+          streamed ? fileTooLarge(routeLimit) : tooLarge(settings.requests().maxBody()));
+    }
+    BodyCoding.check(exchange.head);
+  }
+
+  private ProblemDetails fileTooLarge(OptionalLong routeLimit) {
+    long limit = routeLimit.orElse(settings.requests().maxBody());
+    return ProblemDetails.of(
+            FailureCode.BODY_TOO_LARGE,
+            "The request body exceeds the limit of "
+                + limit
+                + " bytes. The route's option maxBody sets this limit.")
+        .withLimit("ingress.max-body", limit);
+  }
+
+  /** Returns the decompressed body as a stream that fails when it exceeds the limit. */
+  public Source<ByteString, NotUsed> limitedBytes(
+      RequestExchange exchange, OptionalLong routeLimit) {
+    return exchange
+        .request
+        .entity()
+        .withoutSizeLimit()
+        .getDataBytes()
+        .mapMaterializedValue(value -> NotUsed.getInstance())
+        .via(BodyCoding.decompressionFlow(exchange.head))
+        .limitWeighted(
+            routeLimit.orElse(settings.requests().maxBody()), bytes -> (long) bytes.size())
+        .mapError(
+            StreamLimitReachedException.class,
+            reached -> new InvalidRequestException(fileTooLarge(routeLimit)));
+  }
+
+  /** Reserves memory for the fields that precede a streamed file, or rejects them. */
+  public void reserveFields(RequestExchange exchange, long bytes) {
+    if (bytes > settings.requests().maxBody()) {
+      throw new InvalidRequestException(tooLarge(settings.requests().maxBody()));
+    }
+    if (bytes > UNCOUNTED_BYTES && !reservation(exchange).tryResize(bytes)) {
+      throw new InvalidRequestException(reservation(exchange).exhausted());
+    }
+  }
+
+  /** Fails a stage that reads a part of a body if it exceeds the body timeout. */
+  public <T> CompletionStage<T> withinTimeout(CompletionStage<T> reading) {
+    Duration timeout = settings.requests().bodyTimeout();
+    CompletableFuture<T> result = reading.toCompletableFuture();
+    Cancellable timer =
+        materializer.scheduleOnce(
+            FiniteDuration.fromNanos(timeout.toNanos()),
+            () ->
+                result.completeExceptionally(
+                    new InvalidRequestException(BodyProblems.timedOut(timeout))));
+    return result.whenComplete((value, failure) -> timer.cancel());
   }
 
   /**

@@ -294,7 +294,12 @@ public final class RequestCompletion {
   }
 
   private static HttpResponse compress(RequestExchange exchange, HttpResponse plain) {
-    HttpResponse compressed = CompressedResponses.compressIfAccepted(exchange.request, plain);
+    if (plain.status().intValue() == 304) {
+      return CompressedTags.markIfReturned(plain, exchange.client().compressedTags())
+          .addHeader(RawHeader.create("Vary", "Accept-Encoding"));
+    }
+    HttpResponse compressed =
+        CompressedResponses.compressIfAccepted(exchange.request, plain, CompressedTags::mark);
     return plain.entity() instanceof HttpEntity.Strict body && !compressed.entity().isStrict()
         ? compressed.addAttribute(
             RetainedBytes.KEY, RetainedBytes.compressing(body.getData().size()))

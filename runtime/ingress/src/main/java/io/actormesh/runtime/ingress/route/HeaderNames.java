@@ -63,7 +63,9 @@ final class HeaderNames {
     } else if (lowercase.startsWith("access-control-")) {
       findings.add(label + " is set by the ingress", "Configure actormesh.ingress.cors instead");
     } else if (RESERVED.contains(lowercase)) {
-      findings.add(label + " is set by the ingress", "Remove the header");
+      findings.add(
+          label + " is set by the ingress",
+          lowercase.equals("content-type") ? "Use produces()" : "Remove the header");
     }
   }
 

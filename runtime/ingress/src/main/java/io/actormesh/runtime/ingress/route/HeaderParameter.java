@@ -63,7 +63,7 @@ public record HeaderParameter(String name, String component, boolean cookie) {
    * Adds the elements of a list (RFC 9110, section 5.6.1). A comma within double quotes, as in an
    * entity tag, is not a separator.
    */
-  private static void addElements(String list, List<String> values) {
+  public static void addElements(String list, List<String> values) {
     boolean quoted = false;
     int start = 0;
     for (int i = 0; i <= list.length(); i++) {

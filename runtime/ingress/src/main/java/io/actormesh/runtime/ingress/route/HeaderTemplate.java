@@ -62,9 +62,10 @@ public final class HeaderTemplate {
       Root root,
       @Nullable ValuePath path,
       Function<@Nullable Object, @Nullable String> format,
-      IntPredicate unencoded) {
+      IntPredicate unencoded,
+      boolean date) {
 
-    @Nullable Object value(@Nullable String key, @Nullable Object message, Object reply) {
+    @Nullable Object value(@Nullable String key, @Nullable Object message, @Nullable Object reply) {
       return path == null ? key : path.get(root == Root.REQUEST ? message : reply);
     }
   }
@@ -143,7 +144,13 @@ public final class HeaderTemplate {
       String prefix = template.substring(end, placeholder.start());
       boolean plus = !placeholder.group("plus").isEmpty();
       parts.add(
-          new Part(prefix, root, path.orElse(null), format.get(), plus ? PRINTABLE : unencoded));
+          new Part(
+              prefix,
+              root,
+              path.orElse(null),
+              format.get(),
+              plus ? PRINTABLE : unencoded,
+              HttpDates.isExpected(name, prefix)));
       end = placeholder.end();
     }
     return Optional.of(new HeaderTemplate(name, parts, template.substring(end)));
@@ -151,6 +158,10 @@ public final class HeaderTemplate {
 
   public String name() {
     return name;
+  }
+
+  boolean readsReply() {
+    return parts.stream().anyMatch(part -> part.root() == Root.REPLY);
   }
 
   boolean readsMessage() {
@@ -165,7 +176,8 @@ public final class HeaderTemplate {
    * @param message the request's message; may be null unless a placeholder refers to it
    * @throws InvalidRequestException if the value is longer than 8,192 characters
    */
-  public @Nullable String expand(@Nullable String key, @Nullable Object message, Object reply) {
+  public @Nullable String expand(
+      @Nullable String key, @Nullable Object message, @Nullable Object reply) {
     StringBuilder result = new StringBuilder();
     for (Part part : parts) {
       String text = part.format().apply(part.value(key, message, reply));
@@ -174,6 +186,11 @@ public final class HeaderTemplate {
       }
       checkLength(result.length() + text.length());
       result.append(part.prefix());
+      String date = part.date() ? HttpDates.format(text) : null;
+      if (date != null) {
+        result.append(date);
+        continue;
+      }
       for (byte octet : text.getBytes(UTF_8)) {
         if (part.unencoded().test(octet)) {
           result.append((char) octet);
@@ -185,6 +202,28 @@ public final class HeaderTemplate {
     checkLength(result.append(suffix).length());
     // HTTP/2 does not allow leading or trailing whitespace.
     return result.toString().strip();
+  }
+
+  /**
+   * Returns the text without any encoding, or null if the value of a placeholder is absent. The
+   * caller must validate or encode it.
+   */
+  public @Nullable String expandText(
+      @Nullable String key, @Nullable Object message, @Nullable Object reply) {
+    StringBuilder result = new StringBuilder();
+    for (Part part : parts) {
+      String text = part.format().apply(part.value(key, message, reply));
+      if (text == null || text.isEmpty()) {
+        return null;
+      }
+      result.append(part.prefix()).append(text);
+    }
+    return result.append(suffix).toString();
+  }
+
+  /** Returns the value if the template has no placeholders. */
+  public Optional<String> constantValue() {
+    return parts.isEmpty() ? Optional.of(suffix) : Optional.empty();
   }
 
   private void checkLength(int length) {

@@ -21,7 +21,8 @@ public final class QueryForms {
    * space.
    */
   private static final Pattern TIMESTAMP_WITHOUT_PLUS =
-      Pattern.compile("(\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d[\\d:.]*) (\\d\\d(:?\\d\\d)?)");
+      Pattern.compile(
+          "(?<=^|,)(\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d[\\d:.]*) (\\d\\d(:?\\d\\d)?(\\[.+])?)(?=,|$)");
 
   private QueryForms() {}
 
@@ -35,14 +36,21 @@ public final class QueryForms {
    */
   public static Map<String, List<String>> read(
       Map<String, List<String>> parameters, Set<String> query, List<String> ignored) {
+    Map<String, List<String>> result = readFields(parameters, query, ignored);
+    result.values().forEach(values -> values.replaceAll(QueryForms::restorePlusSign));
+    return result;
+  }
+
+  /** Reads the fields of a form like {@link #read}, but leaves their values as they are. */
+  public static Map<String, List<String>> readFields(
+      Map<String, List<String>> parameters, Set<String> query, List<String> ignored) {
     Map<String, List<String>> result = new LinkedHashMap<>();
     parameters.forEach(
         (name, values) -> {
           String key = declaredName(name, query);
           if (query.contains(key)
               || ignored.stream().noneMatch(pattern -> matches(pattern, name))) {
-            List<String> all = result.computeIfAbsent(key, first -> new ArrayList<>());
-            values.forEach(value -> all.add(restorePlusSign(value)));
+            result.computeIfAbsent(key, first -> new ArrayList<>()).addAll(values);
           }
         });
     return result;
@@ -65,6 +73,6 @@ public final class QueryForms {
   private static String restorePlusSign(String value) {
     return value.indexOf(' ') < 0
         ? value
-        : TIMESTAMP_WITHOUT_PLUS.matcher(value).replaceFirst("$1+$2");
+        : TIMESTAMP_WITHOUT_PLUS.matcher(value).replaceAll("$1+$2");
   }
 }

@@ -100,6 +100,21 @@ public final class QueryNames {
    * @throws InvalidRequestException if a required parameter of an excluded component is missing
    */
   public Map<String, List<String>> byComponent(Map<String, List<String>> parameters) {
+    Map<String, List<String>> result = renamed(parameters);
+    for (JsonField field : required) {
+      if (!result.containsKey(field.javaName())) {
+        String path = "$." + field.name();
+        throw new InvalidRequestException(
+            ProblemDetails.of(FailureCode.BAD_REQUEST, path + ": missing.").path(path));
+      }
+    }
+    return result;
+  }
+
+  /**
+   * Returns the values of accepted parameters or form fields by the Java names of their components.
+   */
+  public Map<String, List<String>> renamed(Map<String, List<String>> parameters) {
     if (javaNames) {
       return parameters;
     }
@@ -113,13 +128,6 @@ public final class QueryNames {
             discarded.record(field);
           }
         });
-    for (JsonField field : required) {
-      if (!result.containsKey(field.javaName())) {
-        String path = "$." + field.name();
-        throw new InvalidRequestException(
-            ProblemDetails.of(FailureCode.BAD_REQUEST, path + ": missing.").path(path));
-      }
-    }
     return result;
   }
 }

@@ -1,12 +1,14 @@
 package io.actormesh.runtime.ingress.route;
 
 import io.actormesh.runtime.codec.JsonBinding;
+import io.actormesh.runtime.codec.JsonText;
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.Shape;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 
 /** The bindings of a route for the entity key, the whole body, headers and cookies. Immutable. */
@@ -14,18 +16,36 @@ public final class RequestMapping {
 
   /** The mapping of a route without options. */
   public static final RequestMapping DEFAULT =
-      new RequestMapping(Optional.empty(), Optional.empty(), List.of());
+      new RequestMapping(Optional.empty(), Optional.empty(), List.of(), Set.of(), Optional.empty());
 
   private final Optional<String> entityKey;
   private final List<HeaderParameter> headers;
+  private final Set<String> commaSeparated;
+  private final Optional<RequestContent> content;
   private final JsonBinding json;
 
   public RequestMapping(
-      Optional<String> entityKey, Optional<String> body, List<HeaderParameter> headers) {
+      Optional<String> entityKey,
+      Optional<String> body,
+      List<HeaderParameter> headers,
+      Set<String> commaSeparated,
+      Optional<RequestContent> content) {
+    this.commaSeparated = Set.copyOf(commaSeparated);
+    this.content = content;
     this.entityKey = entityKey;
     this.headers = List.copyOf(headers);
     Map<String, String> labels = new HashMap<>();
     headers.forEach(header -> labels.put(header.component(), header.label()));
+    content.ifPresent(
+        declared -> {
+          declared
+              .fileNames()
+              .forEach(
+                  (file, component) -> labels.put(component, "name of the file '" + file + "'"));
+          declared
+              .fileTypes()
+              .forEach((file, component) -> labels.put(component, "media type of '" + file + "'"));
+        });
     this.json = new JsonBinding(body, labels);
   }
 
@@ -49,18 +69,36 @@ public final class RequestMapping {
     return headers;
   }
 
+  /** Returns the lists whose parameters may contain several values. */
+  public Set<String> commaSeparated() {
+    return commaSeparated;
+  }
+
+  /** Returns the declaration of the body, or empty if it is JSON. */
+  public Optional<RequestContent> content() {
+    return content;
+  }
+
+  public boolean isForm() {
+    return content.isPresent() && content.get().isForm();
+  }
+
   public JsonBinding json() {
     return json;
   }
 
-  /** Returns whether the component is bound to a header or cookie. */
+  /** Returns whether the component is bound to a header, a cookie or an attribute of a file. */
   public boolean bindsToHeader(String component) {
     return json.headers().containsKey(component);
   }
 
   /** Returns whether the component is bound to the whole body, a header or a cookie. */
   boolean binds(String component) {
-    return bindsToHeader(component) || body().filter(component::equals).isPresent();
+    return bindsToHeader(component)
+        || body()
+            .or(() -> content.flatMap(RequestContent::raw))
+            .filter(component::equals)
+            .isPresent();
   }
 
   /** Adds the values of the bound headers and cookies to {@code parameters}, by component name. */
@@ -70,6 +108,9 @@ public final class RequestMapping {
       Shape shape =
           message.components().get(ValuePath.indexOf(message, header.component())).shape();
       List<String> values = header.values(request, shape instanceof Shape.Items);
+      if (!header.cookie() && JsonText.denotesInstant(shape)) {
+        values = HttpDates.toIsoTexts(header.name(), values);
+      }
       if (!values.isEmpty()) {
         parameters.put(header.component(), values);
       }

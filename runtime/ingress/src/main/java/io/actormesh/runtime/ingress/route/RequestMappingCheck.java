@@ -31,6 +31,7 @@ final class RequestMappingCheck {
     template.query().forEach(name -> sources.put(name, "a query parameter"));
     request.entityKey().ifPresent(parameter -> checkEntityKey(template, parameter));
     request.body().ifPresent(component -> checkBody(method, component));
+    request.content().ifPresent(content -> checkContent(request, content));
     Set<String> labels = new HashSet<>();
     for (HeaderParameter header : request.headers()) {
       String label = header.label();
@@ -47,6 +48,33 @@ final class RequestMappingCheck {
       findings.add(
           "entityKey '" + parameter + "' is not a path parameter",
           "Add {" + parameter + "} to the path, or pass the name of another path parameter");
+    }
+  }
+
+  private void checkContent(RequestMapping request, RequestContent content) {
+    if (request.body().isPresent()) {
+      findings.add("body() declares JSON, but the route has a form or a raw body", "Remove body()");
+    }
+    content
+        .raw()
+        .filter(name -> ValuePath.indexOf(operation.message(), name) >= 0)
+        .ifPresent(
+            name -> {
+              var unused = bind(name, "the body");
+            });
+    content.fileNames().forEach((file, name) -> checkText(name, "the name of '" + file + "'"));
+    content
+        .fileTypes()
+        .forEach((file, name) -> checkText(name, "the media type of '" + file + "'"));
+  }
+
+  private void checkText(String name, String source) {
+    if (bind(name, source)
+        .filter(component -> !RouteBinding.isText(component.shape()))
+        .isPresent()) {
+      findings.add(
+          "component '" + name + "' cannot receive " + source,
+          "Declare it as a String or an Optional<String>");
     }
   }
 

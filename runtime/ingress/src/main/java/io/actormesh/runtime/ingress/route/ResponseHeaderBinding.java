@@ -79,6 +79,9 @@ final class ResponseHeaderBinding {
     String name = header.name();
     String label = "response header '" + name + "'";
     HeaderNames.checkResponse(name, findings);
+    if (name.equalsIgnoreCase("Content-Disposition") && declared.content().fileName().isPresent()) {
+      findings.add(label + " is also set by attachment()", "Keep one declaration");
+    }
     Class<?> type = header.type().orElse(null);
     if (!HeaderTemplate.checkSyntax(name, header.template(), findings)
         || (type != null
@@ -125,6 +128,30 @@ final class ResponseHeaderBinding {
     }
   }
 
+  /** Returns the template of a header that an option sets, or adds a finding. */
+  Optional<HeaderTemplate> resolve(String name, String text) {
+    if (!HeaderTemplate.checkSyntax(name, text, findings)) {
+      return Optional.empty();
+    }
+    Optional<Shape> reply = operation.replyElement().or(operation::reply);
+    Optional<HeaderTemplate> template =
+        HeaderTemplate.resolve(
+            name,
+            text,
+            declared.request().entityKey().isPresent(),
+            operation.message(),
+            bound,
+            reply);
+    if (template.isEmpty()) {
+      List<String> available = new ArrayList<>(placeholders("request", operation.message()));
+      reply.ifPresent(shape -> available.addAll(placeholders("reply", shape)));
+      findings.add(
+          "a placeholder in '" + text + "' does not refer to a scalar value",
+          "Use a string or another scalar in " + available);
+    }
+    return template;
+  }
+
   private static boolean appliesTo(ResponseHeader header, ResponseCase response) {
     return response.type() != ResponseCase.EMPTY
         && header
@@ -139,6 +166,7 @@ final class ResponseHeaderBinding {
         .filter(m -> m.rawType() == response.type() && declared.replyComponent().isEmpty())
         .<Shape>map(member -> member)
         .findFirst()
+        .or(operation::replyElement)
         .or(operation::reply);
   }
 

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The validated mapping from the replies of a route to its responses. Immutable. */
@@ -15,10 +16,11 @@ public final class ResponseMapping {
 
   /** The mapping of a route without options. */
   public static final ResponseMapping DEFAULT =
-      new ResponseMapping(List.of(), null, FailureCode.REJECTED.httpStatus());
+      new ResponseMapping(List.of(), null, null, FailureCode.REJECTED.httpStatus());
 
   private final List<ResponseCase> cases;
   private final @Nullable ValuePath content;
+  private final @Nullable ResponseContent body;
   private final int errorStatus;
   private final Map<Class<?>, ErrorCase> errors;
   private final boolean readsMessage;
@@ -28,21 +30,44 @@ public final class ResponseMapping {
    *
    * @param content the path to the part of the reply that results in 404 if it is empty, or null
    */
-  ResponseMapping(List<ResponseCase> cases, @Nullable ValuePath content, int errorStatus) {
-    this(cases, content, errorStatus, Map.of());
+  ResponseMapping(
+      List<ResponseCase> cases,
+      @Nullable ValuePath content,
+      @Nullable ResponseContent body,
+      int errorStatus) {
+    this(cases, content, body, errorStatus, Map.of());
   }
 
   private ResponseMapping(
       List<ResponseCase> cases,
       @Nullable ValuePath content,
+      @Nullable ResponseContent body,
       int errorStatus,
       Map<Class<?>, ErrorCase> errors) {
     this.errors = Map.copyOf(errors);
     this.cases = List.copyOf(cases);
     this.content = content;
     this.errorStatus = errorStatus;
-    this.readsMessage =
-        cases.stream().flatMap(c -> c.headers().stream()).anyMatch(HeaderTemplate::readsMessage);
+    this.body = body;
+    this.readsMessage = templates().anyMatch(HeaderTemplate::readsMessage);
+  }
+
+  private Stream<HeaderTemplate> templates() {
+    return Stream.concat(
+        cases.stream().flatMap(each -> each.headers().stream()),
+        Stream.ofNullable(body)
+            .flatMap(each -> Stream.of(each.mediaType(), each.fileName()))
+            .flatMap(Optional::stream));
+  }
+
+  /** Returns the options for the body, or empty if it is the reply as JSON. */
+  public Optional<ResponseContent> body() {
+    return Optional.ofNullable(body);
+  }
+
+  /** Returns whether a response header is computed from the reply. */
+  public boolean readsReply() {
+    return templates().anyMatch(HeaderTemplate::readsReply);
   }
 
   /** Returns the responses by reply type, or an empty list if the route has default responses. */
@@ -64,7 +89,7 @@ public final class ResponseMapping {
   ResponseMapping withErrors(Map<Class<?>, ErrorCase> defaults) {
     Map<Class<?>, ErrorCase> all = new HashMap<>(defaults);
     all.putAll(errors);
-    return new ResponseMapping(cases, content, errorStatus, all);
+    return new ResponseMapping(cases, content, body, errorStatus, all);
   }
 
   /** Returns whether a response header is computed from the request's message. */

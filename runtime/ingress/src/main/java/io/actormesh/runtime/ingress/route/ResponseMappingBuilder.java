@@ -43,15 +43,13 @@ final class ResponseMappingBuilder {
   /** Returns the mapping, which must not be used if this method has added findings. */
   ResponseMapping build() {
     int errorStatus = errorStatus();
-    if (operation.streamsReply() && declared.mapsReplies()) {
-      findings.add(
-          "status(), notFoundIfEmpty() and responseHeader() are not supported for a streamed reply",
-          "Remove these options. Use StatusReply.error and errorStatus() to reject a request");
-    }
     ResponseHeaderBinding headers =
         new ResponseHeaderBinding(method, operation, declared, bound, findings);
-    if (operation.streamsReply() || !(declared.mapsReplies() || headers.varies())) {
-      return new ResponseMapping(List.of(), null, errorStatus);
+    if (operation.streamsReply()) {
+      return streamed(headers, errorStatus);
+    }
+    if (!declared.mapsReplies() && !headers.varies()) {
+      return new ResponseMapping(List.of(), null, null, errorStatus);
     }
     Optional<ValuePath> content = declared.notFoundIfEmpty() ? content() : Optional.empty();
     List<ResponseCase> cases = new ArrayList<>();
@@ -59,13 +57,61 @@ final class ResponseMappingBuilder {
       cases.add(new ResponseCase(ResponseCase.EMPTY, 404, Optional.empty(), List.of()));
     }
     ResponseCase standard = ResponseCase.of(operation);
-    Optional<Shape> body = content.map(ValuePath::shape).or(standard::body);
+    Optional<ResponseContent> selected = body(standard.body(), headers);
+    Optional<Shape> body =
+        selected
+            .map(ResponseContent::shape)
+            .or(() -> content.map(ValuePath::shape))
+            .or(standard::body);
     List<CompositeShape> members =
-        body.orElse(null) instanceof UnionShape union
+        selected.isEmpty() && body.orElse(null) instanceof UnionShape union
             ? union.members().stream().map(UnionShape.Member::shape).toList()
             : List.of();
     cases.addAll(cases(body, members, standard.status()));
-    return new ResponseMapping(headers.bind(cases, members), content.orElse(null), errorStatus);
+    return new ResponseMapping(
+        headers.bind(cases, members), content.orElse(null), selected.orElse(null), errorStatus);
+  }
+
+  /** Returns the mapping of a streamed reply, which has one case if the stream is a file. */
+  private ResponseMapping streamed(ResponseHeaderBinding headers, int errorStatus) {
+    if (declared.content().mediaType().isEmpty() || declared.notFoundIfEmpty()) {
+      if (declared.mapsReplies()) {
+        findings.add(
+            "status(), notFoundIfEmpty() and responseHeader() are not supported for a streamed reply",
+            "Remove these options. Use StatusReply.error and errorStatus() to reject a request. To send a file with a status and headers, add produces()");
+      }
+      return new ResponseMapping(List.of(), null, null, errorStatus);
+    }
+    Optional<ResponseContent> file = body(operation.replyElement(), headers);
+    if (file.filter(each -> each.kind() == ResponseContent.Kind.JSON).isPresent()) {
+      findings.add(
+          "produces: the elements of the stream are neither text nor bytes",
+          "Stream String or byte[], or select such a component with responseBody()");
+    }
+    List<ResponseCase> cases = cases(file.map(ResponseContent::shape), List.of(), 200);
+    return new ResponseMapping(
+        headers.bind(cases, List.of()), null, file.orElse(null), errorStatus);
+  }
+
+  private Optional<ResponseContent> body(Optional<Shape> reply, ResponseHeaderBinding headers) {
+    if (!declared.content().isDeclared()) {
+      return Optional.empty();
+    }
+    if (reply.isEmpty()) {
+      findings.add(
+          "responseBody(), produces() and attachment() need a reply with a value",
+          "Remove these options");
+      return Optional.empty();
+    }
+    List<String> selected =
+        declared
+            .content()
+            .component()
+            .or(declared::replyComponent)
+            .map(path -> List.of(path.split("\\.", -1)))
+            .orElse(List.of());
+    return ResponseContent.of(
+        reply.get(), selected, declared.content(), headers::resolve, findings);
   }
 
   private int errorStatus() {

@@ -1,10 +1,12 @@
 package io.actormesh.runtime.ingress.route;
 
+import io.actormesh.runtime.contract.CompositeShape.Component;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.ingress.auth.GuardedRoute;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +27,8 @@ public final class Route<C> {
   private final QueryNames queryNames;
   private final RequestMapping request;
   private final ResponseMapping response;
+  private final Optional<String> operationId;
+  private final Set<String> formFields;
   private final String label;
 
   /**
@@ -39,7 +43,9 @@ public final class Route<C> {
       Operation<C> operation,
       List<String> query,
       RequestMapping request,
-      ResponseMapping response) {
+      ResponseMapping response,
+      Optional<String> operationId) {
+    this.operationId = operationId;
     this.method = method;
     this.template = template;
     this.contract = contract;
@@ -50,6 +56,7 @@ public final class Route<C> {
     this.query = Set.copyOf(query.stream().filter(queryNames::binds).toList());
     this.request = request;
     this.response = response;
+    this.formFields = Set.copyOf(RouteBinding.formFields(template, operation, request));
     this.label = method + " " + template.text();
   }
 
@@ -64,7 +71,8 @@ public final class Route<C> {
             operation,
             List.copyOf(query),
             request,
-            response.withErrors(defaults));
+            response.withErrors(defaults),
+            operationId);
   }
 
   public RouteMethod method() {
@@ -100,6 +108,21 @@ public final class Route<C> {
   /** Returns the Java names of the components that the query supplies. */
   public Set<String> query() {
     return query;
+  }
+
+  /** Returns the Java names of the components that a form supplies, other than a stream. */
+  public Set<String> formFields() {
+    return formFields;
+  }
+
+  /** Returns the declared ID of the route in the OpenAPI document. */
+  public Optional<String> operationId() {
+    return operationId;
+  }
+
+  /** Returns a component of the message by its Java name. */
+  public Component component(String name) {
+    return operation.message().components().get(ValuePath.indexOf(operation.message(), name));
   }
 
   public QueryNames queryNames() {

@@ -44,6 +44,21 @@ public final class RouteBinding<C> {
     List<String> query = query(method, template, operation, request);
     check(method, template, operation, query, request);
     new RequestMappingCheck(operation, findings).check(method, template, request);
+    List<String> fields = formFields(template, operation, request);
+    request
+        .content()
+        .ifPresent(
+            content -> new RequestContentCheck(operation, findings).check(method, content, fields));
+    for (String name : request.commaSeparated()) {
+      int index = ValuePath.indexOf(operation.message(), name);
+      if (!(query.contains(name) || fields.contains(name))
+          || index < 0
+          || !(operation.message().components().get(index).shape() instanceof Shape.Items)) {
+        findings.add(
+            "commaSeparated: '" + name + "' is not a list in the query or the form",
+            "Pass a component that is a List or a Set");
+      }
+    }
     Predicate<String> bound =
         name ->
             template.parameters().contains(name)
@@ -53,7 +68,8 @@ public final class RouteBinding<C> {
         new ResponseMappingBuilder(method, operation, declared, bound, findings)
             .build()
             .withErrors(ErrorCase.resolve(operation.errors(), declared.errorStatuses(), findings));
-    return new Route<>(method, template, contract, operation, query, request, response);
+    return new Route<>(
+        method, template, contract, operation, query, request, response, declared.operationId());
   }
 
   Optional<Operation<C>> findOperation(Class<? extends C> message) {
@@ -90,7 +106,9 @@ public final class RouteBinding<C> {
 
   private static List<String> query(
       RouteMethod method, RouteTemplate template, Operation<?> operation, RequestMapping request) {
-    if (method.takesBody() && !operation.streamsArgument() && request.body().isEmpty()) {
+    boolean wholeBody =
+        operation.streamsArgument() || request.body().isPresent() || request.content().isPresent();
+    if (request.isForm() || (method.takesBody() && !wholeBody)) {
       return template.query();
     }
     Set<String> inPath = new HashSet<>(template.parameters());
@@ -102,6 +120,20 @@ public final class RouteBinding<C> {
       }
     }
     return query;
+  }
+
+  /** Returns the components that a form supplies, which are those without another source. */
+  static List<String> formFields(
+      RouteTemplate template, Operation<?> operation, RequestMapping request) {
+    if (!request.isForm()) {
+      return List.of();
+    }
+    QueryNames names = new QueryNames(operation.message(), template);
+    return operation.message().components().stream()
+        .map(Component::name)
+        .filter(name -> !template.parameters().contains(name) && !template.query().contains(name))
+        .filter(name -> !request.binds(name) && names.binds(name))
+        .toList();
   }
 
   private void check(

@@ -10,6 +10,7 @@ public final class RouteConflicts {
 
   private final ContractFindings findings;
   private final Map<String, Route<?>> seen = new HashMap<>();
+  private final Map<String, Route<?>> byId = new HashMap<>();
 
   public RouteConflicts(ContractFindings findings) {
     this.findings = findings;
@@ -18,6 +19,12 @@ public final class RouteConflicts {
   public void check(List<? extends Route<?>> routes) {
     for (Route<?> route : routes) {
       Route<?> other = seen.putIfAbsent(route.method() + " " + route.template().shape(), route);
+      Route<?> sameId = route.operationId().map(id -> byId.putIfAbsent(id, route)).orElse(null);
+      if (sameId != null) {
+        findings.setLocation(route.label());
+        findings.add(
+            "the route has the same operation ID as " + sameId, "Give each route its own ID");
+      }
       if (other != null) {
         findings.setLocation(route.label());
         findings.add(

@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param errorStatus the status for {@code StatusReply.error}
  * @param notFoundIfEmpty whether an empty reply, or an empty {@code replyComponent}, results in 404
  * @param replyComponent the component of the reply that is the response body
+ * @param content the options for a response body other than the reply as JSON
  */
 public record RouteDeclaration(
     RequestMapping request,
@@ -20,7 +21,9 @@ public record RouteDeclaration(
     Optional<Integer> errorStatus,
     boolean notFoundIfEmpty,
     Optional<String> replyComponent,
-    List<ResponseHeader> responseHeaders) {
+    List<ResponseHeader> responseHeaders,
+    Content content,
+    Optional<String> operationId) {
 
   public RouteDeclaration {
     replyStatuses = List.copyOf(replyStatuses);
@@ -37,11 +40,20 @@ public record RouteDeclaration(
    */
   public record ResponseHeader(Optional<Class<?>> type, String name, String template) {}
 
+  /** The arguments of {@code responseBody}, {@code produces} and {@code attachment}. */
+  public record Content(
+      Optional<String> component, Optional<String> mediaType, Optional<String> fileName) {
+    boolean isDeclared() {
+      return component.isPresent() || mediaType.isPresent() || fileName.isPresent();
+    }
+  }
+
   /** Returns whether any option changes the response to a reply other than an error. */
   boolean mapsReplies() {
     return status.isPresent()
         || !replyStatuses.isEmpty()
         || notFoundIfEmpty
+        || content.isDeclared()
         || !responseHeaders.isEmpty();
   }
 }

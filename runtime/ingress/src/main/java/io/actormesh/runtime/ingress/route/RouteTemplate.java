@@ -12,7 +12,8 @@ import java.util.regex.Pattern;
 
 /**
  * The path template of a route, such as {@code /orders/{id}/lines{?page,size}}. Each segment is
- * either a literal or a single parameter. Query parameters follow the path, in RFC 6570 syntax.
+ * either a literal, or a parameter with an optional literal suffix. Query parameters follow the
+ * path, in RFC 6570 syntax.
  *
  * @param text the template as declared, without the query part
  * @param segments the path segments in order; empty for {@code /}
@@ -21,7 +22,8 @@ import java.util.regex.Pattern;
 public record RouteTemplate(String text, List<Segment> segments, List<String> query) {
 
   private static final Pattern QUERY = Pattern.compile("(?<path>[^?]*)\\{\\?(?<names>[^{}]*)}");
-  private static final Pattern PARAMETER = Pattern.compile("\\{(?<name>[^{}?]*)}");
+  private static final Pattern PARAMETER =
+      Pattern.compile("\\{(?<name>[^{}?]*)}(?<suffix>[A-Za-z0-9._~:-]*)");
   private static final Pattern NAME = Pattern.compile("[A-Za-z_$][A-Za-z0-9_$]*");
   // Literals may contain only characters that never need percent-encoding, so that each path has a
   // single representation.
@@ -32,8 +34,12 @@ public record RouteTemplate(String text, List<Segment> segments, List<String> qu
     query = List.copyOf(query);
   }
 
-  /** A path segment, which is either literal text or the name of a parameter. */
-  public record Segment(String text, boolean parameter) {}
+  /**
+   * A path segment, which is either literal text or the name of a parameter.
+   *
+   * @param suffix the literal text after a parameter, such as {@code .png}
+   */
+  public record Segment(String text, boolean parameter, String suffix) {}
 
   /** Returns the names of the path parameters, in order. */
   List<String> parameters() {
@@ -47,7 +53,10 @@ public record RouteTemplate(String text, List<Segment> segments, List<String> qu
   public String shape() {
     StringBuilder shape = new StringBuilder();
     segments.forEach(
-        segment -> shape.append('/').append(segment.parameter() ? "{}" : segment.text()));
+        segment ->
+            shape
+                .append('/')
+                .append(segment.parameter() ? "{}" + segment.suffix() : segment.text()));
     return shape.isEmpty() ? "/" : shape.toString();
   }
 
@@ -60,7 +69,10 @@ public record RouteTemplate(String text, List<Segment> segments, List<String> qu
     StringJoiner path = new StringJoiner("/", "/", "");
     segments.forEach(
         segment ->
-            path.add(segment.parameter() ? value.next().replace("/", "%2F") : segment.text()));
+            path.add(
+                segment.parameter()
+                    ? value.next().replace("/", "%2F") + segment.suffix()
+                    : segment.text()));
     return path.toString();
   }
 
@@ -102,14 +114,14 @@ public record RouteTemplate(String text, List<Segment> segments, List<String> qu
     Matcher parameter = PARAMETER.matcher(text);
     if (parameter.matches()) {
       checkName(parameter.group("name"), findings);
-      return new Segment(parameter.group("name"), true);
+      return new Segment(parameter.group("name"), true, parameter.group("suffix"));
     }
     if (!LITERAL.matcher(text).matches() || text.equals(".") || text.equals("..")) {
       findings.add(
           "path segment '" + text + "' is neither a valid literal nor a single parameter",
-          "Use only letters, digits and ._~- or a single {name} that fills the whole segment");
+          "Use only letters, digits and ._~- or a single {name} at the start of the segment, as in {name} or {name}.png");
     }
-    return new Segment(text, false);
+    return new Segment(text, false, "");
   }
 
   private static void checkName(String name, ContractFindings findings) {

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.ingress.server;
 
 import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.ingress.AuthenticationScheme;
 import io.actormesh.runtime.ingress.auth.AccessRules;
 import io.actormesh.runtime.ingress.auth.AuthenticatedCaller;
 import io.actormesh.runtime.ingress.auth.AuthenticationResult;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 final class RequestAuthorizer {
 
   private final Authenticator authenticator;
+  private final List<String> challenges;
   private final AccessRules rules;
   private final @Nullable ApplicationAuthenticator application;
   private final BrowserTokens browserTokens;
@@ -41,6 +43,11 @@ final class RequestAuthorizer {
     this.rules = context.accessRules();
     this.browserTokens = new BrowserTokens(context.settings().security());
     this.authenticator = authenticator;
+    this.challenges =
+        authenticator.challenges(
+            context.wiring().declarations().schemes().stream()
+                .map(AuthenticationScheme::challenge)
+                .toList());
     var function = context.wiring().authenticator();
     this.application =
         function == null ? null : new ApplicationAuthenticator(function, Timers.system());
@@ -143,7 +150,7 @@ final class RequestAuthorizer {
       exchange.caller = caller;
     }
     if (!applicable.allows(caller)) {
-      boolean couldAuthenticate = !authenticator.challenges().isEmpty();
+      boolean couldAuthenticate = !challenges.isEmpty();
       boolean missing = !caller.authenticated() && couldAuthenticate;
       boolean streaming = exchange.route.isBrowserStream();
       if (missing && streaming && browserTokens.hasCrossSiteCookie(exchange.request)) {
@@ -165,7 +172,7 @@ final class RequestAuthorizer {
   private void addChallenges(RequestExchange exchange, CredentialRejection reason) {
     boolean invalidToken =
         reason != CredentialRejection.MISSING && reason != CredentialRejection.UNKNOWN_KEY;
-    for (String challenge : authenticator.challenges()) {
+    for (String challenge : challenges) {
       boolean bearer = challenge.startsWith("Bearer");
       String detail =
           bearer && invalidToken

@@ -55,7 +55,7 @@ final class RouteTable {
     this.exposed = exposed;
     this.corsByRoute = Stream.of(matchers).anyMatch(RouteMatcher::hasCors);
     this.contracts = new ContractRoutes(context, exposed);
-    this.pages = new ApiDocumentRoutes(settings, exposed, context.wiring().observer());
+    this.pages = new ApiDocumentRoutes(settings, exposed, context.wiring());
     this.application = application;
     this.cors = new Cors(RouteCors.withRouteHeaders(settings.security().cors(), exposed));
     this.exposesContracts = !context.services().isEmpty();

@@ -1,0 +1,92 @@
+package io.actormesh.runtime.ingress.openapi;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.actormesh.runtime.codec.mapping.JsonField;
+import io.actormesh.runtime.contract.CompositeShape;
+import io.actormesh.runtime.contract.CompositeShape.Component;
+import io.actormesh.runtime.contract.Shape;
+import io.actormesh.runtime.ingress.route.RequestContent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Describes the request body of a route that takes a form or a raw body. */
+final class FormBodies {
+  private FormBodies() {}
+
+  /** Returns the schema that client generators recognize as a file. */
+  static ObjectNode binary() {
+    return JsonTrees.object("type", "string").put("format", "binary");
+  }
+
+  static ObjectNode describe(ApiRoute route, Schemas schemas) {
+    RequestContent declared = route.request().content().orElseThrow();
+    return declared.isForm() ? form(route, schemas) : raw(route, declared);
+  }
+
+  private static ObjectNode raw(ApiRoute route, RequestContent declared) {
+    Optional<Component> component =
+        route.operation().message().components().stream()
+            .filter(each -> declared.raw().orElseThrow().equals(each.name()))
+            .findFirst();
+    boolean text = component.filter(each -> !RequestContent.isBytes(each.shape())).isPresent();
+    ObjectNode body = JsonTrees.object();
+    ObjectNode content = body.putObject("content");
+    declared
+        .mediaTypes()
+        .forEach(
+            type ->
+                content
+                    .putObject(type)
+                    .set("schema", text ? JsonTrees.object("type", "string") : binary()));
+    return body.put("required", component.map(Component::required).orElse(true));
+  }
+
+  private static ObjectNode form(ApiRoute route, Schemas schemas) {
+    CompositeShape message = route.operation().message();
+    ObjectNode media = JsonTrees.object();
+    ObjectNode schema = media.putObject("schema").put("type", "object");
+    ObjectNode properties = schema.putObject("properties");
+    List<String> required = new ArrayList<>();
+    boolean hasFile = route.operation().streamsArgument();
+    for (Component component : message.components()) {
+      JsonField field = schemas.field(message, component.name());
+      if (field.inRequests() && !route.binds(component.name())) {
+        boolean file = RequestContent.isBytes(component.shape());
+        hasFile |= file;
+        properties.set(
+            field.name(), file ? binary() : schemas.ofParameter(message, component.name()));
+        if ((component.required() || field.required()) && component.type() != boolean.class) {
+          required.add(field.name());
+        }
+        if (component.shape() instanceof Shape.Items) {
+          // Generators join the elements with commas unless the default is stated.
+          media
+              .withObjectProperty("encoding")
+              .putObject(field.name())
+              .put("style", "form")
+              .put("explode", !route.request().commaSeparated().contains(component.name()));
+        }
+      }
+    }
+    // Generated clients send the parts in this order, and a streamed file must be the last one.
+    route
+        .operation()
+        .argumentName()
+        .ifPresent(
+            name -> {
+              properties.set(name, binary());
+              required.add(name);
+            });
+    if (!required.isEmpty()) {
+      schema.set("required", JsonTrees.array(required));
+    }
+    ObjectNode body = JsonTrees.object();
+    ObjectNode content = body.putObject("content");
+    if (!hasFile) {
+      content.set(RequestContent.URL_ENCODED, media.deepCopy());
+    }
+    content.set(RequestContent.MULTIPART, media);
+    return body.put("required", !required.isEmpty());
+  }
+}

@@ -1,0 +1,69 @@
+package io.actormesh.runtime.ingress.route;
+
+import io.netty.handler.codec.DateFormatter;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Converts between HTTP dates (RFC 9110, section 5.6.7) and the ISO 8601 text of messages. */
+public final class HttpDates {
+  private static final Set<String> DATE_HEADERS =
+      Set.of("expires", "last-modified", "memento-datetime", "sunset");
+  private static final DateTimeFormatter FORMAT =
+      DateTimeFormatter.ofPattern("EEE, dd MMM uuuu HH:mm:ss 'GMT'", Locale.ENGLISH)
+          .withZone(ZoneOffset.UTC);
+
+  /** The end of the three formats. Netty's parser would ignore any other time zone. */
+  private static final Pattern END = Pattern.compile(".*:\\d\\d (GMT|\\d{4})");
+
+  private HttpDates() {}
+
+  /** Returns whether a response header holds a date after the given literal text. */
+  static boolean isExpected(String header, String prefix) {
+    String name = header.toLowerCase(Locale.ROOT);
+    return DATE_HEADERS.contains(name)
+        || (name.equals("set-cookie") && prefix.toLowerCase(Locale.ROOT).endsWith("expires="));
+  }
+
+  /** Returns the HTTP date for the text of an instant, or null if the text denotes none. */
+  static @Nullable String format(String text) {
+    return parseIso(text).or(() -> parse(text)).map(FORMAT::format).orElse(null);
+  }
+
+  public static Optional<Instant> parse(String text) {
+    return END.matcher(text).matches()
+        ? Optional.ofNullable(DateFormatter.parseHttpDate(text)).map(date -> date.toInstant())
+        : Optional.empty();
+  }
+
+  /**
+   * Rewrites the HTTP dates of a request header. A precondition without a valid date is ignored
+   * (RFC 9110, section 13.1.3).
+   */
+  static List<String> toIsoTexts(String header, List<String> values) {
+    List<String> texts =
+        values.stream().map(value -> parse(value).map(Instant::toString).orElse(value)).toList();
+    boolean precondition =
+        header.equalsIgnoreCase("If-Modified-Since")
+            || header.equalsIgnoreCase("If-Unmodified-Since");
+    return precondition && (texts.size() != 1 || parseIso(texts.get(0)).isEmpty())
+        ? List.of()
+        : texts;
+  }
+
+  private static Optional<Instant> parseIso(String text) {
+    try {
+      return Optional.of(ZonedDateTime.parse(text).toInstant());
+    } catch (DateTimeParseException other) {
+      return Optional.empty();
+    }
+  }
+}

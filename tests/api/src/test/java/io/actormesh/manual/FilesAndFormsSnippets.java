@@ -1,0 +1,55 @@
+package io.actormesh.manual;
+
+import io.actormesh.runtime.ingress.RouteBuilder;
+import java.time.Instant;
+import java.util.List;
+import org.apache.pekko.Done;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.stream.javadsl.Source;
+
+/** The code of docs/how-to/files-and-forms.md, and that of conditional requests. */
+@SuppressWarnings("ArrayRecordComponent") // The records are never compared.
+final class FilesAndFormsSnippets {
+  sealed interface Command {}
+
+  record Subscribe(String email, boolean weekly, List<String> topics, ActorRef<Done> replyTo)
+      implements Command {}
+
+  record Upload(String name, String type, Source<byte[], NotUsed> file, ActorRef<Done> replyTo)
+      implements Command {}
+
+  record Chunk(String type, byte[] data) {}
+
+  record Download(String name, ActorRef<Source<Chunk, NotUsed>> replyTo) implements Command {}
+
+  record Page(int version, Instant changed, String text) {}
+
+  record GetPage(String name, ActorRef<Page> replyTo) implements Command {}
+
+  void routes(RouteBuilder<Command> http) {
+    http.post("/subscriptions", Subscribe.class, route -> route.form());
+
+    http.post(
+        "/files",
+        Upload.class,
+        route -> route.form().fileName("file", "name").fileType("file", "type").maxBody(1L << 30));
+    http.put(
+        "/files/{name}",
+        Upload.class,
+        route -> route.rawBody("file", "image/*").fileType("file", "type").maxBody(1L << 30));
+
+    http.get(
+        "/files/{name}",
+        Download.class,
+        route -> route.responseBody("data").produces("{reply.type}").attachment("{request.name}"));
+
+    http.get(
+        "/pages/{name}",
+        GetPage.class,
+        route ->
+            route
+                .responseHeader("ETag", "\"{reply.version}\"")
+                .responseHeader("Last-Modified", "{reply.changed}"));
+  }
+}
