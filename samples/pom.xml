@@ -17,6 +17,7 @@
     <module>greeter</module>
     <module>storefront</module>
     <module>feed</module>
+    <module>gallery</module>
     <module>conduit</module>
     <module>resilience</module>
     <module>overload</module>

@@ -1,0 +1,58 @@
+package io.actormesh.samples.gallery;
+
+import com.typesafe.config.ConfigFactory;
+import io.actormesh.runtime.ingress.RouteBuilder;
+import io.actormesh.runtime.ingress.RouteOptions;
+import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.runtime.node.MeshNodeBuilder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** A node that hosts the gallery and exposes it over HTTP. */
+public final class GalleryApp {
+  private static final long MAX_IMAGE_BYTES = 100L * 1024 * 1024;
+
+  private GalleryApp() {}
+
+  /** Starts the node. The argument is the directory for the images, which defaults to a new one. */
+  public static void main(String[] args) throws IOException {
+    Path directory =
+        args.length == 0
+            ? Files.createTempDirectory("gallery")
+            : Files.createDirectories(Path.of(args[0]));
+    MeshNode node = declare(MeshNode.builder(), directory).start();
+    System.out.println("Open http://localhost:" + node.httpPort().orElseThrow() + "/upload");
+  }
+
+  static MeshNodeBuilder declare(MeshNodeBuilder node, Path directory) {
+    return node.config(ConfigFactory.parseString("actormesh.edition = 2027"))
+        .hostWith(Gallery.CONTRACT, clients -> Gallery.create(directory, clients))
+        .expose(Gallery.CONTRACT, GalleryApp::routes);
+  }
+
+  private static void routes(RouteBuilder<Gallery.Command> http) {
+    http.withoutDefaultRoutes()
+        .get("/upload", Gallery.ShowForm.class, route -> route.produces("text/html"))
+        .post("/images", Gallery.Upload.class, route -> upload(route).form().status(303))
+        .post(
+            "/raw-images",
+            Gallery.Upload.class,
+            route -> upload(route).rawBody("image", "image/png").status(201))
+        .get(
+            "/images/{id}.png",
+            Gallery.Download.class,
+            route ->
+                route
+                    .produces("image/png")
+                    .responseHeader("ETag", "\"{request.id}\"")
+                    .errorStatus(404));
+  }
+
+  private static RouteOptions upload(RouteOptions route) {
+    return route
+        .fileType("image", "type")
+        .maxBody(MAX_IMAGE_BYTES)
+        .responseHeader("Location", "/images/{reply.id}.png");
+  }
+}

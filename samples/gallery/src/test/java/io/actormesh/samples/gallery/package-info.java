@@ -1,0 +1,4 @@
+@NullMarked
+package io.actormesh.samples.gallery;
+
+import org.jspecify.annotations.NullMarked;
