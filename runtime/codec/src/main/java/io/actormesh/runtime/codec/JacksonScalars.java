@@ -127,7 +127,12 @@ final class JacksonScalars {
             .orElseThrow(() -> new IllegalArgumentException("scalar: " + scalar.name()));
     Class<?> type = scalar.rawType() == char.class ? Character.class : scalar.rawType();
     return new Simple(
-        (out, v) -> CborText.write(out, ScalarText.write(type, v)),
+        (out, v) ->
+            CborText.write(
+                out,
+                format == JacksonFormat.JSON
+                    ? ScalarText.writeJson(type, v)
+                    : ScalarText.write(type, v)),
         in -> {
           if (in.currentToken() != JsonToken.VALUE_STRING && !CborText.isCodeUnits(in)) {
             throw JacksonValue.unexpected(in, Expected.text(scalar));

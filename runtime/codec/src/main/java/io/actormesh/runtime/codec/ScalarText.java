@@ -18,6 +18,8 @@ import java.time.YearMonth;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.TemporalAccessor;
 import java.util.Currency;
 import java.util.HashMap;
 import java.util.Locale;
@@ -49,6 +51,13 @@ final class ScalarText {
   private static final int UUID_LENGTH = 36;
   private static final Map<Class<?>, Function<String, Object>> PARSERS = parsers();
 
+  private static final Map<Class<?>, DateTimeFormatter> TIME_FORMATS =
+      Map.of(
+          LocalTime.class, DateTimeFormatter.ISO_LOCAL_TIME,
+          LocalDateTime.class, DateTimeFormatter.ISO_LOCAL_DATE_TIME,
+          OffsetTime.class, DateTimeFormatter.ISO_OFFSET_TIME,
+          OffsetDateTime.class, DateTimeFormatter.ISO_OFFSET_DATE_TIME);
+
   private ScalarText() {}
 
   /**
@@ -66,6 +75,14 @@ final class ScalarText {
    */
   static String write(Class<?> type, Object value) {
     return type == Locale.class ? StandardText.of((Locale) value) : type.cast(value).toString();
+  }
+
+  /** Returns the text of a JSON value. RFC 3339 requires seconds, which the JDK omits if zero. */
+  static String writeJson(Class<?> type, Object value) {
+    DateTimeFormatter withSeconds = TIME_FORMATS.get(type);
+    return withSeconds != null && LocalTime.from((TemporalAccessor) value).getNano() == 0
+        ? withSeconds.format((TemporalAccessor) value)
+        : write(type, value);
   }
 
   /** Parses the text form of a scalar. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.http.HttpResponse;
 import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -11,6 +12,7 @@ import org.apache.pekko.Done;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -105,6 +107,19 @@ class ConvertedInputTest {
   void queryIsConvertedToo(String query) throws Exception {
     assertThat(ingress.send(ingress.request("GET", "/visits?id=3&" + query)).body()).isEmpty();
     assertReceivedExactly();
+  }
+
+  @Test
+  void timesInRepliesHaveSecondsAsTheirFormatRequires() throws Exception {
+    OffsetDateTime time = OffsetDateTime.parse("2026-05-04T10:00+02:00");
+    ingress.gateway.replyWith(
+        new Documents.Times(time, time.toOffsetTime(), time.toLocalDateTime(), time.toLocalTime()));
+    assertThat(ingress.send(ingress.request("GET", "/schedule")).body())
+        .contains(
+            "\"2026-05-04T10:00:00+02:00\"",
+            "\"10:00:00+02:00\"",
+            "\"2026-05-04T10:00:00\"",
+            "\"10:00:00\"");
   }
 
   @ParameterizedTest

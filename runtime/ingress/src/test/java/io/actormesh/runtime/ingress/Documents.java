@@ -2,6 +2,10 @@ package io.actormesh.runtime.ingress;
 
 import io.actormesh.runtime.contract.ServiceContract;
 import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.time.OffsetTime;
 import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.Done;
@@ -31,6 +35,10 @@ final class Documents {
   record Search(List<Integer> ids, List<String> tags, ActorRef<Done> replyTo) implements Command {}
 
   record Visit(int id, boolean paid, Instant time, ActorRef<Done> replyTo) implements Command {}
+
+  record Schedule(ActorRef<Times> replyTo) implements Command {}
+
+  record Times(OffsetDateTime start, OffsetTime opens, LocalDateTime local, LocalTime closes) {}
 
   record Document(
       String name, String type, int version, Instant changed, String text, byte[] data) {}
@@ -74,6 +82,7 @@ final class Documents {
                       Changes.class,
                       route -> route.requestHeader("If-Modified-Since", "since"))
                   .get("/search", Search.class, route -> route.commaSeparated("ids"))
+                  .get("/schedule", Schedule.class)
                   .post("/visits", Visit.class)
                   .get("/visits", Visit.class));
 

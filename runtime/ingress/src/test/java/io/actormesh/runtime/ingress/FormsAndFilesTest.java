@@ -101,6 +101,17 @@ class FormsAndFilesTest {
   }
 
   @Test
+  void formIsDecodedWithItsCharset() throws Exception {
+    assertAccepted(post("/subscriptions", FORM + "; charset=ISO-8859-1", "email=%E9&count=3"));
+    assertThat(received(Documents.Subscribe.class).email()).isEqualTo("é");
+  }
+
+  @Test
+  void fileNeedsAMultipartForm() throws Exception {
+    assertThat(post("/attachments", FORM, "title=a&file=b").body()).contains("multipart/form-data");
+  }
+
+  @Test
   void checkboxThatIsNotSentIsFalse() throws Exception {
     assertAccepted(post("/subscriptions", FORM, "email=a&count=3"));
     assertThat(received(Documents.Subscribe.class).news()).isFalse();

@@ -59,33 +59,44 @@ final class BodyValues {
     }
   }
 
-  void addUrlEncoded(byte[] body) {
+  void addUrlEncoded(byte[] body, @Nullable String contentType) {
+    // Pekko HTTP ignores the charset of this media type.
+    String textType = contentType == null ? null : contentType.replaceFirst("^[^;]*", "text/plain");
     for (String pair : new String(body, ISO_8859_1).split("&", -1)) {
       if (!pair.isEmpty()) {
         String[] parts = pair.split("=", 2);
-        addField(unescape(parts[0]), parts.length == 1 ? "" : unescape(parts[1]));
+        String name = unescape(parts[0], textType);
+        if (fileNamed(name) != null) {
+          throw invalid(
+              "The field '" + name + "' is a file. Send the form as multipart/form-data.");
+        }
+        addField(name, parts.length == 1 ? "" : unescape(parts[1], textType));
       }
     }
   }
 
-  private static String unescape(String text) {
+  private static String unescape(String text, @Nullable String contentType) {
     try {
-      return decode(URLDecoder.decode(text, ISO_8859_1).getBytes(ISO_8859_1), null, "form");
+      return decode(URLDecoder.decode(text, ISO_8859_1).getBytes(ISO_8859_1), contentType, "form");
     } catch (IllegalArgumentException e) {
       throw invalid(
           "Invalid percent-encoding in the form: '%' must be followed by two hexadecimal digits.");
     }
   }
 
+  /** Returns the component of the file that has this name in a form, or null if there is none. */
+  private @Nullable String fileNamed(String field) {
+    return route.formFields().stream()
+        .filter(
+            name ->
+                route.queryNames().jsonName(name).equals(field)
+                    && RequestContent.isBytes(route.component(name).shape()))
+        .findFirst()
+        .orElse(null);
+  }
+
   void addPart(BodyPart.Start part, ByteString bytes) {
-    String file =
-        route.formFields().stream()
-            .filter(
-                name ->
-                    route.queryNames().jsonName(name).equals(part.name())
-                        && RequestContent.isBytes(route.component(name).shape()))
-            .findFirst()
-            .orElse(null);
+    String file = fileNamed(part.name());
     if (part.isUnselectedFile() && bytes.isEmpty()) {
       return;
     }

@@ -96,7 +96,7 @@ final class FormRequests {
     if (!route.request().isForm()) {
       values.addRawBody(body, exchange.client().contentType());
     } else if (!mediaType(exchange).equals(RequestContent.MULTIPART)) {
-      values.addUrlEncoded(body);
+      values.addUrlEncoded(body, exchange.client().contentType());
     } else {
       PartReader parts = multipart(exchange, Source.single(ByteString.fromArrayUnsafe(body)));
       parsed =
