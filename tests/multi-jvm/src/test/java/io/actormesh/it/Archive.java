@@ -43,6 +43,9 @@ final class Archive {
   /** Uploads a file that the service is still reading when it replies. */
   record Drop(Source<byte[], NotUsed> file, ActorRef<Done> replyTo) implements Command {}
 
+  /** Uploads a file that the service does not read. */
+  record Skip(Source<byte[], NotUsed> file, ActorRef<Done> replyTo) implements Command {}
+
   record Get(String name, int chunks, ActorRef<StatusReply<Source<Chunk, NotUsed>>> replyTo)
       implements Command {}
 
@@ -80,6 +83,7 @@ final class Archive {
 
   private static void routes(RouteBuilder<Command> http) {
     http.withoutDefaultRoutes()
+        .put("/skipped", Skip.class, route -> route.rawBody("file", "*/*").maxBody(MAX_BYTES))
         .put(
             "/files/{name}",
             Put.class,
@@ -121,6 +125,7 @@ final class Archive {
   private Behavior<Command> create(ServiceClients clients, ActorSystem<?> system) {
     return clients
         .handlers(CONTRACT)
+        .on(Skip.class, Skip::replyTo, (skip, unused) -> Done.done())
         .onAsync(Put.class, Put::replyTo, (put, unused) -> read(put.name(), put.file(), system))
         .onAsync(
             Post.class,

@@ -10,6 +10,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.test.Program;
 import io.actormesh.testkit.MeshCluster;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -21,6 +22,8 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -31,6 +34,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -168,6 +172,23 @@ class StreamedFilesTest {
     try (Socket socket = startUpload(mesh.node(0), "POST /drops")) {
       assertThat(statusLine(socket)).isEqualTo("HTTP/1.1 202");
       assertUploadFailed();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--http1.1", "--http2-prior-knowledge"})
+  void clientThatIsStillSendingReceivesAnEarlyReply(String protocol, @TempDir Path folder)
+      throws IOException {
+    Program curl =
+        Program.of("curl", "-sS", "--noproxy", "*", protocol, "-w", "%{http_code}")
+            .arguments(
+                "-H",
+                "X-Session: " + Archive.SESSION,
+                "-T",
+                Files.write(folder.resolve("file"), FILE).toString())
+            .arguments(mesh.uri(mesh.node(0), "/skipped").toString());
+    for (int i = 0; i < 5; i++) {
+      assertThat(curl.run().assertSuccess()).isEqualToIgnoringNewLines("204");
     }
   }
 

@@ -102,7 +102,7 @@ record StoredStep<C>(
 
   /** Fails the call without an attempt, because its target has asked for a delay. */
   private Outcome postpone(StepRecord stored, Duration wait) {
-    delivery().scope().delayRedelivery(wait);
+    delayRedelivery(wait);
     String message =
         "The step '"
             + step.name()
@@ -117,6 +117,15 @@ record StoredStep<C>(
                 stored.mayHaveRun() ? Started.MAYBE : Started.NO,
                 message,
                 wait)));
+  }
+
+  /** Delays the next delivery, but not beyond the time at which the step is abandoned. */
+  private void delayRedelivery(Duration wait) {
+    long nanos =
+        step.limit() == null
+            ? wait.toNanos()
+            : step.limit().capNanos(wait.toNanos(), steps.node.clock().instant());
+    delivery().scope().delayRedelivery(Duration.ofNanos(Math.max(1, nanos)));
   }
 
   private boolean isExhausted(StepRecord stored) {
@@ -214,7 +223,7 @@ record StoredStep<C>(
     }
     if (delay != null) {
       Duration wait = delay.compareTo(MAX_DELAY) < 0 ? delay : MAX_DELAY;
-      delivery().scope().delayRedelivery(wait);
+      delayRedelivery(wait);
       next = next.waitingUntil(steps.node.clock().instant().plus(wait));
     }
     return row.write(next).thenApply(done -> outcome);

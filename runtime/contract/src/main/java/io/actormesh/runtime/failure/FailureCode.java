@@ -293,7 +293,7 @@ public enum FailureCode {
       415,
       NO,
       "Unsupported media type.",
-      "Use Content-Type: application/json for a JSON body, or application/x-ndjson for a stream."),
+      "Use the Content-Type that the route expects, such as application/json for a JSON body, or application/x-ndjson for a stream."),
   INGRESS_LIMIT(
       "MESH-INGRESS-LIMIT",
       503,

@@ -233,7 +233,8 @@ class QueryPlansTest {
 
   private static long rowsRead(JsonNode node) {
     long rows = 0;
-    if (node.has("Relation Name") || node.has("Index Name")) {
+    // A bitmap heap scan reads the rows that its children have counted.
+    if ((node.has("Relation Name") && !node.has("Recheck Cond")) || node.has("Index Name")) {
       double perLoop =
           node.path("Actual Rows").asDouble() + node.path("Rows Removed by Filter").asDouble();
       rows = Math.round(perLoop * node.path("Actual Loops").asDouble());

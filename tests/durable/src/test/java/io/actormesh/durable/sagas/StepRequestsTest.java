@@ -10,6 +10,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.actormesh.fixtures.Item;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.client.StepLimit;
+import io.actormesh.runtime.client.StepOutcome;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.events.EventConsumer;
 import io.actormesh.runtime.external.ExternalClient;
@@ -262,6 +263,15 @@ class StepRequestsTest {
                 OffsetDateTime.now(ZoneOffset.UTC).plusSeconds(602)));
     deliver(clients -> post(step(clients, true), "visa").thenApply(ExternalReply::status));
     assertSecondAttemptAfterTenMinutes();
+  }
+
+  @Test
+  void deadlineEndsTheWait() {
+    refuseOnce(429, () -> "3600");
+    StepLimit limit = StepLimit.until(mesh.clock().instant().plusSeconds(8));
+    deliver(
+        clients -> StepOutcome.of(post(clients.external("partner").step("pay", limit), "visa")));
+    assertThat(results).containsExactly(StepOutcome.NOT_STARTED);
   }
 
   @Test

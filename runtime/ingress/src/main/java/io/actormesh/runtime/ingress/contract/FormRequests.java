@@ -22,9 +22,9 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
-import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.Materializer;
 import org.apache.pekko.stream.SystemMaterializer;
 import org.apache.pekko.stream.javadsl.Source;
@@ -33,9 +33,11 @@ import org.apache.pekko.util.ByteString;
 /** Decodes the messages of requests whose body is a form or a raw body. Thread-safe. */
 final class FormRequests {
   /**
-   * A message whose file is still arriving, and the action that discards it if nothing reads it.
+   * A message whose file is still arriving.
+   *
+   * @param discard discards the file if nothing reads it, and completes when a response can be sent
    */
-  record Upload<C>(C message, Runnable discard) {}
+  record Upload<C>(C message, Supplier<CompletionStage<?>> discard) {}
 
   private final RequestBody bodies;
   private final RequestMessages messages;
@@ -124,15 +126,25 @@ final class FormRequests {
     BodyValues values = new BodyValues(route);
     PartReader parts =
         content.isForm() ? multipart(exchange, body) : PartReader.ofRawBody(body, materializer);
+    CompletableFuture<Boolean> ended = new CompletableFuture<>();
     Runnable discardRest =
-        () -> parts.discard(bodies.maxDiscardedBytes(), settings.requests().bodyTimeout());
+        () -> {
+          var unused =
+              parts
+                  .discard(bodies.maxDiscardedBytes(), settings.requests().bodyTimeout())
+                  .whenComplete((done, failure) -> ended.complete(true));
+        };
     // The body has one reader. A second one would take chunks from the middle of the file.
     AtomicBoolean claimed = new AtomicBoolean();
-    Runnable discard =
+    Supplier<CompletionStage<?>> discard =
         () -> {
           if (claimed.compareAndSet(false, true)) {
             discardRest.run();
           }
+          // Many clients lose a response that arrives while they are still sending.
+          return ended.isDone() || bodyFailure.isDone()
+              ? CompletableFuture.completedFuture(true)
+              : bodies.withinTimeout(ended).exceptionally(timeout -> false);
         };
     exchange.bodyConsumed = true;
     FormParts form =
@@ -168,14 +180,14 @@ final class FormRequests {
                   return CompletableFuture.completedFuture(Done.done());
                 })
             // Nothing blocks here, and the default dispatcher of this source would add a handoff.
-            .withAttributes(Attributes.none())
+            .withAttributes(PartReader.NO_LOGGING)
             .via(stream.throttle());
     return fields
         .thenApply(done -> new Upload<>(messages.read(route, values, parameters, chunks), discard))
         .whenComplete(
             (upload, failure) -> {
               if (failure != null) {
-                discard.run();
+                var unused = discard.get();
               }
             });
   }

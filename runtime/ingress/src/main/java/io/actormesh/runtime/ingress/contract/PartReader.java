@@ -39,8 +39,8 @@ final class PartReader {
   private static final int MAX_CHUNK_BYTES = 64 * 1024;
   private static final int MAX_PARTS = 1_000;
 
-  /** Keeps the parser from logging a client's malformed form as an error of the node. */
-  private static final Attributes NO_LOGGING =
+  /** Keeps a stage from logging a client's invalid or unread body as an error of the node. */
+  static final Attributes NO_LOGGING =
       Attributes.createLogLevels(
           Attributes.logLevelOff(), Attributes.logLevelOff(), Attributes.logLevelOff());
 
@@ -155,17 +155,16 @@ final class PartReader {
   }
 
   /** Reads the rest of the body up to the limits, so that the client can receive its response. */
-  void discard(long maxBytes, Duration timeout) {
-    var unused =
-        Source.unfoldAsync(
-                NotUsed.getInstance(),
-                none -> next().thenApply(event -> event.map(value -> Pair.create(none, value))))
-            .limitWeighted(
-                maxBytes,
-                event -> event instanceof BodyPart.Data data ? (long) data.bytes().size() : 0L)
-            .completionTimeout(timeout)
-            .runWith(Sink.ignore(), materializer)
-            .whenComplete((done, failure) -> cancel());
+  CompletionStage<?> discard(long maxBytes, Duration timeout) {
+    return Source.unfoldAsync(
+            NotUsed.getInstance(),
+            none -> next().thenApply(event -> event.map(value -> Pair.create(none, value))))
+        .limitWeighted(
+            maxBytes,
+            event -> event instanceof BodyPart.Data data ? (long) data.bytes().size() : 0L)
+        .completionTimeout(timeout)
+        .runWith(Sink.ignore(), materializer)
+        .whenComplete((done, failure) -> cancel());
   }
 
   synchronized void cancel() {

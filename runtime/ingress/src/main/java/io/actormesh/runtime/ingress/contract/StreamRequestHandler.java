@@ -195,7 +195,8 @@ final class StreamRequestHandler {
             body.replyOrBodyFailure(call.apply(upload.message()))
                 .handle(
                     (reply, failure) ->
-                        finishUpload(exchange, upload.discard(), openStream, reply, failure));
+                        finishUpload(exchange, upload.discard(), openStream, reply, failure))
+                .thenCompose(response -> response);
     return endOnFailure(
         openStream,
         () -> {
@@ -204,7 +205,13 @@ final class StreamRequestHandler {
             C message = messages.read(route, NO_BODY, parameters, elements);
             exchange.bodyConsumed = true;
             completion.release(exchange);
-            return send.apply(new Upload<>(message, () -> bodies.discardElements(elements)));
+            return send.apply(
+                new Upload<>(
+                    message,
+                    () -> {
+                      bodies.discardElements(elements);
+                      return CompletableFuture.completedFuture(true);
+                    }));
           }
           CompletionStage<Upload<C>> upload = body.file(forms, exchange, route, parameters);
           completion.release(exchange);
@@ -214,18 +221,19 @@ final class StreamRequestHandler {
         });
   }
 
-  private HttpResponse finishUpload(
+  private CompletionStage<HttpResponse> finishUpload(
       RequestExchange exchange,
-      Runnable discard,
+      Supplier<CompletionStage<?>> discard,
       OpenStream openStream,
       @Nullable Object reply,
       @Nullable Throwable failure) {
     HttpResponse response = finishRequest(exchange, openStream, reply, failure);
-    if (exchange.responseFactory == null || exchange.hasFailed(response)) {
-      discard.run();
-      openStream.end(StreamEnd.COMPLETED);
+    if (exchange.responseFactory != null && !exchange.hasFailed(response)) {
+      return CompletableFuture.completedFuture(response);
     }
-    return response;
+    CompletionStage<?> discarded = discard.get();
+    openStream.end(StreamEnd.COMPLETED);
+    return discarded.thenApply(done -> response);
   }
 
   private HttpResponse finishRequest(

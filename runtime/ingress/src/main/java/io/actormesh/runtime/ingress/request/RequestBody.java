@@ -155,7 +155,7 @@ public final class RequestBody {
             "The request body exceeds the limit of "
                 + limit
                 + " bytes. The route's option maxBody sets this limit.")
-        .withLimit("ingress.max-body", limit);
+        .withLimit(routeLimit.isPresent() ? "maxBody" : "ingress.max-body", limit);
   }
 
   /** Returns the decompressed body as a stream that fails when it exceeds the limit. */
