@@ -23,7 +23,7 @@
     <module>call</module>
     <module>egress</module>
     <module>durable</module>
-    <module>core</module>
+    <module>http</module>
     <module>ingress</module>
     <module>dashboard</module>
     <module>admin</module>
