@@ -60,7 +60,7 @@ class JavaSnippetsTest {
   }
 
   /** Lists files, without entering directories that a concurrent build may be changing. */
-  private static List<Path> files(Path directory, String suffix) throws IOException {
+  static List<Path> files(Path directory, String suffix) throws IOException {
     List<Path> found = new ArrayList<>();
     try (Stream<Path> children = Files.list(directory)) {
       for (Path child : children.toList()) {
