@@ -14,7 +14,6 @@
 
   <properties>
     <main.class>io.actormesh.samples.greeter.GreeterApp</main.class>
-    <test.jvm.shared>optional</test.jvm.shared>
   </properties>
 
   <dependencies>

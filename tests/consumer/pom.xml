@@ -62,11 +62,12 @@
       <artifactId>actormesh-cli</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- TutorialTest runs this sample. -->
+    <!-- TutorialTest runs this sample. The type keeps its application.conf from the other tests. -->
     <dependency>
       <groupId>io.actormesh</groupId>
       <artifactId>actormesh-sample-greeter</artifactId>
       <version>${project.version}</version>
+      <type>pom</type>
       <scope>test</scope>
     </dependency>
     <dependency>

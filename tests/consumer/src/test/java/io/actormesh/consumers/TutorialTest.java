@@ -3,7 +3,6 @@ package io.actormesh.consumers;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.actormesh.samples.greeter.GreeterApp;
 import io.actormesh.test.Program;
 import io.actormesh.test.StartsJvms;
 import io.actormesh.test.UnusedPorts;
@@ -83,10 +82,14 @@ class TutorialTest {
     Manifest manifest = new Manifest();
     Attributes attributes = manifest.getMainAttributes();
     attributes.put(Attributes.Name.MANIFEST_VERSION, "1.0");
-    attributes.put(Attributes.Name.MAIN_CLASS, GreeterApp.class.getName());
+    attributes.put(Attributes.Name.MAIN_CLASS, "io.actormesh.samples.greeter.GreeterApp");
+    String classPath =
+        "../../samples/greeter/target/classes"
+            + File.pathSeparator
+            + System.getProperty("java.class.path");
     attributes.put(
         Attributes.Name.CLASS_PATH,
-        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+        Stream.of(classPath.split(File.pathSeparator, -1))
             .filter(entry -> !entry.isEmpty())
             .map(entry -> Path.of(entry).toUri().toString())
             .collect(joining(" ")));

@@ -1,6 +1,5 @@
 package io.actormesh.samples.greeter;
 
-import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.samples.greeter.Greeter.Greet;
 
@@ -11,7 +10,6 @@ public final class GreeterApp {
   public static void main(String[] args) {
     MeshNode node =
         MeshNode.builder()
-            .config(ConfigFactory.parseString("actormesh.edition = 2027"))
             .host(Greeter.CONTRACT, Greeter::create)
             .expose(Greeter.CONTRACT, http -> http.get("/greet/{name}", Greet.class))
             .start();
