@@ -13,21 +13,19 @@ public final class Application {
 
   /** Configures the services that a node hosts and their HTTP routes. */
   static MeshNodeBuilder node(MeshNodeBuilder node) {
-    node.host(Greeter.CONTRACT, Greeter::create)
-        .hostWith(Trials.CONTRACT, clients -> Trials.create(clients.clock()))
+    return node.host(Greeter.CONTRACT, Greeter::create)
         .host(Guest.ENTITY, Placement.keyed("name"))
-        .hostWith(Reception.CONTRACT, Reception::create);
-
-    node.hostWith(Invitations.CONTRACT, Invitations::create).expose(Invitations.CONTRACT);
-
-    return node.expose(Greeter.CONTRACT, http -> http.get("/greet/{name}", Greeter.Greet.class))
-        .expose(
-            Guest.CONTRACT,
-            http -> http.status(Guest.NotFound.class, 404).get("/guests/{name}", Guest.Find.class))
+        .hostWith(Reception.CONTRACT, Reception::create)
+        .hostWith(Invitations.CONTRACT, Invitations::create)
+        .expose(Invitations.CONTRACT)
         .expose(
             Reception.CONTRACT,
             http ->
                 http.post(
-                    "/guests/{name}/visits", Reception.CheckIn.class, route -> route.status(201)));
+                    "/guests/{name}/visits", Reception.CheckIn.class, route -> route.status(201)))
+        .expose(
+            Guest.CONTRACT,
+            http -> http.status(Guest.NotFound.class, 404).get("/guests/{name}", Guest.Find.class))
+        .expose(Greeter.CONTRACT, http -> http.get("/greet/{name}", Greeter.Greet.class));
   }
 }

@@ -69,7 +69,7 @@ class GuideSettingsTest {
   }
 
   private static String applicationConf() throws IOException {
-    String page = Files.readString(Path.of("../../docs/getting-started/calls.md"));
+    String page = Files.readString(Path.of("../../docs/getting-started/production.md"));
     return page.replaceFirst("(?s).*```hocon\n(.*?)```.*", "$1");
   }
 }

@@ -62,7 +62,7 @@ class HotelTest {
   private static Reception.Welcome checkIn(MeshCluster mesh, String name, String key) {
     return mesh.client(Reception.CONTRACT)
         .withIdempotencyKey(key)
-        .askWithStatus(Reception.CheckIn::new, name, 1)
+        .ask(Reception.CheckIn::new, name, 1)
         .join();
   }
 

@@ -1,9 +1,12 @@
 package io.actormesh.consumers;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
@@ -24,27 +27,39 @@ class GettingStartedTest {
 
   private static final int MAX_WORDS = 8_000;
   private static final Pattern WORD = Pattern.compile("\\S+");
+  private static final String MAIN = "src/main/java/com/example/hello/";
   private static final Path SOURCES =
       Path.of("../../tests/consumer/src/test/java/com/example/hello");
 
-  @Test
-  void pagesShowWholeCompiledFiles() {
-    assertShows("services", "main", "Guest", source("Guest"));
-    assertShows("calls", "main", "Reception", source("Reception"));
-    assertShows(
-        "http", "main", "Application", source("Application").replaceAll(".*Invitations.*\n\n", ""));
-    assertShows("streams", "main", "Invitations", source("Invitations"));
-    assertShows("streams", "main", "Application", source("Application"));
-    // Only this repository's test runner needs the tag.
-    assertShows(
-        "testing", "test", "HotelTest", source("HotelTest").replaceAll(".*\\bTag\\b.*\n", ""));
+  /** Returns the files of the generated project that the pages change. */
+  static Map<String, String> generatedFiles() {
+    Map<String, String> files = new HashMap<>();
+    for (String name : List.of("Application.java", "Greeter.java")) {
+      files.put(MAIN + name, TemplatePagesTest.template("src/main/java/" + name));
+    }
+    return files;
   }
 
   @Test
-  void remainingSourcesMatchTemplate() {
-    for (String name : List.of("Greeter", "Trials")) {
-      assertThat(source(name))
-          .isEqualTo(TemplatePagesTest.template("src/main/java/" + name + ".java"));
+  void pagesTurnTheTemplateIntoTheCompiledProject() {
+    Map<String, String> files = generatedFiles();
+    PAGES.forEach(page -> Page.of(page).applyTo(files));
+
+    for (String name : List.of("Application", "Greeter", "Guest", "Reception", "Invitations")) {
+      assertThat(files.get(MAIN + name + ".java")).isEqualTo(source(name));
+    }
+    // Only this repository's test runner needs the tag.
+    assertThat(files.get("src/test/java/com/example/hello/HotelTest.java"))
+        .isEqualTo(source("HotelTest").replaceAll(".*\\bTag\\b.*\n", ""));
+  }
+
+  @Test
+  void lastBlockOfEachPageSendsRequests() {
+    for (String page : PAGES.subList(1, PAGES.size())) {
+      assertThat(Page.of(page).blocks())
+          .as(page)
+          .last(STRING)
+          .containsAnyOf("curl -s", "mvn package");
     }
   }
 
@@ -78,11 +93,6 @@ class GettingStartedTest {
         PAGES.stream().flatMap(page -> WORD.matcher(Page.of(page).text()).results()).count();
 
     assertThat(words).isLessThanOrEqualTo(MAX_WORDS);
-  }
-
-  private static void assertShows(String page, String sourceSet, String name, String code) {
-    assertThat(Page.of("getting-started/" + page + ".md").files())
-        .containsEntry("src/%s/java/com/example/hello/%s.java".formatted(sourceSet, name), code);
   }
 
   private static String source(String name) {

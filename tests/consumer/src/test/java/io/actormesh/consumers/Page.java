@@ -1,5 +1,7 @@
 package io.actormesh.consumers;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -9,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -16,7 +19,7 @@ import java.util.stream.Collectors;
 record Page(String text) {
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w*)\\n(.*?)^```$");
   private static final Pattern FILE =
-      Pattern.compile("(?ms)`(src/\\S+)`:\\n\\n```\\w+\\n(.*?)^```$");
+      Pattern.compile("(?ms)`(src/\\S+)`:\\n\\n```(\\w+)\\n(.*?)^```$");
 
   /** Reads a page, given its path relative to {@code docs}. */
   static Page of(String path) {
@@ -41,11 +44,33 @@ record Page(String text) {
     return BLOCK.matcher(text).results().map(block -> block.group(2)).toList();
   }
 
-  /** Returns the code blocks that directly follow the path of a project file, by that path. */
-  Map<String, String> files() {
-    return FILE.matcher(text)
-        .results()
-        .collect(Collectors.toMap(file -> file.group(1), file -> file.group(2)));
+  /**
+   * Applies the code blocks that directly follow the path of a project file. A block is the whole
+   * file, or a diff whose hunks are separated by {@code @@}.
+   *
+   * @param files the content of the project's files by path, which this method changes
+   */
+  void applyTo(Map<String, String> files) {
+    for (MatchResult block : FILE.matcher(text).results().toList()) {
+      String path = block.group(1);
+      if (block.group(2).equals("diff")) {
+        for (String hunk : block.group(3).split("@@\n", -1)) {
+          String before = without('+', hunk);
+          String content = files.getOrDefault(path, "");
+          assertThat(content).as(path).containsOnlyOnce(before);
+          files.put(path, content.replace(before, without('-', hunk)));
+        }
+      } else {
+        files.put(path, block.group(3));
+      }
+    }
+  }
+
+  private static String without(char sign, String hunk) {
+    return hunk.lines()
+        .filter(line -> line.charAt(0) != sign)
+        .map(line -> line.substring(1) + "\n")
+        .collect(Collectors.joining());
   }
 
   /** Returns the code block that contains the given text. Fails unless there is exactly one. */

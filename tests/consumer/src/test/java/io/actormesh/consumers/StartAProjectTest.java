@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,19 +55,21 @@ class StartAProjectTest {
       Files.writeString(
           pom,
           Files.readString(pom).replace("\n  </dependencies>", dependencies + "</dependencies>"));
-      List<Page> pages = GettingStartedTest.PAGES.stream().map(Page::of).toList();
-      for (Page step : pages) {
-        for (var file : step.files().entrySet()) {
+      Map<String, String> files = GettingStartedTest.generatedFiles();
+      for (String name : List.of("services", "calls", "http", "streams", "testing")) {
+        Page step = Page.of("getting-started/" + name + ".md");
+        step.applyTo(files);
+        for (var file : files.entrySet()) {
           Files.writeString(terminal.folder().resolve(file.getKey()), file.getValue());
         }
-      }
-
-      terminal.run("mvn -q package");
-      terminal.start("java -jar target/hello.jar");
-
-      for (String name : List.of("http", "streams")) {
-        for (String block : Page.of("getting-started/" + name + ".md").blocks("")) {
-          terminal.verifySession(block);
+        // The tests of the last page cover those of the template.
+        terminal.run("mvn -q package -DskipTests=" + !name.equals("testing"));
+        for (String block : step.blocks("")) {
+          if (block.startsWith("$ ")) {
+            terminal.start("java -jar target/hello.jar");
+            terminal.verifySession(block);
+            assertThat(terminal.stopLastNode()).isEqualTo(TERMINATED);
+          }
         }
       }
     }

@@ -13,7 +13,6 @@ public final class Application {
   /** Configures the services that a node hosts and their HTTP routes. */
   static MeshNodeBuilder node(MeshNodeBuilder node) {
     return node.host(Greeter.CONTRACT, Greeter::create)
-        .hostWith(Trials.CONTRACT, clients -> Trials.create(clients.clock()))
         .expose(Greeter.CONTRACT, http -> http.get("/greet/{name}", Greeter.Greet.class));
   }
 }

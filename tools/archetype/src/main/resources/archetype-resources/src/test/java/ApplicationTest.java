@@ -10,8 +10,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -42,22 +40,5 @@ class ApplicationTest {
             .ask(Greeter.Greet::new, "Bo")
             .get(5, TimeUnit.SECONDS);
     assertThat(greeting.text()).isEqualTo("Hello, Bo!");
-  }
-
-  @Test
-  void trialEndsAfterSevenDays(MeshCluster mesh) throws Exception {
-    Instant started = mesh.clock().instant();
-
-    mesh.advance(Duration.ofDays(6));
-    assertThat(isActive(mesh, started)).isTrue();
-
-    mesh.advance(Duration.ofDays(1));
-    assertThat(isActive(mesh, started)).isFalse();
-  }
-
-  private static boolean isActive(MeshCluster mesh, Instant started) throws Exception {
-    return mesh.client(Trials.CONTRACT)
-        .ask(Trials.Check::new, started)
-        .get(5, TimeUnit.SECONDS);
   }
 }
