@@ -15,7 +15,7 @@ import org.apache.pekko.persistence.jdbc.snapshot.dao.DefaultSnapshotDao;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entities of an actor system that are pure functions, and what its plugins can do for them.
+ * The entities of an actor system that are pure functions, and the capabilities of its plugins.
  * Pekko tells a snapshot store only the actor and its persistence ID. This class is thread-safe.
  */
 final class FoldVersions implements Extension {

@@ -40,7 +40,7 @@ final class OutageBackoff {
    * Returns whether a successful retry shows that the failures of the other keys have ended too.
    */
   boolean indicatesRecovery(int attempt) {
-    // Beside keys that fail permanently, a brief fault of one key proves nothing.
+    // If other keys fail permanently, a brief failure of one key does not indicate an outage.
     return keys.size() >= MIN_KEYS && (isTotal() || attempt > RetryQueue.RECENT_ATTEMPTS);
   }
 

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * What an application has declared about the responses of its error function.
+ * The declared body and statuses of an application's error function.
  *
  * @param body the shape of the JSON body, or empty if it is unknown
  * @param statuses all statuses that the function returns, or none if it keeps the default ones

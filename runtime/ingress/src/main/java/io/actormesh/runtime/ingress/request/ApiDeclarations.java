@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What an application has declared about its authenticator and its error responses.
+ * The declared authentication schemes and error responses of an application.
  *
  * @param errors the declaration of the error function, or empty if the application has none
  */
