@@ -19,6 +19,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoField;
 import java.time.temporal.TemporalAccessor;
 import java.util.Currency;
 import java.util.HashMap;
@@ -80,7 +81,7 @@ final class ScalarText {
   /** Returns the text of a JSON value. RFC 3339 requires seconds, which the JDK omits if zero. */
   static String writeJson(Class<?> type, Object value) {
     DateTimeFormatter withSeconds = TIME_FORMATS.get(type);
-    return withSeconds != null && LocalTime.from((TemporalAccessor) value).getNano() == 0
+    return withSeconds != null && ((TemporalAccessor) value).get(ChronoField.NANO_OF_SECOND) == 0
         ? withSeconds.format((TemporalAccessor) value)
         : write(type, value);
   }
