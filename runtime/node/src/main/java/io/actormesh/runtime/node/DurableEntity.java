@@ -6,6 +6,7 @@ import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.state.EntityFunctions;
 import io.actormesh.runtime.state.EntityFunctions.Handler;
 import io.actormesh.runtime.state.EntityFunctions.Step;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.stream.Stream;
@@ -112,9 +113,13 @@ public final class DurableEntity<C, E, S> {
         && (own.startsWith(others) || others.startsWith(own))) {
       throw new IllegalArgumentException(
           String.format(
+              Locale.ROOT,
               "The services %s and %s could share events, because their persistence IDs start with"
                   + " '%s' and '%s'. Pass distinct texts to persistenceIdPrefix",
-              other.contract.name(), contract.name(), others, own));
+              other.contract.name(),
+              contract.name(),
+              others,
+              own));
     }
   }
 
