@@ -9,6 +9,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.pekko.persistence.SelectedSnapshot;
@@ -86,7 +87,8 @@ final class SnapshotTable {
     SqlTemplate template = new SqlTemplate(tables, List.of("snapshot"));
     probesJournal = journalTables != null;
     if (journalTables == null) {
-      selectLatest = template.expand(SELECT_LATEST.formatted(JournalTable.WRITE_OPEN));
+      selectLatest =
+          template.expand(String.format(Locale.ROOT, SELECT_LATEST, JournalTable.WRITE_OPEN));
     } else {
       SqlTemplate journal = new SqlTemplate(journalTables, List.of("event_journal"));
       selectLatest =
