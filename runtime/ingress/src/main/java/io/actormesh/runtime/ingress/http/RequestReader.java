@@ -1,8 +1,8 @@
 package io.actormesh.runtime.ingress.http;
 
+import io.actormesh.runtime.ingress.connection.CompressedTags;
 import io.actormesh.runtime.ingress.connection.RequestClient;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
-import io.actormesh.runtime.ingress.request.CompressedTags;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpVersion;

@@ -7,6 +7,7 @@ import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.grpc.StatusError;
 import io.actormesh.runtime.http.CompressedResponses;
+import io.actormesh.runtime.ingress.connection.CompressedTags;
 import io.actormesh.runtime.ingress.http.RetainedBytes;
 import io.actormesh.runtime.ingress.observe.IngressObserver;
 import io.actormesh.runtime.ingress.observe.IngressObserver.RouteObserver;

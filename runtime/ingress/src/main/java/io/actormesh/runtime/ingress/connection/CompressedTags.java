@@ -1,4 +1,4 @@
-package io.actormesh.runtime.ingress.request;
+package io.actormesh.runtime.ingress.connection;
 
 import java.util.Locale;
 import java.util.Set;
@@ -31,7 +31,7 @@ public final class CompressedTags {
   }
 
   /** Returns the tag of the compressed form. A weak tag already covers both forms. */
-  static String mark(String tag) {
+  public static String mark(String tag) {
     if (tag.startsWith("W/") || tag.contains(MARK)) {
       return tag;
     }
@@ -39,7 +39,7 @@ public final class CompressedTags {
   }
 
   /** Gives a 304 response the tag of the client's copy, which a cache needs to select that copy. */
-  static HttpResponse markIfReturned(HttpResponse notModified, @Nullable String returned) {
+  public static HttpResponse markIfReturned(HttpResponse notModified, @Nullable String returned) {
     return notModified
         .getHeader("ETag")
         .map(header -> mark(header.value()))
