@@ -395,7 +395,8 @@ final class NodeParts {
         node.streams,
         environment,
         plan().hostings().stream().anyMatch(hosting -> hosting.keyed().isPresent()),
-        durable().persistence::canRecover);
+        durable().persistence::canRecover,
+        WarmUpEntity::create);
   }
 
   OverdueHandlers overdueHandlers() {

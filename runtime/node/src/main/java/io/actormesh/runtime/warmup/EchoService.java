@@ -1,18 +1,16 @@
 package io.actormesh.runtime.warmup;
 
-import static io.actormesh.runtime.node.EntityDecision.reply;
 
 import io.actormesh.runtime.contract.ServiceContract;
-import io.actormesh.runtime.node.DurableEntity;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** The echo service that a node calls during warm-up. */
-final class EchoService {
+public final class EchoService {
 
-  static final ServiceContract<Command> CONTRACT =
+  public static final ServiceContract<Command> CONTRACT =
       ServiceContract.of("actormesh-warm-up", Command.class);
 
   /**
@@ -34,30 +32,17 @@ final class EchoService {
   private EchoService() {}
 
   /** A message of the echo service. */
-  sealed interface Command {}
+  public sealed interface Command {}
 
   /** A request that resembles a typical application message, with a list and numeric fields. */
-  record Echo(String name, List<Item> items, ActorRef<Echoed> replyTo) implements Command {}
+  public record Echo(String name, List<Item> items, ActorRef<Echoed> replyTo) implements Command {}
 
   /** A request whose fields are bound from the URL path and the query string. */
-  record Find(String name, int count, ActorRef<Echoed> replyTo) implements Command {}
+  public record Find(String name, int count, ActorRef<Echoed> replyTo) implements Command {}
 
-  record Echoed(String text, List<Item> items) {}
+  public record Echoed(String text, List<Item> items) {}
 
-  record Item(String name, int count, double price) {}
-
-  /** Returns the service as a durable entity that never stores an event. */
-  static DurableEntity<Command, Item, Item> durable() {
-    return DurableEntity.builder(CONTRACT, Item.class, Item.class)
-        .emptyState(key -> new Item(key, 0, 0))
-        .fold((state, event) -> event)
-        .on(
-            Echo.class,
-            Echo::replyTo,
-            (state, echo) -> reply(new Echoed(echo.name(), echo.items())))
-        .on(Find.class, Find::replyTo, (state, find) -> reply(new Echoed("", List.of(state))))
-        .build();
-  }
+  public record Item(String name, int count, double price) {}
 
   static Behavior<Command> create() {
     return Behaviors.receive(Command.class)

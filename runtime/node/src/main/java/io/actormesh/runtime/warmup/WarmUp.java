@@ -22,11 +22,13 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -86,6 +88,7 @@ public final class WarmUp {
    * @param clients the environment in which the node creates its clients
    * @param keyed whether the node hosts a keyed service
    * @param canRecover returns whether durable entities can recover from the node's database
+   * @param durableEcho creates the durable entity of a key
    */
   public record Node(
       ActorSystem<Void> system,
@@ -94,7 +97,8 @@ public final class WarmUp {
       StreamRunner streams,
       ClientEnvironment clients,
       boolean keyed,
-      BooleanSupplier canRecover) {}
+      BooleanSupplier canRecover,
+      Function<String, Behavior<EchoService.Command>> durableEcho) {}
 
   private final Node node;
   private final Ticker ticker;
@@ -203,7 +207,7 @@ public final class WarmUp {
   private void recoverEntities(long deadlineNanos) throws Exception {
     LoopbackMesh mesh = new LoopbackMesh(node, true);
     try {
-      await(mesh.serve(EchoService.durable()::behavior));
+      await(mesh.serve(node.durableEcho()));
       List<Requester> burst =
           Collections.nCopies(BURST_SIZE, newDirectRequester(mesh, Integer.MAX_VALUE));
       do {

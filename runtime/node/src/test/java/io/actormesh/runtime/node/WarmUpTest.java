@@ -74,7 +74,8 @@ class WarmUpTest {
               plain.streams(),
               plain.clients(),
               true,
-              () -> false);
+              () -> false,
+              WarmUpEntity::create);
       WarmUp warmUp =
           WarmUp.start(keyed, Duration.ofHours(1), http ? () -> IngressStart.settings(plan) : null);
       AtomicInteger rounds = new AtomicInteger();

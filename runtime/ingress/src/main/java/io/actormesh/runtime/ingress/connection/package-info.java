@@ -1,4 +1,4 @@
-/** Admission control, limits and idle timeouts for client connections. */
+/** Admission control, limits and idle timeouts for client connections, and header syntax. */
 @ApiStatus.Internal
 @NullMarked
 package io.actormesh.runtime.ingress.connection;

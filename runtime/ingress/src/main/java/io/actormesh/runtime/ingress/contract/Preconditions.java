@@ -1,7 +1,7 @@
 package io.actormesh.runtime.ingress.contract;
 
+import io.actormesh.runtime.ingress.connection.HttpDateParser;
 import io.actormesh.runtime.ingress.route.HeaderParameter;
-import io.actormesh.runtime.ingress.route.HttpDates;
 import io.actormesh.runtime.ingress.route.Route;
 import io.actormesh.runtime.ingress.route.RouteMethod;
 import java.time.Instant;
@@ -31,7 +31,7 @@ final class Preconditions {
     Instant modified =
         response
             .getHeader("Last-Modified")
-            .flatMap(header -> HttpDates.parse(header.value()))
+            .flatMap(header -> HttpDateParser.parse(header.value()))
             .orElse(null);
     if (tag == null && modified == null) {
       return response;
@@ -67,7 +67,7 @@ final class Preconditions {
       HttpRequest request, String header, @Nullable Instant modified) {
     return request
         .getHeader(header)
-        .flatMap(date -> HttpDates.parse(date.value()))
+        .flatMap(date -> HttpDateParser.parse(date.value()))
         .map(since -> modified == null ? null : modified.isAfter(since));
   }
 

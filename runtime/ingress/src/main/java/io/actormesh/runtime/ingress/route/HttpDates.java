@@ -1,6 +1,6 @@
 package io.actormesh.runtime.ingress.route;
 
-import io.netty.handler.codec.DateFormatter;
+import io.actormesh.runtime.ingress.connection.HttpDateParser;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
@@ -10,19 +10,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Converts between HTTP dates (RFC 9110, section 5.6.7) and the ISO 8601 text of messages. */
-public final class HttpDates {
+final class HttpDates {
   private static final Set<String> DATE_HEADERS =
       Set.of("expires", "last-modified", "memento-datetime", "sunset");
   private static final DateTimeFormatter FORMAT =
       DateTimeFormatter.ofPattern("EEE, dd MMM uuuu HH:mm:ss 'GMT'", Locale.ENGLISH)
           .withZone(ZoneOffset.UTC);
-
-  /** The end of the three formats. Netty's parser would ignore any other time zone. */
-  private static final Pattern END = Pattern.compile(".*:\\d\\d (GMT|\\d{4})");
 
   private HttpDates() {}
 
@@ -35,13 +31,7 @@ public final class HttpDates {
 
   /** Returns the HTTP date for the text of an instant, or null if the text denotes none. */
   static @Nullable String format(String text) {
-    return parseIso(text).or(() -> parse(text)).map(FORMAT::format).orElse(null);
-  }
-
-  public static Optional<Instant> parse(String text) {
-    return END.matcher(text).matches()
-        ? Optional.ofNullable(DateFormatter.parseHttpDate(text)).map(date -> date.toInstant())
-        : Optional.empty();
+    return parseIso(text).or(() -> HttpDateParser.parse(text)).map(FORMAT::format).orElse(null);
   }
 
   /**
@@ -50,7 +40,9 @@ public final class HttpDates {
    */
   static List<String> toIsoTexts(String header, List<String> values) {
     List<String> texts =
-        values.stream().map(value -> parse(value).map(Instant::toString).orElse(value)).toList();
+        values.stream()
+            .map(value -> HttpDateParser.parse(value).map(Instant::toString).orElse(value))
+            .toList();
     boolean precondition =
         header.equalsIgnoreCase("If-Modified-Since")
             || header.equalsIgnoreCase("If-Unmodified-Since");
