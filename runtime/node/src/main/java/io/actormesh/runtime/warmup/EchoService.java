@@ -1,6 +1,5 @@
 package io.actormesh.runtime.warmup;
 
-
 import io.actormesh.runtime.contract.ServiceContract;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
