@@ -9,7 +9,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -50,28 +54,55 @@ class ReferencePageTest {
   }
 
   private static String commonOptions() {
-    return "\n## Options of every command\n\n" + table(root().getCommandSpec(), true);
+    return "\n## Options of every command\n" + list(arguments(root(), true));
   }
 
-  private static String commands(CommandLine line) {
-    return line.getSubcommands().values().stream()
-        .map(each -> section(each) + commands(each))
+  private static String commands(CommandLine root) {
+    return root.getSubcommands().values().stream()
+        .map(each -> each.getSubcommands().isEmpty() ? section("##", each, Set.of()) : group(each))
         .collect(Collectors.joining());
   }
 
-  private static String section(CommandLine line) {
-    CommandSpec spec = line.getCommandSpec();
-    if (!spec.subcommands().isEmpty()) {
-      return "";
-    }
-    String rows = table(spec, false);
+  /** Returns the sections of a group of commands, which describe each shared argument once. */
+  private static String group(CommandLine group) {
+    Collection<CommandLine> commands = group.getSubcommands().values();
+    Map<String, List<ArgSpec>> uses =
+        commands.stream()
+            .flatMap(each -> arguments(each, false))
+            .collect(
+                Collectors.groupingBy(
+                    ReferencePageTest::name, LinkedHashMap::new, Collectors.toList()));
+    uses.values().removeIf(args -> args.size() == 1 || haveDifferentDescriptions(args));
     return "\n## "
+        + group.getCommandSpec().qualifiedName()
+        + "\n\nThese arguments have the same meaning in each command that accepts them:\n"
+        + list(uses.values().stream().map(args -> args.get(0)))
+        + commands.stream()
+            .map(each -> section("###", each, uses.keySet()))
+            .collect(Collectors.joining());
+  }
+
+  private static boolean haveDifferentDescriptions(List<ArgSpec> args) {
+    return args.stream().map(ReferencePageTest::description).distinct().count() > 1;
+  }
+
+  private static String section(String level, CommandLine line, Set<String> shared) {
+    CommandSpec spec = line.getCommandSpec();
+    String sharedOptions =
+        arguments(line, false)
+            .filter(each -> each.isOption() && shared.contains(name(each)))
+            .map(each -> "`" + ((OptionSpec) each).longestName() + "`")
+            .collect(Collectors.joining(", "));
+    return "\n"
+        + level
+        + " "
         + spec.qualifiedName()
         + parameters(spec)
         + "\n\n"
         + String.join(" ", spec.usageMessage().description())
+        + (sharedOptions.isEmpty() ? "" : " Accepts " + sharedOptions + ".")
         + "\n"
-        + (rows.isEmpty() ? "" : "\n" + rows);
+        + list(arguments(line, false).filter(each -> !shared.contains(name(each))));
   }
 
   private static String parameters(CommandSpec spec) {
@@ -81,13 +112,18 @@ class ReferencePageTest {
         .collect(Collectors.joining());
   }
 
-  private static String table(CommandSpec spec, boolean common) {
-    String rows =
-        Stream.concat(spec.positionalParameters().stream(), spec.options().stream())
-            .filter(each -> !isStandard(each) && common == isInherited(each))
-            .map(each -> "| `" + name(each) + "` | " + description(each) + " |\n")
+  private static Stream<ArgSpec> arguments(CommandLine line, boolean common) {
+    CommandSpec spec = line.getCommandSpec();
+    return Stream.<ArgSpec>concat(spec.positionalParameters().stream(), spec.options().stream())
+        .filter(each -> !isStandard(each) && common == isInherited(each));
+  }
+
+  private static String list(Stream<ArgSpec> arguments) {
+    String items =
+        arguments
+            .map(each -> "- `" + name(each) + "`: " + description(each) + "\n")
             .collect(Collectors.joining());
-    return rows.isEmpty() ? "" : "| | |\n|---|---|\n" + rows;
+    return items.isEmpty() ? "" : "\n" + items;
   }
 
   private static boolean isStandard(ArgSpec arg) {
@@ -113,7 +149,7 @@ class ReferencePageTest {
   }
 
   private static String exitCodes() {
-    return "\n## Exit codes\n\n| | |\n|---|---|\n"
+    return "\n## Exit codes\n\n| Code | Meaning |\n|---|---|\n"
         + Arrays.stream(ExitStatus.values())
             .map(each -> "| " + each.code() + " | " + each.meaning() + " |\n")
             .collect(Collectors.joining());
