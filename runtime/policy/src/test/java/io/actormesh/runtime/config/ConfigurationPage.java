@@ -86,7 +86,12 @@ final class ConfigurationPage {
 
   /** The words of link texts that are not lowercase. */
   private static final Map<String, String> SPELLINGS =
-      Map.of("api", "API", "consul", "Consul", "http", "HTTP", "applications", "application's");
+      Map.ofEntries(
+          Map.entry("api", "API"),
+          Map.entry("applications", "application's"),
+          Map.entry("consul", "Consul"),
+          Map.entry("http", "HTTP"),
+          Map.entry("http2", "HTTP/2"));
 
   /** A heading, with a regular expression for the start of its keys. */
   private record Section(int level, String title, String prefix) {
