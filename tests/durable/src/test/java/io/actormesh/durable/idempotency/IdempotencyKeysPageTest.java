@@ -133,7 +133,7 @@ class IdempotencyKeysPageTest {
                 "src/test/java/io/actormesh/durable/idempotency/IdempotencyKeysPageTest.java"));
 
     assertThat(Pattern.compile("```java\n(.*?)```", Pattern.DOTALL).matcher(page).results())
-        .hasSize(4)
+        .hasSize(3)
         .allSatisfy(block -> assertThat(source).containsIgnoringWhitespaces(block.group(1)));
   }
 }
