@@ -31,6 +31,7 @@ public final class Edition {
           Map.of(
               "actormesh.context", "explicit",
               "actormesh.discovery.replace-silent-nodes", "off",
+              "actormesh.ingress.auth.jwt.max-token", "16 KiB",
               "actormesh.ingress.unknown-input", "convert",
               "actormesh.ingress.unknown-outcome-status", "all",
               "actormesh.node.exempt-stored-data", "off",

@@ -19,7 +19,7 @@ public enum CredentialRejection {
   /** The API key matches none of the configured keys. */
   UNKNOWN_KEY("unknown-key", "Unknown API key."),
   /** The token exceeds the configured maximum length. */
-  TOO_LONG("too-long", "The token is too long."),
+  TOO_LONG("too-long", "The token is too long. Send fewer claims, or raise auth.jwt.max-token."),
   /** The token is unsigned, or its signature algorithm is not allowed. */
   ALGORITHM("algorithm", "The token is not signed with an allowed algorithm."),
   /** The token's signing key is not in the issuer's key set. */
