@@ -2,6 +2,7 @@ package io.actormesh.runtime.config;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -65,7 +66,15 @@ public final class StraySettings {
   private static boolean isMisplaced(String name, String path, Config application) {
     return path.startsWith(name + ".")
         && application.hasPath(path)
-        && ValueOrigin.isReference(application.getValue(ROOT + "." + path));
+        && ValueOrigin.isReference(application.getValue(ROOT + "." + path))
+        && !hasOtherKeys(application.getValue(path), application.getValue(ROOT + "." + path));
+  }
+
+  /** Returns whether a section has keys that the mesh lacks, and so belongs to the application. */
+  private static boolean hasOtherKeys(ConfigValue value, ConfigValue proper) {
+    return value instanceof ConfigObject section
+        && proper instanceof ConfigObject known
+        && !known.keySet().containsAll(section.keySet());
   }
 
   private static boolean isMistyped(String name) {

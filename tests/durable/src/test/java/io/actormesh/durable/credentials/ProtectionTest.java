@@ -1,6 +1,7 @@
 package io.actormesh.durable.credentials;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.nimbusds.jose.jwk.Curve;
@@ -245,6 +246,13 @@ class ProtectionTest {
   void protectionOutsideOfTheRootSectionStopsTheStart() {
     assertThatThrownBy(() -> validate(ConfigFactory.parseString("ingress.auth.required = on")))
         .hasMessageContaining("Did you mean actormesh.ingress?");
+  }
+
+  @Test
+  void sectionOfTheApplicationWithTheSameNameIsAccepted() {
+    Config own = ConfigFactory.parseString("cluster.tls { enabled = on, trust-store = redis.p12 }");
+
+    assertThatCode(() -> validate(own)).doesNotThrowAnyException();
   }
 
   @ParameterizedTest
