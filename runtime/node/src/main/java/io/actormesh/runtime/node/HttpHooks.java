@@ -15,25 +15,32 @@ import java.util.function.Function;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.jspecify.annotations.Nullable;
 
-/** The application's functions for the ingress, each of which is null if there is none. */
+/**
+ * The application's functions for the ingress, each of which is null if there is none. {@link
+ * #NONE} must load no class of the ingress, because an application can exclude that module.
+ */
 record HttpHooks(
     @Nullable HttpAuthenticator authenticator,
     @Nullable Function<HttpFailure, HttpResponse> errors,
-    ApiDeclarations declarations) {
-  static final HttpHooks NONE = new HttpHooks(null, null, ApiDeclarations.NONE);
+    @Nullable ApiDeclarations declared) {
+  static final HttpHooks NONE = new HttpHooks(null, null, null);
+
+  ApiDeclarations declarations() {
+    return declared == null ? ApiDeclarations.NONE : declared;
+  }
 
   HttpHooks withAuthenticator(HttpAuthenticator added, List<AuthenticationScheme> schemes) {
     return new HttpHooks(
         first(authenticator, added, "authenticator"),
         errors,
-        new ApiDeclarations(schemes, declarations.errors()));
+        new ApiDeclarations(schemes, declarations().errors()));
   }
 
-  HttpHooks withErrors(Function<HttpFailure, HttpResponse> added, MappedErrors declared) {
+  HttpHooks withErrors(Function<HttpFailure, HttpResponse> added, MappedErrors mapped) {
     return new HttpHooks(
         authenticator,
         first(errors, added, "errorResponses"),
-        new ApiDeclarations(declarations.schemes(), Optional.of(declared)));
+        new ApiDeclarations(declarations().schemes(), Optional.of(mapped)));
   }
 
   private static <T> T first(@Nullable T existing, T added, String method) {
