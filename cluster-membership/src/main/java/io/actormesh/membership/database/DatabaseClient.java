@@ -48,6 +48,7 @@ public final class DatabaseClient {
   private long acknowledged;
   private int candidacy;
   private boolean verified;
+  private boolean retired;
 
   /** Whether this node may have formed its mesh while it could not exchange announcements. */
   private boolean unchecked;
@@ -139,6 +140,10 @@ public final class DatabaseClient {
   }
 
   private void exchange() {
+    // The timer can fire between the retirement and the shutdown, and would open a new connection.
+    if (retired) {
+      return;
+    }
     boolean joined = view.get().selfMember().isPresent();
     boolean announced = rule.isCandidate();
     Stage stage = stage(joined);
@@ -248,6 +253,7 @@ public final class DatabaseClient {
   }
 
   private void retire() {
+    retired = true;
     DatabaseReport last = report;
     try (AnnouncementStore store = use.store()) {
       if (acknowledged > 0 && last != null && last.connected()) {
