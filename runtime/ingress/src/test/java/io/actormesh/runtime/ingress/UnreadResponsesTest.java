@@ -142,13 +142,16 @@ class UnreadResponsesTest {
     assertThat(ingress.send(ingress.request("GET", "/feeds/a")).body()).contains("\"number\":1,");
 
     ingress.gateway.replyWith(Source.empty());
+    // One collection of a shared JVM can take seconds, so the limit is a number of collections.
+    AtomicInteger collections = new AtomicInteger();
     await()
-        .atMost(SHORT_TIMEOUT)
+        .atMost(Duration.ofMinutes(1))
         .until(
             () -> {
               System.gc();
-              return reference.get() == null;
+              return reference.get() == null || collections.incrementAndGet() == 30;
             });
+    assertThat(reference.get()).isNull();
   }
 
   /**
