@@ -145,7 +145,7 @@ record StepLookup(
 
   private CompletionStage<Match> differentMessage() {
     return conflict(
-        "an earlier attempt to deliver this event sent a different message as unnamed call "
+        "an earlier run for this event or request sent a different message as unnamed call "
             + tag.position()
             + " to this operation and entity. If this is another call, name it with step(...). If"
             + " it is the same call with a changed message, name it "
