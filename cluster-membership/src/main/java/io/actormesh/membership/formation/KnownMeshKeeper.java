@@ -91,7 +91,12 @@ public final class KnownMeshKeeper {
       agreement.start();
       savePendingChanges();
     }
-    scheduleUpdate();
+    if (status().filter(status -> !status.isActive()).isPresent()) {
+      // A leaving node can be gone before an update that its drain has scheduled is due.
+      update();
+    } else {
+      scheduleUpdate();
+    }
   }
 
   private synchronized void savePendingChanges() {
@@ -107,12 +112,12 @@ public final class KnownMeshKeeper {
   }
 
   private void scheduleUpdate() {
-    boolean leaving = status().filter(status -> !status.isUpOrWeaklyUp()).isPresent();
+    boolean joining = status().filter(MemberStatus.JOINING::equals).isPresent();
     if (updateScheduled.compareAndSet(false, true)) {
       system
           .scheduler()
           .scheduleOnce(
-              leaving ? Duration.ZERO : DEBOUNCE_DELAY,
+              joining ? Duration.ZERO : DEBOUNCE_DELAY,
               this::update,
               system
                   .dispatchers()

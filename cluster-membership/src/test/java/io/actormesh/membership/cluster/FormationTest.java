@@ -177,6 +177,27 @@ class FormationTest {
     assertThat(TestNode.join(after).member(second.id())).isPresent();
   }
 
+  @Test
+  void nodeThatLeavesRightAfterItsDrainDoesNotRememberACrash(@TempDir Path folder) {
+    TestNode first = node("first");
+    FormationMethod seeds = FormationMethod.seeds(List.of(first.address));
+    TestNode.join(first.start(seeds));
+    Membership leaver = node("leaver").start(settings(seeds), Optional.of(folder));
+    TestNode.join(leaver);
+    KnownMeshFile file = new KnownMeshFile(folder);
+    await().atMost(TIMEOUT).until(() -> file.load().mesh().members().size() == 2);
+
+    TestNode.await(leaver.drain());
+    TestNode.await(leaver.leave());
+
+    await()
+        .atMost(TIMEOUT)
+        .untilAsserted(
+            () ->
+                assertThat(file.load().mesh().members())
+                    .containsOnlyKeys(first.address.toString()));
+  }
+
   @Tag("full")
   @Test
   void newNodeDoesNotJoinWhileOneMemberIgnoresItsProbes() {
