@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -26,7 +25,7 @@ class SampleCommandsTest {
   void pagesBuildASampleBeforeTheyUseItsJar() throws IOException {
     List<String> built = new ArrayList<>();
     List<String> notBuilt = new ArrayList<>();
-    for (Path page : pages()) {
+    for (Path page : JavaSnippetsTest.files(ROOT, ".md")) {
       String text = Files.readString(page);
       for (MatchResult jar : JAR.matcher(text).results().toList()) {
         Pattern build = Pattern.compile("(?m)^mvn .*" + jar.group(1) + "[ /].*package");
@@ -37,14 +36,5 @@ class SampleCommandsTest {
 
     assertThat(notBuilt).isEmpty();
     assertThat(built).isNotEmpty();
-  }
-
-  private static List<Path> pages() throws IOException {
-    try (Stream<Path> manual = Files.walk(ROOT.resolve("docs"))) {
-      return Stream.concat(
-              Stream.of(ROOT.resolve("README.md"), ROOT.resolve("samples/README.md")),
-              manual.filter(file -> file.toString().endsWith(".md")))
-          .toList();
-    }
   }
 }
