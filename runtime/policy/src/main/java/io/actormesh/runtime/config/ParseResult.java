@@ -128,7 +128,11 @@ record ParseResult<T>(@Nullable T valueOrNull, String problem, String fix) {
 
   /** Renders a value for an error message, truncated to 60 characters. */
   static String render(ConfigValue value) {
-    String written = value.render(ConfigRenderOptions.concise());
+    // HOCON would render the number 1.10 as 1.1, which is another version or edition.
+    String written =
+        value.valueType() == ConfigValueType.NUMBER
+            ? UnitFormat.text(value)
+            : value.render(ConfigRenderOptions.concise());
     // A section, a pasted key and a mistyped URL can all contain a secret.
     if (written.contains("{\"") || written.contains("-----BEGIN")) {
       return SecretValues.HIDDEN;
