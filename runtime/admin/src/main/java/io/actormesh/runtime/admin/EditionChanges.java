@@ -11,7 +11,7 @@ import java.util.List;
 
 /**
  * The defaults that an edition would replace on some nodes. They are not findings, because a mesh
- * without an edition has no problem.
+ * with an earlier edition or without one has no problem.
  *
  * @param changes one text for each setting, with its current and its new value
  */

@@ -74,7 +74,7 @@ final class NodeStart {
   static CompletionStage<MeshNode> start(NodePlan plan, StartedParts parts) {
     // Log the warnings first, because an ignored setting may explain why a port cannot be bound.
     plan.warnings().forEach(warning -> LOG.warn("{}", warning));
-    if (!plan.features().editionChanges().isEmpty()) {
+    if (!plan.features().hasEdition() && !plan.features().editionChanges().isEmpty()) {
       LOG.info(
           "This node has no edition, so it keeps the defaults of earlier releases. Run meshctl check to see what {} would change",
           Edition.SETTING);

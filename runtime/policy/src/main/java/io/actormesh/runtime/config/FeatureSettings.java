@@ -9,6 +9,7 @@ import org.jetbrains.annotations.ApiStatus;
  * the request context.
  *
  * @param exemptStoredData whether entity management and views are exempt from access.default
+ * @param hasEdition whether the node selects an edition, which need not be the latest
  * @param editionChanges the defaults that the latest edition would replace on this node
  * @hidden
  */
@@ -19,6 +20,7 @@ public record FeatureSettings(
     List<RemoteClusterSettings> remoteClusters,
     ContextModes contexts,
     boolean exemptStoredData,
+    boolean hasEdition,
     List<String> editionChanges) {
 
   static FeatureSettings read(StrictConfig root, Config config) {
@@ -29,6 +31,7 @@ public record FeatureSettings(
         RemoteClusterReader.read(root.section("remote-clusters")),
         ContextModes.read(root),
         root.section("node").flag("exempt-stored-data"),
-        Edition.read(root, config));
+        Edition.read(root),
+        Edition.changes(config, Edition.TABLES));
   }
 }

@@ -61,6 +61,19 @@ class SpringSettingsTest {
     return new SpringSettings(environment, List.of(LEDGER)).load(false);
   }
 
+  @ParameterizedTest
+  @CsvSource({"2027, 2027", "2027.1, 2027.1", "\"2027.1\", 2027.1"})
+  void editionIsANumberOrText(String written, String edition) throws IOException {
+    Config variable =
+        load(
+            new SystemEnvironmentPropertySource("variables", Map.of("ACTORMESH_EDITION", edition)));
+
+    for (Config config : List.of(yaml("actormesh.edition: " + written), variable)) {
+      assertThat(validated(config).getString("actormesh.edition")).isEqualTo(edition);
+      assertThat(validated(config).getString("actormesh.context")).isEqualTo("explicit");
+    }
+  }
+
   @Test
   void earlierSourceReplacesAWholeList() {
     Config config =
