@@ -6,6 +6,8 @@
  *
  * Every step is optional, so each node can lose any link, or the database, for any time. lease.pml
  * shows that a holder gives up a confirmation before its voter does, so one bit represents both.
+ * The same holds for a bound. The owner may or may not have one, and the stranger may run Preview 7,
+ * which reads no bounds.
  *
  * Each of these switches removes a safety step:
  *   MAJORITY_OR_ARBITER  A majority can replace the arbiter's confirmation.
@@ -16,20 +18,31 @@
  *   REVOKED_ACT          A revoked node revokes others and takes over.
  *   DISMISS_ON_DOWN      The owner ignores a member that only Pekko has removed.
  *   NO_JOINT_QUORUM      The quorum changes in one step.
- *   LONE_LEASE           An owner without other members needs no confirmation.
- *   OUTSIDER_CLAIMS      A stranger that has seen the owner renew forms a mesh.
+ *   LONE_LEASE           An owner without other members has no bound.
+ *   LONE_FULL_BOUND      An owner without other members uses its full bound.
+ *   CLAIM_BEFORE_BOUND   A stranger does not wait for the declared bound.
  *   JOIN_ON_COPY         A member revokes the owner in a copy of the database.
  *   ASYNC_PROMOTION      The database replies before its standby has the commit.
- *   CLAIM_AFTER_ONE_STOP A new stranger forms a mesh although two members are silent.
- *   CLAIM_LIVE_MESH      A new stranger forms a mesh although all members are silent.
- * The last three are limits of the protocol. The setting replace-silent-nodes = off removes the
- * last two.
+ *   CLAIM_AFTER_ONE_STOP A stranger replaces an owner without a bound while two members are silent.
+ *   CLAIM_LIVE_MESH      A stranger replaces an owner without a bound while all members are silent.
+ * The last three are limits of the protocol. A bound removes the last two, and so does the setting
+ * replace-silent-nodes = off.
+ *
+ * With PROGRESS, the faults can end in any state. Any members have then died without closing their
+ * ports, the others reach the database, and every step that is due happens. Some node must get the
+ * lease. Each of these switches prevents that:
+ *   NO_BOUND             The owner has no bound.
+ *   OUTSIDER             The stranger is an outsider, which never claims.
  */
 
 #define ABSENT  0
 #define JOINING 1
 #define UP      2
 #define LEAVING 3
+
+#define LONE      0
+#define TIMED     1
+#define UNLIMITED 2
 
 #define BIT(n) (1 << (n))
 
@@ -45,7 +58,11 @@ byte ended;      /* The nodes that have read their own revocation. */
 bool renewed;    /* The owner's last renewal has not expired. */
 bool replying;   /* The reply to that renewal is in transit. */
 bool arbitrated; /* The owner relies on the arbiter. */
-bool watched;    /* The stranger has seen a renewal of the owner. */
+byte setting;    /* The bound of the owner while it has other members. */
+byte declared;   /* The bound in the owner's row. */
+bool recent;     /* The bound of a lone node has not passed since the last renewal. */
+bool timely;     /* The full bound has not passed since the last renewal. */
+byte alive;      /* The members that run after the faults have ended. */
 bool taken;
 
 #ifdef NO_JOINT_QUORUM
@@ -63,13 +80,18 @@ bool taken;
 #ifdef MAJORITY_OR_ARBITER
 #define HAS_ALL HAS_MAJORITY
 #else
-#define HAS_ALL (((confirms | dismissed) & PEERS(0)) == PEERS(0) && HAS_PARTNER)
+#define HAS_ALL (((confirms | dismissed) & PEERS(0)) == PEERS(0) && WITHIN_BOUND)
 #endif
 
-#ifdef LONE_LEASE
-#define HAS_PARTNER true
+#define IS_ALONE ((PEERS(0) & ~dismissed) == 0)
+#define WITHIN(bound) (bound == UNLIMITED || (bound == TIMED -> timely : recent))
+
+#if defined(LONE_LEASE)
+#define WITHIN_BOUND (IS_ALONE || WITHIN(declared))
+#elif defined(LONE_FULL_BOUND)
+#define WITHIN_BOUND (WITHIN(declared) && (!IS_ALONE || timely))
 #else
-#define HAS_PARTNER ((confirms & ~dismissed & PEERS(0)) != 0)
+#define WITHIN_BOUND (WITHIN(declared) && (!IS_ALONE || recent))
 #endif
 
 #define HAS_LEASE (!(ended & 1) && (!NEEDS_MAJORITY(0) || HAS_MAJORITY) \
@@ -110,12 +132,22 @@ bool taken;
 #define AT_MOST_ONE_RUNS ((EXPIRED & 6) == 6)
 #endif
 
-/* A stranger that has seen a renewal knows that silence is not death. */
-#ifdef OUTSIDER_CLAIMS
-#define MAY_CLAIM (watched || AT_MOST_ONE_RUNS)
+#ifdef CLAIM_BEFORE_BOUND
+#define BOUND_HAS_PASSED (declared != UNLIMITED)
 #else
-#define MAY_CLAIM (!watched && AT_MOST_ONE_RUNS)
+#define BOUND_HAS_PASSED !WITHIN(declared)
 #endif
+
+/* Preview 7 knows only the second condition. Every release waits for the bound of a lone node. */
+#define MAY_CLAIM (view[0] == ABSENT && !renewed && !recent && (BOUND_HAS_PASSED || AT_MOST_ONE_RUNS))
+#define CLAIM primary = 7; standby = 7; taken = true
+
+#define RENEW \
+  renewed = true; recent = true; timely = true; declared = (IS_ALONE -> LONE : setting)
+
+#define MAY_TAKE_OVER(n) (!HAS_ENDED(n) && !(exited & BIT(n)) \
+  && (!NEEDS_MAJORITY(n) || (EXPIRED & PEERS(n)) == PEERS(n)) \
+  && (!NEEDS_ARBITER(n) || ((informed & BIT(n)) && RENEWAL_EXPIRED && HAS_REFUSED(n))))
 
 /* Pekko advances a status only after all members have seen it. A removed owner sees no change. */
 #define SEEN(n, other) (view[other] == view[n] || view[other] == (view[n] + 1) % 4)
@@ -140,15 +172,32 @@ bool taken;
 #define SUCCESSOR(n) \
   :: d_step { COMMITTED -> \
        informed = informed | (primary & 1) << n; ended = ended | (primary & BIT(n)) } \
-  :: d_step { !HAS_ENDED(n) && !(exited & BIT(n)) \
-       && (!NEEDS_MAJORITY(n) || (EXPIRED & PEERS(n)) == PEERS(n)) \
-       && (!NEEDS_ARBITER(n) || ((informed & BIT(n)) && RENEWAL_EXPIRED && HAS_REFUSED(n))) -> \
-       taken = true }
+  :: d_step { MAY_TAKE_OVER(n) -> taken = true }
 
 #define GOSSIP(n) \
   :: d_step { MAY_ADVANCE(n) -> view[n] = (view[n] + 1) % 4 }
 
+/* After the faults, a member that has no vote exits. */
+#define RUNS(n) (alive & ~primary & ~exited & BIT(n))
+
+#define SURVIVOR(n) \
+  :: d_step { RUNS(n) && !RUNS(0) && !((informed & EXPIRED) & BIT(n)) -> \
+       primary = primary | 1; informed = informed | BIT(n); \
+       refuses = refuses | BIT(n); confirms = confirms & ~BIT(n) } \
+  :: d_step { !taken && RUNS(n) && MAY_TAKE_OVER(n) -> taken = true }
+
 active proctype mesh() {
+#if defined(NO_BOUND)
+  setting = UNLIMITED;
+#elif defined(PROGRESS)
+  setting = TIMED;
+#else
+  if
+  :: setting = TIMED
+  :: setting = UNLIMITED
+  fi;
+#endif
+  declared = setting;
   do
   MEMBER(1) MEMBER(2) MEMBER(3)
   EXIT(1) EXIT(2)
@@ -157,7 +206,7 @@ active proctype mesh() {
   REVOKE(0, 1) REVOKE(0, 2) REVOKE(1, 0) REVOKE(1, 2) REVOKE(2, 0) REVOKE(2, 1)
 
   /* The owner renews its row. */
-  :: d_step { !(primary & 1) -> renewed = true; replying = true }
+  :: d_step { !(primary & 1) -> RENEW; replying = true }
   :: d_step { replying -> arbitrated = true; replying = false }
   :: d_step {
        renewed = false; arbitrated = false;
@@ -165,6 +214,8 @@ active proctype mesh() {
        replying = false
 #endif
      }
+  :: d_step { !renewed -> recent = false }
+  :: d_step { !recent -> timely = false }
   :: d_step {
        COMMITTED -> dismissed = dismissed | (primary & 6);
 #ifndef IGNORE_OWN_ROW
@@ -179,21 +230,35 @@ active proctype mesh() {
   :: standby = primary
   :: primary = standby
 
-  /* The stranger reads the rows, restarts, or claims the arbiter. */
-  :: d_step { renewed -> watched = true }
-  :: watched = false
-  :: d_step { view[0] == ABSENT && !renewed && MAY_CLAIM ->
-       primary = 7; standby = 7; taken = true }
+  /* The stranger claims the arbiter. */
+  :: d_step { MAY_CLAIM -> CLAIM }
 
 #ifdef JOIN_ON_COPY
   /* The owner's row is idle in the copy, in which node 1 is a voter. */
   :: d_step { !NEEDS_MAJORITY(1) && HAS_REFUSED(1) -> taken = true }
 #endif
 
-#ifdef FIND_TAKEOVER
+#if defined(FIND_TAKEOVER)
   :: assert(!(taken && informed == 2 && refuses == 2 && primary == 1))
+#elif defined(PROGRESS)
+  :: !taken && view[0] == ABSENT && view[1] == ABSENT && view[2] == ABSENT && !(ended & ~primary) ->
+       break
 #else
   :: assert(!(taken && HAS_LEASE))
 #endif
-  od
+  od;
+
+  /* Each step changes the state, so the loop ends exactly when no step is due. */
+  select(alive : 0 .. 7);
+  do
+  SURVIVOR(1) SURVIVOR(2)
+  :: d_step { RUNS(0) && !arbitrated -> RENEW; arbitrated = true }
+  :: d_step { !RUNS(0) && (renewed || recent || timely) ->
+       renewed = false; arbitrated = false; recent = false; timely = false }
+#ifndef OUTSIDER
+  :: d_step { !taken && !RUNS(0) && !RUNS(1) && !RUNS(2) && MAY_CLAIM -> CLAIM }
+#endif
+  :: else -> break
+  od;
+  assert(taken || (RUNS(0) && HAS_LEASE))
 }

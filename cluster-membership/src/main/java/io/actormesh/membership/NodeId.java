@@ -1,6 +1,9 @@
 package io.actormesh.membership;
 
 import java.util.Comparator;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -15,6 +18,8 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public record NodeId(String address, long incarnation) implements Comparable<NodeId> {
 
+  private static final Pattern TEXT = Pattern.compile("(\\S.*)#([0-9a-f]{1,16})");
+
   private static final Comparator<NodeId> ORDER =
       Comparator.comparing(NodeId::address).thenComparingLong(NodeId::incarnation);
 
@@ -22,6 +27,14 @@ public record NodeId(String address, long incarnation) implements Comparable<Nod
     if (address.isBlank()) {
       throw new IllegalArgumentException("address: '" + address + "' (expected: host:port)");
     }
+  }
+
+  /** Parses the result of {@link #toString}, and returns empty for any other text. */
+  public static Optional<NodeId> parse(String text) {
+    Matcher parts = TEXT.matcher(text);
+    return parts.matches()
+        ? Optional.of(new NodeId(parts.group(1), Long.parseUnsignedLong(parts.group(2), 16)))
+        : Optional.empty();
   }
 
   /** Compares by address and then by incarnation, which gives the same order on every node. */

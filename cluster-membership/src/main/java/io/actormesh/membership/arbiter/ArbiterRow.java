@@ -8,8 +8,20 @@ import java.util.Arrays;
  *
  * @param renewal the process's own clock at its last renewal. Others compare it only for equality
  * @param hold the time in milliseconds for which the process may rely on that renewal
+ * @param bound the time in milliseconds after that renewal for which the process may rely on the
+ *     other members instead. It is 0 before the join, and {@link #UNLIMITED} for Preview 7
+ * @param copied whether the process wrote the row to another database than the one that has it now
  */
-public record ArbiterRow(NodeId id, State state, long renewal, long hold) {
+public record ArbiterRow(
+    NodeId id, State state, long renewal, long hold, long bound, boolean copied) {
+
+  /** The bound of a process that can keep its lease without the arbiter indefinitely. */
+  public static final long UNLIMITED = Long.MAX_VALUE;
+
+  /** Creates a row that is not a copy. */
+  public ArbiterRow(NodeId id, State state, long renewal, long hold, long bound) {
+    this(id, state, renewal, hold, bound, false);
+  }
 
   /** The states of a process, in the only order in which they can change. */
   public enum State {

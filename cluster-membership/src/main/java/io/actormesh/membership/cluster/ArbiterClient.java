@@ -59,12 +59,13 @@ public final class ArbiterClient {
   static ArbiterClient start(
       ActorSystem<?> system,
       ArbiterStore store,
+      Optional<Duration> bound,
       MajorityLease lease,
       Supplier<MembershipView> view) {
     ArbiterClient client = new ArbiterClient(store, lease, view);
     lease.startArbiter(
-        (request, onReply) ->
-            client.thread.execute(() -> onReply.accept(client.exchange(request))));
+        (request, onReply) -> client.thread.execute(() -> onReply.accept(client.exchange(request))),
+        bound.map(Duration::toMillis).orElse(ArbiterRow.UNLIMITED));
     CoordinatedShutdown.get(system)
         .addTask(
             CoordinatedShutdown.PhaseBeforeActorSystemTerminate(),
@@ -119,7 +120,7 @@ public final class ArbiterClient {
   /** Returns the reasons why a failover through the arbiter is impossible, each with its fix. */
   public List<String> warnings() {
     List<String> warnings = new ArrayList<>();
-    problem.map(ArbiterClient::describeOutage).ifPresent(warnings::add);
+    problem.map(this::describeOutage).ifPresent(warnings::add);
     List<String> without =
         view.get().members().stream()
             .filter(member -> !Quorum.usesArbiter(member))
@@ -165,9 +166,13 @@ public final class ArbiterClient {
         + " stop it.";
   }
 
-  private static String describeOutage(String cause) {
+  private String describeOutage(String cause) {
+    if (!lease.isConfirmed()) {
+      return cause + ". This node runs no singletons or entities until it reaches the arbiter.";
+    }
     return cause
-        + ". Without the arbiter, this node runs singletons and entities only while the mesh has"
-        + " other nodes and it reaches all of them.";
+        + ". Without the arbiter, this node runs singletons and entities only while it reaches all"
+        + " other nodes"
+        + lease.boundEnd().map(end -> ", and at most until " + end + ".").orElse(".");
   }
 }

@@ -106,7 +106,16 @@ public final class Membership {
             member -> registry.snapshot().isStarting(member),
             exitPolicy);
     exitPolicy.watch(() -> registry.snapshot().isStarting(id), lease::isConfirmed);
-    arbiter = settings.arbiter().map(store -> ArbiterClient.start(system, store, lease, view::get));
+    arbiter =
+        settings
+            .arbiter()
+            .map(
+                store ->
+                    ArbiterClient.start(
+                        system, store, settings.maxTimeWithoutArbiter(), lease, view::get));
+    if (arbiter.isPresent()) {
+      settings.directory().ifPresent(path -> new DirectoryHolder(system, path, id, lease).start());
+    }
     meshKeeper =
         KnownMeshKeeper.start(
             system,
@@ -130,7 +139,9 @@ public final class Membership {
         settings.stateful()
             ? Optional.of(new HostPort(self.linkHost(), self.linkPort()))
             : Optional.empty();
-    admission = new Admission(system, majority, database, link);
+    admission =
+        new Admission(
+            system, majority, database, link, settings.maxTimeWithoutArbiter().isPresent());
     ProbeResponder.start(system, self.name(), majority, admission);
     linkPort =
         link.map(address -> LinkPortCheck.start(system, address, view::get, registry::snapshot));

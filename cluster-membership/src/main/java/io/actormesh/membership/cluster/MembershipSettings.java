@@ -5,6 +5,7 @@ import io.actormesh.membership.database.DatabaseUse;
 import io.actormesh.membership.formation.FormationSettings;
 import io.actormesh.membership.registry.RegistrySettings;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -20,6 +21,8 @@ import java.util.concurrent.Executor;
  *     empty to persist nothing. Nodes must not share a directory
  * @param arbiter the voter outside the mesh, which the membership closes. The node must then have
  *     the role {@link io.actormesh.membership.lease.Quorum#ARBITER_ROLE}
+ * @param maxTimeWithoutArbiter the time after the last renewal at which the lease ends even if all
+ *     members confirm it, or empty for no limit
  * @param database the database that the node shares with other processes
  * @param stateful whether the node hosts singleton or keyed services, which need its link port
  */
@@ -30,6 +33,7 @@ public record MembershipSettings(
     Executor callbacks,
     Optional<Path> directory,
     Optional<ArbiterStore> arbiter,
+    Optional<Duration> maxTimeWithoutArbiter,
     Optional<DatabaseUse> database,
     boolean stateful) {
 
@@ -44,6 +48,7 @@ public record MembershipSettings(
         registry,
         clock,
         callbacks,
+        Optional.empty(),
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),

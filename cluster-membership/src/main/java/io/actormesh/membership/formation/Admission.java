@@ -27,18 +27,22 @@ public final class Admission implements DatabaseCheck.Evidence {
   private final Strangers strangers = new Strangers();
   private final Optional<DatabaseClient> database;
   private final MajorityState state;
+  private final boolean bounded;
   private final FormationDecider decider;
 
   /**
    * Creates the evidence of a node.
    *
    * @param link the address of the link port, if the node hosts singleton or keyed services
+   * @param bounded whether the node's lease expires without the arbiter
    */
   public Admission(
       ActorSystem<?> system,
       MajorityState state,
       Optional<DatabaseClient> database,
-      Optional<HostPort> link) {
+      Optional<HostPort> link,
+      boolean bounded) {
+    this.bounded = bounded;
     this.state = state;
     this.database = database;
     this.link = link.map(HostPort::toString).orElse(null);
@@ -53,7 +57,22 @@ public final class Admission implements DatabaseCheck.Evidence {
   Optional<Obstacle> obstacle() {
     return hasJoined()
         ? Optional.empty()
-        : databases.obstacle().or(() -> decider.joinCheck().closedLinkPort());
+        : databaseObstacle().or(() -> decider.joinCheck().closedLinkPort());
+  }
+
+  /** Returns the reason why this node's database keeps it from joining or forming a mesh. */
+  Optional<Obstacle> databaseObstacle() {
+    // The mesh would assign work to this node, which cannot run it before a renewal.
+    boolean needsArbiter = bounded && link != null && decider.joinCheck().hasFoundMesh();
+    return databases
+        .obstacle()
+        .or(
+            () ->
+                state
+                    .arbiterProblem
+                    .get()
+                    .filter(any -> needsArbiter)
+                    .map(ArbiterDiagnosis::unavailable));
   }
 
   /** Returns whether a probe before the join has proved that a node has this node's database. */

@@ -3,6 +3,9 @@ package io.actormesh.membership.formation;
 import io.actormesh.membership.NodeId;
 import io.actormesh.membership.arbiter.ArbiterRow;
 import io.actormesh.membership.arbiter.ArbiterStatus;
+import io.actormesh.membership.arbiter.ClaimWait;
+import io.actormesh.membership.arbiter.ProbedAddresses;
+import io.actormesh.membership.arbiter.ProbedAddresses.Finding;
 import io.actormesh.membership.formation.FormationRule.Verdict;
 import io.actormesh.membership.formation.ProbeResult.NodeStatus;
 import java.util.List;
@@ -19,19 +22,21 @@ import java.util.function.Supplier;
  *
  * @param onlyMethod whether the arbiter is the only discovery method. With another one, the mesh
  *     may have nodes that the arbiter does not list, so {@link FormationRule} must allow the claim
- * @param replacesSilentNodes whether a claim may take several silent processes for dead
+ * @param replacesSilentNodes whether a claim may take several silent processes without a bound for
+ *     dead
  * @param lost the live set of the addresses that an operator has declared lost
  * @param otherMeshes supplies the reason to wait for another mesh on the database, if there is one
- * @param claim receives the probed addresses, and whether each has no member, if a claim is allowed
+ * @param claim receives the findings of the probes if a claim is allowed
  */
 record ArbiterRule(
     boolean onlyMethod,
     boolean formsNew,
     boolean replacesSilentNodes,
+    OutsiderMode outsider,
     UnreachedVoters unreached,
     Set<String> lost,
     Supplier<Optional<Verdict>> otherMeshes,
-    Consumer<Map<String, Boolean>> claim) {
+    Consumer<ProbedAddresses> claim) {
 
   /**
    * Returns the next action.
@@ -52,9 +57,9 @@ record ArbiterRule(
     }
     // A later renewal disproves a declaration, which must not apply to the next pause of that node.
     unreached.running().forEach(lost::remove);
-    List<String> seenAlive = withoutLost(unreached.seenAlive());
-    if (!seenAlive.isEmpty()) {
-      return new Verdict.Wait(JoinDiagnosis.outsider(seenAlive), true);
+    List<String> seenAlive = seenAlive();
+    if (!seenAlive.isEmpty() && outsider != OutsiderMode.SUCCESSOR) {
+      return new Verdict.Wait(ArbiterDiagnosis.outsider(seenAlive), true);
     }
     if (!onlyMethod && !(usual instanceof Verdict.Form)) {
       return usual;
@@ -69,60 +74,74 @@ record ArbiterRule(
               .orElse("the arbiter has not replied yet"),
           knowsMesh && problem.isPresent());
     }
-    List<String> silent = withoutLost(mayConfirmEachOther(status.get(), nodes));
-    if (!replacesSilentNodes && silent.size() > 1) {
-      return new Verdict.Wait(JoinDiagnosis.severalSilent(silent), true);
-    }
     return otherMeshes.get().orElseGet(() -> claim(status.get(), nodes));
   }
 
   private Verdict claim(ArbiterStatus status, Map<String, ProbeResult> nodes) {
-    Map<String, Boolean> vacant = new TreeMap<>();
-    nodes.forEach((address, node) -> vacant.put(address, isVacant(node)));
-    claim.accept(vacant);
-    List<String> former =
+    Map<String, Finding> findings = new TreeMap<>();
+    nodes.forEach((address, node) -> findings.put(address, finding(address, node)));
+    claim.accept(new ProbedAddresses(findings, replacesSilentNodes));
+    List<NodeId> former =
         status.listed().stream()
             .filter(row -> row.state() != ArbiterRow.State.STARTING && !isForming(row.id(), nodes))
-            .map(row -> row.id().address())
+            .map(ArbiterRow::id)
             .toList();
-    if (former.isEmpty()) {
+    List<String> running =
+        former.stream().filter(status.renewing()::containsKey).map(NodeId::address).toList();
+    if (!running.isEmpty()) {
+      return new Verdict.Wait(ArbiterDiagnosis.running(running, outsider), true);
+    }
+    ClaimWait wait = status.claimWait();
+    if (former.isEmpty() || wait == null) {
       return new Verdict.Wait("the arbiter selects the node that forms the mesh", false);
     }
-    if (status.renewing().keySet().stream().noneMatch(id -> former.contains(id.address()))
-        && former.stream().allMatch(address -> vacant.getOrDefault(address, false))) {
-      // The claim succeeds within seconds, so a start without a majority would only fail calls.
-      return new Verdict.Wait(
-          "the leases of former processes at " + former + " expire within a few seconds", false);
+    // Unless a process is silent, the claim succeeds within seconds, so a start without a majority
+    // would only fail calls.
+    return new Verdict.Wait(ArbiterDiagnosis.leases(wait), wait.silent());
+  }
+
+  private Finding finding(String address, ProbeResult node) {
+    if (isVacant(node)) {
+      return Finding.VACANT;
     }
-    return new Verdict.Wait(
-        "the arbiter lists members that may still hold leases: " + former, true);
+    return lost.contains(address) ? Finding.LOST : Finding.UNKNOWN;
   }
 
   /** Returns the addresses that an operator can declare lost. */
   List<String> awaited(ArbiterStatus status, Map<String, ProbeResult> nodes) {
     Set<String> all = new TreeSet<>(unreached.seenAlive());
-    all.addAll(mayConfirmEachOther(status, nodes));
+    if (hasFormerMembers(status)) {
+      status.listed().stream()
+          .map(row -> row.id().address())
+          .filter(address -> !nodes.containsKey(address) || !isVacant(nodes.get(address)))
+          .forEach(all::add);
+    }
     return List.copyOf(all);
   }
 
-  /** Includes starting processes, because one may have joined since its last renewal. */
-  private static List<String> mayConfirmEachOther(
-      ArbiterStatus status, Map<String, ProbeResult> nodes) {
-    if (status.listed().stream().noneMatch(row -> row.state().blocksClaim())) {
-      return List.of();
+  /**
+   * Returns the members because of which a node that has not joined must not be ready.
+   *
+   * @param current whether the status is current
+   */
+  List<String> excludedBy(ArbiterStatus status, boolean current) {
+    if (current && !unreached.running().isEmpty()) {
+      return unreached.running();
     }
-    return status.listed().stream()
-        .map(row -> row.id().address())
-        .filter(
-            address ->
-                !isVacant(nodes.getOrDefault(address, ProbeResult.of(NodeStatus.UNREACHABLE))))
-        .distinct()
-        .sorted()
-        .toList();
+    return switch (outsider) {
+      case SERVE -> List.of();
+      case WAIT -> seenAlive();
+      // It serves stateless calls while leases expire, but not in the moment before its takeover.
+      case SUCCESSOR -> hasFormerMembers(status) ? List.of() : seenAlive();
+    };
   }
 
-  private List<String> withoutLost(List<String> addresses) {
-    return addresses.stream().filter(address -> !lost.contains(address)).toList();
+  private static boolean hasFormerMembers(ArbiterStatus status) {
+    return status.listed().stream().anyMatch(row -> row.state() != ArbiterRow.State.STARTING);
+  }
+
+  private List<String> seenAlive() {
+    return unreached.seenAlive().stream().filter(address -> !lost.contains(address)).toList();
   }
 
   private static boolean isVacant(ProbeResult node) {

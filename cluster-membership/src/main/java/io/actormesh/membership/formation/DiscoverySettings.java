@@ -21,6 +21,7 @@ public record DiscoverySettings(
     boolean formsNew,
     Set<String> lostNodes,
     boolean replacesSilentNodes,
+    OutsiderMode outsider,
     Query query) {
 
   /**
@@ -61,7 +62,7 @@ public record DiscoverySettings(
             ? discoveredNodes(cluster, adminPort, dnsMethod)
             : seeds.isEmpty() ? alone : FormationMethod.seeds(seeds);
     return new FormationSettings(
-        formation, joinTimeout, lookupInterval, formsNew, lostNodes, replacesSilentNodes);
+        formation, joinTimeout, lookupInterval, formsNew, lostNodes, replacesSilentNodes, outsider);
   }
 
   private DiscoveredNodes discoveredNodes(String cluster, int adminPort, String dnsMethod) {

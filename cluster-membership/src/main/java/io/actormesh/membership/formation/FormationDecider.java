@@ -76,7 +76,6 @@ final class FormationDecider implements Extension {
   private volatile String name = "";
   private volatile String clusterId = "";
   private volatile @Nullable FormationRule rule;
-  private volatile @Nullable ArbiterRule arbiterRule;
   private volatile @Nullable MajorityState state;
   private volatile @Nullable Admission admission;
   private volatile long evaluatedAt;
@@ -157,7 +156,7 @@ final class FormationDecider implements Extension {
 
   /** Returns the addresses that keep this node from claiming the arbiter until they are lost. */
   List<String> awaitedByArbiter(Map<String, ProbeResult> nodes) {
-    ArbiterRule withArbiter = arbiterRule;
+    ArbiterRule withArbiter = state().arbiterRule;
     return state()
         .lease
         .arbiterStatus()
@@ -172,7 +171,7 @@ final class FormationDecider implements Extension {
 
   /** Returns whether the arbiter alone decides whether this node may continue the mesh. */
   boolean reliesOnArbiter() {
-    ArbiterRule withArbiter = arbiterRule;
+    ArbiterRule withArbiter = state().arbiterRule;
     MembershipView view = state().view();
     return view.selfMember().isPresent()
         ? !Quorum.of(view).needsMajority()
@@ -230,11 +229,12 @@ final class FormationDecider implements Extension {
     boolean formsNew = settings.formsNew();
     Set<String> lost = settings.lostNodes();
     if (cluster.getStringList("roles").contains(Quorum.ARBITER_ROLE)) {
-      arbiterRule =
+      state().arbiterRule =
           new ArbiterRule(
               settings.method() instanceof ArbiterFormation,
               formsNew,
               settings.replacesSilentNodes(),
+              settings.outsider(),
               state().unreached,
               state().lost,
               admission()::otherMeshes,
@@ -329,7 +329,7 @@ final class FormationDecider implements Extension {
 
   /** Returns the wait for a member that is not known to have this node's database, and logs it. */
   private synchronized Optional<Verdict> databaseObstacle() {
-    Optional<Obstacle> obstacle = admission().databases.obstacle();
+    Optional<Obstacle> obstacle = admission().databaseObstacle();
     long now = nowMillis();
     obstacleSince = obstacle.isPresent() ? Math.min(obstacleSince, now) : Long.MAX_VALUE;
     if (obstacle.isPresent()
@@ -415,7 +415,7 @@ final class FormationDecider implements Extension {
   }
 
   private Verdict consultDatabase(Verdict usual, Map<String, ProbeResult> results) {
-    ArbiterRule withArbiter = arbiterRule;
+    ArbiterRule withArbiter = state().arbiterRule;
     if (withArbiter != null) {
       return withArbiter.evaluate(
           usual, results, state().lease.arbiterStatus(), state().arbiterProblem.get());

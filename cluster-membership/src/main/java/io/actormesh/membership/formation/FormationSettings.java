@@ -13,7 +13,8 @@ import java.util.Set;
  * @param formsNew whether this node may form a new mesh; if not, it only joins an existing mesh
  * @param lostNodes the names or addresses of permanently lost nodes, which are not waited for when
  *     a new mesh is formed
- * @param replacesSilentNodes whether a node with an arbiter takes several silent nodes for dead
+ * @param replacesSilentNodes whether a node with an arbiter takes several silent nodes without a
+ *     bound for dead
  */
 public record FormationSettings(
     FormationMethod method,
@@ -21,7 +22,8 @@ public record FormationSettings(
     Duration lookupInterval,
     boolean formsNew,
     Set<String> lostNodes,
-    boolean replacesSilentNodes) {
+    boolean replacesSilentNodes,
+    OutsiderMode outsider) {
 
   private static final String KEY = "actormesh.discovery";
 
@@ -42,13 +44,14 @@ public record FormationSettings(
         lookupInterval,
         !(method instanceof DiscoveredNodes nodes) || nodes.formsNew(),
         Set.of(),
-        true);
+        true,
+        OutsiderMode.SERVE);
   }
 
   /** Returns a copy with the given formation method. */
   public FormationSettings with(FormationMethod other) {
     return new FormationSettings(
-        other, joinTimeout, lookupInterval, formsNew, lostNodes, replacesSilentNodes);
+        other, joinTimeout, lookupInterval, formsNew, lostNodes, replacesSilentNodes, outsider);
   }
 
   private static void requirePositive(String key, Duration value) {

@@ -51,24 +51,6 @@ final class JoinDiagnosis {
         tried);
   }
 
-  /** Returns the reason why a process that has seen unreachable voters alive forms no mesh. */
-  static String outsider(List<String> voters) {
-    return "it has seen the members "
-        + voters
-        + " use the arbiter while it could not reach them, so it never takes over from them. Open"
-        + " these cluster ports and that of this node in both directions, or stop this node. If those"
-        + " members are permanently lost, declare their addresses with meshctl lost";
-  }
-
-  /** Returns the reason why a node waits for an operator before it replaces silent nodes. */
-  static String severalSilent(List<String> nodes) {
-    return "the nodes "
-        + nodes
-        + " respond neither to this node nor in the arbiter, but may still run the mesh together. If"
-        + " they have stopped, declare their addresses on this node with meshctl lost. This node does"
-        + " not assume that, because actormesh.discovery.replace-silent-nodes is off";
-  }
-
   /** Returns the failure of a node whose last obstacle has a message that includes the fix. */
   static JoinFailedException obstructed(
       FormationSettings settings, HostPort self, List<HostPort> tried, Obstacle obstacle) {

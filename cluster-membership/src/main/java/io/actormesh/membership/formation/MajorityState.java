@@ -5,6 +5,7 @@ import io.actormesh.membership.MemberStatus;
 import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.NodeId;
 import io.actormesh.membership.RegistrySnapshot;
+import io.actormesh.membership.arbiter.ArbiterStatus;
 import io.actormesh.membership.lease.LeaseTerms;
 import io.actormesh.membership.lease.MajorityLease;
 import io.actormesh.membership.lease.Quorum;
@@ -16,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Whether this node has a majority, before and after its join. This class is thread-safe. */
 public final class MajorityState {
@@ -44,6 +46,10 @@ public final class MajorityState {
   private final Supplier<MembershipView> view;
   private final Supplier<RegistrySnapshot> registry;
   private final Timers timers;
+
+  /** The rule of a node with an arbiter, once it has started to join. */
+  volatile @Nullable ArbiterRule arbiterRule;
+
   private volatile long waitingSince = NOT_WAITING;
   private volatile String waitReason = "";
   private volatile boolean waitsToJoin;
@@ -88,19 +94,20 @@ public final class MajorityState {
     if (lease.arbiterStatus().filter(status -> status.own().hasEnded()).isPresent()) {
       return Optional.of("The mesh has revoked this node in the arbiter, so it is about to exit.");
     }
-    List<String> voters = unreached.running();
-    if (voters.isEmpty()
-        || arbiterProblem.get().isPresent()
-        || view.get().selfMember().isPresent()) {
+    ArbiterRule rule = arbiterRule;
+    Optional<ArbiterStatus> status = lease.arbiterStatus();
+    if (rule == null || status.isEmpty() || view.get().selfMember().isPresent()) {
       return Optional.empty();
     }
-    return Optional.of(
-        "The members "
-            + voters
-            + " run the mesh without this node, so its singleton and keyed services are unavailable."
-            + " Open these cluster ports and "
-            + view.get().self().address()
-            + " in both directions, or stop this node.");
+    List<String> members = rule.excludedBy(status.get(), arbiterProblem.get().isEmpty());
+    return members.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            ArbiterDiagnosis.exclusion(
+                members,
+                members.equals(unreached.running()),
+                view.get().self().address(),
+                rule.outsider()));
   }
 
   /** Applies the arbiter's latest reply, unless this node is a member. */
@@ -135,6 +142,12 @@ public final class MajorityState {
     if (!Quorum.of(current).needsMajority() && current.members().size() == 1) {
       return Optional.of(
           "This node has no majority: it is the only member, and the arbiter does not confirm it.");
+    }
+    if (!Quorum.of(current).needsMajority()
+        && missing.isEmpty()
+        && arbiterProblem.get().isPresent()) {
+      return Optional.of(
+          "This node has no majority until it reaches the arbiter, because the other members no longer confirm it or actormesh.cluster.max-time-without-arbiter has passed.");
     }
     if (!Quorum.of(current).needsMajority()) {
       return Optional.of(
@@ -210,7 +223,7 @@ public final class MajorityState {
     MembershipView current = view.get();
     return new Presence(
         current.self(),
-        lease.isConfirmed(),
+        lease.admitsJoins(),
         lacksMajority(),
         registry.get().candidateNodes().contains(current.self()),
         current.members().stream()

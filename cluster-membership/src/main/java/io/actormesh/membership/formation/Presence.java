@@ -8,7 +8,8 @@ import java.util.Set;
  * The part of a probe's reply that Preview 5 and earlier releases do not send. The field names are
  * part of the wire format.
  *
- * @param confirmed whether the node is a member that a majority currently confirms
+ * @param confirmed whether the node is a member that a majority currently confirms, and that admits
+ *     joins
  * @param lacksMajority whether the node reports that it has no majority
  * @param ready whether the node serves calls
  * @param members the members of the node's view that are neither exiting nor down

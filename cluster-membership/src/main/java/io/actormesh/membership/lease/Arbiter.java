@@ -10,6 +10,8 @@ import io.actormesh.membership.arbiter.ArbiterRequest;
 import io.actormesh.membership.arbiter.ArbiterRow;
 import io.actormesh.membership.arbiter.ArbiterRow.State;
 import io.actormesh.membership.arbiter.ArbiterStatus;
+import io.actormesh.membership.lease.Confirmation.Deadline;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,7 +31,9 @@ final class Arbiter {
   private final LeaseEnvironment environment;
   private final ArbiterRows rows;
   private final ArbiterChanges changes;
+  private final LeaseClock clock;
   final ArbiterClaim claim;
+  final LeaseBound bound;
 
   private volatile Optional<ArbiterStatus> status = Optional.empty();
   private Map<NodeId, State> lastChanges = Map.of();
@@ -37,12 +41,15 @@ final class Arbiter {
   private boolean urgent;
   private long sentAt = NEVER;
   private long reliedUntil = NEVER;
-  private long updatedAtWall = NEVER;
-  private long awakeFrom = NEVER;
+  private State lastState = State.STARTING;
+  private long lastBound;
+  private volatile long admitsJoinsUntil = FOREVER;
+  private volatile Optional<Instant> boundEnd = Optional.empty();
 
   Arbiter(
       Voters voters,
       LeaseTerms terms,
+      LeaseClock clock,
       Holder holder,
       Takeovers takeovers,
       Suspicions suspicions,
@@ -55,7 +62,9 @@ final class Arbiter {
     this.environment = environment;
     this.rows = new ArbiterRows(terms);
     this.changes = new ArbiterChanges(voters, terms, rows, suspicions, revocations);
-    this.claim = new ArbiterClaim(voters, terms, rows);
+    this.clock = clock;
+    this.claim = new ArbiterClaim(voters, terms, rows, revocations);
+    this.bound = new LeaseBound(voters, terms, environment);
   }
 
   /** Returns the status at the last reply, if there was one. Any thread may call this method. */
@@ -63,22 +72,32 @@ final class Arbiter {
     return status;
   }
 
+  /** Returns when calls stop without a renewal, if they do. Any thread may call this method. */
+  Optional<Instant> boundEnd() {
+    return boundEnd;
+  }
+
+  /**
+   * Returns false while this node is alone and cannot renew its row, which would not show a new
+   * member. Any thread may call this method.
+   */
+  boolean admitsJoins() {
+    return clock.isBefore(admitsJoinsUntil);
+  }
+
   /** Applies the last reply to the current view. Call this method before the holder's update. */
-  void update(long now) {
-    // The wall clock also shows a suspension of the machine.
-    long wall = environment.wallMillis();
-    if (updatedAtWall != NEVER && wall - updatedAtWall > terms.longestHold()) {
-      // A new mesh may have formed, so the arbiter gets the time to report that.
-      awakeFrom = now + terms.removalTime();
-      voters.arbiter.running.limit(NEVER, 0, 0);
-    }
-    updatedAtWall = wall;
-    if (now >= awakeFrom) {
-      holder.onConfirmed(voters.arbiter.running, now, terms.longestHold(), now);
-    }
+  void update(boolean suspended, long now) {
     if (!holder.isRevoked()) {
       changes.follow(now);
     }
+    bound.update(suspended, now);
+    admitsJoinsUntil =
+        voters.isAlone() ? voters.arbiter.confirmation.at(Deadline.LAST_CALL) : FOREVER;
+    long end = bound.lastCallAt();
+    boundEnd =
+        voters.quorum().needsArbiter() && end > now && end < FOREVER
+            ? Optional.of(clock.toWallTime(end))
+            : Optional.empty();
   }
 
   /** Returns the time of the next renewal. */
@@ -99,9 +118,11 @@ final class Arbiter {
         admitted && voters.hasJoined()
             ? changes.due(holder.isConfirmed() || !voters.quorum().needsMajority(), now)
             : Map.of();
+    State state = voters.hasJoined() && !voters.isJoining() ? State.UP : State.STARTING;
+    boolean isNews = state != lastState || bound.toDeclare() != lastBound;
     urgent |=
         rows.isReachable(now)
-            && (needsReply || !lastChanges.entrySet().containsAll(due.entrySet()));
+            && (needsReply || isNews || !lastChanges.entrySet().containsAll(due.entrySet()));
     if (now < dueAt()) {
       return null;
     }
@@ -109,24 +130,27 @@ final class Arbiter {
     urgent = false;
     sentAt = now;
     lastChanges = due;
+    lastState = state;
+    lastBound = bound.toDeclare();
     // A row has one hold time, which must also cover the earlier renewals.
     reliedUntil = Math.max(reliedUntil, now + hold);
-    State state = voters.hasJoined() && !voters.isJoining() ? State.UP : State.STARTING;
     return new ArbiterRequest(
-        new ArbiterRow(voters.self(), state, now, reliedUntil - now),
+        new ArbiterRow(voters.self(), state, now, reliedUntil - now, lastBound),
         takeovers.highestToken(),
         changes.watched(),
         due,
+        claim.idlePredecessors(),
         admitted ? null : claim.due(holder.isConfirmed(), now));
   }
 
   /** Returns the request that marks this node as stopped, so that nobody waits for its lease. */
   ArbiterRequest retirement(long now) {
     return new ArbiterRequest(
-        new ArbiterRow(voters.self(), State.STOPPED, now + 1, 0),
+        new ArbiterRow(voters.self(), State.STOPPED, now + 1, 0, 0),
         takeovers.highestToken(),
         Set.of(),
         Map.of(),
+        List.of(),
         null);
   }
 
@@ -138,21 +162,45 @@ final class Arbiter {
   void onReply(ArbiterRequest request, ArbiterReply reply, long now) {
     ArbiterRow own = request.own();
     inFlight = false;
+    State before = rows.state(own.id());
     rows.onReply(reply, own.renewal(), now);
     takeovers.onToken(reply.token());
     State state = rows.state(own.id());
     voters.arbiter.admitted = state == State.VOTER;
+    // Only the next renewal starts the bound of a node that has just moved to up.
+    urgent |= state == State.UP && before == State.STARTING;
     if (state.hasEnded()) {
       onRevoked(now);
-    } else if (rows.areTrusted(now)
-        && reply
-            .rows()
-            .contains(new ArbiterRow(own.id(), State.VOTER, own.renewal(), own.hold()))) {
+    } else if (reply.rows().stream().anyMatch(row -> isSameRenewal(row, own))) {
+      onRenewed(request, before, now);
+    }
+    publish(state);
+  }
+
+  private static boolean isSameRenewal(ArbiterRow row, ArbiterRow own) {
+    return row.id().equals(own.id()) && row.renewal() == own.renewal();
+  }
+
+  private void onRenewed(ArbiterRequest request, State before, long now) {
+    ArbiterRow own = request.own();
+    boolean admitted = voters.arbiter.admitted;
+    if (admitted && rows.areTrusted(now)) {
       holder.onConfirmed(voters.arbiter.confirmation, own.renewal(), own.hold(), now);
       voters.arbiter.confirmedAt = own.renewal();
       voters.arbiter.token = request.token();
     }
-    publish(state);
+    // A database that has lost commits cannot have lost a claim while the bound was running.
+    boolean knowsAllClaims = rows.areTrusted(now) || bound.isRunning(now);
+    // A row blocks a founder's claim once it is up, so only an earlier claim can have ignored it.
+    if (knowsAllClaims && (admitted || (before == State.UP && !showsAnotherMesh()))) {
+      bound.onRenewed(own.renewal(), own.bound());
+    }
+  }
+
+  /** Returns whether the arbiter has voters, and none of them is a member of this node's mesh. */
+  private boolean showsAnotherMesh() {
+    List<ArbiterRow> all = rows.all().stream().filter(row -> row.state().blocksClaim()).toList();
+    return !all.isEmpty() && all.stream().allMatch(row -> voters.peer(row.id()) == null);
   }
 
   private void onRevoked(long now) {
@@ -183,7 +231,10 @@ final class Arbiter {
             .map(ArbiterRow::id)
             .filter(this::hasFailedToJoin)
             .toList();
-    status = Optional.of(new ArbiterStatus(own, listed, unlisted, renewing, outsiders));
+    status =
+        Optional.of(
+            new ArbiterStatus(
+                own, listed, unlisted, renewing, outsiders, claim.describeWait(clock)));
   }
 
   /** Ignores a process at a member's address, which may be waiting for that member's removal. */

@@ -129,6 +129,10 @@ final class ArbiterChanges {
     if (suspicions.accusesAsDead(peer) && idle > DEAD_AFTER_MILLIS) {
       return true;
     }
+    // Such a member has stopped its work, which no other node may start while it is a member.
+    if (rows.isPastBound(peer.id)) {
+      return true;
+    }
     long brokenFor = now - peer.link.brokenSince;
     if (brokenFor < 0) {
       return false;

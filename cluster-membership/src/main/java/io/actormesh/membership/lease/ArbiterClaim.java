@@ -1,20 +1,26 @@
 package io.actormesh.membership.lease;
 
+import static io.actormesh.membership.arbiter.ArbiterRow.UNLIMITED;
+import static io.actormesh.membership.lease.LeaseClock.FOREVER;
 import static io.actormesh.membership.lease.LeaseClock.NEVER;
 
 import io.actormesh.membership.MemberStatus;
 import io.actormesh.membership.NodeId;
 import io.actormesh.membership.arbiter.ArbiterRow;
 import io.actormesh.membership.arbiter.ArbiterRow.State;
+import io.actormesh.membership.arbiter.ClaimWait;
+import io.actormesh.membership.arbiter.ProbedAddresses;
+import io.actormesh.membership.arbiter.ProbedAddresses.Finding;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when this node replaces all voters because none is left to admit it. The former members
- * can confirm each other without the arbiter, so the claim waits for their leases to expire. The
- * leases are certain to expire only if at most one member still runs.
+ * can confirm each other without the arbiter, so the claim waits until each of them has reached its
+ * {@linkplain LeaseBound bound}, unless there is evidence that it has stopped.
  */
 final class ArbiterClaim {
 
@@ -24,43 +30,86 @@ final class ArbiterClaim {
   /** The time for which the result of a round of probes is valid. */
   private static final long ROUND_MILLIS = 2_000;
 
+  /**
+   * The time in which a renewal would disprove evidence, as it does on a replica that still
+   * receives changes, or on the clone of a running machine.
+   */
+  private static final long EVIDENCE_MILLIS = 2_000;
+
+  /** A member probes no addresses. It claims only in a mesh that has lost all of its voters. */
+  private static final ProbedAddresses AS_MEMBER = new ProbedAddresses(Map.of(), true);
+
   private final Voters voters;
   private final LeaseTerms terms;
   private final ArbiterRows rows;
-  private Map<String, Boolean> probed = Map.of();
+  private final Revocations revocations;
+
+  private Set<NodeId> predecessors = Set.of();
+  private ProbedAddresses probed = new ProbedAddresses(Map.of(), false);
   private long probedAt = NEVER;
 
-  ArbiterClaim(Voters voters, LeaseTerms terms, ArbiterRows rows) {
+  /** The last time at which two former processes may have confirmed each other. */
+  private long partneredAt = NEVER;
+
+  ArbiterClaim(Voters voters, LeaseTerms terms, ArbiterRows rows, Revocations revocations) {
     this.voters = voters;
     this.terms = terms;
     this.rows = rows;
+    this.revocations = revocations;
+  }
+
+  void onNoMeshFound(ProbedAddresses round, long now) {
+    probed = round;
+    probedAt = now;
+  }
+
+  /** Records the processes that held this node's directory before it. */
+  void onPredecessors(Set<NodeId> processes) {
+    predecessors = processes;
   }
 
   /**
-   * Records a round of probes that has found no mesh to join, with the addresses that have no
-   * member.
+   * Returns the rows of this node's predecessors, which it stops so that no node waits for them.
    */
-  void onNoMeshFound(Map<String, Boolean> vacantByAddress, long now) {
-    probed = vacantByAddress;
-    probedAt = now;
+  List<ArbiterRow> idlePredecessors() {
+    return others(state -> state != State.STOPPED).stream()
+        .filter(row -> predecessors.contains(row.id()) && rows.idleFor(row.id()) > EVIDENCE_MILLIS)
+        .toList();
   }
 
   /** Returns the rows that a claim would stop, or null if no claim is due. */
   @Nullable List<ArbiterRow> due(boolean confirmed, long now) {
+    partneredAt = mayHavePartners() ? now : partneredAt;
     if (!rows.areTrusted(now) || !rows.contains(voters.self())) {
       return null;
     }
     return voters.hasJoined() ? ofMember(confirmed, now) : ofFounder(now);
   }
 
+  /** Returns what a founder waits for, or null if it has not probed all former processes. */
+  @Nullable ClaimWait describeWait(LeaseClock clock) {
+    List<ArbiterRow> former = formerMembers();
+    if (voters.hasJoined() || former.isEmpty() || !former.stream().allMatch(this::isProbed)) {
+      return null;
+    }
+    long until = former.stream().mapToLong(this::expiry).max().orElseThrow();
+    boolean silent = former.stream().anyMatch(this::mayRun);
+    return new ClaimWait(
+        (silent
+                ? others(state -> state != State.STOPPED).stream().filter(this::mayRun)
+                : former.stream())
+            .map(row -> row.id().address())
+            .distinct()
+            .sorted()
+            .toList(),
+        until >= FOREVER ? null : clock.toWallTime(until),
+        silent);
+  }
+
   private @Nullable List<ArbiterRow> ofFounder(long now) {
-    List<ArbiterRow> former = others(state -> state.blocksClaim() || state == State.UP);
-    boolean anyMayRun =
-        former.stream().anyMatch(row -> !probed.getOrDefault(row.id().address(), false));
+    List<ArbiterRow> former = formerMembers();
     return now - probedAt <= ROUND_MILLIS
-            && former.stream()
-                .allMatch(
-                    row -> probed.containsKey(row.id().address()) && hasExpired(row, anyMayRun))
+            && former.stream().allMatch(row -> isProbed(row) && rows.readAt() > expiry(row))
         ? former
         : null;
   }
@@ -80,7 +129,7 @@ final class ArbiterClaim {
                 && rows.stateAge(voters.self()) > terms.longestHold();
     return sameArbiter
             && entitled
-            && former.stream().allMatch(row -> hasExpired(row, true) && isGone(row.id(), now))
+            && former.stream().allMatch(row -> rows.readAt() > expiry(row) && isGone(row.id(), now))
         ? former
         : null;
   }
@@ -91,13 +140,54 @@ final class ArbiterClaim {
         || (voters.quorum().needsArbiter() && peer.link.silence(now) > terms.longestHold());
   }
 
-  private boolean hasExpired(ArbiterRow row, boolean anyMayRun) {
-    // A firewall also refuses connections, so the usual hold time applies even then.
-    long hold =
-        anyMayRun
-            ? terms.longestHold()
-            : Math.max(row.hold(), terms.hold(rows.all().size(), false));
-    return rows.idleFor(row.id()) > hold + STOP_MILLIS;
+  /** Returns the time by which a process has stopped its work unless it renews its row. */
+  private long expiry(ArbiterRow row) {
+    long idleSince = rows.idleSince(row.id());
+    if (hasEvidence(row)) {
+      return idleSince + EVIDENCE_MILLIS;
+    }
+    if (finding(row) == Finding.VACANT) {
+      // A firewall also refuses connections, so the usual hold time applies even then.
+      return idleSince + Math.max(row.hold(), terms.hold(rows.all().size(), false)) + STOP_MILLIS;
+    }
+    long longest = Math.max(row.hold(), Math.max(terms.longestHold(), LeaseTerms.MAX_LONE_BOUND));
+    if (finding(row) == Finding.UNKNOWN && row.bound() != UNLIMITED) {
+      return Math.max(Peer.expiry(idleSince, row.bound()), idleSince + longest) + STOP_MILLIS;
+    }
+    if (finding(row) == Finding.LOST || round().replacesSilentNodes()) {
+      return idleSince + longest + STOP_MILLIS;
+    }
+    // Without a bound, the lease ends only after the last other member has stopped confirming it.
+    return mayHavePartners() ? FOREVER : Math.max(idleSince, partneredAt) + longest + STOP_MILLIS;
+  }
+
+  private boolean hasEvidence(ArbiterRow row) {
+    return row.copied() || predecessors.contains(row.id()) || revocations.hasStopped(row.id());
+  }
+
+  private boolean mayHavePartners() {
+    return others(state -> state != State.STOPPED).stream().filter(this::mayRun).count() > 1;
+  }
+
+  private boolean mayRun(ArbiterRow row) {
+    boolean neverJoined = row.state() == State.STARTING && row.bound() == 0;
+    return !neverJoined && !hasEvidence(row) && finding(row) == Finding.UNKNOWN;
+  }
+
+  private Finding finding(ArbiterRow row) {
+    return round().findings().getOrDefault(row.id().address(), Finding.UNKNOWN);
+  }
+
+  private boolean isProbed(ArbiterRow row) {
+    return probed.findings().containsKey(row.id().address());
+  }
+
+  private ProbedAddresses round() {
+    return voters.hasJoined() ? AS_MEMBER : probed;
+  }
+
+  private List<ArbiterRow> formerMembers() {
+    return others(state -> state.blocksClaim() || state == State.UP);
   }
 
   private List<ArbiterRow> others(Predicate<State> selected) {

@@ -108,8 +108,19 @@ final class ArbiterRows {
 
   /** Returns how long a process has not renewed, although the arbiter was reachable. */
   long idleFor(NodeId process) {
+    return readAt - idleSince(process);
+  }
+
+  /** Returns the time from which {@link #idleFor} counts. */
+  long idleSince(NodeId process) {
     Seen seen = rows.get(process);
-    return readAt - Math.max(contactSince, seen == null ? NEVER : seen.renewedBy());
+    return Math.max(contactSince, seen == null ? NEVER : seen.renewedBy());
+  }
+
+  /** Returns whether a process has not renewed for as long as its row permits it to run. */
+  boolean isPastBound(NodeId process) {
+    Seen seen = rows.get(process);
+    return seen != null && idleFor(process) > Math.max(seen.row().bound(), terms.longestHold());
   }
 
   /**

@@ -7,10 +7,8 @@ final class ArbiterVote {
 
   final Confirmation confirmation = new Confirmation();
 
-  /**
-   * The limit of a lease without the arbiter. It lapses in a pause, in which a new mesh can form.
-   */
-  final Confirmation running = new Confirmation();
+  /** The limit of a lease without the arbiter, which {@link LeaseBound} maintains. */
+  final Confirmation bound = new Confirmation();
 
   /** Whether this node's row is that of a voter. */
   boolean admitted;

@@ -179,6 +179,9 @@ final class Holder {
     if (voters.isAlone()) {
       return "the arbiter has not confirmed it in time, and it is the only member";
     }
+    if (voters.isPastBound(clock.now())) {
+      return "it has been without the arbiter for actormesh.cluster.max-time-without-arbiter";
+    }
     return voters.quorum().needsArbiter()
         ? "neither the arbiter nor all other nodes have confirmed it in time"
         : "a majority of the nodes has not confirmed it in time";
@@ -247,6 +250,6 @@ final class Holder {
         peer -> peer.confirmation.at(deadline),
         peer -> peer.confirmation.excusedUntil(deadline),
         voters.arbiter.confirmation.at(deadline),
-        voters.arbiter.running.at(deadline));
+        voters.arbiter.bound.at(deadline));
   }
 }

@@ -64,7 +64,7 @@ final class Isolation {
     lacksMajority =
         unconfirmedFor >= REPORT_AFTER_MILLIS
             && (lacksMajority
-                || voters.isAlone()
+                || voters.isPastBound(now)
                 || voters.peers().stream().anyMatch(Isolation::seemsLost));
     if (isolatedFor >= terms.shutdownAfter()) {
       environment
@@ -105,7 +105,7 @@ final class Isolation {
             peer -> peer.link.heardAt() + (unleased ? 0 : peer.link.extension),
             peer -> NEVER,
             voters.arbiter.confirmedAt,
-            LeaseClock.FOREVER);
+            voters.arbiter.bound.at(Deadline.ANSWERED));
     long contact = holder.deadline(Deadline.CONTACT);
     return Math.max(
         unleased ? Math.min(contact, holder.deadline(Deadline.STOP)) : contact,

@@ -1,12 +1,13 @@
 package io.actormesh.membership.lease;
 
 import io.actormesh.runtime.time.Timers;
+import java.time.Instant;
 import java.util.function.LongSupplier;
 
 /**
  * The monotonic time of the lease protocol, in milliseconds. It stands still while a machine is
  * suspended, which only a comparison with the wall clock reveals. One thread calls {@link
- * #detectSuspension}, and any thread may call the other methods.
+ * #detectSuspension} and {@link #toWallTime}, and any thread may call the other methods.
  */
 final class LeaseClock {
 
@@ -24,15 +25,24 @@ final class LeaseClock {
   private final long origin;
   private volatile long wallOffset;
 
+  /** The offset without the jitter of the readings, which would change the times in messages. */
+  private long displayOffset;
+
   LeaseClock(Timers timers, LongSupplier wall) {
     this.timers = timers;
     this.wall = wall;
     this.origin = timers.nowMillis();
     this.wallOffset = wall.getAsLong();
+    this.displayOffset = wallOffset;
   }
 
   long now() {
     return timers.nowMillis() - origin;
+  }
+
+  /** Returns a time of this clock as a time of the wall clock, rounded up to a second. */
+  Instant toWallTime(long time) {
+    return Instant.ofEpochSecond(Math.floorDiv(time + displayOffset + 999, 1_000));
   }
 
   /** Returns whether the deadline has certainly not passed, even if the machine was suspended. */
@@ -59,6 +69,7 @@ final class LeaseClock {
       onSuspension.run();
     }
     wallOffset = offset;
+    displayOffset = Math.abs(offset - displayOffset) < MIN_STEP_MILLIS ? displayOffset : offset;
     return jumped;
   }
 }

@@ -8,17 +8,20 @@ import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.NodeId;
 import io.actormesh.membership.arbiter.ArbiterLink;
 import io.actormesh.membership.arbiter.ArbiterRequest;
+import io.actormesh.membership.arbiter.ArbiterRow;
 import io.actormesh.membership.arbiter.ArbiterStatus;
+import io.actormesh.membership.arbiter.ProbedAddresses;
 import io.actormesh.membership.lease.LeaseHeartbeat.Echo;
 import io.actormesh.membership.lease.LeaseHeartbeat.Opinions;
 import io.actormesh.membership.lease.LeaseHeartbeat.Vote;
 import io.actormesh.membership.quorum.Majority;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -89,13 +92,17 @@ public final class LeaseProtocol {
     this.takeovers = new Takeovers(voters, environment::wallMillis);
     this.heartbeats = new Heartbeats(voters, terms, holder, starvation, earlier, environment);
     this.arbiter =
-        new Arbiter(voters, terms, holder, takeovers, suspicions, revocations, environment);
+        new Arbiter(voters, terms, clock, holder, takeovers, suspicions, revocations, environment);
   }
 
   /**
    * Starts using the arbiter. A node with {@link Quorum#ARBITER_ROLE} calls this before it joins.
+   *
+   * @param boundMillis the longest time for which the members can confirm this node after its last
+   *     renewal, or {@link ArbiterRow#UNLIMITED}
    */
-  public void startArbiter(ArbiterLink link) {
+  public void startArbiter(ArbiterLink link, long boundMillis) {
+    arbiter.bound.configure(boundMillis);
     arbiterLink = link;
     tickWithin(0);
   }
@@ -105,14 +112,21 @@ public final class LeaseProtocol {
     return arbiter.status();
   }
 
+  /** Returns when calls stop without the arbiter, if they do. Any thread may call this method. */
+  public Optional<Instant> boundEnd() {
+    return arbiter.boundEnd();
+  }
+
   /**
-   * Lets this node claim the arbiter for a new mesh, once the leases of the former members have
-   * ended.
-   *
-   * @param vacantByAddress whether each probed address is known to have no member
+   * Lets this node claim the arbiter for a new mesh, once the former members' leases have ended.
    */
-  public void onNoMeshFound(Map<String, Boolean> vacantByAddress) {
-    arbiter.claim.onNoMeshFound(vacantByAddress, clock.now());
+  public void onNoMeshFound(ProbedAddresses round) {
+    arbiter.claim.onNoMeshFound(round, clock.now());
+  }
+
+  /** Records the processes that have ended, because this node holds their directory. */
+  public void onPredecessors(Set<NodeId> processes) {
+    arbiter.claim.onPredecessors(processes);
   }
 
   /**
@@ -136,6 +150,11 @@ public final class LeaseProtocol {
   /** Returns whether a majority currently confirms this node, which may still be joining. */
   public boolean isConfirmed() {
     return holder.isConfirmed();
+  }
+
+  /** Returns whether other nodes may join the mesh through this node. */
+  public boolean admitsJoins() {
+    return holder.isConfirmed() && arbiter.admitsJoins();
   }
 
   /** Returns whether this member has lost its majority, or had lost it when it was removed. */
@@ -360,7 +379,7 @@ public final class LeaseProtocol {
     starvation.update(voters, delay, now);
     startup.update(now);
     if (arbiterLink != null) {
-      arbiter.update(now);
+      arbiter.update(suspended, now);
     }
     long deadline = holder.update(wasPaused, now);
     isolation.update(wasPaused, starvation.current(), now);

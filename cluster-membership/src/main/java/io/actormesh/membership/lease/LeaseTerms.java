@@ -35,6 +35,13 @@ public record LeaseTerms(
   private static final long MAX_PAUSES_PER_HOLD_EXTENSION = 4;
   private static final long REMOVALS_PER_BACKSTOP = 5;
   private static final long REMOVALS_PER_STARTUP = 4;
+
+  /**
+   * The longest hold time of the {@code fast} profile. Preview 7 reads no bounds, and replaces a
+   * single silent node after the longest hold time of its own profile.
+   */
+  static final long MAX_LONE_BOUND = 19_000;
+
   private static final long MAX_DOWNING_LEAD = 2_000;
   private static final long STOP_MARGIN_OF_EARLIER_RELEASES = 500;
 
@@ -135,6 +142,11 @@ public record LeaseTerms(
    */
   public long longestHold() {
     return removalTime() + MAX_PAUSES_PER_HOLD_EXTENSION * acceptablePause;
+  }
+
+  /** Returns how long the only member of a mesh keeps its lease after its last renewal. */
+  long loneBound() {
+    return Math.min(MAX_LONE_BOUND, longestHold());
   }
 
   /** Returns the time within which a node of an earlier release stops after a confirmation. */

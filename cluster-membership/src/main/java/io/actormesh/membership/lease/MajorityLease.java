@@ -3,10 +3,12 @@ package io.actormesh.membership.lease;
 import io.actormesh.membership.NodeId;
 import io.actormesh.membership.arbiter.ArbiterLink;
 import io.actormesh.membership.arbiter.ArbiterStatus;
+import io.actormesh.membership.arbiter.ProbedAddresses;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -61,6 +63,11 @@ public final class MajorityLease {
     return protocol.isConfirmed();
   }
 
+  /** Returns whether other nodes may join the mesh through this node. */
+  public boolean admitsJoins() {
+    return protocol.admitsJoins();
+  }
+
   /** Returns whether this member has lost its majority, or had lost it when it was removed. */
   public boolean lacksMajority() {
     return protocol.lacksMajority();
@@ -112,12 +119,13 @@ public final class MajorityLease {
   }
 
   /** Starts using the arbiter. The link's callbacks may run on any thread. */
-  public void startArbiter(ArbiterLink link) {
+  public void startArbiter(ArbiterLink link, long boundMillis) {
     thread.execute(
         () ->
             protocol.startArbiter(
                 (request, onReply) ->
-                    link.exchange(request, reply -> thread.execute(() -> onReply.accept(reply)))));
+                    link.exchange(request, reply -> thread.execute(() -> onReply.accept(reply))),
+                boundMillis));
   }
 
   /** Returns the arbiter's status once it has replied. */
@@ -126,8 +134,18 @@ public final class MajorityLease {
   }
 
   /** Lets this node claim the arbiter; see {@link LeaseProtocol#onNoMeshFound}. */
-  public void onNoMeshFound(Map<String, Boolean> vacantByAddress) {
-    thread.execute(() -> protocol.onNoMeshFound(vacantByAddress));
+  public void onNoMeshFound(ProbedAddresses round) {
+    thread.execute(() -> protocol.onNoMeshFound(round));
+  }
+
+  /** Records the processes that have ended, because this node holds their directory. */
+  public void onPredecessors(Set<NodeId> processes) {
+    thread.execute(() -> protocol.onPredecessors(processes));
+  }
+
+  /** Returns the time at which calls stop without the arbiter, if they do. */
+  public Optional<Instant> boundEnd() {
+    return protocol.boundEnd();
   }
 
   /** Ends the lease at shutdown; see {@link LeaseProtocol#retire}. */

@@ -17,7 +17,10 @@ public enum Quorum {
   MAJORITY,
   /** Both of the other quorums. */
   BOTH,
-  /** For a lease, the arbiter or all of two or more members. For a removal, the arbiter and one. */
+  /**
+   * For a lease, the arbiter, or all other members within a {@link LeaseBound}. For a removal, the
+   * arbiter and one member.
+   */
   ARBITER;
 
   /** The cluster role of the nodes that use the arbiter. */

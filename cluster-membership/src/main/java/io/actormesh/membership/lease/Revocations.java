@@ -219,6 +219,12 @@ final class Revocations {
     return all.values();
   }
 
+  /** Returns whether a former member has left, or is known to have lost its lease. */
+  boolean hasStopped(NodeId member) {
+    Revocation revocation = all.get(member);
+    return revocation != null && revocation.stopped;
+  }
+
   /** Returns whether the leases of all revoked members have ended. */
   boolean haveAllStopped() {
     return all.isEmpty() || all.values().stream().allMatch(revocation -> revocation.stopped);

@@ -1,7 +1,6 @@
 package io.actormesh.membership.lease;
 
 import static io.actormesh.membership.lease.LeaseClock.FOREVER;
-import static io.actormesh.membership.lease.LeaseClock.NEVER;
 
 import io.actormesh.membership.Member;
 import io.actormesh.membership.MemberStatus;
@@ -160,13 +159,12 @@ final class Voters {
     if (!needsArbiter()) {
       return ofMajority;
     }
+    // A joining node runs no work, and its renewals do not count yet.
     long ofAll =
         possibleRevokers()
             .mapToLong(peer -> Math.max(value.applyAsLong(peer), excused.applyAsLong(peer)))
-            .reduce(withoutArbiter, Math::min);
-    // A lone node needs the arbiter, because a new node takes its silence for death.
-    long ofAny = possibleRevokers().mapToLong(value).max().orElse(NEVER);
-    return Math.min(ofMajority, Math.max(ofArbiter, Math.min(ofAll, ofAny)));
+            .reduce(isJoining() && !isAlone() ? FOREVER : withoutArbiter, Math::min);
+    return Math.min(ofMajority, Math.max(ofArbiter, ofAll));
   }
 
   /** Returns whether this node and its supporters are a quorum for a lease. */
@@ -178,7 +176,14 @@ final class Voters {
             || (!isAlone() && possibleRevokers().allMatch(supporters)));
   }
 
-  /** Returns whether only the arbiter can confirm this node. */
+  /** Returns whether the members can no longer confirm this node without the arbiter. */
+  boolean isPastBound(long now) {
+    return needsArbiter()
+        && !isJoining()
+        && now > arbiter.bound.at(Confirmation.Deadline.LAST_CALL);
+  }
+
+  /** Returns whether this node uses the arbiter, and no other member can revoke it. */
   boolean isAlone() {
     return needsArbiter() && possibleRevokers().findAny().isEmpty();
   }

@@ -16,6 +16,7 @@ import io.actormesh.membership.formation.DiscoverySettings;
 import io.actormesh.membership.formation.FormationSettings;
 import io.actormesh.membership.formation.HostPort;
 import io.actormesh.membership.formation.JoinFailedException;
+import io.actormesh.membership.formation.OutsiderMode;
 import io.actormesh.test.CapturedLogs;
 import io.actormesh.test.Prerequisites;
 import io.actormesh.test.UnusedPorts;
@@ -320,6 +321,7 @@ class DiscoveryTest {
           config.getBoolean("forms-new"),
           Set.of(),
           true,
+          OutsiderMode.SERVE,
           new DiscoverySettings.Query(
               Optional.of(config.getString("name")),
               Optional.of(config.getString("port-name")).filter(name -> !name.isEmpty()),

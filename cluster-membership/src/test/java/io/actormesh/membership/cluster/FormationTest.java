@@ -14,6 +14,7 @@ import io.actormesh.membership.formation.HostPort;
 import io.actormesh.membership.formation.JoinFailedException;
 import io.actormesh.membership.formation.KnownMeshFile;
 import io.actormesh.membership.formation.ListedNodes;
+import io.actormesh.membership.formation.OutsiderMode;
 import io.actormesh.membership.lease.LeaseTerms;
 import io.actormesh.membership.quorum.Majority;
 import io.actormesh.test.CapturedLogs;
@@ -146,7 +147,8 @@ class FormationTest {
             SHORT_TIMEOUT,
             false,
             Set.of(),
-            true);
+            true,
+            OutsiderMode.SERVE);
     assertThat(failureOf(alone.start(settings, Optional.empty()).join()))
         .hasMessageContaining("forms-new is off");
   }

@@ -105,6 +105,7 @@ final class TestNode implements AutoCloseable {
             directory,
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
             false));
   }
 

@@ -79,12 +79,14 @@ public final class SimulatedFormation {
     this.unreached = new UnreachedVoters(terms.acceptablePause());
   }
 
-  public void useArbiter(boolean onlyMethod, boolean replacesSilentNodes, LeaseProtocol lease) {
+  public void useArbiter(
+      boolean onlyMethod, boolean replacesSilentNodes, OutsiderMode outsider, LeaseProtocol lease) {
     ArbiterRule rule =
         new ArbiterRule(
             onlyMethod,
             true,
             replacesSilentNodes,
+            outsider,
             unreached,
             lost,
             Optional::empty,
@@ -241,7 +243,7 @@ public final class SimulatedFormation {
         lease == null
             ? null
             : new Presence(
-                view.self(), lease.isConfirmed(), lease.lacksMajority(), true, members, lost));
+                view.self(), lease.admitsJoins(), lease.lacksMajority(), true, members, lost));
   }
 
   private KnownMesh withChanges(KnownMesh list) {

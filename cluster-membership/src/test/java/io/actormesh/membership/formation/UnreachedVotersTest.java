@@ -16,9 +16,9 @@ class UnreachedVotersTest {
   private final UnreachedVoters voters = new UnreachedVoters(5_000);
 
   private static ArbiterStatus status(Map<NodeId, Long> renewing) {
-    ArbiterRow row = new ArbiterRow(VOTER, ArbiterRow.State.VOTER, 1, 1);
+    ArbiterRow row = new ArbiterRow(VOTER, ArbiterRow.State.VOTER, 1, 1, 1);
     return new ArbiterStatus(
-        ArbiterRow.State.STARTING, List.of(row), List.of(), renewing, List.of());
+        ArbiterRow.State.STARTING, List.of(row), List.of(), renewing, List.of(), null);
   }
 
   @Test

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -97,7 +98,8 @@ class LeaseModelTest {
     "arbiter, DISMISS_ON_DOWN",
     "arbiter, NO_JOINT_QUORUM",
     "arbiter, LONE_LEASE",
-    "arbiter, OUTSIDER_CLAIMS",
+    "arbiter, LONE_FULL_BOUND",
+    "arbiter, CLAIM_BEFORE_BOUND",
     "arbiter, JOIN_ON_COPY",
     "arbiter, ASYNC_PROMOTION",
     "arbiter, CLAIM_AFTER_ONE_STOP",
@@ -106,6 +108,21 @@ class LeaseModelTest {
   void workRunsTwiceWithoutASafetyStep(String model, String variant, @TempDir Path folder)
       throws Exception {
     assertThat(verify(folder, model, "-O0", "-D" + variant)).contains(COUNTEREXAMPLE);
+  }
+
+  @Test
+  void someNodeGetsTheLeaseOnceTheFaultsEnd(@TempDir Path folder) throws Exception {
+    assertThat(verify(folder, "arbiter", "-O1", "-DPROGRESS"))
+        .contains("errors: 0")
+        .doesNotContain("Search not completed", "max search depth too small");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"NO_BOUND", "OUTSIDER"})
+  void meshStaysDownWithoutABoundOrWithOnlyAnOutsider(String variant, @TempDir Path folder)
+      throws Exception {
+    assertThat(verify(folder, "arbiter", "-O0", "-DPROGRESS", "-D" + variant))
+        .contains(COUNTEREXAMPLE);
   }
 
   @ParameterizedTest

@@ -1,5 +1,8 @@
 package io.actormesh.membership.simulation;
 
+import static io.actormesh.membership.arbiter.ArbiterRow.UNLIMITED;
+
+import io.actormesh.membership.formation.OutsiderMode;
 import io.actormesh.membership.lease.Quorum;
 import java.util.Set;
 import java.util.TreeSet;
@@ -7,36 +10,53 @@ import java.util.TreeSet;
 /** The production protocol with an arbiter. Each start of work takes a fencing token. */
 final class ArbiterProtocol extends ProductionProtocol {
 
-  private final boolean hasSeeds;
-  private final boolean replacesSilentNodes;
+  /** The settings that concern the arbiter. */
+  record Settings(
+      boolean withoutSeeds, boolean replacesSilentNodes, long bound, OutsiderMode outsider) {}
 
-  private ArbiterProtocol(Host host, boolean hasSeeds, boolean replacesSilentNodes) {
+  static final long BOUND_MILLIS = 120_000;
+
+  private final Settings settings;
+
+  private ArbiterProtocol(Host host, Settings settings) {
     super(host);
-    this.hasSeeds = hasSeeds;
-    this.replacesSilentNodes = replacesSilentNodes;
-    protocol.startArbiter(host::exchange);
+    this.settings = settings;
+    protocol.startArbiter(host::exchange, settings.bound());
   }
 
+  /** Returns the protocol of a node without an edition. */
   static Protocol withoutSeeds(Host host) {
-    return new ArbiterProtocol(host, false, true);
+    return new ArbiterProtocol(host, new Settings(true, true, UNLIMITED, OutsiderMode.SERVE));
   }
 
   /** Returns the protocol of a node that keeps its seeds, as it does while the mesh switches. */
   static Protocol withSeeds(Host host) {
-    return new ArbiterProtocol(host, true, true);
+    return new ArbiterProtocol(host, new Settings(false, true, UNLIMITED, OutsiderMode.SERVE));
   }
 
-  /** Returns the protocol of a node with {@code replace-silent-nodes = off}. */
+  /** Returns the protocol of edition 2027.1 with seeds. */
+  static Protocol boundedWithSeeds(Host host) {
+    return new ArbiterProtocol(host, new Settings(false, false, BOUND_MILLIS, OutsiderMode.WAIT));
+  }
+
+  /** Returns the protocol of edition 2027. */
   static Protocol sparingSilentNodes(Host host) {
-    return new ArbiterProtocol(host, false, false);
+    return new ArbiterProtocol(host, new Settings(true, false, UNLIMITED, OutsiderMode.SERVE));
   }
 
-  boolean replacesSilentNodes() {
-    return replacesSilentNodes;
+  /** Returns the protocol of edition 2027.1. */
+  static Protocol bounded(Host host) {
+    return new ArbiterProtocol(host, new Settings(true, false, BOUND_MILLIS, OutsiderMode.WAIT));
   }
 
-  boolean hasSeeds() {
-    return hasSeeds;
+  /** Returns the protocol of a successor with edition 2027.1. */
+  static Protocol successor(Host host) {
+    return new ArbiterProtocol(
+        host, new Settings(true, false, BOUND_MILLIS, OutsiderMode.SUCCESSOR));
+  }
+
+  Settings settings() {
+    return settings;
   }
 
   @Override

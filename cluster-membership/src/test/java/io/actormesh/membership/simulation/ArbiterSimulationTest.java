@@ -72,7 +72,7 @@ class ArbiterSimulationTest {
   }
 
   @Test
-  void loneNodeStopsItsWorkUntilTheDatabaseIsBack() {
+  void loneNodeStopsItsWorkInALongOutage() {
     assertThat(
             run(
                 1,
@@ -82,7 +82,7 @@ class ArbiterSimulationTest {
                         .waitSeconds(60)
                         .withoutDatabase()
                         .expectWhole(8)))
-        .allMatch(outcome -> outcome.longestOutageMillis() > 50_000);
+        .allMatch(outcome -> outcome.longestOutageMillis() > 40_000);
   }
 
   @Test

@@ -162,7 +162,7 @@ final class ClusterDaemon {
       gossiper.spread();
       Bits.forEach(
           state().members, i -> world.network.send(node, world.node(i), Signal.EXITED, false));
-      node.exit("has left");
+      node.onLeft();
     } else if (status() == Status.DOWN && hasSpreadDowning()) {
       gossiper.spread();
       running = false;

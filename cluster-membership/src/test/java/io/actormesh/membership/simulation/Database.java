@@ -51,6 +51,13 @@ final class Database {
     history++;
   }
 
+  /** Replaces the database with a dump of itself. */
+  void restoreDump() {
+    rows.replaceAll(
+        (id, row) -> new ArbiterRow(id, row.state(), row.renewal(), row.hold(), row.bound(), true));
+    history++;
+  }
+
   void heal() {
     cutOff.clear();
     maxDelayMillis = 2;
@@ -82,6 +89,9 @@ final class Database {
   private ArbiterReply apply(Node from, ArbiterRequest request) {
     ArbiterRow own = request.own();
     List<ArbiterRow> claim = request.claim();
+    request.predecessors().stream()
+        .filter(this::isCurrent)
+        .forEach(row -> advance(from, row.id(), State.STOPPED));
     if (row(own.id()).state() == State.VOTER) {
       request.changes().forEach((id, state) -> advance(from, id, state));
     } else if (claim != null && !row(own.id()).state().hasEnded() && succeeds(claim, from)) {
@@ -91,7 +101,9 @@ final class Database {
     ArbiterRow before = row(own.id());
     if (before.renewal() < own.renewal()
         && (!before.state().hasEnded() || own.state() == State.STOPPED)) {
-      rows.put(own.id(), new ArbiterRow(own.id(), before.state(), own.renewal(), own.hold()));
+      rows.put(
+          own.id(),
+          new ArbiterRow(own.id(), before.state(), own.renewal(), own.hold(), own.bound()));
       advance(from, own.id(), own.state());
       token = Math.max(token, request.token());
     }
@@ -107,18 +119,26 @@ final class Database {
         "history " + history);
   }
 
+  private boolean isCurrent(ArbiterRow row) {
+    return row(row.id()).renewal() == row.renewal();
+  }
+
   private boolean succeeds(List<ArbiterRow> claim, Node claimant) {
-    return rows.values().stream().filter(row -> row.state().blocksClaim()).allMatch(claim::contains)
+    State own = row(claimant.self()).state();
+    return rows.values().stream()
+            .filter(row -> own.isBefore(row.state()) && row.state() != State.STOPPED)
+            .allMatch(claim::contains)
         && !(excludesLimit
             && claim.stream().anyMatch(row -> runsUnnoticed(world.node(row.id()), claimant)));
   }
 
   /**
-   * Excludes the documented limit: a whole mesh of several nodes that keeps running, while it
-   * reaches neither the database nor the claimant.
+   * Excludes the documented limit: a whole mesh of several nodes without a bound that keeps
+   * running, while it reaches neither the database nor the claimant.
    */
   private boolean runsUnnoticed(Node node, Node claimant) {
     return node.isAlive()
+        && row(node.self()).bound() == ArbiterRow.UNLIMITED
         && node.view().members().size() > 1
         && node.view().member(claimant.self()).isEmpty()
         && node.view().members().stream()
@@ -130,12 +150,15 @@ final class Database {
   private void advance(Node from, NodeId id, State state) {
     ArbiterRow before = row(id);
     if (before.state().isBefore(state)) {
-      rows.put(id, new ArbiterRow(id, state, before.renewal(), before.hold()));
+      rows.put(
+          id,
+          new ArbiterRow(
+              id, state, before.renewal(), before.hold(), before.bound(), before.copied()));
       world.trace(from, "sets the row of " + world.node(id) + " to " + state);
     }
   }
 
   private ArbiterRow row(NodeId id) {
-    return rows.getOrDefault(id, new ArbiterRow(id, State.STARTING, -1, 0));
+    return rows.getOrDefault(id, new ArbiterRow(id, State.STARTING, -1, 0, ArbiterRow.UNLIMITED));
   }
 }

@@ -35,7 +35,10 @@ final class Formation implements SimulatedFormation.Environment {
     LeaseProtocol lease = node.protocol().currentRelease();
     if (lease != null) {
       if (node.protocol() instanceof ArbiterProtocol protocol) {
-        rules.useArbiter(!protocol.hasSeeds(), protocol.replacesSilentNodes(), lease);
+        ArbiterProtocol.Settings settings = protocol.settings();
+        rules.useArbiter(
+            settings.withoutSeeds(), settings.replacesSilentNodes(), settings.outsider(), lease);
+        lease.onPredecessors(world.endedHoldersOf(node.machine.disk));
       }
       if (rules.wasVoter()) {
         lease.onReady(() -> {});
@@ -65,7 +68,7 @@ final class Formation implements SimulatedFormation.Environment {
   boolean admits(Node joiner) {
     LeaseProtocol lease = lease();
     if (lease == null || joiner.protocol().currentRelease() != null) {
-      return lease == null || lease.isConfirmed();
+      return lease == null || lease.admitsJoins();
     }
     if (lease.lacksMajority()) {
       lease.onProbeByEarlierRelease();

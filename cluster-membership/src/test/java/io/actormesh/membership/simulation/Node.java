@@ -4,6 +4,7 @@ import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.NodeId;
 import io.actormesh.membership.arbiter.ArbiterReply;
 import io.actormesh.membership.arbiter.ArbiterRequest;
+import io.actormesh.membership.formation.SimulatedFormation;
 import io.actormesh.membership.lease.LeaseProtocol;
 import io.actormesh.membership.simulation.GossipState.Status;
 import io.actormesh.runtime.time.Timers;
@@ -33,6 +34,7 @@ final class Node implements Host {
   final int index;
 
   final Machine machine;
+  final SimulatedFormation.Disk disk;
   final Scheduler scheduler;
   final ClusterDaemon cluster;
   final Joiner joiner;
@@ -49,6 +51,7 @@ final class Node implements Host {
   Node(World world, Machine machine, int index, Protocol.Factory factory) {
     this.world = world;
     this.machine = machine;
+    this.disk = machine.disk;
     this.index = index;
     this.id = new NodeId(machine.address, (world.random.nextLong() & ~INDEX_MASK) | index);
     this.scheduler = new Scheduler(world, this);
@@ -150,6 +153,14 @@ final class Node implements Host {
           DRAIN_TIMEOUT.toMillis() * 3 / 4,
           spare -> scheduler.after(0, spare ? next : () -> exit("exits without leaving")));
     }
+  }
+
+  /** Reports the departure to the arbiter, if there is one, and exits without awaiting a reply. */
+  void onLeft() {
+    if (protocol instanceof ArbiterProtocol withArbiter) {
+      withArbiter.protocol.retire(() -> {});
+    }
+    exit("has left");
   }
 
   void exit(String event) {

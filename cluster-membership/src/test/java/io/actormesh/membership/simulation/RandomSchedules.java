@@ -145,6 +145,35 @@ final class RandomSchedules {
     return s;
   }
 
+  /**
+   * Returns a mesh that ends in a random way after random faults. Its machines then stay silent,
+   * and two new ones must serve within 150 s. Until then, the former members may keep running.
+   */
+  static Schedule withReplacement(long seed, int size) {
+    RandomSchedules generator = new RandomSchedules("with replacement", seed, size + 2);
+    int[] former = generator.schedule.allBut(size + 1, size + 2);
+    Schedule s =
+        generator.schedule.absent(size + 1).absent(size + 2).mayEnd(former).allowAnyClaim();
+    for (int step = 0; step < 3; step++) {
+      generator.addDatabaseFault();
+      int number = generator.oneOf(former);
+      switch (generator.random.nextInt(5)) {
+        case 0 -> s.drain(number);
+        case 1 -> s.crash(number);
+        case 2 -> s.stop(number);
+        case 3 -> s.isolate(number);
+        default -> s.pause(number, generator.duration());
+      }
+      generator.waitAndMaybeHeal();
+    }
+    s.withoutDatabase(former).slowDatabase(2).isolate(former).waitSeconds(1);
+    s.start(size + 1).start(size + 2).waitMillis(generator.random.nextLong(2_000));
+    if (generator.random.nextBoolean()) {
+      Arrays.stream(generator.someOf(former, 1)).forEach(s::kill);
+    }
+    return s.expectServing(148, size + 1, size + 2).waitSeconds(60);
+  }
+
   private void addDatabaseFault() {
     switch (random.nextInt(6)) {
       case 0 -> schedule.withoutDatabase(schedule.allBut());

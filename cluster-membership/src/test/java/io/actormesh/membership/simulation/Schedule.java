@@ -8,6 +8,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -171,6 +172,21 @@ final class Schedule {
     return step("stop the replication", world -> world.database.stopReplication());
   }
 
+  Schedule restoreDump() {
+    return step("restore a dump", world -> world.database.restoreDump());
+  }
+
+  /** Gives the name and the disk of one machine to another, as when a pod gets a new address. */
+  Schedule moveDisk(int from, int to) {
+    return step(
+        "move the disk of " + from + " to " + to,
+        world -> {
+          var disk = world.machine(to).disk;
+          world.machine(to).disk = world.machine(from).disk;
+          world.machine(from).disk = disk;
+        });
+  }
+
   Schedule promote() {
     return step("promote the standby", world -> world.database.promote());
   }
@@ -282,6 +298,23 @@ final class Schedule {
           if (!world.advanceUntil(() -> world.invariants.defect() == null, seconds * 1_000)) {
             world.invariants.report(
                 Outcome.Violation.NO_RECOVERY, String.valueOf(world.invariants.defect()));
+          }
+        });
+  }
+
+  /** Requires that the given machines serve their work within the time. */
+  Schedule expectServing(long seconds, int... numbers) {
+    return step(
+        "expect " + Bits.of(numbers) + " to serve within " + seconds + " s",
+        world -> {
+          BooleanSupplier serve =
+              () ->
+                  Arrays.stream(numbers)
+                      .mapToObj(number -> world.machine(number).process)
+                      .allMatch(node -> node != null && node.work.isServing());
+          if (!world.advanceUntil(serve, seconds * 1_000)) {
+            world.invariants.report(
+                Outcome.Violation.NO_RECOVERY, Bits.of(numbers) + " do not serve");
           }
         });
   }

@@ -1,13 +1,16 @@
 package io.actormesh.membership.simulation;
 
 import io.actormesh.membership.NodeId;
+import io.actormesh.membership.formation.SimulatedFormation;
 import io.actormesh.membership.simulation.GossipState.Status;
 import io.actormesh.test.VirtualTime;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The machines and processes of one run, with their supervisor, virtual time and randomness. */
@@ -111,6 +114,14 @@ final class World {
         founder.formation.form();
       }
     }
+  }
+
+  /** Returns the processes that had a disk, unless one of them still has it locked. */
+  Set<NodeId> endedHoldersOf(SimulatedFormation.Disk disk) {
+    List<Node> holders = nodes.stream().filter(node -> node.disk == disk).toList();
+    return holders.stream().anyMatch(Node::isAlive)
+        ? Set.of()
+        : holders.stream().map(Node::self).collect(Collectors.toSet());
   }
 
   Machine machine(int number) {

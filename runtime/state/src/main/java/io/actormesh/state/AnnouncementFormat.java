@@ -5,8 +5,6 @@ import io.actormesh.membership.database.Announcement;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -19,7 +17,6 @@ final class AnnouncementFormat {
   static final String VERSION = "1";
 
   private static final int HEADER_LINES = 5;
-  private static final Pattern PROCESS = Pattern.compile("(.+)#([0-9a-f]{1,16})");
 
   private AnnouncementFormat() {}
 
@@ -47,20 +44,12 @@ final class AnnouncementFormat {
       Announcement.Stage stage = Announcement.Stage.valueOf(lines.get(3));
       long renewal = Long.parseLong(lines.get(4));
       Set<String> services = Set.copyOf(lines.subList(HEADER_LINES, lines.size()));
-      return process(lines.get(1))
+      return NodeId.parse(lines.get(1))
           .map(
               process ->
                   new Announcement(process, lines.get(2), stage, arbiter, services, renewal));
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }
-  }
-
-  /** Parses the result of {@link NodeId#toString}. */
-  static Optional<NodeId> process(String text) {
-    Matcher parts = PROCESS.matcher(text);
-    return parts.matches()
-        ? Optional.of(new NodeId(parts.group(1), Long.parseUnsignedLong(parts.group(2), 16)))
-        : Optional.empty();
   }
 }

@@ -136,7 +136,7 @@ final class AnnouncementRows {
     for (List<MeshMarker> all :
         markers.stream().collect(Collectors.groupingBy(MeshMarker::writer)).values()) {
       MeshMarker first = all.get(0);
-      NodeId writer = AnnouncementFormat.process(first.writer()).orElse(null);
+      NodeId writer = NodeId.parse(first.writer()).orElse(null);
       if (writer != null && !announced.contains(writer)) {
         String listed = "SELECT 1 FROM actormesh_member WHERE mesh = ? AND incarnation = ?";
         Announcement announcement =

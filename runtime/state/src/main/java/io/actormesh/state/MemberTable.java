@@ -11,12 +11,30 @@ import java.sql.SQLException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * The {@link ArbiterStore} on PostgreSQL. Each transaction takes one round trip, so a node that
  * pauses or dies holds no lock. The server's clock decides only when a row is deleted.
  */
 final class MemberTable implements ArbiterStore {
+
+  /**
+   * The test whether a process wrote its bound {@code b} to this table. The bound is a second row,
+   * which earlier releases ignore. It records the table and the transaction that wrote it, which a
+   * standby and {@code pg_upgrade} preserve, but a dump and logical replication do not.
+   */
+  private static final String IS_ORIGINAL =
+      "(b.address = (@table) AND b.renewal = b.xmin::text::bigint)";
+
+  /**
+   * The same test for Preview 7, which never writes a row and its announcement in one transaction.
+   */
+  private static final String IS_ORIGINAL_WITHOUT_BOUND =
+      """
+      NOT EXISTS (SELECT FROM actormesh_member m JOIN actormesh_member a USING (incarnation)
+        WHERE incarnation = e.incarnation AND m.mesh = ?1 AND a.mesh = '$announcement' AND a.xmin = m.xmin)
+      """;
 
   /**
    * The renewal and the snapshot. Its commit also waits for the replication of all that it has
@@ -32,12 +50,23 @@ final class MemberTable implements ArbiterStore {
               renewal = excluded.renewal, hold = excluded.hold, token = excluded.token, changed = now()
             WHERE m.renewal < excluded.renewal AND (m.state < @REVOKED OR excluded.state = @STOPPED)
             RETURNING *),
+          declared AS (
+            INSERT INTO actormesh_member AS b (mesh, incarnation, address, state, renewal, hold)
+            SELECT '$bound', incarnation, @table, @STOPPED, txid_current() % 4294967296, ?9 FROM renewed
+            ON CONFLICT (mesh, incarnation) DO UPDATE
+            SET address = excluded.address, renewal = excluded.renewal, hold = excluded.hold, changed = now()
+            WHERE b.hold <> excluded.hold OR NOT @original),
           everyone AS (
             SELECT * FROM renewed UNION ALL SELECT * FROM actormesh_member
             WHERE mesh = ?1 AND incarnation NOT IN (SELECT incarnation FROM renewed))
-          SELECT *, (SELECT max(token) FROM everyone) AS highest, (@history) AS history
-          FROM everyone WHERE state < @STOPPED OR incarnation = ?2 OR incarnation = ANY (?8)
+          SELECT e.*, b.hold AS bound, NOT coalesce(@original, @withoutBound) AS copied,
+            (SELECT max(token) FROM everyone) AS highest, (@history) AS history
+          FROM everyone e LEFT JOIN actormesh_member b ON b.mesh = '$bound' AND b.incarnation = e.incarnation
+          WHERE e.state < @STOPPED OR e.incarnation = ?2 OR e.incarnation = ANY (?8)
           """
+              .replace("@original", IS_ORIGINAL)
+              .replace("@withoutBound", IS_ORIGINAL_WITHOUT_BOUND)
+              .replace("@table", PostgresHistory.tables(ArbiterSchema.MEMBERS))
               .replace("@history", PostgresHistory.fingerprint(ArbiterSchema.MEMBERS)));
 
   /** The start of a transaction whose later statements see all earlier changes and claims. */
@@ -56,6 +85,15 @@ final class MemberTable implements ArbiterStore {
               COMMIT
               """);
 
+  private static final NumberedSql STOP_PREDECESSORS =
+      statement(
+          LOCK
+              + """
+              UPDATE actormesh_member SET state = @STOPPED, changed = now()
+              WHERE mesh = ?1 AND (incarnation, renewal) IN (SELECT * FROM unnest(?3::bigint[], ?4::bigint[]));
+              COMMIT
+              """);
+
   /** The claim. The row locks keep a renewal from committing between its check and its update. */
   private static final NumberedSql CLAIM =
       statement(
@@ -70,7 +108,7 @@ final class MemberTable implements ArbiterStore {
               SET state = CASE WHEN live.own THEN @VOTER ELSE @STOPPED END, changed = now()
               FROM live WHERE (m.mesh, m.incarnation) = (live.mesh, live.incarnation)
                 AND (live.own OR live.expired) AND EXISTS (SELECT FROM live WHERE own AND state < @VOTER)
-                AND NOT EXISTS (SELECT FROM live WHERE state >= @VOTER AND NOT expired);
+                AND NOT EXISTS (SELECT FROM live WHERE NOT expired AND state > (SELECT state FROM live WHERE own));
               COMMIT
               """);
 
@@ -87,6 +125,14 @@ final class MemberTable implements ArbiterStore {
               AND token <= (SELECT token FROM actormesh_member WHERE mesh = ?1 AND incarnation = ?2)
             FOR UPDATE SKIP LOCKED)
           """);
+
+  private static final String CLEAN_UP_BOUNDS =
+      """
+      DELETE FROM actormesh_member WHERE (mesh, incarnation) IN (
+        SELECT mesh, incarnation FROM actormesh_member b WHERE mesh = '$bound' AND NOT EXISTS (
+          SELECT FROM actormesh_member m WHERE m.incarnation = b.incarnation AND m.mesh NOT LIKE '$%')
+        FOR UPDATE SKIP LOCKED)
+      """;
 
   /** The number of exchanges between deletions, which is about five minutes. */
   private static final int CLEAN_UP_EVERY = 500;
@@ -121,15 +167,11 @@ final class MemberTable implements ArbiterStore {
           if (!request.changes().isEmpty()) {
             change(connection, self, request.changes());
           }
+          if (!request.predecessors().isEmpty()) {
+            stop(connection, STOP_PREDECESSORS, self, request.predecessors());
+          }
           if (claim != null) {
-            Jdbc.run(
-                connection,
-                CLAIM.text(),
-                CLAIM.arguments(
-                    mesh,
-                    self,
-                    incarnations(claim.stream().map(ArbiterRow::id).toList()),
-                    claim.stream().mapToLong(ArbiterRow::renewal).toArray()));
+            stop(connection, CLAIM, self, claim);
           }
           ArbiterReply reply = renew(connection, request);
           // The second renewal is the first that carries the highest token.
@@ -137,6 +179,7 @@ final class MemberTable implements ArbiterStore {
           if (cleanUpDue && !isStarting(request.own().id(), reply)) {
             cleanUpDue = false;
             Jdbc.update(connection, CLEAN_UP.text(), CLEAN_UP.arguments(mesh, self));
+            Jdbc.update(connection, CLEAN_UP_BOUNDS);
           }
           return reply;
         });
@@ -161,6 +204,18 @@ final class MemberTable implements ArbiterStore {
             changes.values().stream().mapToInt(ArbiterRow.State::code).toArray()));
   }
 
+  private void stop(Connection connection, NumberedSql statement, long self, List<ArbiterRow> rows)
+      throws SQLException {
+    Jdbc.run(
+        connection,
+        statement.text(),
+        statement.arguments(
+            mesh,
+            self,
+            incarnations(rows.stream().map(ArbiterRow::id).toList()),
+            rows.stream().mapToLong(ArbiterRow::renewal).toArray()));
+  }
+
   private ArbiterReply renew(Connection connection, ArbiterRequest request) throws SQLException {
     ArbiterRow own = request.own();
     long self = own.id().incarnation();
@@ -177,7 +232,8 @@ final class MemberTable implements ArbiterStore {
                 own.renewal(),
                 own.hold(),
                 request.token(),
-                incarnations(request.watched())));
+                incarnations(request.watched()),
+                own.bound()));
     Result first =
         results.stream()
             .findFirst()
@@ -194,7 +250,9 @@ final class MemberTable implements ArbiterStore {
             new NodeId(row.getString("address"), row.getLong("incarnation")),
             ArbiterRow.State.of(row.getInt("state")),
             row.getLong("renewal"),
-            row.getLong("hold")),
+            row.getLong("hold"),
+            Objects.requireNonNullElse(row.getObject("bound", Long.class), ArbiterRow.UNLIMITED),
+            row.getBoolean("copied")),
         row.getLong("highest"),
         row.getString("history"));
   }

@@ -103,7 +103,8 @@ final class PostgresHistory {
     return PROCESS + " || ' ' || " + tables(table);
   }
 
-  private static String tables(String table) {
+  /** Returns an expression for the object IDs of the database and of a table. */
+  static String tables(String table) {
     return "(SELECT oid FROM pg_database WHERE datname = current_database()) || '/'"
         + (" || coalesce(to_regclass('" + table + "')::oid, 0)");
   }

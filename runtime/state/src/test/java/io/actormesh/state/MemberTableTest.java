@@ -39,6 +39,8 @@ class MemberTableTest {
     final ArbiterStore store;
     long renewal;
     long token;
+    long bound = 120_000;
+    List<ArbiterRow> predecessors = List.of();
 
     Client(String mesh) {
       store =
@@ -52,7 +54,12 @@ class MemberTableTest {
     ArbiterReply send(State state, Map<NodeId, State> changes, @Nullable List<ArbiterRow> claim) {
       return store.exchange(
           new ArbiterRequest(
-              new ArbiterRow(id, state, ++renewal, 6_000), token, Set.of(), changes, claim));
+              new ArbiterRow(id, state, ++renewal, 6_000, bound),
+              token,
+              Set.of(),
+              changes,
+              predecessors,
+              claim));
     }
 
     @CanIgnoreReturnValue
@@ -69,6 +76,10 @@ class MemberTableTest {
     @CanIgnoreReturnValue
     State change(Client other, State state) {
       return own(send(State.UP, Map.of(other.id, state), null)).state();
+    }
+
+    ArbiterRow rowOf(Client other) {
+      return other.own(send(State.STARTING, Map.of(), null));
     }
 
     private ArbiterRow own(ArbiterReply reply) {
@@ -134,7 +145,7 @@ class MemberTableTest {
     voter.change(revoked, State.VOTER);
 
     assertThat(revoked.renew())
-        .isEqualTo(new ArbiterRow(revoked.id, State.REVOKED, renewal, 6_000));
+        .isEqualTo(new ArbiterRow(revoked.id, State.REVOKED, renewal, 6_000, 120_000));
   }
 
   @Test
@@ -150,9 +161,91 @@ class MemberTableTest {
     next.token = next.send(State.STARTING, Map.of(), null).token();
     next.claim();
 
-    assertThat(database.count("actormesh_member")).isEqualTo(1);
+    assertThat(database.count("actormesh_member where mesh = 'shop'")).isEqualTo(1);
+    assertThat(database.count("actormesh_member where mesh = '$bound'")).isEqualTo(1);
     assertThat(database.count("actormesh_member where token = 42")).isEqualTo(1);
     assertThat(former.renew().state()).isEqualTo(State.UP);
+  }
+
+  @Test
+  void rowDeclaresTheBoundOfItsLastRenewalOrNoneForPreview7() throws Exception {
+    Client member = new Client("shop");
+    Client reader = new Client("shop");
+    member.renew();
+    assertThat(reader.rowOf(member).bound()).isEqualTo(120_000);
+
+    member.bound = 19_000;
+    member.renew();
+    member.bound = 120_000;
+    member.renewal = 0;
+    member.renew();
+    assertThat(reader.rowOf(member).bound()).as("after a late request").isEqualTo(19_000);
+
+    database.execute("DELETE FROM actormesh_member WHERE mesh = '$bound'");
+    assertThat(reader.rowOf(member).bound()).isEqualTo(ArbiterRow.UNLIMITED);
+  }
+
+  @Test
+  void rowIsACopyFromItsRestoreUntilItsNextRenewal() throws Exception {
+    Client member = new Client("shop");
+    Client reader = new Client("shop");
+    member.claim();
+    database.execute("VACUUM (FULL, FREEZE) actormesh_member");
+    assertThat(reader.rowOf(member).copied()).isFalse();
+
+    reload();
+    assertThat(reader.rowOf(member).copied()).isTrue();
+
+    member.renew();
+    assertThat(reader.rowOf(member).copied()).isFalse();
+  }
+
+  @Test
+  void rowOfPreview7IsACopyAfterARestore() throws Exception {
+    Client member = new Client("shop");
+    Client reader = new Client("shop");
+    member.claim();
+    database.execute("UPDATE actormesh_member SET mesh = '$announcement' WHERE mesh = '$bound'");
+    assertThat(reader.rowOf(member).copied()).isFalse();
+
+    reload();
+
+    assertThat(reader.rowOf(member).copied()).isTrue();
+  }
+
+  /** Replaces all rows in one transaction, as the restore of a dump does. */
+  private void reload() throws Exception {
+    database.execute(
+        "CREATE TABLE dump AS TABLE actormesh_member; TRUNCATE actormesh_member;"
+            + " INSERT INTO actormesh_member TABLE dump");
+  }
+
+  @Test
+  void predecessorIsStoppedUnlessItHasRenewedSinceItWasRead() {
+    Client former = new Client("shop");
+    Client next = new Client("shop");
+    former.claim();
+    next.predecessors = List.of(former.renew());
+    ArbiterRow latest = former.renew();
+    assertThat(next.rowOf(former).state()).isEqualTo(State.VOTER);
+
+    next.predecessors = List.of(latest);
+    next.renew();
+
+    assertThat(former.renew().state()).isEqualTo(State.STOPPED);
+  }
+
+  @Test
+  void claimOfAFounderFailsIfAnUnlistedProcessIsUp() {
+    Client founder = new Client("shop");
+    founder.send(State.STARTING, Map.of(), null);
+    ArbiterRow up = new Client("shop").renew();
+
+    founder.send(State.STARTING, Map.of(), List.of());
+    assertThat(founder.rowOf(founder).state()).isEqualTo(State.STARTING);
+
+    founder.send(State.STARTING, Map.of(), List.of(up));
+    assertThat(founder.rowOf(founder).state()).isEqualTo(State.VOTER);
   }
 
   @Test

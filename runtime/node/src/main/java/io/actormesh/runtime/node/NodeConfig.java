@@ -116,6 +116,7 @@ final class NodeConfig {
         callbacks,
         settings.policies().directory(),
         arbiter,
+        settings.cluster().maxTimeWithoutArbiter(),
         database,
         stateful);
   }

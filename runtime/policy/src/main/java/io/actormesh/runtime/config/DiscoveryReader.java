@@ -2,6 +2,7 @@ package io.actormesh.runtime.config;
 
 import io.actormesh.membership.formation.DiscoverySettings;
 import io.actormesh.membership.formation.HostPort;
+import io.actormesh.membership.formation.OutsiderMode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -40,6 +41,7 @@ final class DiscoveryReader {
         discovery.flag("forms-new"),
         Set.copyOf(discovery.stringList("lost-nodes", TextRule.LINE)),
         discovery.flag("replace-silent-nodes"),
+        discovery.choice("outsider", OutsiderMode.class),
         query(discovery));
   }
 

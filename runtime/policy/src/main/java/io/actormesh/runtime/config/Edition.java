@@ -37,7 +37,13 @@ public final class Edition {
                   "actormesh.services.default.instances", "1",
                   "actormesh.services.default.throttle.algorithm", "auto",
                   "actormesh-testkit.serialize-local-calls", "strict")),
-          new Table("2027.1", Map.of()));
+          new Table(
+              "2027.1",
+              Map.of(
+                  "actormesh.cluster.max-time-without-arbiter",
+                  "2 min",
+                  "actormesh.discovery.outsider",
+                  "wait")));
 
   public static final String LATEST = "2027.1";
 

@@ -7,6 +7,7 @@ import io.actormesh.membership.formation.HostPort;
 import io.actormesh.membership.registry.RegistrySettings;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Reads {@code actormesh.cluster}, except for the node's host and its TLS settings. */
@@ -44,7 +45,19 @@ final class MembershipReader {
         frameBytes,
         registry(cluster, frameBytes),
         DiscoveryReader.read(discovery, new HostPort(host, port)),
-        cluster.choice("arbiter", Map.of("none", false, "postgresql", true)));
+        cluster.choice("arbiter", Map.of("none", false, "postgresql", true)),
+        maxTimeWithoutArbiter(cluster));
+  }
+
+  private static Optional<Duration> maxTimeWithoutArbiter(StrictConfig cluster) {
+    Duration time =
+        cluster.durationOr(
+            "max-time-without-arbiter",
+            Duration.ofSeconds(30),
+            Duration.ofDays(1),
+            "unlimited",
+            Duration.ZERO);
+    return time.isZero() ? Optional.empty() : Optional.of(time);
   }
 
   private static SplitBrain splitBrain(StrictConfig cluster) {

@@ -221,6 +221,8 @@ public record NodeSettings(
    * @param port the port that other nodes connect to, or 0 for an ephemeral port
    * @param bindPort the local port to bind
    * @param heartbeatPause how long a member may miss heartbeats before it is marked unreachable
+   * @param maxTimeWithoutArbiter how long stateful work may outlast the last renewal in the
+   *     arbiter, or empty for no limit
    * @hidden
    */
   public record Cluster(
@@ -234,7 +236,8 @@ public record NodeSettings(
       long maxFrameBytes,
       RegistrySettings registry,
       DiscoverySettings discovery,
-      boolean hasArbiter) {
+      boolean hasArbiter,
+      Optional<Duration> maxTimeWithoutArbiter) {
 
     /** Returns the seed nodes to join. If there are none, the discovery method finds the nodes. */
     public List<HostPort> seeds() {

@@ -2,6 +2,7 @@ package io.actormesh.runtime.config;
 
 import io.actormesh.membership.cluster.SplitBrain;
 import io.actormesh.membership.formation.HostPort;
+import io.actormesh.membership.formation.OutsiderMode;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -37,7 +38,16 @@ final class SettingsRules {
 
   private void checkArbiter() {
     String key = "cluster.arbiter";
-    if (!root.isValid(key) || !settings.cluster().hasArbiter()) {
+    if (!root.isValid(key)) {
+      return;
+    }
+    if (!settings.cluster().hasArbiter()) {
+      if (settings.cluster().discovery().outsider() == OutsiderMode.SUCCESSOR) {
+        root.warn(
+            "discovery.outsider",
+            "the value successor has no effect without an arbiter",
+            "Set actormesh.cluster.arbiter (MESH_ARBITER) to postgresql, or remove this setting");
+      }
       return;
     }
     if (root.isValid("state.url") && !settings.state().url().startsWith("jdbc:postgresql:")) {

@@ -1,0 +1,114 @@
+package io.actormesh.membership.lease;
+
+import static io.actormesh.membership.arbiter.ArbiterRow.UNLIMITED;
+import static io.actormesh.membership.lease.LeaseClock.FOREVER;
+import static io.actormesh.membership.lease.LeaseClock.NEVER;
+
+import io.actormesh.membership.lease.Confirmation.Deadline;
+
+/**
+ * Limits the lease that the members give this node without the arbiter. Each renewal declares the
+ * limit, so that a new node knows when a silent one has stopped its work. A shorter bound applies
+ * before it is declared, and a longer one only after the arbiter has stored it.
+ */
+final class LeaseBound {
+
+  /** The time that a node needs to shut down after it has downed itself. */
+  private static final long EXIT_MILLIS = 3_000;
+
+  private final Voters voters;
+  private final LeaseTerms terms;
+  private final LeaseEnvironment environment;
+  private final Confirmation limit;
+
+  private long configured = UNLIMITED;
+
+  /** The bound of the last renewal, or the configured one before the first. */
+  private long stored = UNLIMITED;
+
+  private long renewedAt = NEVER;
+  private long suspendedAt = NEVER;
+  private long updatedAtWall = NEVER;
+  private long awakeFrom = NEVER;
+
+  LeaseBound(Voters voters, LeaseTerms terms, LeaseEnvironment environment) {
+    this.voters = voters;
+    this.terms = terms;
+    this.environment = environment;
+    this.limit = voters.arbiter.bound;
+  }
+
+  void configure(long millis) {
+    configured = millis;
+    stored = millis;
+  }
+
+  /** Returns the bound that the next renewal declares. */
+  long toDeclare() {
+    if (!voters.hasJoined()) {
+      return 0;
+    }
+    return voters.isAlone() ? terms.loneBound() : configured;
+  }
+
+  /** Applies a renewal that no claim has preceded. */
+  void onRenewed(long sentAt, long bound) {
+    if (sentAt >= suspendedAt && bound > 0) {
+      renewedAt = sentAt;
+      stored = bound;
+      if (bound != UNLIMITED) {
+        extend(sentAt + usable(bound) - hold());
+      }
+    }
+  }
+
+  /** Applies the current view. Call this method before the holder's update. */
+  void update(boolean suspended, long now) {
+    if (suspended) {
+      suspendedAt = now;
+      renewedAt = NEVER;
+      limit.limit(NEVER, 0, 0);
+    }
+    // The wall clock also shows a suspension of the machine.
+    long wall = environment.wallMillis();
+    boolean overslept = updatedAtWall != NEVER && wall - updatedAtWall > terms.longestHold();
+    updatedAtWall = wall;
+    if (voters.hasJoined() && voters.isAlone()) {
+      stored = Math.min(stored, terms.loneBound());
+      // If the last other member leaves during an outage, the actors still get the time to stop.
+      long from = Math.max(renewedAt + usable(stored) - hold(), now - LeaseTerms.untilStop(hold()));
+      limit.limit(from, hold(), terms.untilLastCall(hold(), 1));
+    } else if (stored == UNLIMITED && overslept) {
+      // A new mesh may have formed, so the arbiter gets the time to report that.
+      awakeFrom = now + terms.removalTime();
+      limit.limit(NEVER, 0, 0);
+    } else if (stored == UNLIMITED && now >= awakeFrom) {
+      long longest = terms.longestHold();
+      limit.add(now, longest, terms.untilLastCall(longest, voters.size()));
+    }
+  }
+
+  /** Returns whether no claim can have succeeded since the last renewal. */
+  boolean isRunning(long now) {
+    return now <= limit.at(Deadline.HALT);
+  }
+
+  /** Returns the time after which no call starts without a renewal, or {@code FOREVER}. */
+  long lastCallAt() {
+    return stored == UNLIMITED ? FOREVER : limit.at(Deadline.LAST_CALL);
+  }
+
+  /** Ends the bound like an ordinary confirmation from the given time, with the same margins. */
+  private void extend(long from) {
+    limit.add(from, hold(), terms.untilLastCall(hold(), 1));
+  }
+
+  private long hold() {
+    return Math.min(terms.hold(1, false), Math.min(configured, terms.loneBound()));
+  }
+
+  /** Reserves the time to exit for Pekko's own singletons and shards, which have no lease. */
+  private long usable(long bound) {
+    return environment.runsUnleasedWork() ? bound - terms.shutdownAfter() - EXIT_MILLIS : bound;
+  }
+}
