@@ -251,14 +251,15 @@ public final class Membership {
 
   /**
    * Returns warnings about the cluster, each with a fix. A warning is issued if {@code
-   * stable-after} is too short for the cluster size, if a second mesh with the same name exists, or
-   * if the member list cannot be saved.
+   * stable-after} is too short for the cluster size, if a second mesh with the same name exists, if
+   * the member list cannot be saved, or while this node waits to join.
    */
   public List<String> warnings() {
     return Stream.of(
             sizeMonitor.warning(view.get().members().size()).stream(),
             duplicateMeshDetector.warnings().stream(),
-            meshKeeper.warning().stream())
+            meshKeeper.warning().stream(),
+            majority.describeWait().stream())
         .flatMap(warnings -> warnings)
         .toList();
   }

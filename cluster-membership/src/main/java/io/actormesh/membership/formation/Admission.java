@@ -62,8 +62,6 @@ public final class Admission implements DatabaseCheck.Evidence {
 
   /** Returns the reason why this node's database keeps it from joining or forming a mesh. */
   Optional<Obstacle> databaseObstacle() {
-    // The mesh would assign work to this node, which cannot run it before a renewal.
-    boolean needsArbiter = bounded && link != null && decider.joinCheck().hasFoundMesh();
     return databases
         .obstacle()
         .or(
@@ -71,8 +69,14 @@ public final class Admission implements DatabaseCheck.Evidence {
                 state
                     .arbiterProblem
                     .get()
-                    .filter(any -> needsArbiter)
+                    .filter(any -> needsArbiter())
                     .map(ArbiterDiagnosis::unavailable));
+  }
+
+  private boolean needsArbiter() {
+    // The mesh would assign work to a stateful node, which needs a renewal to start its bound.
+    return decider.joinCheck().hasFoundMesh()
+        && ((bounded && link != null) || !state.lease.requestJoin());
   }
 
   /** Returns whether a probe before the join has proved that a node has this node's database. */

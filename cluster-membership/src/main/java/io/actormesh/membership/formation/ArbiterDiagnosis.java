@@ -62,10 +62,10 @@ final class ArbiterDiagnosis {
         + (" Open these cluster ports and " + self + " in both directions, or stop this node.");
   }
 
-  /** Returns the obstacle of a node whose lease needs a renewal before it can run any work. */
+  /** Returns the obstacle of a node that must renew its row before it joins. */
   static Obstacle unavailable(String problem) {
     return new Obstacle(
-        "it could run no singletons or entities until it reaches the arbiter: " + problem,
+        "it must reach the arbiter first: " + problem,
         "Check the database server, and the URL and credentials in actormesh.state.");
   }
 }

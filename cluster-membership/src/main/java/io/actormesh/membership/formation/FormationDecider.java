@@ -49,6 +49,9 @@ final class FormationDecider implements Extension {
   private static final Verdict CHECKING_MEMBERS =
       new Verdict.Wait("this node has not reached every member yet", false);
 
+  private static final Verdict RECORDING_JOIN =
+      new Verdict.Wait("the arbiter has not recorded the join of this node yet", false);
+
   private static final Verdict COMPARING_DATABASES =
       new Verdict.Wait("no member is known to have the database of this node", false);
 
@@ -310,6 +313,8 @@ final class FormationDecider implements Extension {
   }
 
   private CompletionStage<Verdict> checkMembers() {
+    // The arbiter records the join while the members are probed.
+    var unused = state().lease.requestJoin();
     return joinCheck
         .poll()
         .thenApply(contacts -> contacts.isEmpty() ? CHECKING_MEMBERS : joinThrough(contacts));
@@ -320,6 +325,9 @@ final class FormationDecider implements Extension {
     Optional<Verdict> obstacle = databaseObstacle();
     if (obstacle.isPresent()) {
       return obstacle.get();
+    }
+    if (!state().lease.requestJoin()) {
+      return RECORDING_JOIN;
     }
     return joinCheck.replacesMember()
             && Majority.of(cluster.getConfig("split-brain-resolver")).isCountBased()

@@ -52,6 +52,7 @@ public final class MajorityState {
 
   private volatile long waitingSince = NOT_WAITING;
   private volatile String waitReason = "";
+  private volatile String currentWait = "";
   private volatile boolean waitsToJoin;
 
   public MajorityState(
@@ -163,6 +164,17 @@ public final class MajorityState {
             + ".");
   }
 
+  /** Returns a sentence about a wait before the join that {@link #describe} does not report. */
+  public Optional<String> describeWait() {
+    String reason = currentWait;
+    return reason.isEmpty()
+            || lacksMajority()
+            || lease.hasEnded()
+            || view.get().selfMember().isPresent()
+        ? Optional.empty()
+        : Optional.of("This node has not joined or formed a mesh yet, because " + reason + ".");
+  }
+
   /** Returns the addresses of the other processes that the arbiter last listed. */
   List<String> listedByArbiter() {
     return lease.arbiterStatus().stream()
@@ -178,6 +190,7 @@ public final class MajorityState {
 
   /** Records the verdict of a round before the join. */
   void onVerdict(FormationRule.Verdict verdict) {
+    currentWait = verdict instanceof FormationRule.Verdict.Wait wait ? wait.reason() : "";
     if (verdict instanceof FormationRule.Verdict.Wait wait && wait.meshMayExist()) {
       waitReason = wait.reason();
       waitingSince = Math.min(waitingSince, timers.nowMillis());

@@ -172,6 +172,7 @@ final class Arbiter {
     if (state.hasEnded()) {
       onRevoked(now);
     } else if (reply.rows().stream().anyMatch(row -> isSameRenewal(row, own))) {
+      bound.onStored(own.bound());
       onRenewed(request, before, now);
     }
     publish(state);

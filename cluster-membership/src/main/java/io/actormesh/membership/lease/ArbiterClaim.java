@@ -187,7 +187,14 @@ final class ArbiterClaim {
   }
 
   private List<ArbiterRow> formerMembers() {
-    return others(state -> state.blocksClaim() || state == State.UP);
+    return others(state -> state != State.STOPPED).stream()
+        .filter(row -> row.state() != State.STARTING || mayHaveJoined(row))
+        .toList();
+  }
+
+  /** Returns whether a process may hold a lease that no renewal has started, as it has no bound. */
+  private boolean mayHaveJoined(ArbiterRow row) {
+    return row.bound() == UNLIMITED && mayRun(row) && rows.idleFor(row.id()) > EVIDENCE_MILLIS;
   }
 
   private List<ArbiterRow> others(Predicate<State> selected) {

@@ -26,6 +26,9 @@ final class LeaseBound {
   /** The bound of the last renewal, or the configured one before the first. */
   private long stored = UNLIMITED;
 
+  private boolean hasReply;
+  private boolean joins;
+  private volatile boolean mayJoin;
   private long renewedAt = NEVER;
   private long suspendedAt = NEVER;
   private long updatedAtWall = NEVER;
@@ -43,12 +46,34 @@ final class LeaseBound {
     stored = millis;
   }
 
-  /** Returns the bound that the next renewal declares. */
+  /** Returns the bound that the next renewal declares, which is 0 if this node has no mesh. */
   long toDeclare() {
-    if (!voters.hasJoined()) {
-      return 0;
+    if (voters.hasJoined()) {
+      return voters.isAlone() ? terms.loneBound() : configured;
     }
-    return voters.isAlone() ? terms.loneBound() : configured;
+    // A node that has never had a reply joins without one, so its row must not deny that.
+    return hasReply && !joins ? 0 : configured;
+  }
+
+  /** Records that this node has found a mesh to join. */
+  void onMeshFound() {
+    joins = true;
+    if (!hasReply) {
+      mayJoin = true;
+    }
+  }
+
+  /** Records that the arbiter has stored a bound. */
+  void onStored(long bound) {
+    if (joins && bound > 0) {
+      mayJoin = true;
+    }
+    hasReply = true;
+  }
+
+  /** Returns whether this node's row permits its join. Any thread may call this method. */
+  boolean mayJoin() {
+    return mayJoin;
   }
 
   /** Applies a renewal that no claim has preceded. */

@@ -63,7 +63,7 @@ public final class LeaseProtocol {
   private final Takeovers takeovers;
   private final Heartbeats heartbeats;
   private final Arbiter arbiter;
-  private @Nullable ArbiterLink arbiterLink;
+  private volatile @Nullable ArbiterLink arbiterLink;
   private Timers.Timer timer = () -> {};
   private long tickAt = FOREVER;
   private long roundAt;
@@ -124,6 +124,17 @@ public final class LeaseProtocol {
     arbiter.claim.onNoMeshFound(round, clock.now());
   }
 
+  /** Records that this node has found a mesh, which its row must state before it joins. */
+  public void onMeshFound() {
+    arbiter.bound.onMeshFound();
+    tickWithin(0);
+  }
+
+  /** Returns whether the arbiter lets this node join, after {@link #onMeshFound}. */
+  public boolean mayJoin() {
+    return arbiterLink == null || arbiter.bound.mayJoin();
+  }
+
   /** Records the processes that have ended, because this node holds their directory. */
   public void onPredecessors(Set<NodeId> processes) {
     arbiter.claim.onPredecessors(processes);
@@ -135,10 +146,11 @@ public final class LeaseProtocol {
    */
   public void retire(Runnable onDone) {
     holder.onRemoved(clock.now());
-    if (arbiterLink == null || holder.isAnyWorkRunning()) {
+    ArbiterLink link = arbiterLink;
+    if (link == null || holder.isAnyWorkRunning()) {
       onDone.run();
     } else {
-      arbiterLink.exchange(arbiter.retirement(clock.now()), reply -> onDone.run());
+      link.exchange(arbiter.retirement(clock.now()), reply -> onDone.run());
     }
   }
 

@@ -138,6 +138,15 @@ public final class MajorityLease {
     thread.execute(() -> protocol.onNoMeshFound(round));
   }
 
+  /** Returns whether the arbiter lets this node join. Repeat the call until it does. */
+  public boolean requestJoin() {
+    if (protocol.mayJoin()) {
+      return true;
+    }
+    thread.execute(protocol::onMeshFound);
+    return false;
+  }
+
   /** Records the processes that have ended, because this node holds their directory. */
   public void onPredecessors(Set<NodeId> processes) {
     thread.execute(() -> protocol.onPredecessors(processes));

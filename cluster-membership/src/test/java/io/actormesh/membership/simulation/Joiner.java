@@ -1,5 +1,6 @@
 package io.actormesh.membership.simulation;
 
+import io.actormesh.membership.lease.LeaseProtocol;
 import io.actormesh.membership.simulation.GossipState.Status;
 import java.util.BitSet;
 import java.util.List;
@@ -46,6 +47,11 @@ final class Joiner {
     }
     Node contact = contacts.get(world.random.nextInt(contacts.size()));
     if (awaitsRemovalOfFormerProcess(contact, contacts)) {
+      return;
+    }
+    LeaseProtocol lease = node.formation.lease();
+    if (lease != null && !lease.mayJoin()) {
+      lease.onMeshFound();
       return;
     }
     boolean checked = node.machine.wasMember || node.protocol().joinRequiresAllMembers();

@@ -91,7 +91,7 @@ class EditionTest {
 
   private static void node(MeshNodeBuilder node, int index) {
     if (index < 2) {
-      node.config(ConfigFactory.parseString("actormesh.edition = 2027"));
+      node.config(ConfigFactory.parseString("actormesh.edition = 2027.1"));
     }
     node.host(ACTOR, () -> actor((Where where) -> where.replyTo().tell(index)))
         .host(LOCAL, () -> actor((Where where) -> where.replyTo().tell(index)))
