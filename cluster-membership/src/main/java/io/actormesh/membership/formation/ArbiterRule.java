@@ -18,25 +18,60 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Decides whether a node with an arbiter may form a mesh, which requires a successful claim.
- *
- * @param onlyMethod whether the arbiter is the only discovery method. With another one, the mesh
- *     may have nodes that the arbiter does not list, so {@link FormationRule} must allow the claim
- * @param replacesSilentNodes whether a claim may take several silent processes without a bound for
- *     dead
- * @param lost the live set of the addresses that an operator has declared lost
- * @param otherMeshes supplies the reason to wait for another mesh on the database, if there is one
- * @param claim receives the findings of the probes if a claim is allowed
+ * Decides whether a node with an arbiter may form a mesh, which requires a successful claim. This
+ * class is thread-safe.
  */
-record ArbiterRule(
-    boolean onlyMethod,
-    boolean formsNew,
-    boolean replacesSilentNodes,
-    OutsiderMode outsider,
-    UnreachedVoters unreached,
-    Set<String> lost,
-    Supplier<Optional<Verdict>> otherMeshes,
-    Consumer<ProbedAddresses> claim) {
+final class ArbiterRule {
+
+  /** Whether the arbiter is the only discovery method. */
+  final boolean onlyMethod;
+
+  final OutsiderMode outsider;
+
+  private final boolean formsNew;
+  private final boolean replacesSilentNodes;
+  private final UnreachedVoters unreached;
+  private final Set<String> lost;
+  private final Supplier<Optional<Verdict>> otherMeshes;
+  private final Consumer<ProbedAddresses> claim;
+
+  /** Whether the last members in the arbiter had bounds, so that the mesh had no others. */
+  private volatile boolean meshWasBounded;
+
+  /**
+   * Creates the rule.
+   *
+   * @param lost the live set of the addresses that an operator has declared lost
+   * @param otherMeshes supplies the reason to wait for another mesh on the database, if any
+   * @param claim receives the findings of the probes if a claim is allowed
+   */
+  ArbiterRule(
+      FormationSettings settings,
+      UnreachedVoters unreached,
+      Set<String> lost,
+      Supplier<Optional<Verdict>> otherMeshes,
+      Consumer<ProbedAddresses> claim) {
+    this.onlyMethod = settings.method() instanceof ArbiterFormation;
+    this.outsider = settings.outsider();
+    this.formsNew = settings.formsNew();
+    this.replacesSilentNodes = settings.replacesSilentNodes();
+    this.unreached = unreached;
+    this.lost = lost;
+    this.otherMeshes = otherMeshes;
+    this.claim = claim;
+  }
+
+  /** Applies the arbiter's latest reply. Call this method about as often as the rows are read. */
+  void onStatus(ArbiterStatus status, long now) {
+    unreached.onStatus(status, now);
+    // The rows of predecessors disappear, so the last result stays. A copy is another mesh's row.
+    if (hasFormerMembers(status)) {
+      meshWasBounded =
+          status.listed().stream()
+              .filter(row -> row.state() != ArbiterRow.State.STARTING)
+              .allMatch(row -> row.bound() != ArbiterRow.UNLIMITED && !row.copied());
+    }
+  }
 
   /**
    * Returns the next action.
@@ -61,7 +96,8 @@ record ArbiterRule(
     if (!seenAlive.isEmpty() && outsider != OutsiderMode.SUCCESSOR) {
       return new Verdict.Wait(ArbiterDiagnosis.outsider(seenAlive), true);
     }
-    if (!onlyMethod && !(usual instanceof Verdict.Form)) {
+    // While a mesh switches, it has members that only the other discovery method knows.
+    if (!onlyMethod && !meshWasBounded && !(usual instanceof Verdict.Form)) {
       return usual;
     }
     if (problem.isPresent() || status.isEmpty()) {

@@ -178,7 +178,7 @@ final class FormationDecider implements Extension {
     MembershipView view = state().view();
     return view.selfMember().isPresent()
         ? !Quorum.of(view).needsMajority()
-        : withArbiter != null && withArbiter.onlyMethod();
+        : withArbiter != null && withArbiter.onlyMethod;
   }
 
   /** Returns whether this node waits for a majority, and has looked for one within the time. */
@@ -234,10 +234,7 @@ final class FormationDecider implements Extension {
     if (cluster.getStringList("roles").contains(Quorum.ARBITER_ROLE)) {
       state().arbiterRule =
           new ArbiterRule(
-              settings.method() instanceof ArbiterFormation,
-              formsNew,
-              settings.replacesSilentNodes(),
-              settings.outsider(),
+              settings,
               state().unreached,
               state().lost,
               admission()::otherMeshes,

@@ -108,13 +108,14 @@ public final class MajorityState {
                 members,
                 members.equals(unreached.running()),
                 view.get().self().address(),
-                rule.outsider()));
+                rule.outsider));
   }
 
   /** Applies the arbiter's latest reply, unless this node is a member. */
   void observeArbiter() {
-    if (view.get().selfMember().isEmpty()) {
-      lease.arbiterStatus().ifPresent(status -> unreached.onStatus(status, timers.nowMillis()));
+    ArbiterRule rule = arbiterRule;
+    if (rule != null && view.get().selfMember().isEmpty()) {
+      lease.arbiterStatus().ifPresent(status -> rule.onStatus(status, timers.nowMillis()));
     }
   }
 

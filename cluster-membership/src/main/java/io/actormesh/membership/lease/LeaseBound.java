@@ -49,7 +49,9 @@ final class LeaseBound {
   /** Returns the bound that the next renewal declares, which is 0 if this node has no mesh. */
   long toDeclare() {
     if (voters.hasJoined()) {
-      return voters.isAlone() ? terms.loneBound() : configured;
+      // While the mesh switches, a majority can confirm this node for any time.
+      long withMembers = voters.quorum().needsMajority() ? UNLIMITED : configured;
+      return voters.isAlone() ? terms.loneBound() : withMembers;
     }
     // A node that has never had a reply joins without one, so its row must not deny that.
     return hasReply && !joins ? 0 : configured;
@@ -80,9 +82,9 @@ final class LeaseBound {
   void onRenewed(long sentAt, long bound) {
     if (sentAt >= suspendedAt && bound > 0) {
       renewedAt = sentAt;
-      stored = bound;
-      if (bound != UNLIMITED) {
-        extend(sentAt + usable(bound) - hold());
+      stored = Math.min(bound, configured);
+      if (stored != UNLIMITED) {
+        extend(sentAt + usable(stored) - hold());
       }
     }
   }

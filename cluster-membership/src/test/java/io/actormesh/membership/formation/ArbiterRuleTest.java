@@ -33,7 +33,11 @@ class ArbiterRuleTest {
 
   private ArbiterRule rule(OutsiderMode outsider) {
     return new ArbiterRule(
-        true, true, false, outsider, unreached, lost, Optional::empty, claims::add);
+        SimulatedFormation.settings(true, false, outsider),
+        unreached,
+        lost,
+        Optional::empty,
+        claims::add);
   }
 
   private static ArbiterStatus status(

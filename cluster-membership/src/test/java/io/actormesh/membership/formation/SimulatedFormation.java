@@ -81,23 +81,22 @@ public final class SimulatedFormation {
 
   public void useArbiter(
       boolean onlyMethod, boolean replacesSilentNodes, OutsiderMode outsider, LeaseProtocol lease) {
+    FormationSettings settings = settings(onlyMethod, replacesSilentNodes, outsider);
     ArbiterRule rule =
-        new ArbiterRule(
-            onlyMethod,
-            true,
-            replacesSilentNodes,
-            outsider,
-            unreached,
-            lost,
-            Optional::empty,
-            lease::onNoMeshFound);
+        new ArbiterRule(settings, unreached, lost, Optional::empty, lease::onNoMeshFound);
     arbiter =
         (usual, nodes) -> {
-          lease
-              .arbiterStatus()
-              .ifPresent(status -> unreached.onStatus(status, environment.nowMillis()));
+          lease.arbiterStatus().ifPresent(status -> rule.onStatus(status, environment.nowMillis()));
           return rule.evaluate(usual, nodes, lease.arbiterStatus(), Optional.empty());
         };
+  }
+
+  static FormationSettings settings(
+      boolean onlyMethod, boolean replacesSilentNodes, OutsiderMode outsider) {
+    FormationMethod method = onlyMethod ? new ArbiterFormation() : FormationMethod.self();
+    Duration timeout = Duration.ofMinutes(1);
+    return new FormationSettings(
+        method, timeout, timeout, true, Set.of(), replacesSilentNodes, outsider);
   }
 
   public boolean wasVoter() {

@@ -158,6 +158,14 @@ class BoundSimulationTest {
   }
 
   @Test
+  void silentSeedNodesDelayANewNodeOnlyUntilTheirBound() {
+    run(
+        4,
+        ArbiterProtocol::boundedWithSeeds,
+        s -> twoNetworks(s).kill(1).kill(2).start(3).expectServing(135, 3));
+  }
+
+  @Test
   void copiedRowsDelayNobody() {
     run(
         4,

@@ -19,7 +19,7 @@ final class MissingMajority {
   private static final String RESTORE_NODES =
       "Restart the missing nodes or repair the network, and the mesh resumes automatically."
           + " If their processes have stopped permanently, run 'meshctl lost <node>...'."
-          + " With an arbiter, follow the advice in the node's log instead.";
+          + " With an arbiter, follow the advice in the node's report instead.";
 
   private MissingMajority() {}
 
