@@ -15,7 +15,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 
 /**
- * The hotel search on Actormesh, as functions with the defaults of edition 2027. Arguments: the
+ * The hotel search on Actormesh, as functions with the defaults of edition 2027.1. Arguments: the
  * cluster port of the seed, the cluster port and the HTTP port of this node, and the {@link Tier}s
  * that it hosts.
  */
@@ -75,7 +75,7 @@ public final class MeshHotelSearch {
   public static void main(String[] arguments) throws IOException {
     MeshNodeBuilder node =
         MeshNode.builder()
-            .config(ConfigFactory.parseString("actormesh.edition = 2027"))
+            .config(ConfigFactory.parseString("actormesh.edition = 2027.1"))
             .environment(
                 Map.of(
                     "MESH_SEEDS",

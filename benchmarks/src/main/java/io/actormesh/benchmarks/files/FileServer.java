@@ -59,7 +59,7 @@ public final class FileServer {
         MeshNode.builder()
             .config(
                 ConfigFactory.parseString(
-                    "actormesh { edition = 2027, services.files.deadline = 5 min }"))
+                    "actormesh { edition = 2027.1, services.files.deadline = 5 min }"))
             .hostWith(
                 CONTRACT,
                 clients -> Behaviors.setup(context -> service(clients, context.getSystem())))

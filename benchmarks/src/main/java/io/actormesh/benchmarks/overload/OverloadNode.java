@@ -31,7 +31,7 @@ public final class OverloadNode {
       """
       pekko.loglevel = WARNING
       actormesh {
-        edition = 2027
+        edition = 2027.1
         ingress {
           accept-priority = on
           auth.api-keys.keys {

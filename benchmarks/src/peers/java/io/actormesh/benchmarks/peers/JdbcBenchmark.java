@@ -110,7 +110,7 @@ public final class JdbcBenchmark {
       ServiceContract<Query> contract = ServiceContract.of("queries", Query.class);
       return MeshNode.builder()
           .environment(Map.of("MESH_PORT", "0", "MESH_HTTP_PORT", "0", "MESH_ADMIN_PORT", "0"))
-          .config(ConfigFactory.parseString("actormesh.edition = 2027"))
+          .config(ConfigFactory.parseString("actormesh.edition = 2027.1"))
           .hostWith(
               contract,
               clients ->

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.client.ServiceClient;
+import io.actormesh.runtime.config.Edition;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
@@ -35,7 +36,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Runs a mesh in which two nodes have the edition, and the third has none. */
+/** Runs a mesh in which the nodes have the latest edition, edition 2027 and no edition. */
 @Tag("extended")
 class EditionTest {
 
@@ -91,7 +92,7 @@ class EditionTest {
 
   private static void node(MeshNodeBuilder node, int index) {
     if (index < 2) {
-      node.config(ConfigFactory.parseString("actormesh.edition = 2027.1"));
+      node.config(ConfigFactory.parseString(index == 0 ? Edition.SETTING : "actormesh.edition = 2027"));
     }
     node.host(ACTOR, () -> actor((Where where) -> where.replyTo().tell(index)))
         .host(LOCAL, () -> actor((Where where) -> where.replyTo().tell(index)))
@@ -119,7 +120,7 @@ class EditionTest {
   }
 
   @Test
-  void callsToAnActorAreSpreadAcrossBothEditions() {
+  void callsToAnActorAreSpreadAcrossAllEditions() {
     // The shares are not asserted, because they follow the latencies, which a busy machine skews.
     await().atMost(TIMEOUT).untilAsserted(() -> assertThat(calls(0, ACTOR)).contains(0, 1, 2));
   }
@@ -148,10 +149,14 @@ class EditionTest {
     JsonNode check = check(mesh.node(0));
 
     assertThat(startLog).filteredOn(line -> line.contains("edition")).hasSize(1);
+    assertThat(check.path("editions").findValues("nodes"))
+        .noneMatch(nodes -> nodes.toString().contains('"' + mesh.node(0).name() + '"'));
     assertThat(check.path("editions"))
+        .filteredOn(edition -> edition.path("changes").toString().contains("default.instances"))
         .singleElement()
         .satisfies(
             edition -> {
+              assertThat(edition.path("edition").asText()).isEqualTo(Edition.LATEST);
               assertThat(edition.path("nodes"))
                   .extracting(JsonNode::asText)
                   .containsExactly(mesh.node(2).name());

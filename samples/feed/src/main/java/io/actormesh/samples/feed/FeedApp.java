@@ -20,7 +20,7 @@ public final class FeedApp {
 
   static MeshNodeBuilder feed() {
     return MeshNode.builder()
-        .config(ConfigFactory.parseString("actormesh.edition = 2027"))
+        .config(ConfigFactory.parseString("actormesh.edition = 2027.1"))
         .host(Feed.CONTRACT, () -> Feed.create(1_000 * System.currentTimeMillis()))
         .expose(
             Feed.CONTRACT,

@@ -26,7 +26,7 @@ public final class GalleryApp {
   }
 
   static MeshNodeBuilder declare(MeshNodeBuilder node, Path directory) {
-    return node.config(ConfigFactory.parseString("actormesh.edition = 2027"))
+    return node.config(ConfigFactory.parseString("actormesh.edition = 2027.1"))
         .hostWith(Gallery.CONTRACT, clients -> Gallery.create(directory, clients))
         .expose(Gallery.CONTRACT, GalleryApp::routes);
   }

@@ -25,7 +25,7 @@ public final class StorefrontApp {
   /** Creates a node builder with all services and HTTP routes of the shop. */
   static MeshNodeBuilder shop() {
     return MeshNode.builder()
-        .config(ConfigFactory.parseString("actormesh.edition = 2027"))
+        .config(ConfigFactory.parseString("actormesh.edition = 2027.1"))
         .host(Catalog.CONTRACT, Catalog::create)
         .host(Inventory.CONTRACT, StorefrontApp::inventory)
         .host(Orders.CONTRACT, Placement.keyed("id").storing(Orders.Reported.class), Orders::create)
