@@ -28,7 +28,9 @@ final class Worker {
   /** Starts a node, and sends jobs until the node stops or a call fails. */
   static void run(URI partner) {
     try (MeshNode node =
-        MeshNode.builder().config(ConfigFactory.parseString("actormesh.edition = 2027.1")).start()) {
+        MeshNode.builder()
+            .config(ConfigFactory.parseString("actormesh.edition = 2027.1"))
+            .start()) {
       new Worker(node, partner).sendJobs().toCompletableFuture().join();
     }
   }
