@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the tests of the samples and templates of the last two releases, unchanged, against the
+ * Runs the tests of the samples and templates of the last three releases, unchanged, against the
  * libraries of this build. They detect a change in behavior that keeps every signature.
  *
  * <p>No test is excluded. Exclude one only if it asserts a fault that has been corrected, and list
@@ -26,12 +26,24 @@ import org.junit.jupiter.api.io.TempDir;
 @StartsJvms
 class PreviousReleaseProgramsTest {
 
+  private static final String PREVIEW_7 = "73f62d39";
   private static final String PREVIEW_6 = "eac72bf0";
   private static final String PREVIEW_5 = "10c997d0";
   private static final String RELEASE_VERSION = "0.1.0-SNAPSHOT";
   private static final String BOM = "tools/bom/pom.xml";
   private static final String TESTS_PASSED =
       "Tests run: [1-9]\\d*, Failures: 0, Errors: 0, Skipped: 0";
+  private static final List<String> PREVIEW_7_SAMPLES =
+      List.of(
+          "greeter",
+          "storefront",
+          "feed",
+          "gallery",
+          "conduit",
+          "resilience",
+          "overload",
+          "pipeline",
+          "polyglot");
   private static final List<String> PREVIEW_5_SAMPLES =
       List.of(
           "greeter",
@@ -44,25 +56,46 @@ class PreviousReleaseProgramsTest {
           "demo");
 
   @Test
-  @UsesRelease(PREVIEW_6)
+  @UsesRelease(PREVIEW_7)
   void samplesPassTheirTests(EarlierRelease release, @TempDir Path folder) throws IOException {
+    assertSamplesPass(release, folder, PREVIEW_7_SAMPLES);
+  }
+
+  @Test
+  @UsesRelease(PREVIEW_7)
+  void springSamplePassesItsTests(EarlierRelease release, @TempDir Path folder) {
+    assertSpringSamplePasses(release, folder);
+  }
+
+  @Test
+  @UsesRelease(PREVIEW_7)
+  void projectFromTheTemplatePassesItsTests(EarlierRelease release, @TempDir Path folder)
+      throws Exception {
+    assertTemplatePasses(release, folder);
+  }
+
+  @Test
+  @UsesRelease(PREVIEW_6)
+  void samplesOfPreview6PassTheirTests(EarlierRelease release, @TempDir Path folder)
+      throws IOException {
     assertSamplesPass(
         release, folder, Stream.concat(PREVIEW_5_SAMPLES.stream(), Stream.of("conduit")).toList());
   }
 
   @Test
   @UsesRelease(PREVIEW_6)
-  void springSamplePassesItsTests(EarlierRelease release, @TempDir Path folder) {
+  void springSampleOfPreview6PassesItsTests(EarlierRelease release, @TempDir Path folder) {
     assertSpringSamplePasses(release, folder);
   }
 
   @Test
   @UsesRelease(PREVIEW_6)
-  void projectFromTheTemplatePassesItsTests(EarlierRelease release, @TempDir Path folder)
+  void projectFromTheTemplateOfPreview6PassesItsTests(EarlierRelease release, @TempDir Path folder)
       throws Exception {
     assertTemplatePasses(release, folder);
   }
 
+  @Tag("soak")
   @Test
   @UsesRelease(PREVIEW_5)
   void samplesOfPreview5PassTheirTests(EarlierRelease release, @TempDir Path folder)
@@ -70,12 +103,14 @@ class PreviousReleaseProgramsTest {
     assertSamplesPass(release, folder, PREVIEW_5_SAMPLES);
   }
 
+  @Tag("soak")
   @Test
   @UsesRelease(PREVIEW_5)
   void springSampleOfPreview5PassesItsTests(EarlierRelease release, @TempDir Path folder) {
     assertSpringSamplePasses(release, folder);
   }
 
+  @Tag("soak")
   @Test
   @UsesRelease(PREVIEW_5)
   void projectFromTheTemplateOfPreview5PassesItsTests(EarlierRelease release, @TempDir Path folder)

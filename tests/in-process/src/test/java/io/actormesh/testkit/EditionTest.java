@@ -92,7 +92,8 @@ class EditionTest {
 
   private static void node(MeshNodeBuilder node, int index) {
     if (index < 2) {
-      node.config(ConfigFactory.parseString(index == 0 ? Edition.SETTING : "actormesh.edition = 2027"));
+      node.config(
+          ConfigFactory.parseString(index == 0 ? Edition.SETTING : "actormesh.edition = 2027"));
     }
     node.host(ACTOR, () -> actor((Where where) -> where.replyTo().tell(index)))
         .host(LOCAL, () -> actor((Where where) -> where.replyTo().tell(index)))

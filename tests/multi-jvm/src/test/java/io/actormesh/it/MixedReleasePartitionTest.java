@@ -32,7 +32,7 @@ class MixedReleasePartitionTest {
   private static final String[] THIS_BUILD = {};
 
   @Test
-  @UsesRelease("eac72bf0")
+  @UsesRelease("73f62d39")
   void majorityOfPreviousReleaseReplacesIsolatedHostWithoutOverlap(
       JvmMesh mesh, EarlierRelease release) {
     isolateHost(
@@ -45,7 +45,29 @@ class MixedReleasePartitionTest {
   @Tag("full")
   @Test
   @UsesRelease("eac72bf0")
+  void majorityOfPreview6ReplacesIsolatedHostWithoutOverlap(JvmMesh mesh, EarlierRelease release) {
+    isolateHost(
+        mesh,
+        THIS_BUILD,
+        release.jvmOptionsFor(Beacon.class),
+        MixedReleasePartitionTest::awaitMinority);
+  }
+
+  @Tag("full")
+  @Test
+  @UsesRelease("73f62d39")
   void isolatedHostOfPreviousReleaseIsReplacedWithoutOverlap(JvmMesh mesh, EarlierRelease release) {
+    isolateHost(
+        mesh,
+        release.jvmOptionsFor(Beacon.class),
+        THIS_BUILD,
+        MixedReleasePartitionTest::awaitMinority);
+  }
+
+  @Tag("full")
+  @Test
+  @UsesRelease("eac72bf0")
+  void isolatedHostOfPreview6IsReplacedWithoutOverlap(JvmMesh mesh, EarlierRelease release) {
     isolateHost(
         mesh,
         release.jvmOptionsFor(Beacon.class),
@@ -64,7 +86,7 @@ class MixedReleasePartitionTest {
         MixedReleasePartitionTest::awaitExit);
   }
 
-  @Tag("full")
+  @Tag("soak")
   @Test
   @UsesRelease("de42a1c3")
   void majorityOfPreview4ReplacesIsolatedHostWithoutOverlap(JvmMesh mesh, EarlierRelease release) {
@@ -86,7 +108,7 @@ class MixedReleasePartitionTest {
         MixedReleasePartitionTest::awaitExit);
   }
 
-  @Tag("full")
+  @Tag("soak")
   @Test
   @UsesRelease("de42a1c3")
   void isolatedHostOfPreview4IsReplacedWithoutOverlap(JvmMesh mesh, EarlierRelease release) {

@@ -85,10 +85,18 @@ class ReleaseUpdateTest {
   private final List<JvmNode> available = new CopyOnWriteArrayList<>();
 
   @Test
-  @UsesRelease("eac72bf0")
+  @UsesRelease("73f62d39")
   @Timeout(value = 10, unit = TimeUnit.MINUTES)
   void upgradeFromPreviousReleaseAndRollbackLoseNoCallsOrPolicies(
       JvmMesh mesh, EarlierRelease release) throws Exception {
+    check(mesh, release, Scenario.UPGRADE_AND_ROLL_BACK_LAST_NODE);
+  }
+
+  @Test
+  @UsesRelease("eac72bf0")
+  @Timeout(value = 10, unit = TimeUnit.MINUTES)
+  void upgradeFromPreview6AndRollbackLoseNoCallsOrPolicies(JvmMesh mesh, EarlierRelease release)
+      throws Exception {
     check(mesh, release, Scenario.UPGRADE_AND_ROLL_BACK_LAST_NODE);
   }
 
@@ -100,6 +108,7 @@ class ReleaseUpdateTest {
     check(mesh, release, Scenario.UPGRADE_AND_ROLL_BACK_LAST_NODE);
   }
 
+  @Tag("soak")
   @Test
   @UsesRelease("de42a1c3")
   @Timeout(value = 10, unit = TimeUnit.MINUTES)
@@ -118,9 +127,18 @@ class ReleaseUpdateTest {
 
   @Tag("soak")
   @Test
-  @UsesRelease("eac72bf0")
+  @UsesRelease("73f62d39")
   @Timeout(value = 25, unit = TimeUnit.MINUTES)
   void upgradeOfFourNodesFromPreviousReleaseAndRollbackLoseNoCallsOrPolicies(
+      JvmMesh mesh, EarlierRelease release) throws Exception {
+    check(mesh, release, Scenario.UPGRADE_AND_ROLL_BACK_FOUR_NODES);
+  }
+
+  @Tag("soak")
+  @Test
+  @UsesRelease("eac72bf0")
+  @Timeout(value = 25, unit = TimeUnit.MINUTES)
+  void upgradeOfFourNodesFromPreview6AndRollbackLoseNoCallsOrPolicies(
       JvmMesh mesh, EarlierRelease release) throws Exception {
     check(mesh, release, Scenario.UPGRADE_AND_ROLL_BACK_FOUR_NODES);
   }

@@ -5,7 +5,8 @@ enum RecordedRelease {
   PREVIEW_3("ad6db57e"),
   PREVIEW_4("de42a1c3"),
   PREVIEW_5("10c997d0"),
-  PREVIEW_6("eac72bf0");
+  PREVIEW_6("eac72bf0"),
+  PREVIEW_7("73f62d39");
 
   final String commit;
 

@@ -8,6 +8,7 @@ import static io.actormesh.durable.upgrades.ParcelTracking.TRUCK;
 import static io.actormesh.durable.upgrades.RecordedRelease.PREVIEW_4;
 import static io.actormesh.durable.upgrades.RecordedRelease.PREVIEW_5;
 import static io.actormesh.durable.upgrades.RecordedRelease.PREVIEW_6;
+import static io.actormesh.durable.upgrades.RecordedRelease.PREVIEW_7;
 import static io.actormesh.test.Stages.get;
 import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.SECONDS;
@@ -38,6 +39,7 @@ import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -57,7 +59,7 @@ class ReleasedWorkTest {
   private final List<Inspection> inspections = new CopyOnWriteArrayList<>();
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "PREVIEW_3")
   void h2(RecordedRelease release) throws Exception {
     String url =
         "jdbc:h2:mem:work-"
@@ -68,7 +70,7 @@ class ReleasedWorkTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "PREVIEW_3")
   void postgresql(RecordedRelease release) throws Exception {
     try (PostgresDatabase database = PostgresDatabase.create();
         Connection connection = Sql.connect(database.url())) {
@@ -83,6 +85,18 @@ class ReleasedWorkTest {
     }
   }
 
+  @Tag("soak")
+  @Test
+  void oldestReleaseOnH2() throws Exception {
+    h2(RecordedRelease.PREVIEW_3);
+  }
+
+  @Tag("soak")
+  @Test
+  void oldestReleaseOnPostgresql() throws Exception {
+    postgresql(RecordedRelease.PREVIEW_3);
+  }
+
   private static void load(String url, String dump) throws IOException, SQLException {
     try (InputStream script = requireNonNull(ReleasedWorkTest.class.getResourceAsStream(dump))) {
       Sql.execute(url, new String(script.readAllBytes(), StandardCharsets.UTF_8));
@@ -91,8 +105,10 @@ class ReleasedWorkTest {
     Sql.execute(
         url, "update actormesh_idempotency_key set expires = current_timestamp + interval '1' day");
     Sql.execute(url, "update actormesh_pending set next_attempt = 1 where next_attempt > 1");
-    // A recent marker would mean that the writer's mesh still uses the database.
-    Sql.execute(url, "update actormesh_reminder set due = 1 where service = '$mesh'");
+    // A recent marker or announcement would mean that the writer's mesh still uses the database.
+    Sql.execute(
+        url,
+        "update actormesh_reminder set due = 1 where service = '$mesh' or actor_key = 'announcement'");
   }
 
   private void check(RecordedRelease release, String url) {
@@ -110,6 +126,9 @@ class ReleasedWorkTest {
       }
       if (release.isAtLeast(PREVIEW_6)) {
         checkStepsAndIndexedList(mesh);
+      }
+      if (release.isAtLeast(PREVIEW_7)) {
+        checkSnapshotAndErasure(mesh, url);
       }
     }
     if (release.isAtLeast(PREVIEW_4)) {
@@ -135,6 +154,9 @@ class ReleasedWorkTest {
     }
     if (release.isAtLeast(PREVIEW_6)) {
       billing.host(node);
+    }
+    if (release.isAtLeast(PREVIEW_7)) {
+      ParcelScale.host(node, false);
     }
   }
 
@@ -192,6 +214,17 @@ class ReleasedWorkTest {
     assertThat(billing.calls).isEmpty();
     assertThat(billing.parcelsAt(mesh, "port"))
         .containsExactly(new ParcelBilling.Row(List.of("origin", "port"), "writer"));
+  }
+
+  /** Checks that a recovery uses the snapshot, and that the erasure ends without a request. */
+  private static void checkSnapshotAndErasure(MeshCluster mesh, String url) {
+    assertThat(ParcelScale.read(mesh, ParcelScale.KEPT))
+        .isEqualTo(new ParcelScale.Total(2510, 250));
+
+    await()
+        .atMost(60, SECONDS)
+        .until(() -> Sql.count(url, "actormesh_reminder where service = '$erasure'") == 0);
+    assertThat(ParcelScale.read(mesh, ParcelScale.ERASED)).isEqualTo(new ParcelScale.Total(0, 0));
   }
 
   private void resumePausedConsumer(MeshCluster mesh) {

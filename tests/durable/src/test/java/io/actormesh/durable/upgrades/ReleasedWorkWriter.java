@@ -7,6 +7,7 @@ import static io.actormesh.durable.upgrades.ParcelTracking.TRUCK;
 import static io.actormesh.durable.upgrades.RecordedRelease.PREVIEW_4;
 import static io.actormesh.durable.upgrades.RecordedRelease.PREVIEW_5;
 import static io.actormesh.durable.upgrades.RecordedRelease.PREVIEW_6;
+import static io.actormesh.durable.upgrades.RecordedRelease.PREVIEW_7;
 import static io.actormesh.test.Stages.get;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -40,11 +41,11 @@ import java.util.UUID;
  * class with the jars of that release. It never overwrites a dump.
  *
  * <pre>{@code
- * build-config/build-earlier-release eac72bf0
- * lib=~/.cache/actormesh/releases/eac72bf0/lib
+ * build-config/build-earlier-release 73f62d39
+ * lib=~/.cache/actormesh/releases/73f62d39/lib
  * helpers=tests/fixtures/target/classes:tests/support/target/classes
  * java -cp "tests/durable/target/test-classes:$lib/*:$helpers" \
- *   io.actormesh.durable.upgrades.ReleasedWorkWriter PREVIEW_6 \
+ *   io.actormesh.durable.upgrades.ReleasedWorkWriter PREVIEW_7 \
  *   tests/durable/src/test/resources/io/actormesh/durable/upgrades
  * }</pre>
  */
@@ -68,7 +69,7 @@ final class ReleasedWorkWriter {
     }
   }
 
-  private static void write(RecordedRelease release, String url) {
+  private static void write(RecordedRelease release, String url) throws SQLException {
     try (MeshCluster mesh = ParcelTracking.writer().start(url, node -> host(release, node))) {
       scanAndPublish(mesh, "depot");
       mesh.awaitConsumers();
@@ -94,7 +95,31 @@ final class ReleasedWorkWriter {
         awaitRows(url, "actormesh_pending where last_error like '%after the last step%'", 1);
         awaitRows(url, "actormesh_idempotency_key where format = 3", 1);
       }
+      if (release.isAtLeast(PREVIEW_7)) {
+        ParcelScale.load(mesh, ParcelScale.KEPT, 250);
+        awaitRows(url, "snapshot where persistence_id = 'scale|pallet'", 1);
+        ParcelScale.load(mesh, ParcelScale.KEPT, 1);
+        interruptErasure(mesh, url);
+      }
     }
+    Sql.execute(url, "drop table if exists obstacle");
+  }
+
+  /** Starts an erasure of two steps, and makes a foreign key fail the second. */
+  private static void interruptErasure(MeshCluster mesh, String url) throws SQLException {
+    ParcelScale.load(mesh, ParcelScale.ERASED, 2020);
+    Sql.execute(
+        url,
+        """
+        create table obstacle (id varchar(255), event bigint, primary key (id, event),
+          foreign key (id, event) references event_journal (persistence_id, sequence_number));
+        insert into obstacle values ('scale|container', 2015)
+        """);
+    var unused = mesh.node(0).entities(ParcelScale.SERVICE).erase(ParcelScale.ERASED);
+    awaitRows(url, "actormesh_reminder where service = '$erasure'", 1);
+    await()
+        .atMost(30, SECONDS)
+        .until(() -> Sql.count(url, "event_journal where persistence_id = 'scale|container'") < 30);
   }
 
   private static void host(RecordedRelease release, MeshNodeBuilder node) {
@@ -108,6 +133,9 @@ final class ReleasedWorkWriter {
     }
     if (release.isAtLeast(PREVIEW_6)) {
       BILLING.host(node);
+    }
+    if (release.isAtLeast(PREVIEW_7)) {
+      ParcelScale.host(node, true);
     }
   }
 

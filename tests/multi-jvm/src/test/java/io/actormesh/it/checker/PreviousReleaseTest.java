@@ -29,12 +29,21 @@ class PreviousReleaseTest {
   private static final int REPEATED_WRITES = 25;
 
   @Test
-  @UsesRelease("eac72bf0")
+  @UsesRelease("73f62d39")
   @Timeout(value = 15, unit = TimeUnit.MINUTES)
   void updateAndRollbackLoseNoRequestOrEvent(EarlierRelease release, @TempDir Path directory)
       throws Exception {
     // Even a single node shares the mesh with its replacement before it drains.
     update(release, directory, Tier.isFull() ? 2 : 1, true);
+  }
+
+  @Tag("full")
+  @Test
+  @UsesRelease("eac72bf0")
+  @Timeout(value = 15, unit = TimeUnit.MINUTES)
+  void updateFromPreview6AndRollbackLoseNoRequestOrEvent(
+      EarlierRelease release, @TempDir Path directory) throws Exception {
+    update(release, directory, 2, true);
   }
 
   @Tag("full")
@@ -46,7 +55,7 @@ class PreviousReleaseTest {
     update(release, directory, 2, true);
   }
 
-  @Tag("full")
+  @Tag("soak")
   @Test
   @UsesRelease("de42a1c3")
   @Timeout(value = 15, unit = TimeUnit.MINUTES)
