@@ -25,6 +25,7 @@ import io.actormesh.runtime.events.Event;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.state.StateInternals;
 import io.actormesh.test.Stages;
+import io.actormesh.test.Tier;
 import io.actormesh.test.database.PostgresDatabase;
 import io.actormesh.test.database.Sql;
 import io.actormesh.testkit.MeshCluster;
@@ -128,7 +129,10 @@ class ReleasedWorkTest {
         checkStepsAndIndexedList(mesh);
       }
       if (release.isAtLeast(PREVIEW_7)) {
-        checkSnapshotAndErasure(mesh, url);
+        checkSnapshot(mesh);
+        if (Tier.isFull()) {
+          checkErasure(mesh, url);
+        }
       }
     }
     if (release.isAtLeast(PREVIEW_4)) {
@@ -216,11 +220,13 @@ class ReleasedWorkTest {
         .containsExactly(new ParcelBilling.Row(List.of("origin", "port"), "writer"));
   }
 
-  /** Checks that a recovery uses the snapshot, and that the erasure ends without a request. */
-  private static void checkSnapshotAndErasure(MeshCluster mesh, String url) {
+  private static void checkSnapshot(MeshCluster mesh) {
     assertThat(ParcelScale.read(mesh, ParcelScale.KEPT))
         .isEqualTo(new ParcelScale.Total(2510, 250));
+  }
 
+  /** Checks that the erasure ends without a request, which takes up to 20 s. */
+  private static void checkErasure(MeshCluster mesh, String url) {
     await()
         .atMost(60, SECONDS)
         .until(() -> Sql.count(url, "actormesh_reminder where service = '$erasure'") == 0);
