@@ -197,6 +197,16 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>io.actormesh</groupId>
+      <artifactId>actormesh-test-fixtures</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
       <scope>test</scope>

@@ -12,8 +12,10 @@ import io.actormesh.membership.lease.MajorityLease;
 import io.actormesh.membership.logging.NonBlockingLogger;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.function.Supplier;
@@ -29,6 +31,9 @@ public final class DatabaseClient {
 
   /** The number of exchanges without a call of {@link #mayForm} after which a candidacy lapses. */
   private static final int CANDIDACY_EXCHANGES = 8;
+
+  /** The nodes of this JVM that have called {@link #tolerateMeshesOfThisJvm}. */
+  private static final Set<NodeId> TOLERANT = ConcurrentHashMap.newKeySet();
 
   private final NodeId self;
   private final DatabaseUse use;
@@ -115,6 +120,15 @@ public final class DatabaseClient {
     return rejected;
   }
 
+  /**
+   * Lets other nodes of this JVM form a mesh with this node's services, as the cached contexts of a
+   * test suite do. The announcement stays, so other processes are still refused.
+   */
+  public void tolerateMeshesOfThisJvm() {
+    TOLERANT.add(self);
+    var unused = closed.thenRun(() -> TOLERANT.remove(self));
+  }
+
   private void onIntent() {
     boolean isNew = candidacy == 0;
     candidacy = CANDIDACY_EXCHANGES;
@@ -165,10 +179,14 @@ public final class DatabaseClient {
     instance = reply.instance();
     entries = reply.entries();
     publish(true);
+    List<Entry> binding =
+        reply.entries().stream()
+            .filter(entry -> !TOLERANT.contains(entry.announcement().process()))
+            .toList();
     if (joined && unchecked) {
-      checkAfterFormation(reply.entries(), reply.written() && stage == Stage.RUNNING);
+      checkAfterFormation(binding, reply.written() && stage == Stage.RUNNING);
     } else if (!joined && candidacy > 0) {
-      decide(rule.evaluate(reply.entries(), announced));
+      decide(rule.evaluate(binding, announced));
       // Without tables, concurrent founders cannot see each other.
       unchecked |= decision.equals(FoundingRule.PROCEED) && own != null && !reply.written();
       if (rule.isCandidate() && !announced) {

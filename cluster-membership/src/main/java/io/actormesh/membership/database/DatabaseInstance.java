@@ -20,7 +20,8 @@ public record DatabaseInstance(
     this(process, schema, system, timeline, false);
   }
 
-  boolean isSameAs(DatabaseInstance other) {
+  /** Returns whether both are the same schema in the same server process. */
+  public boolean isSameAs(DatabaseInstance other) {
     return process.equals(other.process) && schema.equals(other.schema);
   }
 

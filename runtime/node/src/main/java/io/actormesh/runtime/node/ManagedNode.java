@@ -84,6 +84,11 @@ public final class ManagedNode {
     return new RouteReload(node.parts()).run(() -> source.get().plan());
   }
 
+  /** Returns the operations with which cached test contexts take turns on one schema. */
+  public SharedSchema sharedSchema() {
+    return new SharedSchema(node.parts());
+  }
+
   /** Returns whether the node has {@code context = explicit}. */
   public boolean hasExplicitContext() {
     return node.parts().plan().features().contexts().nodeExplicit();

@@ -2,7 +2,9 @@ package io.actormesh.spring.testing;
 
 import static java.util.Objects.requireNonNullElse;
 
+import io.actormesh.runtime.node.MeshNode;
 import java.util.List;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -33,6 +35,20 @@ public final class MeshContextCustomizerFactory implements ContextCustomizerFact
         && annotation.webEnvironment() == SpringBootTest.WebEnvironment.DEFINED_PORT;
   }
 
+  /** Registers the starter's node or the application's own, before any other bean can call it. */
+  private record NodeRegistration(ConfigurableApplicationContext context)
+      implements BeanPostProcessor {
+
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+      // A mock returns null.
+      if (bean instanceof MeshNode node && node.managed() != null) {
+        CachedNodes.INSTANCE.add(context, node);
+      }
+      return bean;
+    }
+  }
+
   /** A customizer, whose equality is part of the key under which Spring caches a context. */
   private record Customizer(boolean keepPorts) implements ContextCustomizer {
 
@@ -44,6 +60,7 @@ public final class MeshContextCustomizerFactory implements ContextCustomizerFact
           || !(context.getBeanFactory() instanceof DefaultListableBeanFactory beans)) {
         return;
       }
+      beans.addBeanPostProcessor(new NodeRegistration(context));
       TestSettings settings =
           new TestSettings(keepPorts, requireNonNullElse(context.getClassLoader(), LOADER));
       if (ClassUtils.isPresent("io.actormesh.testkit.ContainerMesh", LOADER)) {
