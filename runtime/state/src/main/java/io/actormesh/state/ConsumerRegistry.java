@@ -97,6 +97,16 @@ final class ConsumerRegistry {
       if (!SqlErrors.violatesConstraint(e)) {
         throw e;
       }
+      // PostgreSQL's name for the primary key. H2 has another one.
+      if (SqlErrors.describe(e).contains("actormesh_consumer_pkey")) {
+        throw TableSequence.find(connection, "actormesh_consumer", "id")
+            .map(
+                sequence ->
+                    new SQLException(
+                        "The consumer's ID is already in use. " + sequence.advice(),
+                        e.getSQLState()))
+            .orElse(e);
+      }
     }
   }
 

@@ -123,6 +123,9 @@ final class JdbcStateDatabase implements StateDatabase {
         tables.ensure(connection);
         verified = true;
       }
+      if (database == Database.POSTGRESQL) {
+        SequenceCheck.of(system.classicSystem()).runIfDue(connection);
+      }
       if (markers.isPresent()) {
         markers.get().renewIfDue(connection, clock.millis());
       }
@@ -269,9 +272,12 @@ final class JdbcStateDatabase implements StateDatabase {
     if (database == Database.H2) {
       return run(connection -> checkH2(connection.getMetaData().getDatabaseProductVersion()));
     }
-    return database == Database.POSTGRESQL
-        ? run(PostgresWarnings.of(system.classicSystem())::find)
-        : List.of();
+    if (database != Database.POSTGRESQL) {
+      return List.of();
+    }
+    List<String> warnings = new ArrayList<>(SequenceCheck.of(system.classicSystem()).warnings());
+    warnings.addAll(run(PostgresWarnings.of(system.classicSystem())::find));
+    return warnings;
   }
 
   static List<String> checkH2(String version) {

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,9 +33,17 @@ final class JournalTable {
   static final long WRITE_OPEN = -1;
 
   private final JournalSql sql;
+  private final UnaryOperator<SQLException> explain;
 
-  JournalTable(JournalSql sql) {
+  /**
+   * Creates the table's accessor.
+   *
+   * @param explain replaces a constraint violation, whose message would leak the event's content
+   *     into logs
+   */
+  JournalTable(JournalSql sql, UnaryOperator<SQLException> explain) {
     this.sql = sql;
+    this.explain = explain;
   }
 
   /**
@@ -82,8 +91,7 @@ final class JournalTable {
       insert.executeUpdate();
       return rows.size();
     } catch (SQLException e) {
-      // Replace the database's error, because its message would leak the event's content into logs.
-      throw SqlErrors.violatesConstraint(e) ? SqlErrors.sequenceConflict() : e;
+      throw SqlErrors.violatesConstraint(e) ? explain.apply(e) : e;
     }
   }
 

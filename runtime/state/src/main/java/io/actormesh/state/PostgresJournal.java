@@ -38,7 +38,10 @@ public final class PostgresJournal extends BatchingJournal {
               + " Remove the setting, or configure the plugin yourself with"
               + " pekko.persistence.journal.plugin = jdbc-journal");
     }
-    table = new JournalTable(JournalSql.of(section.getConfig("tables")));
+    table =
+        new JournalTable(
+            JournalSql.of(section.getConfig("tables")),
+            SequenceCheck.of(context().system())::explain);
     firstPages =
         new BatchedLookup<>(
             statements,

@@ -169,7 +169,8 @@ class PostgresJournalTest {
     add(notes(meshKit, "pages-short"), 1, 2);
     JournalTable table =
         new JournalTable(
-            JournalSql.of(meshKit.system().settings().config().getConfig("jdbc-journal.tables")));
+            JournalSql.of(meshKit.system().settings().config().getConfig("jdbc-journal.tables")),
+            violation -> SqlErrors.sequenceConflict());
     List<Recovery> recoveries =
         List.of(
             new Recovery("pages-long", 2),
@@ -193,7 +194,8 @@ class PostgresJournalTest {
   void largeAtomicWriteLooksUpTheHighestSequenceNumberOnce() throws Exception {
     JournalTable table =
         new JournalTable(
-            JournalSql.of(meshKit.system().settings().config().getConfig("jdbc-journal.tables")));
+            JournalSql.of(meshKit.system().settings().config().getConfig("jdbc-journal.tables")),
+            violation -> SqlErrors.sequenceConflict());
     Value event = new Value(1, "", new byte[1]);
     List<Insert> events =
         IntStream.rangeClosed(1, 1000)
@@ -263,7 +265,8 @@ class PostgresJournalTest {
     Value event = Value.of("event", serialization);
     JournalTable table =
         new JournalTable(
-            JournalSql.of(meshKit.system().settings().config().getConfig("jdbc-journal.tables")));
+            JournalSql.of(meshKit.system().settings().config().getConfig("jdbc-journal.tables")),
+            violation -> SqlErrors.sequenceConflict());
     try (Connection connection = DriverManager.getConnection(database.url(), "shop", "")) {
       table.insert(
           connection,
