@@ -1,8 +1,10 @@
 package io.actormesh.state;
 
+import io.actormesh.runtime.controller.OtherMesh;
 import io.actormesh.runtime.controller.PolicyArchive;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -43,6 +45,11 @@ record PolicyCopies(ArbiterConnection database, String mesh) implements PolicyAr
   public void write(String name, long order, String json) {
     var unused =
         database.run(connection -> Jdbc.update(connection, WRITE, mesh, name, order, json));
+  }
+
+  @Override
+  public List<OtherMesh> otherMeshes() {
+    return database.run(connection -> OtherMeshRows.find(connection, this));
   }
 
   @Override

@@ -34,6 +34,7 @@ interface Feature {
             node.links(),
             node.authorization(),
             node.controller(),
+            node.formerPolicies(),
             node.vitals(),
             node.deploymentWarnings(),
             node.tls(),

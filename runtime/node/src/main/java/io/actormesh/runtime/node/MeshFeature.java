@@ -9,6 +9,7 @@ import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.config.SeparateMeshCheck;
 import io.actormesh.runtime.config.SettingsCheck;
+import io.actormesh.runtime.controller.FormerPolicies;
 import io.actormesh.runtime.controller.PolicyController;
 import io.actormesh.runtime.health.NodeVitals;
 import io.actormesh.runtime.http.TlsSettings;
@@ -30,6 +31,7 @@ record MeshFeature(
     LinkDirectory links,
     HostingAuthorization authorization,
     PolicyController controller,
+    FormerPolicies formerPolicies,
     NodeVitals vitals,
     List<String> deploymentWarnings,
     Optional<ClusterTls> tls,
@@ -67,6 +69,8 @@ record MeshFeature(
         () -> controller.catchUp(settings.policies().warnAfter()));
     hooks.readiness("policies", controller::notReadyReason);
     hooks.warnings("policies", controller::warnings);
+    hooks.onStart(Phase.HOSTED, "look for the policies of a former name", formerPolicies::start);
+    hooks.warnings("policies", formerPolicies::warnings);
     hooks.warnings("node", vitals::warnings);
     hooks.warnings("node", () -> deploymentWarnings);
     hooks.warnings("heap", vitals::heapWarnings);

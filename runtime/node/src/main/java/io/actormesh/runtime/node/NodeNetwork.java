@@ -18,6 +18,7 @@ import io.actormesh.runtime.codec.CompactCodec;
 import io.actormesh.runtime.codec.PayloadCodec;
 import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.config.StateSettings;
+import io.actormesh.runtime.controller.FormerPolicies;
 import io.actormesh.runtime.controller.MeshMember;
 import io.actormesh.runtime.controller.PolicyController;
 import io.actormesh.runtime.host.Host;
@@ -41,6 +42,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,6 +63,7 @@ final class NodeNetwork {
   final LinkDirectory links;
   final NodeRemoteClusters remoteClusters;
   final PolicyController controller;
+  final FormerPolicies formerPolicies;
 
   /**
    * Starts the components, and registers each one with {@code started} so that it is stopped on
@@ -147,6 +150,14 @@ final class NodeNetwork {
             () -> policyValidators(membership),
             membership::missingMajority,
             NodeSystem.clock());
+    this.formerPolicies =
+        new FormerPolicies(
+            plan.settings(),
+            plan.contracts().keySet(),
+            arbiter.map(store -> () -> store.policies(database, mesh)),
+            controller::state,
+            node.timers,
+            node.actors.dispatchers().lookup(DispatcherSelector.blocking()));
   }
 
   private static Set<String> statefulServices(NodePlan plan) {

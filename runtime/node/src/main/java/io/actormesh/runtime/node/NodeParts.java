@@ -22,6 +22,7 @@ import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.config.PortMappingCheck;
 import io.actormesh.runtime.config.StartRejectedException;
 import io.actormesh.runtime.context.LostContexts;
+import io.actormesh.runtime.controller.FormerPolicies;
 import io.actormesh.runtime.controller.MeshMember;
 import io.actormesh.runtime.controller.PolicyController;
 import io.actormesh.runtime.entity.RoutedEntities;
@@ -323,6 +324,10 @@ final class NodeParts {
 
   NettyLinkTransport transport() {
     return network.transport;
+  }
+
+  FormerPolicies formerPolicies() {
+    return network.formerPolicies;
   }
 
   Membership membership() {

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.controller;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jetbrains.annotations.ApiStatus;
@@ -21,6 +22,9 @@ public interface PolicyArchive extends AutoCloseable {
 
   /** Stores a policy, unless the same or a later revision is stored. */
   void write(String name, long order, String json);
+
+  /** Returns the other meshes that have policies in the database. */
+  List<OtherMesh> otherMeshes();
 
   @Override
   void close();

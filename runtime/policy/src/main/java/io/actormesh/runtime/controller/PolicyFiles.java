@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 final class PolicyFiles {
 
   private static final Logger LOG = LoggerFactory.getLogger(PolicyFiles.class);
-  private static final String SUFFIX = ".policy.json";
+  static final String SUFFIX = ".policy.json";
 
   private final Optional<Path> directory;
   private final Map<String, StoredPolicy> saved = new HashMap<>();
