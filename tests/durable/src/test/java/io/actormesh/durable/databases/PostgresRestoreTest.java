@@ -11,8 +11,8 @@ import io.actormesh.runtime.view.View;
 import io.actormesh.runtime.view.ViewStatus;
 import io.actormesh.state.StateInternals;
 import io.actormesh.test.CapturedLogs;
-import io.actormesh.test.database.DatabasesPage;
 import io.actormesh.test.database.PostgresServer;
+import io.actormesh.test.database.ProceduresPage;
 import io.actormesh.test.database.Sql;
 import io.actormesh.testkit.MeshCluster;
 import io.actormesh.testkit.MeshClusterBuilder;
@@ -44,7 +44,7 @@ class PostgresRestoreTest {
     server.execute("CREATE DATABASE shop");
     try (MeshCluster mesh = builder("").each((node, index) -> Item.host(node)).start()) {
       write(mesh, "a");
-      server.runScript(DatabasesPage.find("\n(pg_dump .*)"));
+      server.runScript(ProceduresPage.commands("Backup and restore").get(0).lines().toList().get(0));
     }
     try (MeshCluster mesh = start("")) {
       write(mesh, "XYZ");
@@ -68,7 +68,7 @@ class PostgresRestoreTest {
 
   @Test
   void documentedRestoreGivesCorrectViews() throws Exception {
-    server.runScript(DatabasesPage.find("```\n( *psql [^`]*pg_restore [^`]*)```"));
+    server.runScript(ProceduresPage.commands("Backup and restore").get(1));
 
     try (MeshCluster mesh = start("")) {
       write(mesh, "bcde");
