@@ -44,7 +44,7 @@ class PostgresRestoreTest {
     server.execute("CREATE DATABASE shop");
     try (MeshCluster mesh = builder("").each((node, index) -> Item.host(node)).start()) {
       write(mesh, "a");
-      server.runScript(ProceduresPage.commands("Backup and restore").get(0).lines().toList().get(0));
+      server.runScript(ProceduresPage.commands("Backup").get(0));
     }
     try (MeshCluster mesh = start("")) {
       write(mesh, "XYZ");
@@ -68,7 +68,7 @@ class PostgresRestoreTest {
 
   @Test
   void documentedRestoreGivesCorrectViews() throws Exception {
-    server.runScript(ProceduresPage.commands("Backup and restore").get(1));
+    server.runScript(ProceduresPage.commands("Restore").get(0));
 
     try (MeshCluster mesh = start("")) {
       write(mesh, "bcde");
