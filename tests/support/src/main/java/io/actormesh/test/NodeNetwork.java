@@ -71,6 +71,11 @@ public final class NodeNetwork {
     ip(List.of("-n", namespace(from)), route(to, UNUSED_HARDWARE_ADDRESS));
   }
 
+  /** Drops all packets to and from a node permanently, as if its host had been switched off. */
+  public void unplug(int node) {
+    ip(List.of(), "link set v" + node + " down");
+  }
+
   /** Resets all connections from other nodes to a node, which itself sees only silence. */
   public void reject(int node) {
     String peers = address(0) + "-" + address(nodes - 1);

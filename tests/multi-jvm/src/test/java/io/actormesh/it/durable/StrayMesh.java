@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.actormesh.test.NodeNetwork;
 import io.actormesh.test.Program;
 import io.actormesh.test.RunningProgram;
+import io.actormesh.test.database.PostgresServer;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -129,17 +130,24 @@ final class StrayMesh {
     }
   }
 
-  final NodeNetwork network = new NodeNetwork(4);
+  final NodeNetwork network;
 
   private final Path folder;
   private final List<Node> nodes = new ArrayList<>();
 
-  StrayMesh(Path folder) {
+  StrayMesh(Path folder, int machines) {
     this.folder = folder;
+    network = new NodeNetwork(machines);
+  }
+
+  /** Makes a server reachable for the nodes, and returns their URL of one of its databases. */
+  static String publish(PostgresServer server, String database) throws IOException {
+    server.listenAlsoAt(NodeNetwork.bridgeAddress());
+    return server.url(database).replace("127.0.0.1", NodeNetwork.bridgeAddress());
   }
 
   static ConditionFactory patiently(String alias) {
-    return await(alias).atMost(Duration.ofMinutes(3)).pollInterval(Duration.ofMillis(300));
+    return await(alias).atMost(Duration.ofMinutes(4)).pollInterval(Duration.ofMillis(300));
   }
 
   /**
@@ -148,10 +156,15 @@ final class StrayMesh {
    * @param options variables such as {@code MESH_PROFILE=dev}, and options for the JVM
    */
   Node start(int machine, String url, String... options) throws IOException {
+    return start(machine, machine, url, options);
+  }
+
+  /** Starts a process at the address of one machine, with the name and directory of another. */
+  Node start(int machine, int home, String url, String... options) throws IOException {
     Map<String, String> variables = new HashMap<>();
     variables.putAll(
         Map.of(
-            "MESH_NODE", "n" + machine,
+            "MESH_NODE", "n" + home,
             "MESH_PROFILE", "prod",
             "MESH_HOST", NodeNetwork.address(machine),
             "MESH_PORT", "7355",
@@ -184,7 +197,7 @@ final class StrayMesh {
             machine,
             program
                 .prefix(NodeNetwork.inNamespace(machine))
-                .in(Files.createDirectories(folder.resolve("machine" + machine)))
+                .in(Files.createDirectories(folder.resolve("machine" + home)))
                 .log(folder.resolve("process" + nodes.size() + "-n" + machine + ".log"))
                 .start());
     nodes.add(node);
@@ -198,20 +211,27 @@ final class StrayMesh {
     }
   }
 
+  /**
+   * Returns the {@link System#nanoTime} of the ticks of each singleton instance, in the order of
+   * their starts. The given machines are ignored.
+   */
+  List<LongSummaryStatistics> singletons(Integer... otherMeshes) {
+    return nodes.stream()
+        .filter(node -> !List.of(otherMeshes).contains(node.machine()))
+        .flatMap(node -> TICK.matcher(node.process().output()).results())
+        .collect(
+            Collectors.groupingBy(
+                tick -> tick.group(1),
+                Collectors.summarizingLong(tick -> Long.parseLong(tick.group(2)))))
+        .values()
+        .stream()
+        .sorted(Comparator.comparingLong(LongSummaryStatistics::getMin))
+        .toList();
+  }
+
   /** Verifies that no two singletons have run at the same time, except on the given machines. */
   void assertOneSingleton(Integer... otherMeshes) {
-    List<LongSummaryStatistics> runs =
-        nodes.stream()
-            .filter(node -> !List.of(otherMeshes).contains(node.machine()))
-            .flatMap(node -> TICK.matcher(node.process().output()).results())
-            .collect(
-                Collectors.groupingBy(
-                    tick -> tick.group(1),
-                    Collectors.summarizingLong(tick -> Long.parseLong(tick.group(2)))))
-            .values()
-            .stream()
-            .sorted(Comparator.comparingLong(LongSummaryStatistics::getMin))
-            .toList();
+    List<LongSummaryStatistics> runs = singletons(otherMeshes);
     assertThat(runs).isNotEmpty();
     for (int i = 1; i < runs.size(); i++) {
       assertThat(runs.get(i).getMin())

@@ -73,8 +73,8 @@ class StrayProcessTest {
   }
 
   @Test
-  @UsesRelease("eac72bf0")
-  void meshIsUpdatedFromPreview6AndRolledBack(EarlierRelease release) throws Exception {
+  @UsesRelease("73f62d39")
+  void meshIsUpdatedFromPreview7AndRolledBack(EarlierRelease release) throws Exception {
     run(Scenario.RELEASES, release.jvmOptionsFor(StrayNode.class));
   }
 

@@ -45,7 +45,7 @@ final class StrayRun {
 
   private StrayRun(Path folder) throws IOException, SQLException {
     this.folder = folder;
-    mesh = new StrayMesh(folder);
+    mesh = new StrayMesh(folder, 4);
     database = PostgresServer.start();
     database.execute("ALTER SYSTEM SET wal_level = logical");
     url = publish(database);
@@ -81,8 +81,7 @@ final class StrayRun {
   }
 
   private static String publish(PostgresServer server) throws IOException {
-    server.listenAlsoAt(NodeNetwork.bridgeAddress());
-    return server.url().replace("127.0.0.1", NodeNetwork.bridgeAddress());
+    return StrayMesh.publish(server, server.name());
   }
 
   private Node join(int machine, String... options) throws IOException {
@@ -322,16 +321,17 @@ final class StrayRun {
   private void releases(String[] previous) throws Exception {
     Node[] nodes = {join(0, previous), join(1, previous)};
     mesh.start(2, url, "MESH_PROFILE=dev", "MESH_ARBITER=none")
-        .awaitFailedStart("already runs counter");
-    mesh.start(
-            3, publish(PostgresServer.restore(database)), "-Dactormesh.discovery.join-timeout=10s")
-        .awaitFailedStart("does not renew its row", "actormesh_member");
+        .awaitFailedStart("already runs", "counter");
+    mesh.isolate(3, 0, 1, 2);
+    Node staging = mesh.start(3, publish(PostgresServer.restore(database)), EDITION);
+    staging.awaitWrites();
+    staging.stop();
     database.execute("CREATE PUBLICATION complete FOR ALL TABLES");
     mesh.start(
             2,
             subscribe(PostgresServer.restore(database), "complete"),
             "-Dactormesh.discovery.join-timeout=10s")
-        .awaitFailedStart("is a logical replica");
+        .awaitFailedStart("but a replica of it");
 
     for (String[] release : List.of(new String[0], previous)) {
       for (int machine = 0; machine < nodes.length; machine++) {
@@ -345,6 +345,6 @@ final class StrayRun {
     }
     assertThat(nodes[0].add(0))
         .isEqualTo("200 " + database.count("event_journal where persistence_id = 'counter|k0'"));
-    mesh.assertOneSingleton();
+    mesh.assertOneSingleton(3);
   }
 }

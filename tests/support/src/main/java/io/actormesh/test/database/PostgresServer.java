@@ -59,6 +59,11 @@ public final class PostgresServer implements PostgresDatabase {
     return start(PostgresInstallation.get().copyTemplate(), true);
   }
 
+  /** Starts an empty server whose system identifier differs from that of all other servers. */
+  public static PostgresServer startUnrelated() throws IOException {
+    return start(PostgresInstallation.get().initialize(), false);
+  }
+
   /** Starts an unrelated server and copies a database into it with pg_dump and pg_restore. */
   public static PostgresServer restore(PostgresDatabase source) throws IOException {
     PostgresInstallation installation = PostgresInstallation.get();
@@ -155,6 +160,12 @@ public final class PostgresServer implements PostgresDatabase {
       installation.stop(running);
       process = null;
     }
+  }
+
+  /** Stops the server with a clean shutdown, which sends the remaining log to its standbys. */
+  public void shutDown() {
+    runScript("pg_ctl stop --pgdata=data --mode=fast");
+    crash();
   }
 
   public int port() {

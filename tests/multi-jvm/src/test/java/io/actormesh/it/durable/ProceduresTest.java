@@ -1,0 +1,81 @@
+package io.actormesh.it.durable;
+
+import io.actormesh.it.durable.ProcedureRun.Scenario;
+import io.actormesh.test.EarlierRelease;
+import io.actormesh.test.Needs;
+import io.actormesh.test.StartsJvms;
+import io.actormesh.test.UsesRelease;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Tests that a mesh with an arbiter recovers from the manual's procedures and from the loss of all
+ * nodes without an operator. New nodes have new addresses, and the former addresses are silent.
+ */
+@Timeout(value = 12, unit = TimeUnit.MINUTES)
+@Tag("full")
+@StartsJvms
+@Needs({"iproute2", "nftables"})
+class ProceduresTest {
+
+  @TempDir Path folder;
+
+  @Test
+  void stagingAndProductionStartOnADumpOfRunningNodes() throws Exception {
+    run(Scenario.DUMP);
+  }
+
+  @Test
+  void databaseIsMovedByEachMethodAndUpgraded() throws Exception {
+    run(Scenario.MOVE);
+  }
+
+  @Test
+  void meshResumesAfterAFullStopInEitherOrder() throws Exception {
+    run(Scenario.FULL_STOP);
+  }
+
+  @Test
+  void meshResumesOnABaseBackupOfRunningNodes() throws Exception {
+    run(Scenario.BASE_BACKUP);
+  }
+
+  @Test
+  void rebootedNodesResumeWithTheirDirectories() throws Exception {
+    run(Scenario.REBOOT);
+  }
+
+  @Test
+  void greenTakesOverFromBlueOnlyAsASuccessor() throws Exception {
+    run(Scenario.BLUE_GREEN);
+  }
+
+  @Test
+  void isolatedZoneStopsItsSingletonBeforeItIsReplaced() throws Exception {
+    run(Scenario.ZONE);
+  }
+
+  @Test
+  void replacementThatNeverJoinedDoesNotCountAsASilentMember() throws Exception {
+    run(Scenario.KILLED_REPLACEMENT);
+  }
+
+  @Test
+  @UsesRelease("73f62d39")
+  void loneNodeOutlastsADatabaseRestartButStopsBeforePreview7ReplacesIt(EarlierRelease release)
+      throws Exception {
+    run(Scenario.LONE_NODE, release.jvmOptionsFor(StrayNode.class));
+  }
+
+  private void run(Scenario scenario, String... release) throws Exception {
+    Namespaces.run(
+        ArbiterMesh.java(ProcedureRun.class.getName(), scenario.name(), folder.toString())
+            .arguments(List.of(release)),
+        folder);
+  }
+}
