@@ -36,8 +36,15 @@ final class MeshTimeline {
   /** The lost nodes by name, oldest first. */
   private final Map<String, LostNode> lost = new LinkedHashMap<>();
 
+  private long version;
+
   /** Records an event for each node whose state has changed since the previous update. */
   synchronized void update(MembershipView members, RegistrySnapshot registry, Instant now) {
+    // Two threads report changes. A late view would record a new member as lost.
+    if (members.version() < version) {
+      return;
+    }
+    version = members.version();
     for (Member member : members.members()) {
       Optional<NodeEntry> entry = registry.entry(member.id());
       String name =

@@ -47,6 +47,15 @@ class MeshTimelineTest {
         .containsExactly("joining", "draining", "left");
   }
 
+  @Test
+  void viewThatArrivesLateRecordsNoLoss() {
+    MembershipView earlier = members;
+    update(members.with(member(MemberStatus.UP, true)));
+    update(earlier);
+
+    assertThat(timeline.lostNodes()).isEmpty();
+  }
+
   private void update(MembershipView next) {
     members = next;
     timeline.update(
