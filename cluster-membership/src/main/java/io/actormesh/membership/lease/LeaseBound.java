@@ -125,13 +125,14 @@ final class LeaseBound {
     return stored == UNLIMITED ? FOREVER : limit.at(Deadline.LAST_CALL);
   }
 
-  /** Ends the bound like an ordinary confirmation from the given time, with the same margins. */
+  /** Ends the bound like a confirmation from the given time. */
   private void extend(long from) {
     limit.add(from, hold(), terms.untilLastCall(hold(), 1));
   }
 
+  /** Returns a long hold time, which gives the actors seconds to stop before the process halts. */
   private long hold() {
-    return Math.min(terms.hold(1, false), Math.min(configured, terms.loneBound()));
+    return terms.loneBound();
   }
 
   /** Reserves the time to exit for Pekko's own singletons and shards, which have no lease. */
