@@ -167,7 +167,9 @@ public final class Membership {
     view.subscribe(meshKeeper::onChange);
     registry.subscribe(meshKeeper::onChange);
     duplicateMeshDetector = DuplicateMeshDetector.start(system, view::get, settings.formation());
-    recovery = Recovery.start(system, majority, duplicateMeshDetector::lastListed);
+    recovery =
+        Recovery.start(
+            system, majority, duplicateMeshDetector::lastListed, this::servesWithoutMajority);
   }
 
   /**

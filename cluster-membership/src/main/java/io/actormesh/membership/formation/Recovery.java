@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -39,17 +40,22 @@ public final class Recovery {
   private final RecoveryRule rule;
   private final Timers timers;
   private final Supplier<Collection<String>> listed;
+  private final BooleanSupplier servesWithoutMajority;
   private final CompletableFuture<Void> majorityMissing = new CompletableFuture<>();
   private volatile boolean reported;
   private volatile Optional<String> exitReason = Optional.empty();
 
   private Recovery(
-      ActorSystem<?> system, MajorityState state, Supplier<Collection<String>> listed) {
+      ActorSystem<?> system,
+      MajorityState state,
+      Supplier<Collection<String>> listed,
+      BooleanSupplier servesWithoutMajority) {
     Config config = system.settings().config();
     this.system = system;
     this.decider = FormationDecider.of(system);
     this.state = state;
     this.listed = listed;
+    this.servesWithoutMajority = servesWithoutMajority;
     this.timers = Timers.of(system);
     this.majority = Majority.of(config.getConfig("pekko.cluster.split-brain-resolver"));
     this.rule = new RecoveryRule(majority, LeaseTerms.of(config));
@@ -61,8 +67,11 @@ public final class Recovery {
    * @param listed supplies the addresses of the seed nodes or of the discovered nodes
    */
   public static Recovery start(
-      ActorSystem<?> system, MajorityState state, Supplier<Collection<String>> listed) {
-    Recovery recovery = new Recovery(system, state, listed);
+      ActorSystem<?> system,
+      MajorityState state,
+      Supplier<Collection<String>> listed,
+      BooleanSupplier servesWithoutMajority) {
+    Recovery recovery = new Recovery(system, state, listed, servesWithoutMajority);
     recovery.timers.schedule(INTERVAL, recovery::poll);
     var unused =
         state.removedBy.thenAccept(
@@ -115,9 +124,11 @@ public final class Recovery {
       LOG.warn(
           "{} Singleton services, entities and policy changes are unavailable until a majority is back."
               + " Stateless services keep their last access rules and a share of each quota, so the mesh"
-              + " can exceed a quota. To shut down instead, set actormesh.cluster.without-majority = exit."
-              + "{}",
+              + " can exceed a quota.{}{}",
           state.describe().orElse(""),
+          servesWithoutMajority.getAsBoolean()
+              ? " To shut down instead, set actormesh.cluster.without-majority = exit."
+              : "",
           advice());
     } else if (reported && !lacking) {
       LOG.info("This node has a majority again");

@@ -199,8 +199,11 @@ final class Revocations {
     if (peer.link.refused) {
       return "its port refuses connections";
     }
-    return peer.link.silence(now) > terms.lateAfter(voters.size())
-        ? "it has stopped responding"
+    if (peer.link.silence(now) > terms.lateAfter(voters.size())) {
+      return "it has stopped responding";
+    }
+    return voters.quorum().needsArbiter()
+        ? "it cannot exchange messages with all other nodes, or has been without the arbiter for too long"
         : "it cannot exchange messages with all other nodes";
   }
 

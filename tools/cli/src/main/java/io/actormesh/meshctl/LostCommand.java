@@ -64,7 +64,8 @@ final class LostCommand implements Callable<Integer> {
     if (confirmed) {
       context.println("Declared permanently lost: " + names + ".");
       context.println(RISK);
-      context.println("The mesh resumes within seconds. Run 'meshctl nodes' to verify it.");
+      context.println(
+          "The mesh resumes within seconds, unless it waits for other nodes too. Run 'meshctl check' to verify it.");
     } else {
       context.println("Would declare permanently lost: " + names + ".");
     }
