@@ -35,7 +35,7 @@ final class ArbiterDiagnosis {
       return "the nodes "
           + wait.addresses()
           + " respond neither to this node nor in the arbiter, but may still run the mesh together,"
-          + " because they have no actormesh.cluster.max-time-without-arbiter. This node waits until"
+          + " because one or more of them have no actormesh.cluster.max-time-without-arbiter. This node waits until"
           + " they respond. If they have stopped, declare their addresses on this node with meshctl"
           + " lost. If all nodes have edition 2027.1, no such declaration is needed";
     }
@@ -43,7 +43,7 @@ final class ArbiterDiagnosis {
         + wait.addresses()
         + " may hold leases until "
         + wait.until()
-        + ". This node then forms the mesh by itself";
+        + ". After that time, this node forms the mesh automatically";
   }
 
   /** Returns the problem and the fix of a node that is not ready because of members. */

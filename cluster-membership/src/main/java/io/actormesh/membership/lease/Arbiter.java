@@ -72,7 +72,9 @@ final class Arbiter {
     return status;
   }
 
-  /** Returns when calls stop without a renewal, if they do. Any thread may call this method. */
+  /**
+   * Returns when the actors stop without a renewal, if they do. Any thread may call this method.
+   */
   Optional<Instant> boundEnd() {
     return boundEnd;
   }
@@ -93,7 +95,7 @@ final class Arbiter {
     bound.update(suspended, now);
     admitsJoinsUntil =
         voters.isAlone() ? voters.arbiter.confirmation.at(Deadline.LAST_CALL) : FOREVER;
-    long end = bound.lastCallAt();
+    long end = bound.stopAt();
     boundEnd =
         voters.quorum().needsArbiter() && end > now && end < FOREVER
             ? Optional.of(clock.toWallTime(end))

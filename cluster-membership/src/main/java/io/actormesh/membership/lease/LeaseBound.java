@@ -120,9 +120,9 @@ final class LeaseBound {
     return now <= limit.at(Deadline.HALT);
   }
 
-  /** Returns the time after which no call starts without a renewal, or {@code FOREVER}. */
-  long lastCallAt() {
-    return stored == UNLIMITED ? FOREVER : limit.at(Deadline.LAST_CALL);
+  /** Returns the time at which the actors stop without a renewal, or {@code FOREVER}. */
+  long stopAt() {
+    return stored == UNLIMITED ? FOREVER : limit.at(Deadline.STOP);
   }
 
   /** Ends the bound like a confirmation from the given time. */

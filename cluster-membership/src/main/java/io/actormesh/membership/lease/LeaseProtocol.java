@@ -112,7 +112,9 @@ public final class LeaseProtocol {
     return arbiter.status();
   }
 
-  /** Returns when calls stop without the arbiter, if they do. Any thread may call this method. */
+  /**
+   * Returns when the actors stop without the arbiter, if they do. Any thread may call this method.
+   */
   public Optional<Instant> boundEnd() {
     return arbiter.boundEnd();
   }

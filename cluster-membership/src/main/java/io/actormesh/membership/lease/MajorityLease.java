@@ -152,7 +152,7 @@ public final class MajorityLease {
     thread.execute(() -> protocol.onPredecessors(processes));
   }
 
-  /** Returns the time at which calls stop without the arbiter, if they do. */
+  /** Returns the time at which the actors stop without the arbiter, if they do. */
   public Optional<Instant> boundEnd() {
     return protocol.boundEnd();
   }

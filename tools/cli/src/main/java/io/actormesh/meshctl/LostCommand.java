@@ -26,7 +26,8 @@ final class LostCommand implements Callable<Integer> {
   @Parameters(
       arity = "1..*",
       paramLabel = "<node>",
-      description = "The names or addresses of the nodes, separated by spaces.")
+      description =
+          "The names or addresses of the nodes, separated by spaces. With an arbiter, use addresses.")
   private List<String> nodes = new ArrayList<>();
 
   @Option(

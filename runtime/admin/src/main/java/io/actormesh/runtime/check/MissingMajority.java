@@ -17,9 +17,9 @@ final class MissingMajority {
           + " Singletons, entities, consumers, topics and policy changes are unavailable.";
 
   private static final String RESTORE_NODES =
-      "Restart the missing nodes or repair the network, and the mesh resumes automatically."
-          + " If their processes have stopped permanently, run 'meshctl lost <node>...'."
-          + " With an arbiter, follow the advice in the node's report instead.";
+      "With an arbiter, follow the advice in the node's report. Without one, restart the missing"
+          + " nodes or repair the network, and the mesh resumes automatically."
+          + " If their processes have stopped permanently, run 'meshctl lost <node>...'.";
 
   private MissingMajority() {}
 

@@ -49,8 +49,9 @@ final class RestartTurn {
   /** Returns a stage that completes when this removed node may stop serving the services. */
   CompletionStage<?> await(List<String> services) {
     // Only a node that knew itself to be in a minority can tell which peers were removed with it.
-    Set<NodeId> first =
-        membership.lease().lacksMajority() ? predecessors(minority, services) : Set.of();
+    // One that reached all of them has lost only the arbiter.
+    boolean inMinority = membership.lease().lacksMajority() && !minority.unreachable().isEmpty();
+    Set<NodeId> first = inMinority ? predecessors(minority, services) : Set.of();
     CompletableFuture<Boolean> turn = new CompletableFuture<>();
     if (!first.isEmpty()) {
       LOG.warn(

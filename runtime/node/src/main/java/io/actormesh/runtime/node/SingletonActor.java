@@ -98,7 +98,6 @@ final class SingletonActor {
   }
 
   private Behavior<Command> run() {
-    LOG.info("Starting singleton service {} on this node", service);
     singletons.onActorStarted(service);
     context.getSelf().tell(new TermChanged());
     return Behaviors.receive(Command.class)
@@ -120,6 +119,7 @@ final class SingletonActor {
     if (token == null) {
       return onStartFailed(result.failure());
     }
+    LOG.info("Starting singleton service {} on this node", service);
     state = State.STARTING;
     context.pipeToSelf(
         singletons.serve(hosting, term, token), (done, failure) -> new StartCompleted(failure));

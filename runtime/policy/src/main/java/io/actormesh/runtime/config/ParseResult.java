@@ -143,6 +143,12 @@ record ParseResult<T>(@Nullable T valueOrNull, String problem, String fix) {
         : text.substring(0, MAX_RENDERED_LENGTH) + "...";
   }
 
+  /** Returns this result with a fix that also names the setting's keyword. */
+  ParseResult<T> orKeyword(String keyword) {
+    return new ParseResult<>(
+        valueOrNull, problem, fix + " (the value " + keyword + " is also allowed)");
+  }
+
   private static <T> ParseResult<T> of(T value) {
     return new ParseResult<>(value, "", "");
   }

@@ -209,7 +209,9 @@ public final class StrictConfig {
   /** Reads a duration, or returns {@code substitute} if the value is the keyword. */
   public Duration durationOr(
       String key, Duration min, Duration max, String keyword, Duration substitute) {
-    return readKeyword(key, keyword) ? substitute : duration(key, min, max);
+    return readKeyword(key, keyword)
+        ? substitute
+        : read(key, value -> ParseResult.duration(value, min, max).orKeyword(keyword), min);
   }
 
   private boolean readAuto(String key) {
