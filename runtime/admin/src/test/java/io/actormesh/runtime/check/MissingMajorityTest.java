@@ -31,7 +31,7 @@ class MissingMajorityTest {
         .startsWith("Nodes without a majority: b, a.")
         .contains(
             "keep working", "unavailable", "a misses c.", "calls to carts", "calls to leader");
-    assertThat(found.get(0).fix()).contains("Restart", "meshctl lost");
+    assertThat(found.get(0).fix()).contains("restart", "meshctl lost");
     assertThat(found.get(1).fix()).contains("cannot remove it");
   }
 
