@@ -1,5 +1,12 @@
 # helm install greeter deploy/helm --set image=greeter:1.0.0 --set version=1.0.0
-# The release name is used as the application name, the "app" label of the pods and the cluster name.
+
+# The name of the objects and their "app" label is the release name, <release>-<nameOverride>, or fullnameOverride.
+# Set one of them for each alias if a parent chart uses this chart more than once.
+nameOverride: ""
+fullnameOverride: ""
+
+# The name of the mesh. The default is the release name. Releases in one namespace with the same value share a mesh.
+mesh: ""
 
 # The container image, built with deploy/image/Dockerfile.
 image: ""
@@ -12,7 +19,7 @@ imagePullSecrets: []
 # Quote a version such as "1.10" or "007", because YAML drops these zeros from a number.
 version: ""
 
-# The number of nodes. With discovery: kubernetes, it is also the number required to form a new cluster.
+# The number of nodes. A change only adds or removes pods.
 replicas: 3
 
 # none, or postgresql to let any node continue alone while it reaches the database. Two replicas then suffice. Set
@@ -23,8 +30,12 @@ arbiter: none
 # upgrades.
 discovery: kubernetes
 
-# Additional node settings in HOCON. They override the chart's settings.
+# Additional node settings in HOCON. They override the chart's settings. They are stored in an annotation of the pods,
+# so pass secrets in env or in files.
 configuration: ""
+
+# The arguments of the application's main method.
+args: []
 
 # Additional environment variables of the container, in Kubernetes EnvVar and EnvFromSource format.
 env: []
@@ -35,10 +46,50 @@ volumes: []
 volumeMounts: []
 
 # Additional labels and annotations. They cannot override the chart's own. Pod labels also become node labels.
+# commonLabels apply to all objects and to the pods, and are not part of any selector.
+commonLabels: {}
 podLabels: {}
 podAnnotations: {}
+
+# To use an existing service account, set create to false and set its name.
 serviceAccount:
+  create: true
+  name: ""
   annotations: {}
+
+# The Role and the RoleBinding of the service account. Without them, grant the rules in templates/access.yaml yourself.
+rbac:
+  create: true
+
+# Opens the cluster, link and contact ports only to the pods of this release and of its mesh.
+networkPolicy:
+  enabled: true
+
+# The Service of the HTTP ingress. It also accepts nodePort, externalTrafficPolicy, loadBalancerClass and
+# loadBalancerSourceRanges. An empty type means ClusterIP.
+service:
+  type: ""
+  port: 80
+  annotations: {}
+  # The protocol that proxies use for this port. For gRPC, set kubernetes.io/h2c, or http2 for Istio. "" omits the field.
+  appProtocol: http
+
+# An Ingress for that Service. A host is { host: shop.example.com, paths: [{ path: /, pathType: Prefix }] }, in which
+# paths is optional. tls has the format of the Ingress's field.
+ingress:
+  enabled: false
+  className: ""
+  annotations: {}
+  hosts: []
+  tls: []
+
+# The Deployment's strategy. The default is a RollingUpdate with maxSurge: 1 and maxUnavailable: 0.
+strategy: {}
+
+# Each field replaces that of the chart's probe, as in { periodSeconds: 5 }.
+startupProbe: {}
+readinessProbe: {}
+livenessProbe: {}
 
 # The fields of the pod with the same names.
 nodeSelector: {}
@@ -62,9 +113,10 @@ topologySpreadConstraints: []
 podSecurityContext: {}
 securityContext: {}
 
-# JVM options in addition to those of the image. The memory limit must cover the direct buffers, the heap (half of the
-# limit) and about 200 MiB for classes and compiled code.
-javaOptions: -XX:MaxDirectMemorySize=128m
+# JVM options. Each overrides the same option of the chart or the image, and keeps the others. The memory limit must
+# cover the heap (-XX:MaxRAMPercentage=50), the direct buffers (-XX:MaxDirectMemorySize=128m) and about 200 MiB for
+# classes and compiled code.
+javaOptions: ""
 resources:
   requests: { cpu: 500m, memory: 768Mi }
   limits: { memory: 768Mi }

@@ -1,5 +1,5 @@
-# Allows nodes to discover the pods of their mesh and the endpoints of external services. They need no other
-# Kubernetes API access.
+# Allows nodes to discover the pods of their mesh and the endpoints of external services, and to use the Lease of their
+# mesh. They need no other Kubernetes API access.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -19,6 +19,14 @@ rules:
   - apiGroups: ["discovery.k8s.io"]
     resources: ["endpointslices"]
     verbs: ["list", "watch"]
+  # The pods create one Lease per mesh, which decides who forms the mesh. RBAC cannot restrict "create" to a name.
+  - apiGroups: ["coordination.k8s.io"]
+    resources: ["leases"]
+    verbs: ["create"]
+  - apiGroups: ["coordination.k8s.io"]
+    resources: ["leases"]
+    resourceNames: ["actormesh-greeter"]
+    verbs: ["get", "update"]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

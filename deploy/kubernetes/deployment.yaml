@@ -15,6 +15,8 @@ spec:
     metadata:
       labels:
         app: greeter
+        # The name of the mesh. Deployments with the same value share a mesh. kustomization.yaml copies it.
+        actormesh.io/mesh: greeter
         app.kubernetes.io/name: greeter
         app.kubernetes.io/version: 1.0.0
     spec:
@@ -23,7 +25,7 @@ spec:
       enableServiceLinks: false
       # The grace period must exceed the longest possible drain, which is 42 s with this configuration. During a drain,
       # the node waits for its peers to confirm the drain, waits for the quiet period, lets in-flight calls complete and
-      # leaves the cluster. Keep drain.grace-period in the ConfigMap equal to this value. No preStop sleep is needed,
+      # leaves the cluster. Keep drain.grace-period in application.conf equal to this value. No preStop sleep is needed,
       # because after SIGTERM the node fails its readiness probe and keeps serving while it drains.
       terminationGracePeriodSeconds: 60
       # Evict pods from a failed worker node after one minute instead of the default five minutes. Until they are
@@ -50,6 +52,8 @@ spec:
       containers:
         - name: greeter
           image: greeter:1.0.0
+          # After a failed start, kubectl describe shows the last lines of the log.
+          terminationMessagePolicy: FallbackToLogsOnError
           ports:
             - { name: cluster, containerPort: 7355 }
             - { name: link, containerPort: 7356 }
@@ -65,6 +69,8 @@ spec:
               valueFrom: { fieldRef: { fieldPath: metadata.name } }
             - name: MESH_HOST
               valueFrom: { fieldRef: { fieldPath: status.podIP } }
+            - name: POD_MESH_LABEL
+              valueFrom: { fieldRef: { fieldPath: "metadata.labels['actormesh.io/mesh']" } }
             - { name: MESH_POLICIES_DIR, value: /var/lib/mesh/policies }
             # Without the thread counts, the JVM would size its own threads for all cores of the host.
             - name: JAVA_TOOL_OPTIONS

@@ -14,6 +14,8 @@ spec:
     - from:
         - podSelector:
             matchLabels: { app: greeter }
+        - podSelector:
+            matchLabels: { actormesh.io/mesh: greeter }
       ports:
         - { port: cluster }
         - { port: link }

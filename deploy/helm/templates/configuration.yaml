@@ -1,45 +1,17 @@
-{{- $arbiter := .Values.arbiter | default "none" }}
-{{- $discovery := .Values.discovery | default "kubernetes" }}
-{{- if not (has (print $arbiter " " $discovery) (list "none kubernetes" "postgresql kubernetes" "postgresql arbiter")) }}
-{{- fail "arbiter and discovery: set arbiter to none or postgresql, and discovery to kubernetes or, with an arbiter, to arbiter" }}
-{{- end -}}
+{{- /*
+The pods of Preview 7's chart mount a ConfigMap with the release's name. Helm would delete it at the start of an upgrade,
+while these pods may still have to restart. It is therefore rendered unchanged for as long as it exists.
+*/}}
+{{- $name := include "actormesh.fullname" . }}
+{{- if and .Release.IsUpgrade (eq $name .Release.Name) }}
+{{- $former := lookup "v1" "ConfigMap" .Release.Namespace $name | default dict }}
+{{- $owner := dig "metadata" "annotations" "meta.helm.sh/release-name" "" $former }}
+{{- if and (eq $owner .Release.Name) (contains "/etc/mesh-admin/tokens" (dig "data" "application.conf" "" $former)) }}
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: {{ .Release.Name }}
-  labels: {{ include "labels" . }}
-data:
-  application.conf: |
-    include classpath("application.conf")
-
-    actormesh {
-      node.labels-file = /etc/podinfo/labels
-      cluster { name = {{ .Release.Name }}, bind-host = 0.0.0.0 }
-      {{- if ne $arbiter "none" }}
-      cluster.arbiter = {{ $arbiter }}
-      {{- end }}
-      link.port = 7356
-      admin {
-        certificate-file = /etc/mesh-admin/tls.crt
-        key-file = /etc/mesh-admin/tls.key
-        token-file = /etc/mesh-admin/tokens
-      }
-      discovery {
-        {{- if eq $discovery "kubernetes" }}
-        method = kubernetes
-        name = {{ .Release.Name }}
-        port-name = contact
-        contact-port = 7627
-        required-nodes = {{ .Values.replicas }}
-        {{- end }}
-        join-timeout = 10 m
-      }
-      drain {
-        quiet-period = {{ .Values.quietPeriodSeconds }} s
-        grace-period = {{ .Values.terminationGracePeriodSeconds }} s
-      }
-    }
-    {{- with .Values.configuration }}
-
-    {{- . | nindent 4 }}
-    {{- end }}
+  name: {{ $name }}
+  labels: {{ include "actormesh.labels" . }}
+data: {{ toJson $former.data }}
+{{- end }}
+{{- end }}

@@ -1,37 +1,48 @@
+{{- $name := include "actormesh.fullname" . }}
 # See deploy/kubernetes/deployment.yaml for the rationale behind these values. A test keeps the two files in sync.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  name: {{ .Release.Name }}
-  labels: {{ include "labels" . }}
+  name: {{ $name }}
+  labels: {{ include "actormesh.labels" . }}
 spec:
   {{- if not .Values.autoscaling.enabled }}
   replicas: {{ .Values.replicas }}
   {{- else }}
   {{- /* Removing replicas from a running Deployment would scale it down to 1 pod until the autoscaler reacts. */}}
-  {{- with lookup "apps/v1" "Deployment" .Release.Namespace .Release.Name }}
+  {{- with lookup "apps/v1" "Deployment" .Release.Namespace $name }}
   replicas: {{ max .spec.replicas $.Values.replicas }}
   {{- end }}
   {{- end }}
   selector:
-    matchLabels: {{ include "labels" . }}
+    matchLabels: {{ include "actormesh.selector" . }}
+  {{- $strategy := .Values.strategy | default dict }}
   strategy:
+    {{- if eq ($strategy.type | default "RollingUpdate") "RollingUpdate" }}
     type: RollingUpdate
-    rollingUpdate: { maxSurge: 1, maxUnavailable: 0 }
+    rollingUpdate: {{ include "actormesh.override" (list (dict "maxSurge" 1 "maxUnavailable" 0) $strategy.rollingUpdate) }}
+    {{- else }}
+    type: {{ $strategy.type }}
+    {{- end }}
   template:
     metadata:
       labels:
-        app: {{ .Release.Name }}
-        app.kubernetes.io/name: {{ .Release.Name }}
+        app: {{ quote $name }}
+        actormesh.io/mesh: {{ include "actormesh.mesh" . | quote }}
+        app.kubernetes.io/name: {{ .Values.nameOverride | default $name | quote }}
         {{- $version := required "version: set the application version, such as 1.0.0" .Values.version }}
         app.kubernetes.io/version: {{ include "actormesh.string" (list "version" $version) }}
-        {{- with omit (.Values.podLabels | default dict) "app" "app.kubernetes.io/name" "app.kubernetes.io/version" }}
+        {{- $labels := include "actormesh.strings" .Values.commonLabels | fromYaml }}
+        {{- $labels = mergeOverwrite $labels (include "actormesh.strings" .Values.podLabels | fromYaml) }}
+        {{- with omit $labels "app" "actormesh.io/mesh" "app.kubernetes.io/name" "app.kubernetes.io/version" }}
         {{- include "actormesh.strings" . | trim | nindent 8 }}
         {{- end }}
       annotations:
-        # Nodes read their configuration only at startup, so this checksum restarts the pods when it changes.
-        checksum/configuration: {{ include (print .Template.BasePath "/configuration.yaml") . | sha256sum }}
-        {{- with omit (.Values.podAnnotations | default dict) "checksum/configuration" }}
+        # The pod mounts this annotation as a file. Unlike a ConfigMap, which Helm changes or deletes while the former
+        # pods still run, it belongs to one revision of the Deployment, so every rollback restores it.
+        actormesh.io/configuration: |
+          {{- include "actormesh.configuration" . | nindent 10 }}
+        {{- with omit (.Values.podAnnotations | default dict) "actormesh.io/configuration" }}
         {{- include "actormesh.strings" . | trim | nindent 8 }}
         {{- end }}
     spec:
@@ -48,7 +59,7 @@ spec:
       imagePullSecrets:
         {{- toYaml . | nindent 8 }}
       {{- end }}
-      serviceAccountName: {{ .Release.Name }}
+      serviceAccountName: {{ include "actormesh.serviceAccount" . }}
       enableServiceLinks: false
       terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds }}
       tolerations:
@@ -69,16 +80,17 @@ spec:
         - maxSkew: 1
           topologyKey: topology.kubernetes.io/zone
           whenUnsatisfiable: ScheduleAnyway
-          labelSelector: { matchLabels: {{ include "labels" . }} }
+          labelSelector: { matchLabels: {{ include "actormesh.selector" . }} }
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
           whenUnsatisfiable: ScheduleAnyway
-          labelSelector: { matchLabels: {{ include "labels" . }} }
+          labelSelector: { matchLabels: {{ include "actormesh.selector" . }} }
         {{- end }}
       containers:
-        - name: {{ .Release.Name }}
+        - name: {{ $name }}
           image: {{ required "image: set the container image, such as greeter:1.0.0" .Values.image | quote }}
-          {{- range $field := list "imagePullPolicy" "envFrom" }}
+          terminationMessagePolicy: FallbackToLogsOnError
+          {{- range $field := list "imagePullPolicy" "args" "envFrom" }}
           {{- with index $.Values $field }}
           {{ $field }}: {{ toJson . }}
           {{- end }}
@@ -102,25 +114,20 @@ spec:
             {{- /* Without a CPU limit, the JVM sizes its own threads for the host, which a small pod cannot afford. */}}
             {{- $limits := (.Values.resources | default dict).limits | default dict }}
             {{- $small := and (not $limits.cpu) (regexMatch "^([0-9]{3}Mi?|1024Mi?|1Gi?)$" (toString $limits.memory)) }}
+            {{- $threads := ternary "-XX:ParallelGCThreads=4 -XX:CICompilerCount=3" "" $small }}
+            {{- /* The JVM uses the last occurrence of an option, so javaOptions overrides the defaults. */}}
+            {{- $options := list "-Dconfig.file=/etc/mesh/application.conf" $threads "-XX:MaxDirectMemorySize=128m" .Values.javaOptions }}
             - name: JAVA_TOOL_OPTIONS
-              value: -Dconfig.file=/etc/mesh/application.conf{{ if $small }} -XX:ParallelGCThreads=4 -XX:CICompilerCount=3{{ end }} {{ .Values.javaOptions }}
+              value: {{ compact $options | join " " | trim | quote }}
             {{- with .Values.env }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
-          startupProbe:
-            httpGet: { path: /health/startup, port: admin, scheme: HTTPS }
-            periodSeconds: 2
-            timeoutSeconds: 5
-            failureThreshold: 330
-          readinessProbe:
-            httpGet: { path: /health/ready, port: admin, scheme: HTTPS }
-            periodSeconds: 2
-            timeoutSeconds: 5
-          livenessProbe:
-            httpGet: { path: /health/live, port: admin, scheme: HTTPS }
-            periodSeconds: 10
-            timeoutSeconds: 10
-            failureThreshold: 6
+          {{- $startup := dict "periodSeconds" 2 "timeoutSeconds" 5 "failureThreshold" 330 }}
+          startupProbe: {{ include "actormesh.probe" (list "/health/startup" $startup .Values.startupProbe) }}
+          {{- $readiness := dict "periodSeconds" 2 "timeoutSeconds" 5 }}
+          readinessProbe: {{ include "actormesh.probe" (list "/health/ready" $readiness .Values.readinessProbe) }}
+          {{- $liveness := dict "periodSeconds" 10 "timeoutSeconds" 10 "failureThreshold" 6 }}
+          livenessProbe: {{ include "actormesh.probe" (list "/health/live" $liveness .Values.livenessProbe) }}
           resources:
             {{- toYaml .Values.resources | nindent 12 }}
           {{- $container := dict "allowPrivilegeEscalation" false "readOnlyRootFilesystem" true "capabilities" (dict "drop" (list "ALL")) }}
@@ -139,12 +146,15 @@ spec:
         {{- end }}
       volumes:
         - name: configuration
-          configMap: { name: {{ .Release.Name }} }
+          downwardAPI:
+            items:
+              - path: application.conf
+                fieldRef: { fieldPath: "metadata.annotations['actormesh.io/configuration']" }
         - name: admin
           projected:
             sources:
-              - secret: { name: {{ .Values.admin.tlsSecret | default (print .Release.Name "-admin-tls") }} }
-              - secret: { name: {{ .Values.admin.tokensSecret | default (print .Release.Name "-admin-tokens") }} }
+              - secret: { name: {{ .Values.admin.tlsSecret | default (print $name "-admin-tls") }} }
+              - secret: { name: {{ .Values.admin.tokensSecret | default (print $name "-admin-tokens") }} }
         - name: podinfo
           downwardAPI:
             items:

@@ -1,10 +1,11 @@
+{{- $name := include "actormesh.fullname" . }}
 {{- if .Values.prometheusRule.enabled }}
 # Makes the Prometheus Operator load the alerting rules.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
-  name: {{ .Release.Name }}
-  labels: {{ merge (include "labels" . | fromYaml) .Values.prometheusRule.labels | toJson }}
+  name: {{ $name }}
+  labels: {{ merge (include "actormesh.selector" . | fromYaml) (.Values.prometheusRule.labels | default dict) (include "actormesh.labels" . | fromYaml) | toJson }}
 spec:
   {{- .Files.Get "monitoring/alerts.yaml" | nindent 2 }}
 {{- end }}
@@ -14,8 +15,8 @@ spec:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: {{ .Release.Name }}-dashboard
-  labels: {{ merge (include "labels" . | fromYaml) .Values.grafanaDashboard.labels | toJson }}
+  name: {{ $name }}-dashboard
+  labels: {{ merge (include "actormesh.selector" . | fromYaml) (.Values.grafanaDashboard.labels | default dict) (include "actormesh.labels" . | fromYaml) | toJson }}
 data:
   actormesh.json: {{ .Files.Get "monitoring/dashboard.json" | toJson }}
 {{- end }}

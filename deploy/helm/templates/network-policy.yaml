@@ -1,17 +1,21 @@
+{{- $name := include "actormesh.fullname" . }}
+{{- if include "actormesh.unlessDisabled" (list .Values.networkPolicy "enabled") }}
 # Only mesh nodes may connect to the cluster, link and contact ports, which require no token.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
-  name: {{ .Release.Name }}
-  labels: {{ include "labels" . }}
+  name: {{ $name }}
+  labels: {{ include "actormesh.labels" . }}
 spec:
   podSelector:
-    matchLabels: {{ include "labels" . }}
+    matchLabels: {{ include "actormesh.selector" . }}
   policyTypes: [Ingress]
   ingress:
     - from:
         - podSelector:
-            matchLabels: {{ include "labels" . }}
+            matchLabels: {{ include "actormesh.selector" . }}
+        - podSelector:
+            matchLabels: { actormesh.io/mesh: {{ include "actormesh.mesh" . | quote }} }
       ports:
         - { port: cluster }
         - { port: link }
@@ -19,3 +23,4 @@ spec:
     - ports:
         - { port: http }
         - { port: admin }
+{{- end }}

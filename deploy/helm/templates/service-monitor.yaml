@@ -1,3 +1,4 @@
+{{- $name := include "actormesh.fullname" . }}
 {{- if .Values.serviceMonitor.enabled }}
 {{- $tls := .Values.serviceMonitor.tlsConfig | default dict }}
 {{- if and $tls.insecureSkipVerify (or $tls.ca $tls.caFile) }}
@@ -7,11 +8,11 @@
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:
-  name: {{ .Release.Name }}
-  labels: {{ merge (include "labels" . | fromYaml) .Values.serviceMonitor.labels | toJson }}
+  name: {{ $name }}
+  labels: {{ merge (include "actormesh.selector" . | fromYaml) (.Values.serviceMonitor.labels | default dict) (include "actormesh.labels" . | fromYaml) | toJson }}
 spec:
   selector:
-    matchLabels: {{ include "labels" . }}
+    matchLabels: {{ include "actormesh.selector" . }}
   endpoints:
     - port: admin
       scheme: https

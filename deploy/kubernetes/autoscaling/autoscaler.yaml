@@ -5,7 +5,7 @@ metadata:
   labels: { app: greeter }
 spec:
   scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: greeter }
-  # Must be at least discovery.required-nodes, or the cluster cannot form again after a full shutdown.
+  # With three nodes, the mesh keeps its majority when one of them fails.
   minReplicas: 3
   maxReplicas: 9
   metrics:

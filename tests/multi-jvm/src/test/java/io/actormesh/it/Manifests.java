@@ -2,8 +2,10 @@ package io.actormesh.it;
 
 import io.actormesh.test.Needs;
 import io.actormesh.test.Program;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
@@ -14,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** The Kubernetes objects defined in {@code deploy/kubernetes}. */
@@ -24,9 +27,19 @@ record Manifests(List<HasMetadata> objects) {
 
   static Manifests read() throws IOException {
     try (Stream<Path> files = Files.list(FOLDER)) {
-      return new Manifests(
-          files.filter(Manifests::isManifest).sorted().flatMap(Manifests::objects).toList());
+      Stream<HasMetadata> listed =
+          files.filter(Manifests::isManifest).sorted().flatMap(Manifests::objects);
+      return new Manifests(Stream.concat(listed, Stream.of(generatedConfigMap())).toList());
     }
+  }
+
+  /** Returns the ConfigMap that Kustomize generates, without the hash in its name. */
+  private static ConfigMap generatedConfigMap() throws IOException {
+    ConfigMap generated = new ConfigMap();
+    generated.setMetadata(new ObjectMeta());
+    generated.getMetadata().setName("greeter");
+    generated.setData(Map.of("application.conf", text("application.conf")));
+    return generated;
   }
 
   /** Returns the manifest file names that {@code kustomization.yaml} must list. */
@@ -55,7 +68,7 @@ record Manifests(List<HasMetadata> objects) {
    */
   static void copy(Path target) throws IOException, InterruptedException {
     try (Stream<Path> files = Files.walk(FOLDER)) {
-      for (Path file : files.filter(file -> file.toString().endsWith(".yaml")).toList()) {
+      for (Path file : files.filter(file -> file.toString().matches(".*[.](yaml|conf)")).toList()) {
         Path copy = target.resolve(FOLDER.relativize(file).toString());
         Files.createDirectories(copy.getParent());
         Files.copy(file, copy);
