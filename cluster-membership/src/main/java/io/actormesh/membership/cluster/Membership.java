@@ -132,6 +132,7 @@ public final class Membership {
             view::get,
             registry::snapshot,
             () -> arbiter.flatMap(ArbiterClient::problem),
+            KubernetesRoster.start(system, self, settings, lease, view::get),
             LeaseTerms.of(system.settings().config()),
             timers);
     database = settings.database().map(use -> DatabaseClient.start(id, use, lease, view::get));

@@ -57,7 +57,14 @@ public final class Admission implements DatabaseCheck.Evidence {
   Optional<Obstacle> obstacle() {
     return hasJoined()
         ? Optional.empty()
-        : databaseObstacle().or(() -> decider.joinCheck().closedLinkPort());
+        : databaseObstacle()
+            .or(this::rosterObstacle)
+            .or(() -> decider.joinCheck().closedLinkPort());
+  }
+
+  /** Ignores the failure on a node that waits for a majority, which serves its stateless calls. */
+  private Optional<Obstacle> rosterObstacle() {
+    return state.roster.flatMap(RosterKeeper::problem).filter(any -> !state.lacksMajority());
   }
 
   /** Returns the reason why this node's database keeps it from joining or forming a mesh. */

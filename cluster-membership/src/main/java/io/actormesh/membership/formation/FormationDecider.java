@@ -50,7 +50,7 @@ final class FormationDecider implements Extension {
       new Verdict.Wait("this node has not reached every member yet", false);
 
   private static final Verdict RECORDING_JOIN =
-      new Verdict.Wait("the arbiter has not recorded the join of this node yet", false);
+      new Verdict.Wait("the join of this node has not been recorded yet", false);
 
   private static final Verdict COMPARING_DATABASES =
       new Verdict.Wait("no member is known to have the database of this node", false);
@@ -79,6 +79,7 @@ final class FormationDecider implements Extension {
   private volatile String name = "";
   private volatile String clusterId = "";
   private volatile @Nullable FormationRule rule;
+  private volatile Optional<RosterFormation> withRoster = Optional.empty();
   private volatile @Nullable MajorityState state;
   private volatile @Nullable Admission admission;
   private volatile long evaluatedAt;
@@ -247,6 +248,11 @@ final class FormationDecider implements Extension {
             terms.acceptablePause() + terms.shutdownAfter(),
             majority.isCountBased() ? terms.longestHold() : 0);
     rule = new FormationRule(majority, formsNew, lost, SHUTDOWN_MARGIN.plusMillis(stopMillis));
+    withRoster =
+        state()
+            .roster
+            .filter(any -> formsNew)
+            .map(keeper -> new RosterFormation(keeper, majority, state().lost));
     stableSince = nowMillis();
     state().lost.addAll(lost);
     if (knownMesh().hasVoter(remembered.self())) {
@@ -310,8 +316,8 @@ final class FormationDecider implements Extension {
   }
 
   private CompletionStage<Verdict> checkMembers() {
-    // The arbiter records the join while the members are probed.
-    var unused = state().lease.requestJoin();
+    // The join is recorded while the members are probed.
+    var unused = state().requestJoin();
     return joinCheck
         .poll()
         .thenApply(contacts -> contacts.isEmpty() ? CHECKING_MEMBERS : joinThrough(contacts));
@@ -323,7 +329,7 @@ final class FormationDecider implements Extension {
     if (obstacle.isPresent()) {
       return obstacle.get();
     }
-    if (!state().lease.requestJoin()) {
+    if (!state().requestJoin()) {
       return RECORDING_JOIN;
     }
     return joinCheck.replacesMember()
@@ -347,8 +353,12 @@ final class FormationDecider implements Extension {
   }
 
   private CompletionStage<Verdict> applyRule(FormationCandidates candidates) {
-    return rounds
-        .probeAll(candidates, false)
+    // The roster is read before the probes, and replaced only if it has not changed since.
+    return state()
+        .roster
+        .map(RosterKeeper::refresh)
+        .orElse(CompletableFuture.completedFuture(true))
+        .thenCompose(read -> rounds.probeAll(candidates, false))
         .thenApply(results -> decide(candidates, results))
         .thenCompose(
             verdict ->
@@ -356,7 +366,12 @@ final class FormationDecider implements Extension {
                     ? rounds
                         .probeAll(candidates, true)
                         .thenApply(results -> decide(candidates, results))
-                    : CompletableFuture.completedFuture(verdict));
+                    : CompletableFuture.completedFuture(verdict))
+        .thenCompose(
+            verdict ->
+                withRoster
+                    .map(roster -> roster.confirm(verdict, rounds.lastResults()))
+                    .orElse(CompletableFuture.completedFuture(verdict)));
   }
 
   ProbeResult ownResult(boolean promised) {
@@ -411,7 +426,9 @@ final class FormationDecider implements Extension {
                   + " this node",
               true);
     }
-    Verdict usual = verdict;
+    Verdict byLists = verdict;
+    Verdict usual =
+        withRoster.map(roster -> roster.evaluate(byLists, candidates, results)).orElse(byLists);
     verdict = databaseObstacle().orElseGet(() -> consultDatabase(usual, results));
     recordVerdict(verdict);
     state().onVerdict(verdict);

@@ -2,6 +2,7 @@ package io.actormesh.membership.formation;
 
 import io.actormesh.membership.MembershipException;
 import io.actormesh.membership.quorum.Majority;
+import io.actormesh.membership.roster.Roster;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,10 +19,18 @@ final class LossDeclaration {
    * Returns the display names of the declared nodes, by address.
    *
    * @param nodes a fresh round of probes
+   * @param recorded the processes in the roster, which may be in no saved list
    * @throws MembershipException if a node is unknown or responds, or if the mesh has a majority
    */
-  static Map<String, String> resolve(Set<String> namesOrAddresses, Map<String, ProbeResult> nodes) {
+  static Map<String, String> resolve(
+      Set<String> namesOrAddresses, Map<String, ProbeResult> nodes, List<Roster.Entry> recorded) {
     Map<String, String> known = new TreeMap<>();
+    for (Roster.Entry entry : recorded) {
+      // A StatefulSet gives the name to the next pod, so only the address identifies the former
+      // one.
+      boolean isReused = nodes.values().stream().anyMatch(node -> node.name().equals(entry.name()));
+      known.put(entry.process().address(), isReused ? "" : entry.name());
+    }
     for (ProbeResult node : nodes.values()) {
       known.putAll(node.known().pledges());
       node.known()

@@ -9,6 +9,7 @@ import io.actormesh.membership.arbiter.ArbiterStatus;
 import io.actormesh.membership.lease.LeaseTerms;
 import io.actormesh.membership.lease.MajorityLease;
 import io.actormesh.membership.lease.Quorum;
+import io.actormesh.membership.roster.Roster;
 import io.actormesh.runtime.time.Timers;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,7 @@ public final class MajorityState {
   final Guests guests;
   final KnownMeshKeeper keeper;
   final Supplier<Optional<String>> arbiterProblem;
+  final Optional<RosterKeeper> roster;
   final DownedMembers downed = new DownedMembers();
   final UnreachedVoters unreached;
 
@@ -62,10 +64,12 @@ public final class MajorityState {
       Supplier<MembershipView> view,
       Supplier<RegistrySnapshot> registry,
       Supplier<Optional<String>> arbiterProblem,
+      Optional<RosterKeeper> roster,
       LeaseTerms terms,
       Timers timers) {
     this.unreached = new UnreachedVoters(terms.acceptablePause());
     this.arbiterProblem = arbiterProblem;
+    this.roster = roster;
     this.lease = lease;
     this.guests = guests;
     this.keeper = keeper;
@@ -161,7 +165,7 @@ public final class MajorityState {
         "This node has no majority of the "
             + current.members().size()
             + " members of its mesh"
-            + cause
+            + roster.flatMap(RosterKeeper::advice).map(", because "::concat).orElse(cause)
             + ".");
   }
 
@@ -182,6 +186,18 @@ public final class MajorityState {
         .flatMap(status -> status.listed().stream())
         .map(row -> row.id().address())
         .toList();
+  }
+
+  /** Returns the processes that the roster last listed. */
+  List<Roster.Entry> listedByRoster() {
+    return roster.map(RosterKeeper::entries).orElse(List.of());
+  }
+
+  /**
+   * Returns whether the arbiter or the roster has recorded the join. Repeat the call until it has.
+   */
+  boolean requestJoin() {
+    return lease.requestJoin() && roster.map(RosterKeeper::requestJoin).orElse(true);
   }
 
   private String displayName(String address) {
@@ -207,6 +223,7 @@ public final class MajorityState {
   public void onView(MembershipView next) {
     guests.onView(next);
     downed.onView(next);
+    roster.ifPresent(present -> present.onView(next));
   }
 
   void onConfirmed() {

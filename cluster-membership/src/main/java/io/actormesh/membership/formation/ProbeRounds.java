@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.actormesh.membership.formation.DatabaseCheck.Outcome;
 import io.actormesh.membership.formation.ProbeResult.NodeStatus;
 import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.membership.roster.Roster;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.HashMap;
@@ -148,6 +149,13 @@ final class ProbeRounds {
     trusted.addAll(decider.state().guests.addresses());
     trusted.addAll(decider.state().listedByArbiter());
     trusted.add(self);
+    for (Roster.Entry entry : decider.state().listedByRoster()) {
+      ProbeResult node = results.get(entry.process().address());
+      Presence presence = node == null ? null : node.presence();
+      if (presence != null && presence.id().equals(entry.process())) {
+        trusted.add(entry.process().address());
+      }
+    }
     return ForeignNodes.hide(results, trusted);
   }
 
@@ -155,6 +163,7 @@ final class ProbeRounds {
     Set<String> nodes = new HashSet<>(candidates.nodes());
     nodes.addAll(decider.state().guests.addresses());
     nodes.addAll(decider.state().listedByArbiter());
+    decider.state().listedByRoster().forEach(entry -> nodes.add(entry.process().address()));
     Stream.concat(
             Stream.of(decider.state().keeper.current()),
             lastResults.values().stream().map(ProbeResult::known))

@@ -156,6 +156,9 @@ public final class Recovery {
                 // The round does not cover the current members.
                 return CompletableFuture.completedFuture(null);
               }
+              if (!Quorum.of(state.view()).needsArbiter()) {
+                state.roster.ifPresent(roster -> roster.recover(nodes).thenAccept(this::onStopped));
+              }
               Verdict verdict =
                   rule.evaluate(own, nodes, Quorum.of(state.view()), timers.nowMillis());
               if (verdict instanceof Verdict.RequestPledges && !requestsPledges) {
@@ -164,6 +167,14 @@ public final class Recovery {
               apply(verdict);
               return CompletableFuture.completedFuture(null);
             });
+  }
+
+  private void onStopped(Set<String> addresses) {
+    if (!state.lease.isConfirmed() && state.lost.addAll(addresses)) {
+      LOG.warn(
+          "Continuing the mesh without {}, because Kubernetes confirms that they have stopped",
+          addresses);
+    }
   }
 
   private Map<NodeId, MemberStatus> statuses() {
@@ -206,7 +217,7 @@ public final class Recovery {
     if (decider.reliesOnArbiter() || (!awaited.isEmpty() && awaited.containsAll(declared))) {
       return LossDeclaration.resolveAwaited(declared, awaited, state.unreached.running(), nodes);
     }
-    Map<String, String> names = LossDeclaration.resolve(declared, nodes);
+    Map<String, String> names = LossDeclaration.resolve(declared, nodes, state.listedByRoster());
     LossDeclaration.requireSufficient(names.keySet(), nodes, majority);
     return names;
   }

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -33,8 +34,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists and watches resources through the Kubernetes API, using the pod's service account. This
- * class is thread-safe.
+ * Reads, watches and writes resources through the Kubernetes API, using the pod's service account.
+ * This class is thread-safe.
  */
 final class KubernetesApi {
 
@@ -142,11 +143,33 @@ final class KubernetesApi {
         timeout);
   }
 
+  /** Sends a request for one resource, and returns the response whatever its status is. */
+  CompletableFuture<HttpResponse<String>> request(
+      String method, ResourceQuery query, @Nullable JsonNode resource, Duration timeout) {
+    HttpRequest.Builder builder =
+        resource == null
+            ? HttpRequest.newBuilder().method(method, BodyPublishers.noBody())
+            : HttpRequest.newBuilder()
+                .method(method, BodyPublishers.ofString(resource.toString()))
+                .header("Content-Type", JSON);
+    return send(builder, query, JSON, BodyHandlers.ofString(), timeout);
+  }
+
   private CompletableFuture<HttpResponse<String>> send(
       ResourceQuery query, String accept, BodyHandler<String> body, Duration timeout) {
+    return send(HttpRequest.newBuilder(), query, accept, body, timeout);
+  }
+
+  private CompletableFuture<HttpResponse<String>> send(
+      HttpRequest.Builder builder,
+      ResourceQuery query,
+      String accept,
+      BodyHandler<String> body,
+      Duration timeout) {
     URI api = settings.address();
     HttpRequest request =
-        HttpRequest.newBuilder(api.resolve(query.target()))
+        builder
+            .uri(api.resolve(query.target()))
             .header("Authorization", "Bearer " + token())
             .header("Accept", accept)
             .timeout(timeout)

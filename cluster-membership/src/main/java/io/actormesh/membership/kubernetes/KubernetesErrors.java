@@ -67,6 +67,36 @@ final class KubernetesErrors {
     };
   }
 
+  /** Returns the exception for a failed request for the Lease of a mesh. */
+  static MembershipException leaseError(
+      int status, String message, String lease, String namespace) {
+    return status != FORBIDDEN
+        ? errorResponse(status, message, "leases", namespace)
+        : new MembershipException(
+            "This pod's service account is not allowed to use the Lease "
+                + lease
+                + " (403): "
+                + message,
+            "Grant it the verb create for leases, and get and update for this Lease, in namespace "
+                + namespace
+                + ", as in deploy/kubernetes/access.yaml.");
+  }
+
+  static MembershipException ownPodNotFound(List<String> names) {
+    return new MembershipException(
+        "The pods of this mesh have the label "
+            + Pod.MESH_LABEL
+            + ", but none of them has this node's name or host name "
+            + names,
+        "Set MESH_NODE to the pod's metadata.name.");
+  }
+
+  static MembershipException ownPodNotRunning(String name) {
+    return new MembershipException(
+        "The Kubernetes API does not show the container of pod " + name + " as running yet",
+        "If this lasts, check that the kubelet of its worker node reaches the API server.");
+  }
+
   static MembershipException unreadableFile(String description, Path file, String problem) {
     return new MembershipException(
         "Failed to read the " + description + " from " + file + ": " + problem,

@@ -4,8 +4,11 @@ import com.typesafe.config.Config;
 import io.actormesh.membership.MembershipException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The address and credentials of the Kubernetes API, as provided to a pod.
@@ -18,6 +21,7 @@ import java.util.Optional;
  * @param namespace the namespace to search instead of the pod's namespace
  * @param selector the label selector, in which {@code %s} is replaced with the lookup name
  * @param container the container that must be running for a pod to count as a node
+ * @param podNames the names that this process's pod may have
  */
 record KubernetesSettings(
     String host,
@@ -27,9 +31,14 @@ record KubernetesSettings(
     Path namespaceFile,
     Optional<String> namespace,
     String selector,
-    Optional<String> container) {
+    Optional<String> container,
+    List<String> podNames) {
 
   private static final String UNSET_NAMESPACE = "<pod-namespace>";
+
+  static KubernetesSettings from(Config system) {
+    return from(system.getConfig("pekko.discovery.kubernetes-api"), System.getenv());
+  }
 
   static KubernetesSettings from(Config api, Map<String, String> environment) {
     return new KubernetesSettings(
@@ -40,7 +49,8 @@ record KubernetesSettings(
         Path.of(api.getString("pod-namespace-path")),
         Optional.of(api.getString("pod-namespace")).filter(name -> !name.equals(UNSET_NAMESPACE)),
         api.getString("pod-label-selector"),
-        Optional.of(api.getString("container-name")).filter(name -> !name.isEmpty()));
+        Optional.of(api.getString("container-name")).filter(name -> !name.isEmpty()),
+        Stream.of("MESH_NODE", "HOSTNAME").map(environment::get).filter(Objects::nonNull).toList());
   }
 
   /**
@@ -58,6 +68,13 @@ record KubernetesSettings(
               + " actormesh.discovery.method.");
     }
     return URI.create("https://" + formattedHost + ":" + port);
+  }
+
+  /** Returns this process's pod if it is in the list. */
+  Optional<Pod> ownPod(List<Pod> pods) {
+    return podNames.stream()
+        .flatMap(name -> pods.stream().filter(pod -> pod.name().equals(name)))
+        .findFirst();
   }
 
   String selector(String name) {

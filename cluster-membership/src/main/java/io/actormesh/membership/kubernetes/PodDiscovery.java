@@ -6,6 +6,9 @@ import static scala.jdk.javaapi.OptionConverters.toScala;
 import io.actormesh.membership.MembershipException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -32,10 +35,7 @@ public final class PodDiscovery extends ServiceDiscovery {
 
   /** Creates the discovery method. Pekko calls this constructor reflectively. */
   public PodDiscovery(ExtendedActorSystem system) {
-    settings =
-        KubernetesSettings.from(
-            system.settings().config().getConfig("pekko.discovery.kubernetes-api"),
-            System.getenv());
+    settings = KubernetesSettings.from(system.settings().config());
     api =
         new KubernetesApi(settings, system.dispatchers().lookup("pekko.actor.internal-dispatcher"));
   }
@@ -46,8 +46,10 @@ public final class PodDiscovery extends ServiceDiscovery {
     CompletableFuture<Resolved> resolved;
     try {
       String namespace = api.namespace();
+      Duration limit = Duration.ofMillis(timeout.toMillis());
       resolved =
-          api.pods(namespace, selector, java.time.Duration.ofMillis(timeout.toMillis()))
+          api.pods(namespace, selector, limit)
+              .thenCompose(pods -> withPodsOfMesh(pods, namespace, limit))
               .thenApply(pods -> resolved(lookup, selector, namespace, pods));
     } catch (MembershipException e) {
       resolved = CompletableFuture.failedFuture(e);
@@ -55,11 +57,27 @@ public final class PodDiscovery extends ServiceDiscovery {
     return FutureConverters.asScala(resolved);
   }
 
+  /** Adds the pods of the other applications that share this pod's mesh. */
+  private CompletableFuture<List<Pod>> withPodsOfMesh(
+      List<Pod> selected, String namespace, Duration timeout) {
+    String mesh = settings.ownPod(selected).map(Pod::mesh).orElse("");
+    if (mesh.isEmpty()) {
+      return CompletableFuture.completedFuture(selected);
+    }
+    return api.pods(namespace, Pod.MESH_LABEL + "=" + mesh, timeout)
+        .thenApply(
+            labeled ->
+                Stream.concat(
+                        labeled.stream(), selected.stream().filter(pod -> !pod.mesh().equals(mesh)))
+                    .toList());
+  }
+
   private Resolved resolved(Lookup lookup, String selector, String namespace, List<Pod> pods) {
     Optional<String> port = toJava(lookup.portName());
+    Instant now = InstantSource.system().instant();
     List<ResolvedTarget> targets =
         pods.stream()
-            .filter(pod -> pod.unusableReason(port, settings.container()).isEmpty())
+            .filter(pod -> pod.unusableReason(port, settings.container(), now).isEmpty())
             .flatMap(pod -> targets(pod, port))
             .toList();
     if (pods.isEmpty()) {
@@ -71,7 +89,9 @@ public final class PodDiscovery extends ServiceDiscovery {
           pods.stream()
               .map(
                   pod ->
-                      pod.name() + " " + pod.unusableReason(port, settings.container()).orElse(""))
+                      pod.name()
+                          + " "
+                          + pod.unusableReason(port, settings.container(), now).orElse(""))
               .toList());
     }
     return new Resolved(lookup.serviceName(), CollectionConverters.asScala(targets).toList());

@@ -18,6 +18,15 @@ record ResourceQuery(String resource, String namespace, String target) {
     return of("/apis/discovery.k8s.io/v1", namespace, "endpointslices");
   }
 
+  static ResourceQuery leases(String namespace) {
+    return of("/apis/coordination.k8s.io/v1", namespace, "leases");
+  }
+
+  /** Returns the request for one resource. Call this method before {@link #with}. */
+  ResourceQuery named(String name) {
+    return new ResourceQuery(resource, namespace, target + "/" + name);
+  }
+
   private static ResourceQuery of(String group, String namespace, String resource) {
     return new ResourceQuery(
         resource, namespace, group + "/namespaces/" + namespace + "/" + resource);

@@ -143,13 +143,15 @@ public final class LeaseProtocol {
   }
 
   /**
-   * Ends the lease of a node that is shutting down, and reports that to the arbiter if no work
-   * runs.
+   * Ends the lease of a node that is shutting down. Once no work runs, it reports that to the
+   * arbiter, if there is one, and runs the task.
    */
   public void retire(Runnable onDone) {
     holder.onRemoved(clock.now());
     ArbiterLink link = arbiterLink;
-    if (link == null || holder.isAnyWorkRunning()) {
+    if (holder.isAnyWorkRunning()) {
+      timers.schedule(Duration.ofMillis(ALERT_TICK_MILLIS), () -> retire(onDone));
+    } else if (link == null) {
       onDone.run();
     } else {
       link.exchange(arbiter.retirement(clock.now()), reply -> onDone.run());

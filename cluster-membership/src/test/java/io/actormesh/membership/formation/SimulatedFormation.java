@@ -123,7 +123,7 @@ public final class SimulatedFormation {
   }
 
   public void declareLost(Set<String> addresses) {
-    lost.addAll(LossDeclaration.resolve(addresses, probeAll(false)).keySet());
+    lost.addAll(LossDeclaration.resolve(addresses, probeAll(false), List.of()).keySet());
   }
 
   /** Adds addresses without a check, as {@code lost-nodes} does. */

@@ -1,0 +1,138 @@
+package io.actormesh.membership.formation;
+
+import io.actormesh.membership.NodeId;
+import io.actormesh.membership.formation.FormationRule.Verdict;
+import io.actormesh.membership.formation.ProbeResult.NodeStatus;
+import io.actormesh.membership.roster.Roster.Entry;
+import io.actormesh.membership.roster.Roster.Snapshot;
+import io.actormesh.membership.roster.Roster.Status;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides from a roster and a round of probes whether a process may form a mesh, or continue one
+ * without a majority. It may if no other recorded process can be a member of another one. It must
+ * then replace exactly this version of the roster, so that only one of several candidates proceeds.
+ *
+ * @param nodes the probe results by address, including that of this node
+ * @param lost the names or addresses of the nodes that an operator has declared lost
+ */
+record RosterRule(NodeId self, Snapshot roster, Map<String, ProbeResult> nodes, Set<String> lost) {
+
+  /**
+   * Returns the next action of a node that may form a mesh and has found no member.
+   *
+   * @param usual the verdict of {@link FormationRule}
+   * @param restartedQuorum whether the responding nodes are a quorum of a mesh that has crashed
+   */
+  Verdict evaluate(Verdict usual, boolean restartedQuorum, FormationCandidates candidates) {
+    List<Entry> awaited = awaited(Set.of());
+    if (!awaited.isEmpty()) {
+      // Survivors that continue the mesh by this rule remove the entry of this node's predecessor.
+      boolean hasVote =
+          roster.entries().stream().anyMatch(entry -> entry.status() == Status.REPLACED);
+      if (restartedQuorum && hasVote) {
+        return usual;
+      }
+      return awaited.stream().allMatch(this::isStarting)
+          ? new Verdict.Wait(names(awaited) + " may be about to form the mesh", false)
+          : new Verdict.Wait(describe(awaited), true);
+    }
+    // The pods of an earlier release are not recorded.
+    if (!candidates.unresolved().isEmpty()) {
+      return new Verdict.Wait(
+          "these nodes do not respond and may belong to an existing mesh: "
+              + candidates.unresolved(),
+          false);
+    }
+    return candidates.complete()
+        ? new Verdict.Form()
+        : new Verdict.Wait(candidates.incompleteReason(), false);
+  }
+
+  /** Returns the recorded processes that may be members of a mesh, except for the given ones. */
+  List<Entry> awaited(Set<NodeId> survivors) {
+    return others()
+        .filter(entry -> !survivors.contains(entry.process()) && !hasEnded(entry))
+        .filter(entry -> !isUnjoined(entry) || entry.process().equals(roster.founder()))
+        .toList();
+  }
+
+  /** Returns the processes that stay recorded when this node proceeds. */
+  Set<NodeId> responding() {
+    return others()
+        .filter(entry -> responder(entry) != null)
+        .map(Entry::process)
+        .collect(Collectors.toSet());
+  }
+
+  /** Returns a clause that names the processes, and the command that declares them lost. */
+  String describe(List<Entry> awaited) {
+    String arguments =
+        awaited.stream().map(this::argument).distinct().sorted().collect(Collectors.joining(" "));
+    return "the former members "
+        + names(awaited)
+        + " do not respond, and Kubernetes cannot confirm that they have stopped, as after a force"
+        + " deletion or the failure of a worker node. This node waits until they respond. If they"
+        + " have stopped, forward this pod's admin port with kubectl port-forward, and run: meshctl lost "
+        + arguments
+        + " --yes";
+  }
+
+  /** Returns the address if a running node has the same name, as in a StatefulSet. */
+  String argument(Entry entry) {
+    return nodes.values().stream().anyMatch(node -> node.name().equals(entry.name()))
+        ? entry.process().address()
+        : entry.name();
+  }
+
+  private boolean hasEnded(Entry entry) {
+    if (responder(entry) != null) {
+      return false;
+    }
+    if (lost.contains(entry.name()) || lost.contains(entry.process().address())) {
+      return true;
+    }
+    return switch (entry.status()) {
+      case STOPPED, REPLACED -> true;
+      // The pod is the same, so a process with its name has replaced the recorded one.
+      case RUNNING ->
+          nodes.values().stream()
+              .anyMatch(node -> node.presence() != null && node.name().equals(entry.name()));
+      case UNKNOWN -> isVacant(entry);
+    };
+  }
+
+  private boolean isVacant(Entry entry) {
+    ProbeResult node = nodes.get(entry.process().address());
+    return node != null && (node.status() == NodeStatus.ABSENT || node.presence() != null);
+  }
+
+  /** Returns whether the process is a founder, or its restarted container has no node yet. */
+  private boolean isStarting(Entry entry) {
+    return isUnjoined(entry) || isVacant(entry);
+  }
+
+  private boolean isUnjoined(Entry entry) {
+    ProbeResult node = responder(entry);
+    return node != null && node.status() == NodeStatus.UNJOINED;
+  }
+
+  private @Nullable ProbeResult responder(Entry entry) {
+    ProbeResult node = nodes.get(entry.process().address());
+    Presence presence = node == null ? null : node.presence();
+    return presence != null && presence.id().equals(entry.process()) ? node : null;
+  }
+
+  private Stream<Entry> others() {
+    return roster.entries().stream().filter(entry -> !entry.process().equals(self));
+  }
+
+  private static List<String> names(List<Entry> entries) {
+    return entries.stream().map(Entry::name).distinct().sorted().toList();
+  }
+}

@@ -1,0 +1,182 @@
+package io.actormesh.membership.kubernetes;
+
+import static java.net.HttpURLConnection.HTTP_CONFLICT;
+import static java.net.HttpURLConnection.HTTP_CREATED;
+import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
+import static java.net.HttpURLConnection.HTTP_OK;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.typesafe.config.Config;
+import io.actormesh.membership.MembershipException;
+import io.actormesh.membership.NodeId;
+import io.actormesh.membership.kubernetes.MeshLease.Member;
+import io.actormesh.membership.roster.Roster;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The {@link Roster} in a Kubernetes Lease. A pod uses it if it has the label {@link
+ * Pod#MESH_LABEL}, which unlike a setting does not prevent the start of an earlier release. This
+ * class is thread-safe.
+ */
+public final class LeaseRoster implements Roster {
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+  private final KubernetesSettings settings;
+  private final KubernetesApi api;
+  private final PodStatuses statuses;
+  private final String selector;
+  private final Optional<String> portName;
+  private final NodeId self;
+  private final String name;
+
+  private volatile @Nullable Pod ownPod;
+  private volatile boolean disabled;
+
+  /**
+   * Creates the roster of a node.
+   *
+   * @param system the configuration of the actor system
+   * @param discoveryName the name that the discovery looks up
+   * @param portName the name of a port of the node's container
+   */
+  public LeaseRoster(
+      Config system,
+      String discoveryName,
+      Optional<String> portName,
+      NodeId self,
+      String name,
+      Executor executor) {
+    this.settings = KubernetesSettings.from(system);
+    this.api = new KubernetesApi(settings, executor);
+    this.statuses = new PodStatuses(api, portName, settings.container(), TIMEOUT);
+    this.selector = settings.selector(discoveryName);
+    this.portName = portName;
+    this.self = self;
+    this.name = name;
+  }
+
+  @Override
+  public CompletionStage<Optional<Snapshot>> read(boolean withStatus) {
+    // Inside a stage, a missing service account fails the result like any other problem.
+    return completedFuture(true)
+        .thenCompose(start -> findOwnPod())
+        .thenCompose(
+            own ->
+                own.isEmpty()
+                    ? completedFuture(Optional.empty())
+                    : read(own.get(), withStatus).thenApply(Optional::of));
+  }
+
+  @Override
+  public void watch() {
+    Pod own = ownPod;
+    if (own != null) {
+      statuses.watch(own.mesh());
+    }
+  }
+
+  private CompletableFuture<Optional<Pod>> findOwnPod() {
+    return ownPod != null || disabled
+        ? completedFuture(Optional.ofNullable(ownPod))
+        : api.pods(api.namespace(), selector, TIMEOUT).thenApply(this::identify);
+  }
+
+  private Optional<Pod> identify(List<Pod> pods) {
+    Optional<Pod> found = settings.ownPod(pods);
+    if (found.isEmpty() && pods.stream().anyMatch(pod -> !pod.mesh().isEmpty())) {
+      throw KubernetesErrors.ownPodNotFound(settings.podNames());
+    }
+    if (found.isEmpty() || found.get().mesh().isEmpty()) {
+      disabled = !pods.isEmpty();
+      return Optional.empty();
+    }
+    Pod own = found.get();
+    // Others would take an outdated status for the end of this process.
+    if (!own.phase().equals("Running") || own.hasStopped(portName, settings.container())) {
+      throw KubernetesErrors.ownPodNotRunning(own.name());
+    }
+    ownPod = own;
+    return found;
+  }
+
+  /** Reads the pods after the Lease, so that their status is later than each entry. */
+  private CompletableFuture<Snapshot> read(Pod own, boolean withStatus) {
+    return api.request("GET", leases().named(MeshLease.name(own.mesh())), null, TIMEOUT)
+        .thenApply(response -> parse(response, own))
+        .thenCompose(
+            lease ->
+                withStatus && !lease.members().isEmpty()
+                    ? statuses
+                        .of(lease.members(), own.mesh())
+                        .thenApply(known -> snapshot(lease, known, own))
+                    : completedFuture(snapshot(lease, Map.of(), own)));
+  }
+
+  private MeshLease parse(HttpResponse<String> response, Pod own) {
+    if (response.statusCode() == HTTP_NOT_FOUND) {
+      return MeshLease.absent(own.mesh());
+    }
+    if (response.statusCode() == HTTP_OK
+        && KubernetesApi.parseJson(response.body()) instanceof ObjectNode json
+        && new MeshLease(json).exists()) {
+      return new MeshLease(json);
+    }
+    throw error(response, own);
+  }
+
+  private Snapshot snapshot(MeshLease lease, Map<String, Status> known, Pod own) {
+    List<Entry> entries = new ArrayList<>();
+    for (Member member : lease.members()) {
+      boolean replaced = member.uid().equals(own.uid()) && !member.process().equals(self);
+      Status status = replaced ? Status.REPLACED : known.getOrDefault(member.uid(), Status.UNKNOWN);
+      entries.add(new Entry(member.process(), member.name(), status));
+    }
+    return new Snapshot(
+        lease.uid(), entries, lease.founder().orElse(null), change -> write(lease, change, own));
+  }
+
+  private CompletionStage<Boolean> write(MeshLease lease, Change change, Pod own) {
+    List<Member> members = new ArrayList<>(lease.members());
+    members.removeIf(
+        member -> member.process().equals(self) || !change.kept().contains(member.process()));
+    if (change.role() != Role.NONE) {
+      members.add(new Member(self, name, own.name(), own.uid(), own.controller()));
+    }
+    MeshLease next =
+        lease.with(members, Optional.of(self).filter(any -> change.role() == Role.FOUNDER));
+    CompletableFuture<HttpResponse<String>> sent =
+        lease.exists()
+            ? api.request("PUT", leases().named(MeshLease.name(own.mesh())), next.json(), TIMEOUT)
+            : api.request("POST", leases(), next.json(), TIMEOUT);
+    return sent.thenApply(
+        response ->
+            switch (response.statusCode()) {
+              case HTTP_OK, HTTP_CREATED -> true;
+              case HTTP_CONFLICT -> false;
+              default -> throw error(response, own);
+            });
+  }
+
+  private ResourceQuery leases() {
+    return ResourceQuery.leases(api.namespace());
+  }
+
+  private MembershipException error(HttpResponse<String> response, Pod own) {
+    return KubernetesErrors.leaseError(
+        response.statusCode(),
+        KubernetesApi.parseJson(response.body()).path("message").asText(),
+        MeshLease.name(own.mesh()),
+        api.namespace());
+  }
+}
