@@ -15,11 +15,15 @@ import org.slf4j.LoggerFactory;
  * A logging filter that omits the INFO messages of the shard coordinators of keyed services. While
  * partitions move, a coordinator logs "Starting rebalance for shards" every 50 ms. Pekko does not
  * pass the message to a filter, so this class selects by actor.
+ *
+ * <p>It also omits the warnings of Artery's inbound compression. After a restart at the same
+ * address, Pekko logs one for each message that a peer still sends to the previous incarnation.
  */
 final class PartitionLogFilter extends Slf4jLoggingFilter {
 
   private static final String FILTER = "pekko.logging-filter";
   private static final String PATH_PREFIX = "/" + KeyedServices.role("");
+  private static final String COMPRESSION = "org.apache.pekko.remote.artery.compress.Inbound";
 
   /** Creates the filter. Pekko calls this constructor by reflection. */
   PartitionLogFilter(ActorSystem.Settings settings, EventStream eventStream) {
@@ -44,6 +48,13 @@ final class PartitionLogFilter extends Slf4jLoggingFilter {
     boolean coordinator =
         logClass.getName().endsWith("ShardCoordinator") && logSource.contains(PATH_PREFIX);
     return super.isInfoEnabled(logClass, logSource) && (!coordinator || isRequested(logClass));
+  }
+
+  @Override
+  public boolean isWarningEnabled(Class<?> logClass, String logSource) {
+    return logClass.getName().startsWith(COMPRESSION)
+        ? LoggerFactory.getLogger(logClass).isDebugEnabled()
+        : super.isWarningEnabled(logClass, logSource);
   }
 
   /** Returns whether the logger has DEBUG enabled, or cannot have inherited INFO from the root. */
