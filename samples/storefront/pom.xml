@@ -28,6 +28,11 @@
       <artifactId>actormesh-state</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-persistence-testkit_${scala.binary.version}</artifactId>
       <scope>test</scope>
