@@ -108,7 +108,12 @@ class StartAProjectTest {
         .contains("<version>0.9</version>", "/${project.artifactId}.jar</outputFile>");
     assertThat(project.resolve("Dockerfile"))
         .content()
-        .contains("COPY target/2nd-Shop.API.jar ", "docker build -t 2nd-shop.api .");
+        .contains("COPY target/2nd-Shop.API.jar ", "docker build -t 2nd-shop.api .")
+        // The template engine must leave the shell's variables alone.
+        .contains("node=$!;", "${defaults[*]}")
+        .endsWith("\\\"$@\\\"\", \"app\"]\n")
+        .doesNotContain("#[[");
+    assertThat(project.resolve(".dockerignore")).hasContent("*\n!target/2nd-Shop.API.jar");
   }
 
   /** Returns the command that generates the project, without the commands that follow it. */

@@ -59,9 +59,10 @@ class TemplatePagesTest {
     String kubernetesDockerfile = Page.read(Path.of("../../deploy/image/Dockerfile"));
 
     assertThat(template("Dockerfile"))
-        .endsWith(kubernetesDockerfile.replaceAll("(?s).*(ENTRYPOINT .*)", "$1"))
+        .endsWith(kubernetesDockerfile.replaceAll("(?s).*(ENTRYPOINT .*)", "$1") + "]]#")
         .contains(
-            kubernetesDockerfile.replaceAll("(?s).*(RUN .*?\n\n).*", "$1"), "USER 10001:10001");
+            kubernetesDockerfile.replaceAll("(?s).*(ARG TRAINING.*?\n\n).*", "$1"),
+            "USER 10001:10001");
   }
 
   /** Returns a template file with the property values that the documentation uses. */

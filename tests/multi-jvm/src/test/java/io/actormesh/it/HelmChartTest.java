@@ -14,12 +14,21 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
+import io.fabric8.kubernetes.api.model.ServicePort;
+import io.fabric8.kubernetes.api.model.ServiceSpec;
 import io.fabric8.kubernetes.api.model.Toleration;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
+import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
+import io.fabric8.kubernetes.api.model.networking.v1.IngressSpec;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
+import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
+import io.fabric8.kubernetes.api.model.rbac.Role;
+import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,7 +52,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Needs("helm")
 class HelmChartTest {
 
-  private static final String CHECKSUM = "checksum/configuration";
+  private static final String CONFIGURATION = "actormesh.io/configuration";
+  private static final String MESH = "actormesh.io/mesh";
 
   private static final List<String> GREETER =
       List.of("--set", "image=greeter:1.0.0", "--set", "version=1.0.0");
@@ -54,14 +64,22 @@ class HelmChartTest {
 
   @Test
   void greeterReleaseMatchesKustomizeManifests() throws Exception {
-    Map<String, HasMetadata> expected = byKindAndName(Manifests.read());
+    Manifests manifests = Manifests.read();
+    Map<String, HasMetadata> expected = byKindAndName(manifests);
     Manifests rendered = render("greeter", List.of());
     Map<String, HasMetadata> actual = byKindAndName(rendered);
 
+    assertThat(settings(rendered))
+        .isEqualTo(ConfigFactory.parseString(Manifests.text("application.conf")).resolve());
+    assertThat(rendered.pod().getVolumes().remove(0).getDownwardAPI().getItems())
+        .extracting(file -> file.getPath() + " " + file.getFieldRef().getFieldPath())
+        .containsExactly("application.conf metadata.annotations['" + CONFIGURATION + "']");
+    // The two differ only in how the configuration and the name of the mesh reach the pod.
+    template(rendered).getMetadata().getAnnotations().remove(CONFIGURATION);
+    expected.remove("ConfigMap greeter");
+    manifests.pod().getVolumes().remove(0);
+    manifests.container().getEnv().removeIf(each -> each.getName().equals("POD_MESH_LABEL"));
     assertThat(actual).containsOnlyKeys(expected.keySet());
-    assertThat(settings(rendered)).isEqualTo(settings(Manifests.read()));
-    actual.remove("ConfigMap greeter");
-    template(rendered).getMetadata().getAnnotations().remove(CHECKSUM);
     actual.forEach((key, object) -> assertThat(object).as(key).isEqualTo(expected.get(key)));
   }
 
@@ -94,7 +112,7 @@ class HelmChartTest {
     assertThat(rendered.objects())
         .allMatch(each -> each.getMetadata().getName().startsWith("shop"));
     assertThat(rendered.only(Deployment.class).getSpec().getReplicas()).isEqualTo(5);
-    assertThat(settings(rendered).getInt("actormesh.discovery.required-nodes")).isEqualTo(5);
+    assertThat(settings(rendered).getInt("actormesh.discovery.required-nodes")).isEqualTo(1);
     assertThat(settings(rendered).getString("actormesh.discovery.name")).isEqualTo("shop");
     assertThat(settings(rendered).getString("actormesh.drain.patience")).isEqualTo("9s");
   }
@@ -176,11 +194,18 @@ class HelmChartTest {
     "nodeSelector: [ssd], nodeSelector",
     "admin: { tokenSecret: a }, tokenSecret",
     "'serviceMonitor: { enabled: true, tlsConfig: { caFile: a } }', insecureSkipVerify",
+    "mesh: Web_Shop, mesh",
+    "serviceAccount: { create: false }, serviceAccount.name",
+    "ingress: { enabled: true }, ingress.hosts",
+    "service: { type: Public }, type",
+    "livenessProbe: { period: 5 }, period",
     "version: 20261231.10, in quotes",
     "version: 12345678901234567890, in quotes"
   })
   void rejectsUnknownValuesAndInexactNumbers(String value, String message) throws Exception {
-    assertThat(helmTemplate(withFile(CHART, "image: shop\n" + value), 1)).contains(message);
+    String required = value.startsWith("version") ? "image: shop\n" : "image: shop\nversion: 1\n";
+
+    assertThat(helmTemplate(withFile(CHART, required + value), 1)).contains(message);
   }
 
   @Tag("full")
@@ -198,12 +223,7 @@ class HelmChartTest {
         { apiVersion: v2, name: parent, version: 1.0.0,
           dependencies: [{ name: actormesh-service, version: 0.0.0, alias: mesh, condition: mesh.enabled }] }
         """);
-    Path copy = Files.createDirectory(folder.resolve("charts")).resolve("actormesh-service");
-    try (Stream<Path> files = Files.walk(CHART)) {
-      for (Path file : files.toList()) {
-        Files.copy(file, copy.resolve(CHART.relativize(file)));
-      }
-    }
+    copyAsSubchart();
 
     assertThat(List.of(renderFile(CHART, values), renderFile(folder, "mesh: " + values)))
         .allMatch(each -> each.only(HorizontalPodAutoscaler.class).getSpec().getMinReplicas() == 5);
@@ -240,7 +260,7 @@ class HelmChartTest {
         .containsEntry("app", "shop")
         .containsEntry("build", "20261231");
     assertThat(template(rendered).getMetadata().getAnnotations())
-        .containsOnlyKeys(CHECKSUM, "scrape");
+        .containsOnlyKeys(CONFIGURATION, "scrape");
     assertThat(rendered.only(ServiceAccount.class).getMetadata().getAnnotations())
         .containsEntry("role", "shop");
     assertThat(pod.getNodeSelector()).containsEntry("disk", "ssd");
@@ -259,13 +279,175 @@ class HelmChartTest {
     assertThat(node.getEnvFrom()).hasSize(1);
   }
 
+  @Tag("full")
+  @ParameterizedTest
+  @ValueSource(strings = {"replicas=1", "autoscaling.enabled=true"})
+  void scalingKeepsThePodTemplate(String value) throws Exception {
+    assertThat(template(render("shop", List.of("--set", value))))
+        .isEqualTo(template(render("shop", List.of())));
+  }
+
+  @Tag("full")
+  @Test
+  void javaOptionsFollowTheDefaults() throws Exception {
+    Container node = render("shop", List.of("--set", "javaOptions=-Dnote=a: #b")).container();
+
+    assertThat(node.getEnv().get(node.getEnv().size() - 1).getValue())
+        .startsWith("-Dconfig.file=")
+        .endsWith(" -XX:MaxDirectMemorySize=128m -Dnote=a: #b");
+  }
+
+  @Tag("full")
+  @Test
+  void meshNamesTheClusterTheLabelTheLeaseAndThePeers() throws Exception {
+    Manifests canary = render("canary", List.of("--set", "mesh=shop"));
+
+    assertThat(settings(canary).getString("actormesh.cluster.name")).isEqualTo("shop");
+    assertThat(settings(canary).getString("actormesh.discovery.name")).isEqualTo("canary");
+    assertThat(template(canary).getMetadata().getLabels()).containsEntry(MESH, "shop");
+    assertThat(selector(canary.only(Deployment.class))).isEqualTo(Map.of("app", "canary"));
+    assertThat(canary.only(Role.class).getRules())
+        .flatExtracting(PolicyRule::getResourceNames)
+        .containsExactly("actormesh-shop");
+    assertThat(canary.only(NetworkPolicy.class).getSpec().getIngress().get(0).getFrom())
+        .extracting(from -> from.getPodSelector().getMatchLabels())
+        .containsExactly(Map.of("app", "canary"), Map.of(MESH, "shop"));
+  }
+
+  /** With {@code --reuse-values}, Helm omits the defaults that the former chart did not have. */
+  @Tag("full")
+  @Test
+  void absentValuesRenderLikeTheirDefaults() throws Exception {
+    String absent =
+        Stream.of(
+                "nameOverride",
+                "fullnameOverride",
+                "mesh",
+                "args",
+                "commonLabels",
+                "serviceAccount",
+                "rbac",
+                "networkPolicy",
+                "service",
+                "ingress",
+                "strategy",
+                "startupProbe",
+                "readinessProbe",
+                "livenessProbe")
+            .map(name -> name + "=null")
+            .collect(Collectors.joining(","));
+
+    assertThat(render("shop", List.of("--set", absent))).isEqualTo(render("shop", List.of()));
+  }
+
+  @Tag("full")
+  @Test
+  void parentChartCanUseTheChartTwice() throws Exception {
+    Files.writeString(
+        folder.resolve("Chart.yaml"),
+        """
+        { apiVersion: v2, name: parent, version: 1.0.0, dependencies: [
+          { name: actormesh-service, version: 0.0.0, alias: orders },
+          { name: actormesh-service, version: 0.0.0, alias: billing }] }
+        """);
+    Files.writeString(
+        Files.createDirectory(folder.resolve("templates")).resolve("_helpers.tpl"),
+        "{{ define \"labels\" }}{ team: web }{{ end }}");
+    copyAsSubchart();
+
+    Manifests rendered =
+        renderFile(
+            folder,
+            """
+            orders: { image: orders, version: 1, nameOverride: orders }
+            billing: { image: billing, version: 1, fullnameOverride: billing }
+            """);
+
+    assertThat(byKindAndName(rendered))
+        .hasSize(16)
+        .containsKeys("Service shop-orders-nodes", "Role billing-finds-nodes");
+    assertThat(rendered.all(Deployment.class))
+        .allMatch(
+            each -> "shop".equals(each.getSpec().getTemplate().getMetadata().getLabels().get(MESH)))
+        .extracting(HelmChartTest::selector)
+        .containsExactlyInAnyOrder(Map.of("app", "shop-orders"), Map.of("app", "billing"));
+  }
+
+  @Tag("full")
+  @Test
+  void usualValuesReachTheirObjects() throws Exception {
+    Manifests rendered =
+        renderFile(
+            CHART,
+            """
+            image: shop
+            version: 1.0.0
+            args: [--verbose]
+            commonLabels: { team: web, build: 20261231, app: other }
+            serviceAccount: { create: false, name: existing }
+            networkPolicy: { enabled: false }
+            serviceMonitor: { enabled: true }
+            service: { type: NodePort, port: 8000, nodePort: 30080, appProtocol: kubernetes.io/h2c }
+            ingress: { enabled: true, className: nginx, hosts: [{ host: shop.example.com }] }
+            strategy: { rollingUpdate: { maxSurge: 50% } }
+            readinessProbe: { periodSeconds: 7 }
+            livenessProbe: { tcpSocket: { port: admin } }
+            """);
+    Deployment deployment = rendered.only(Deployment.class);
+    Container node = rendered.container();
+    ServiceSpec service = rendered.all(Service.class).get(0).getSpec();
+    IngressSpec ingress = rendered.only(Ingress.class).getSpec();
+    Map<String, String> labels = Map.of("app", "shop", "team", "web", "build", "20261231");
+
+    assertThat(rendered.objects()).allMatch(each -> each.getMetadata().getLabels().equals(labels));
+    assertThat(template(rendered).getMetadata().getLabels()).containsAllEntriesOf(labels);
+    assertThat(selector(deployment))
+        .isEqualTo(Map.of("app", "shop"))
+        .isEqualTo(service.getSelector());
+    assertThat(byKindAndName(rendered))
+        .doesNotContainKeys("ServiceAccount existing", "ServiceAccount shop", "NetworkPolicy shop");
+    assertThat(rendered.pod().getServiceAccountName())
+        .isEqualTo("existing")
+        .isEqualTo(rendered.only(RoleBinding.class).getSubjects().get(0).getName());
+    assertThat(service.getType()).isEqualTo("NodePort");
+    assertThat(service.getPorts().get(0))
+        .extracting(ServicePort::getPort, ServicePort::getNodePort, ServicePort::getAppProtocol)
+        .containsExactly(8000, 30080, "kubernetes.io/h2c");
+    assertThat(ingress.getIngressClassName()).isEqualTo("nginx");
+    assertThat(ingress.getRules().get(0).getHttp().getPaths())
+        .extracting(path -> path.getPath() + " " + path.getBackend().getService().getName())
+        .containsExactly("/ shop");
+    assertThat(deployment.getSpec().getStrategy().getRollingUpdate())
+        .extracting(
+            update -> update.getMaxSurge().getStrVal(),
+            update -> update.getMaxUnavailable().getIntVal())
+        .containsExactly("50%", 0);
+    assertThat(node.getArgs()).containsExactly("--verbose");
+    assertThat(node.getReadinessProbe().getPeriodSeconds()).isEqualTo(7);
+    assertThat(node.getReadinessProbe().getHttpGet().getPath()).isEqualTo("/health/ready");
+    assertThat(node.getLivenessProbe().getHttpGet()).isNull();
+  }
+
+  private void copyAsSubchart() throws IOException {
+    Path copy = Files.createDirectory(folder.resolve("charts")).resolve("actormesh-service");
+    try (Stream<Path> files = Files.walk(CHART)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, copy.resolve(CHART.relativize(file)));
+      }
+    }
+  }
+
+  private static Map<String, String> selector(Deployment deployment) {
+    return deployment.getSpec().getSelector().getMatchLabels();
+  }
+
   private static PodTemplateSpec template(Manifests manifests) {
     return manifests.only(Deployment.class).getSpec().getTemplate();
   }
 
   private static Config settings(Manifests manifests) {
     return ConfigFactory.parseString(
-        manifests.only(ConfigMap.class).getData().get("application.conf"));
+        template(manifests).getMetadata().getAnnotations().get(CONFIGURATION));
   }
 
   private static Map<String, HasMetadata> byKindAndName(Manifests manifests) {

@@ -1,6 +1,7 @@
 package io.actormesh.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
@@ -54,6 +55,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ManifestsTest {
 
   private static final Map<String, String> SELECTOR = Map.of("app", "greeter");
+  private static final Map<String, String> MESH = Map.of("actormesh.io/mesh", "greeter");
 
   private Manifests manifests;
   private String kustomization = "";
@@ -83,7 +85,10 @@ class ManifestsTest {
   void servicesAndDisruptionBudgetMatchPodLabelsAndPorts() {
     Map<String, String> labels =
         manifests.only(Deployment.class).getSpec().getTemplate().getMetadata().getLabels();
-    assertThat(labels).containsAllEntriesOf(SELECTOR).containsKey("app.kubernetes.io/version");
+    assertThat(labels)
+        .containsAllEntriesOf(SELECTOR)
+        .containsAllEntriesOf(MESH)
+        .containsKey("app.kubernetes.io/version");
     assertThat(manifests.only(Deployment.class).getSpec().getSelector().getMatchLabels())
         .isEqualTo(SELECTOR);
     assertThat(manifests.only(PodDisruptionBudget.class).getSpec().getSelector().getMatchLabels())
@@ -103,7 +108,7 @@ class ManifestsTest {
   }
 
   @Test
-  void serviceAccountCanOnlyReadPods() {
+  void serviceAccountCanOnlyReadPodsAndUseTheLeaseOfItsMesh() {
     String account = manifests.only(ServiceAccount.class).getMetadata().getName();
     RoleBinding binding = manifests.only(RoleBinding.class);
     Role role = manifests.only(Role.class);
@@ -114,7 +119,13 @@ class ManifestsTest {
         .satisfies(subject -> assertThat(subject.getName()).isEqualTo(account));
     assertThat(binding.getRoleRef().getName()).isEqualTo(role.getMetadata().getName());
     PolicyRule rule = role.getRules().get(0);
-    assertThat(role.getRules()).hasSize(2);
+    assertThat(role.getRules()).hasSize(4);
+    assertThat(role.getRules().subList(2, 4))
+        .allMatch(each -> each.getResources().equals(List.of("leases")))
+        .extracting(PolicyRule::getVerbs, PolicyRule::getResourceNames)
+        .containsExactly(
+            tuple(List.of("create"), List.of()),
+            tuple(List.of("get", "update"), List.of("actormesh-greeter")));
     assertThat(role.getRules().get(1).getResources()).containsExactly("endpointslices");
     assertThat(role.getRules().get(1).getVerbs()).containsExactly("list", "watch");
     assertThat(rule.getResources()).containsExactly("pods");
@@ -223,8 +234,8 @@ class ManifestsTest {
     assertThat(policy.getPodSelector().getMatchLabels()).isEqualTo(SELECTOR);
     assertThat(policy.getIngress())
         .flatExtracting(NetworkPolicyIngressRule::getFrom)
-        .singleElement()
-        .satisfies(from -> assertThat(from.getPodSelector().getMatchLabels()).isEqualTo(SELECTOR));
+        .extracting(from -> from.getPodSelector().getMatchLabels())
+        .containsExactly(SELECTOR, MESH);
     assertThat(open.get(true)).containsExactlyInAnyOrder("http", "admin");
     assertThat(open.get(false)).containsExactlyInAnyOrder("cluster", "link", "contact");
     assertThat(open.values().stream().flatMap(List::stream))
@@ -232,7 +243,7 @@ class ManifestsTest {
   }
 
   @Test
-  void autoscalerKeepsRequiredNodesAndUsesExportedMetric() throws IOException {
+  void autoscalerKeepsTheReplicasAndUsesExportedMetric() throws IOException {
     HorizontalPodAutoscalerSpec autoscaler = Manifests.autoscaler().getSpec();
     String adapter = Manifests.text("autoscaling/prometheus-adapter.yaml");
     Matcher series = Pattern.compile("seriesQuery: (\\w+)_sum\\{").matcher(adapter);
@@ -240,9 +251,7 @@ class ManifestsTest {
     assertThat(autoscaler.getScaleTargetRef().getName())
         .isEqualTo(manifests.only(Deployment.class).getMetadata().getName());
     assertThat(autoscaler.getMinReplicas())
-        .isEqualTo(
-            configuration(Path.of("/etc/podinfo/labels"))
-                .getInt("actormesh.discovery.required-nodes"));
+        .isEqualTo(manifests.only(Deployment.class).getSpec().getReplicas());
     assertThat(autoscaler.getMetrics())
         .singleElement()
         .satisfies(
@@ -279,8 +288,7 @@ class ManifestsTest {
             configuration(labels).getString("actormesh.discovery.port-name"),
             settings.cluster().contactPort());
     assertThat(settings.policies().directory()).hasValueSatisfying(this::assertWritable);
-    assertThat(configuration(labels).getInt("actormesh.discovery.required-nodes"))
-        .isEqualTo(manifests.only(Deployment.class).getSpec().getReplicas());
+    assertThat(configuration(labels).getInt("actormesh.discovery.required-nodes")).isEqualTo(1);
   }
 
   /**
@@ -332,7 +340,13 @@ class ManifestsTest {
   /** Returns the container's environment variables, with sample values for the field references. */
   private Map<String, String> variables() {
     Map<String, String> references =
-        Map.of("metadata.name", "greeter-7d9f-x2x4p", "status.podIP", "10.1.2.3");
+        Map.of(
+            "metadata.name",
+            "greeter-7d9f-x2x4p",
+            "status.podIP",
+            "10.1.2.3",
+            "metadata.labels['actormesh.io/mesh']",
+            "greeter");
     Map<String, String> variables = new TreeMap<>();
     for (EnvVar each : manifests.container().getEnv()) {
       variables.put(
