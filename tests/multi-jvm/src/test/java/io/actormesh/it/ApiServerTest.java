@@ -10,11 +10,7 @@ import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNode;
 import io.actormesh.testkit.jvm.JvmNodeBuilder;
-import io.fabric8.kubernetes.api.model.ConfigMap;
-import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
-import io.fabric8.kubernetes.api.model.PodTemplateSpec;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,8 +18,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -43,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 @StartsJvms
 class ApiServerTest {
 
-  private static final String SHOP = "shop";
+  private static final String SHOP = ShopPods.NAMESPACE;
 
   private static final String CLUSTER =
       """
@@ -66,6 +62,7 @@ class ApiServerTest {
   private static ApiServer server;
   private static KubernetesClient client;
   private static String applied;
+  private static ShopPods pods;
 
   @BeforeAll
   @Timeout(value = 3, unit = TimeUnit.MINUTES)
@@ -76,17 +73,7 @@ class ApiServerTest {
     Files.writeString(folder.resolve("cluster.yaml"), CLUSTER);
     server.kubectl("apply", "-f", folder.resolve("cluster.yaml").toString());
     applied = apply("deploy");
-    Files.writeString(folder.resolve("namespace"), SHOP);
-    Files.writeString(
-        folder.resolve("application.conf"),
-        Manifests.read()
-            .only(ConfigMap.class)
-            .getData()
-            .get("application.conf")
-            .replace("/etc/podinfo", folder.toString())
-            .replace("/etc/mesh-admin", folder.resolve("deploy/secrets").toString()));
-    Files.writeString(
-        folder.resolve("token"), server.kubectl("create", "token", "greeter", "-n", SHOP).strip());
+    pods = new ShopPods(server, client, folder);
   }
 
   private static String apply(String kustomization, String... options) throws IOException {
@@ -143,11 +130,12 @@ class ApiServerTest {
     List<JvmNode> nodes = new ArrayList<>();
     for (String name : List.of("a", "b", "c")) {
       JvmNodeBuilder node = mesh.node(name);
-      // The misspelled label does not match the discovery selector.
-      createPod(name, node.adminPort(), "gretter");
-      nodes.add(launch(node));
+      // The label is misspelled. Like the pods of Preview 7, these have no mesh label and use no
+      // Lease.
+      pods.create(name, node.adminPort(), Map.of("app", "gretter"));
+      nodes.add(pods.launch(name, node.jvm("-Dactormesh.discovery.required-nodes=3")));
     }
-    createPod("lost", UnusedPorts.next(), "gretter");
+    pods.create("lost", UnusedPorts.next(), Map.of("app", "gretter"));
     client.rbac().roleBindings().inNamespace(SHOP).withName("greeter-finds-nodes").delete();
 
     server.pause();
@@ -234,8 +222,8 @@ class ApiServerTest {
     }
   }
 
-  private static void relabel(String... pods) {
-    for (String name : pods) {
+  private static void relabel(String... names) {
+    for (String name : names) {
       client
           .pods()
           .inNamespace(SHOP)
@@ -248,71 +236,5 @@ class ApiServerTest {
                       .endMetadata()
                       .build());
     }
-  }
-
-  /**
-   * Launches a node with the ConfigMap's settings, overridden so that all nodes can run on one
-   * machine and discover each other quickly.
-   */
-  private JvmNode launch(JvmNodeBuilder node) {
-    String api = "-Dpekko.discovery.kubernetes-api.";
-    String mesh = "-Dactormesh.";
-    return node.env("MESH_SEEDS", "")
-        .env("MESH_SERVICES", "probe")
-        .env("KUBERNETES_SERVICE_HOST", "127.0.0.1")
-        .env("KUBERNETES_SERVICE_PORT", Integer.toString(server.port()))
-        .jvm("-Dconfig.file=" + folder.resolve("application.conf"))
-        .jvm(mesh + "cluster.bind-host=127.0.0.1", mesh + "link.port=0", mesh + "admin.tls=off")
-        .jvm(mesh + "discovery.contact-port=0", mesh + "discovery.stable-margin=1s")
-        .jvm(mesh + "discovery.lookup-interval=500ms")
-        .jvm(api + "api-ca-path=" + server.caCertificate())
-        .jvm(api + "api-token-path=" + folder.resolve("token"))
-        .jvm(api + "pod-namespace-path=" + folder.resolve("namespace"))
-        .launch();
-  }
-
-  /**
-   * Creates a pod from the Deployment's template, except that all pods share one IP address and use
-   * different ports.
-   */
-  private static void createPod(String name, int contactPort, String app) throws IOException {
-    PodTemplateSpec template = Manifests.read().only(Deployment.class).getSpec().getTemplate();
-    Pod pod =
-        new PodBuilder()
-            .withMetadata(template.getMetadata())
-            .editMetadata()
-            .withName(name)
-            .addToLabels("app", app)
-            .endMetadata()
-            .withSpec(template.getSpec())
-            .editSpec()
-            .withNodeName("machine")
-            .endSpec()
-            .build();
-    pod.getSpec().getContainers().get(0).getPorts().stream()
-        .filter(port -> port.getName().equals("contact"))
-        .forEach(port -> port.setContainerPort(contactPort));
-    Pod created = client.pods().inNamespace(SHOP).resource(pod).create();
-    Files.writeString(folder.resolve("labels"), downwardApiLabels(created));
-    client
-        .pods()
-        .inNamespace(SHOP)
-        .resource(created)
-        .editStatus(
-            bound ->
-                new PodBuilder(bound)
-                    .editStatus()
-                    .withPhase("Running")
-                    .withPodIP("127.0.0.1")
-                    .addNewPodIP("127.0.0.1")
-                    .endStatus()
-                    .build());
-  }
-
-  /** Returns the pod's labels in the format that the kubelet writes to a downward API file. */
-  private static String downwardApiLabels(Pod pod) {
-    return pod.getMetadata().getLabels().entrySet().stream()
-        .map(label -> label.getKey() + "=\"" + label.getValue() + "\"\n")
-        .collect(Collectors.joining());
   }
 }

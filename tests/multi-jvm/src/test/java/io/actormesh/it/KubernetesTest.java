@@ -119,6 +119,8 @@ class KubernetesTest {
             .withMetadata(template.getMetadata())
             .editMetadata()
             .withName(name)
+            // The fake API cannot write a Lease. MeshLeaseTest has pods with this label.
+            .removeFromLabels("actormesh.io/mesh")
             .withNamespace("shop")
             .endMetadata()
             .withSpec(template.getSpec())

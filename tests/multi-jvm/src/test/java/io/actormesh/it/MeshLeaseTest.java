@@ -1,0 +1,161 @@
+package io.actormesh.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.actormesh.test.StartsJvms;
+import io.actormesh.testkit.jvm.JvmMesh;
+import io.actormesh.testkit.jvm.JvmMeshTest;
+import io.actormesh.testkit.jvm.JvmNode;
+import io.actormesh.testkit.jvm.JvmNodeBuilder;
+import io.fabric8.kubernetes.api.model.rbac.RoleBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the formation and recovery of a mesh through its Lease in a real API server. */
+@JvmMeshTest(ProbeNode.class)
+@Tag("full")
+@StartsJvms
+@Timeout(value = 6, unit = TimeUnit.MINUTES)
+class MeshLeaseTest {
+
+  private static final String SHOP = ShopPods.NAMESPACE;
+
+  @TempDir private Path folder;
+
+  private ApiServer server;
+  private KubernetesClient client;
+  private ShopPods pods;
+
+  @BeforeEach
+  void start() throws Exception {
+    server = ApiServer.start(Files.createDirectory(folder.resolve("server")));
+    client = server.client();
+    Manifests.copy(folder.resolve("deploy"));
+    server.kubectl("create", "namespace", SHOP);
+    applyManifests();
+    pods = new ShopPods(server, client, folder);
+  }
+
+  @AfterEach
+  void stop() {
+    if (server != null) {
+      client.close();
+      server.close();
+    }
+  }
+
+  private void applyManifests() {
+    server.kubectl("apply", "-n", SHOP, "-k", folder.resolve("deploy").toString());
+  }
+
+  private JvmNode launch(JvmMesh mesh, String name, String app) throws IOException {
+    JvmNodeBuilder node = mesh.node(name).jvm("-Dactormesh.discovery.name=" + app);
+    pods.create(name, node.adminPort(), Map.of("app", app, "actormesh.io/mesh", "greeter"));
+    return pods.launch(name, node);
+  }
+
+  private void awaitRecorded(String... names) {
+    await()
+        .atMost(JvmMesh.START_LIMIT)
+        .untilAsserted(
+            () -> {
+              String text =
+                  server.kubectl(
+                      "get",
+                      "leases",
+                      "-n",
+                      SHOP,
+                      "-o",
+                      "jsonpath={.items[0].metadata.annotations.actormesh\\.io/members}");
+              assertThat(new ObjectMapper().readTree(text).findValuesAsText("pod"))
+                  .containsExactlyInAnyOrder(names);
+            });
+  }
+
+  private static void awaitMesh(JvmNode node, int size) {
+    node.awaitReady(JvmMesh.START_LIMIT);
+    await()
+        .atMost(JvmMesh.START_LIMIT)
+        .untilAsserted(
+            () -> {
+              assertThat(Http.json(node.adminUri("/mesh/v1/nodes")).path("nodes")).hasSize(size);
+              assertThat(Http.get(node.adminUri("/health/ready"))).doesNotContain("majority");
+            });
+  }
+
+  private static void awaitProbe(JvmNode node, String text) {
+    await()
+        .atMost(JvmMesh.START_LIMIT)
+        .ignoreExceptionsInstanceOf(IOException.class)
+        .untilAsserted(() -> assertThat(Http.get(node.adminUri("/health/ready"))).contains(text));
+  }
+
+  @Test
+  void applicationsFormOneMeshThatContinuesWhenMostContainersHaveTerminated(JvmMesh mesh)
+      throws IOException {
+    client
+        .rbac()
+        .roles()
+        .inNamespace(SHOP)
+        .withName("greeter-finds-nodes")
+        .edit(role -> new RoleBuilder(role).withRules(role.getRules().subList(0, 2)).build());
+    JvmNode a = launch(mesh, "a", "greeter");
+    JvmNode b = launch(mesh, "b", "greeter");
+    JvmNode canary = launch(mesh, "canary", "canary");
+    awaitProbe(a, "not allowed to use the Lease actormesh-greeter");
+    applyManifests();
+    List.of(a, b, canary).forEach(node -> awaitMesh(node, 3));
+    awaitRecorded("a", "b", "canary");
+
+    a.kill9();
+    b.kill9();
+    awaitProbe(canary, "meshctl lost a b --yes");
+    pods.reportTermination("a");
+    pods.reportTermination("b");
+    awaitMesh(canary, 1);
+    awaitRecorded("canary");
+
+    server.pause();
+    assertThat(canary.ready()).isTrue();
+    server.resume();
+    canary.sigterm();
+    awaitRecorded();
+  }
+
+  @Test
+  void deletedPodPreventsASecondMeshUntilItHasStopped(JvmMesh mesh) throws IOException {
+    JvmNode first = launch(mesh, "first", "greeter");
+    awaitMesh(first, 1);
+
+    pods.delete("first", 600);
+    JvmNode second = launch(mesh, "second", "greeter");
+    awaitMesh(second, 2);
+    first.sigterm();
+    awaitRecorded("second");
+    pods.delete("first", 0);
+    awaitMesh(second, 1);
+
+    second.sigstop();
+    pods.delete("second", 0);
+    JvmNode third = launch(mesh, "third", "greeter");
+    awaitProbe(third, "meshctl lost second --yes");
+    awaitRecorded("second");
+    // On this machine, the port of a dead process refuses connections, which proves its end.
+    second.kill9();
+    awaitMesh(third, 1);
+    awaitRecorded("third");
+  }
+}
