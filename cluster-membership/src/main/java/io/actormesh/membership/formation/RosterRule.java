@@ -74,11 +74,13 @@ record RosterRule(NodeId self, Snapshot roster, Map<String, ProbeResult> nodes, 
   String describe(List<Entry> awaited) {
     String arguments =
         awaited.stream().map(this::argument).distinct().sorted().collect(Collectors.joining(" "));
+    boolean shownAsRunning = awaited.stream().allMatch(entry -> entry.status() == Status.RUNNING);
     return "the former members "
         + names(awaited)
-        + " do not respond, and Kubernetes cannot confirm that they have stopped, as after a force"
-        + " deletion or the failure of a worker node. This node waits until they respond. If they"
-        + " have stopped, forward this pod's admin port with kubectl port-forward, and run: meshctl lost "
+        + (shownAsRunning
+            ? " do not respond, although Kubernetes shows their containers as running. This node waits until they respond or are shown as stopped. If their worker nodes have failed"
+            : " do not respond, and Kubernetes cannot confirm that they have stopped, as after a force deletion. This node waits until they respond. If they have stopped")
+        + ", forward this pod's admin port with kubectl port-forward, and run: meshctl lost "
         + arguments
         + " --yes";
   }
