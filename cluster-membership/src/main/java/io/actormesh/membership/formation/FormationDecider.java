@@ -416,24 +416,23 @@ final class FormationDecider implements Extension {
       return new Verdict.Wait("the node has not started joining yet", false);
     }
     Duration stableFor = Duration.ofMillis(now - stableSince);
-    Verdict verdict = currentRule.evaluate(selfAddress, candidates, results, stableFor);
-    Optional<String> silent = formationPromise.renewIfSilent(results, now);
-    if (silent.isPresent() && !(verdict instanceof Verdict.Join)) {
-      verdict =
-          new Verdict.Wait(
-              silent.get()
-                  + " was about to form a mesh and does not respond; if it has stopped, restart"
-                  + " this node",
-              true);
-    }
-    Verdict byLists = verdict;
+    Function<Map<String, ProbeResult>, Verdict> formationRule = nodes -> currentRule.evaluate(selfAddress, candidates, nodes, stableFor);
     Verdict usual =
-        withRoster.map(roster -> roster.evaluate(byLists, candidates, results)).orElse(byLists);
-    verdict = databaseObstacle().orElseGet(() -> consultDatabase(usual, results));
+        withRoster
+            .flatMap(roster -> roster.evaluate(results, formationRule))
+            .orElseGet(() -> honorPromise(formationRule.apply(results), results, now));
+    Verdict verdict = databaseObstacle().orElseGet(() -> consultDatabase(usual, results));
     recordVerdict(verdict);
     state().onVerdict(verdict);
     state().onRound(rounds.admittedResults());
     return verdict;
+  }
+
+  private Verdict honorPromise(Verdict verdict, Map<String, ProbeResult> results, long now) {
+    Optional<String> silent = formationPromise.renewIfSilent(results, now);
+    return silent.isEmpty() || verdict instanceof Verdict.Join
+        ? verdict
+        : new Verdict.Wait(silent.get() + " was about to form a mesh and does not respond; if it has stopped, restart this node", true);
   }
 
   private Verdict consultDatabase(Verdict usual, Map<String, ProbeResult> results) {

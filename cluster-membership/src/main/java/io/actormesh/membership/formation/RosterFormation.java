@@ -1,5 +1,7 @@
 package io.actormesh.membership.formation;
 
+import java.util.function.Function;
+import java.util.HashMap;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.actormesh.membership.formation.FormationRule.Verdict;
@@ -18,24 +20,35 @@ import java.util.concurrent.CompletionStage;
  */
 record RosterFormation(RosterKeeper keeper, Majority majority, Set<String> lost) {
 
-  /** Returns the verdict that replaces that of {@link FormationRule}. */
-  Verdict evaluate(Verdict usual, FormationCandidates candidates, Map<String, ProbeResult> nodes) {
-    Optional<RosterRule> rule = rule(nodes);
+  /**
+   * Returns the next action, or empty if the saved member lists decide as they do without a roster.
+   *
+   * @param formationRule applies {@link FormationRule} to probe results
+   */
+  Optional<Verdict> evaluate(Map<String, ProbeResult> nodes, Function<Map<String, ProbeResult>, Verdict> formationRule) {
     if (nodes.values().stream().anyMatch(node -> node.status() == NodeStatus.MEMBER)) {
-      return usual;
+      return Optional.empty();
     }
     Optional<Obstacle> problem = keeper.problem();
     if (problem.isPresent()) {
       // Only a former member knows that its settings are right, and may serve without a majority.
-      boolean meshMayExist = usual instanceof Verdict.Wait wait && wait.meshMayExist();
-      return new Verdict.Wait("the Lease is unavailable: " + problem.get().problem(), meshMayExist);
+      boolean meshMayExist = formationRule.apply(nodes) instanceof Verdict.Wait wait && wait.meshMayExist();
+      return Optional.of(new Verdict.Wait("the Lease is unavailable: " + problem.get().problem(), meshMayExist));
     }
-    if (rule.isEmpty()) {
-      return usual;
+    return rule(nodes).flatMap(rule -> evaluate(rule, formationRule));
+  }
+
+  private Optional<Verdict> evaluate(RosterRule rule, Function<Map<String, ProbeResult>, Verdict> formationRule) {
+    Optional<Verdict> obstacle = rule.obstacle();
+    if (obstacle.isEmpty()) {
+      // The roster supersedes the saved lists. The other conditions cover the pods that it does not
+      // record, because they run an earlier release or have another label.
+      Map<String, ProbeResult> withoutLists = new HashMap<>(rule.nodes());
+      withoutLists.replaceAll((address, node) -> new ProbeResult(node.status(), node.name(), KnownMesh.NONE, node.promised()));
+      return Optional.of(formationRule.apply(withoutLists));
     }
-    KnownMeshes known =
-        new KnownMeshes(nodes, rule.get().lost(), node -> node.status() == NodeStatus.UNJOINED);
-    return rule.get().evaluate(usual, known.anyCrashed() && known.hasQuorum(majority), candidates);
+    KnownMeshes known = new KnownMeshes(rule.nodes(), rule.lost(), node -> node.status() == NodeStatus.UNJOINED);
+    return rule.hasVote() && known.anyCrashed() && known.hasQuorum(majority) ? Optional.empty() : obstacle;
   }
 
   /** Returns the verdict {@code Form} only if this node has become the founder in the roster. */

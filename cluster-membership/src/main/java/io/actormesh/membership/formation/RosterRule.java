@@ -1,5 +1,6 @@
 package io.actormesh.membership.formation;
 
+import java.util.Optional;
 import io.actormesh.membership.NodeId;
 import io.actormesh.membership.formation.FormationRule.Verdict;
 import io.actormesh.membership.formation.ProbeResult.NodeStatus;
@@ -23,35 +24,24 @@ import org.jspecify.annotations.Nullable;
  */
 record RosterRule(NodeId self, Snapshot roster, Map<String, ProbeResult> nodes, Set<String> lost) {
 
-  /**
-   * Returns the next action of a node that may form a mesh and has found no member.
-   *
-   * @param usual the verdict of {@link FormationRule}
-   * @param restartedQuorum whether the responding nodes are a quorum of a mesh that has crashed
-   */
-  Verdict evaluate(Verdict usual, boolean restartedQuorum, FormationCandidates candidates) {
+  /** Returns the reason not to form a mesh, if a recorded process may be a member of one. */
+  Optional<Verdict> obstacle() {
     List<Entry> awaited = awaited(Set.of());
-    if (!awaited.isEmpty()) {
-      // Survivors that continue the mesh by this rule remove the entry of this node's predecessor.
-      boolean hasVote =
-          roster.entries().stream().anyMatch(entry -> entry.status() == Status.REPLACED);
-      if (restartedQuorum && hasVote) {
-        return usual;
-      }
-      return awaited.stream().allMatch(this::isStarting)
-          ? new Verdict.Wait(names(awaited) + " may be about to form the mesh", false)
-          : new Verdict.Wait(describe(awaited), true);
+    if (awaited.isEmpty()) {
+      return Optional.empty();
     }
-    // The pods of an earlier release are not recorded.
-    if (!candidates.unresolved().isEmpty()) {
-      return new Verdict.Wait(
-          "these nodes do not respond and may belong to an existing mesh: "
-              + candidates.unresolved(),
-          false);
-    }
-    return candidates.complete()
-        ? new Verdict.Form()
-        : new Verdict.Wait(candidates.incompleteReason(), false);
+    return Optional.of(
+        awaited.stream().allMatch(this::isStarting)
+            ? new Verdict.Wait(names(awaited) + " may be about to form the mesh", false)
+            : new Verdict.Wait(describe(awaited), true));
+  }
+
+  /**
+   * Returns whether this node may count toward a majority of restarted members. Survivors that
+   * continue the mesh without a majority remove the entry of its predecessor first.
+   */
+  boolean hasVote() {
+    return roster.entries().stream().anyMatch(entry -> entry.status() == Status.REPLACED);
   }
 
   /** Returns the recorded processes that may be members of a mesh, except for the given ones. */

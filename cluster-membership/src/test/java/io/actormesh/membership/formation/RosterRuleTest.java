@@ -25,12 +25,11 @@ class RosterRuleTest {
 
   private static final NodeId SELF = new NodeId("10.0.0.9:7355", 9);
   private static final NodeId ANN = new NodeId("10.0.0.1:7355", 1);
-  private static final Verdict USUAL = new Verdict.RequestPromises();
+
 
   private final List<Entry> entries = new ArrayList<>();
   private final Map<String, ProbeResult> nodes = new HashMap<>();
   private final Set<String> lost = new HashSet<>();
-  private final List<String> unresolved = new ArrayList<>();
   private @Nullable NodeId founder;
 
   private RosterRule rule() {
@@ -38,12 +37,8 @@ class RosterRuleTest {
     return new RosterRule(SELF, roster, nodes, lost);
   }
 
-  private Verdict evaluate(boolean restartedQuorum) {
-    return rule()
-        .evaluate(
-            USUAL,
-            restartedQuorum,
-            new FormationCandidates(List.of(SELF.address()), unresolved, true, "", Duration.ZERO));
+  private Verdict evaluate() {
+    return rule().obstacle().orElse(new Verdict.Form());
   }
 
   private void record(Status status, NodeStatus probed) {
@@ -73,19 +68,19 @@ class RosterRuleTest {
       Status status, NodeStatus probed, boolean forms) {
     record(status, probed);
 
-    assertThat(evaluate(false) instanceof Verdict.Form).isEqualTo(forms);
+    assertThat(evaluate() instanceof Verdict.Form).isEqualTo(forms);
   }
 
   @Test
   void forceDeletedPodNeedsTheCommandThatTheReasonNames() {
     record(Status.UNKNOWN, NodeStatus.UNREACHABLE);
-    Verdict.Wait wait = (Verdict.Wait) evaluate(false);
+    Verdict.Wait wait = (Verdict.Wait) evaluate();
     assertThat(wait.reason()).endsWith("meshctl lost ann --yes");
     assertThat(wait.meshMayExist()).isTrue();
 
     lost.addAll(LossDeclaration.resolve(Set.of("ann"), nodes, entries).keySet());
 
-    assertThat(evaluate(false)).isEqualTo(new Verdict.Form());
+    assertThat(evaluate()).isEqualTo(new Verdict.Form());
     assertThat(rule().responding()).isEmpty();
   }
 
@@ -93,12 +88,12 @@ class RosterRuleTest {
   void nameThatAStatefulSetReusesProvesNothing() {
     record(Status.UNKNOWN, NodeStatus.UNREACHABLE);
     respond(SELF, "ann");
-    assertThat(((Verdict.Wait) evaluate(false)).reason())
+    assertThat(((Verdict.Wait) evaluate()).reason())
         .endsWith("meshctl lost 10.0.0.1:7355 --yes");
 
     lost.addAll(LossDeclaration.resolve(Set.of(ANN.address()), nodes, entries).keySet());
 
-    assertThat(evaluate(false)).isEqualTo(new Verdict.Form());
+    assertThat(evaluate()).isEqualTo(new Verdict.Form());
   }
 
   @Test
@@ -106,37 +101,29 @@ class RosterRuleTest {
     record(Status.RUNNING, NodeStatus.UNREACHABLE);
     respond(new NodeId("10.0.0.2:7355", 2), "ann");
 
-    assertThat(evaluate(false)).isEqualTo(new Verdict.Form());
+    assertThat(evaluate()).isEqualTo(new Verdict.Form());
   }
 
   @Test
   void recordedProcessThatHasNotJoinedDelaysOthersOnlyAsTheFounder() {
     record(Status.RUNNING, NodeStatus.UNJOINED);
     respond(ANN, "ann");
-    assertThat(evaluate(false)).isEqualTo(new Verdict.Form());
+    assertThat(evaluate()).isEqualTo(new Verdict.Form());
     assertThat(rule().responding()).containsExactly(ANN);
 
     founder = ANN;
 
-    assertThat(evaluate(false))
+    assertThat(evaluate())
         .isEqualTo(new Verdict.Wait("[ann] may be about to form the mesh", false));
   }
 
   @Test
-  void restartedMajorityProceedsOnlyWhileItsFormerProcessIsRecorded() {
+  void restartedNodeHasAVoteOnlyWhileItsFormerProcessIsRecorded() {
     record(Status.UNKNOWN, NodeStatus.UNREACHABLE);
-    assertThat(evaluate(true)).isInstanceOf(Verdict.Wait.class);
+    assertThat(rule().hasVote()).isFalse();
 
     entries.add(new Entry(new NodeId(SELF.address(), 8), "self", Status.REPLACED));
 
-    assertThat(evaluate(true)).isEqualTo(USUAL);
-    assertThat(evaluate(false)).isInstanceOf(Verdict.Wait.class);
-  }
-
-  @Test
-  void runningPodThatIsNotRecordedMustRespondFirst() {
-    unresolved.add("10.0.0.1:7627");
-
-    assertThat(((Verdict.Wait) evaluate(false)).reason()).contains("10.0.0.1:7627");
+    assertThat(rule().hasVote()).isTrue();
   }
 }

@@ -136,6 +136,19 @@ class MeshLeaseTest {
   }
 
   @Test
+  void podsThatSelectEachOtherFormOneMeshAlthoughTheirLeasesDiffer(JvmMesh mesh) throws IOException {
+    client.rbac().roles().inNamespace(SHOP).withName("greeter-finds-nodes")
+        .edit(role -> new RoleBuilder(role).editLastRule().addToResourceNames("actormesh-other").endRule().build());
+    JvmNodeBuilder other = mesh.node("other");
+    pods.create("other", other.adminPort(), Map.of("app", "greeter", "actormesh.io/mesh", "other"));
+    JvmNode first = launch(mesh, "first", "greeter");
+    JvmNode second = pods.launch("other", other);
+
+    awaitMesh(first, 2);
+    awaitMesh(second, 2);
+  }
+
+  @Test
   void deletedPodPreventsASecondMeshUntilItHasStopped(JvmMesh mesh) throws IOException {
     JvmNode first = launch(mesh, "first", "greeter");
     awaitMesh(first, 1);
