@@ -416,7 +416,8 @@ final class FormationDecider implements Extension {
       return new Verdict.Wait("the node has not started joining yet", false);
     }
     Duration stableFor = Duration.ofMillis(now - stableSince);
-    Function<Map<String, ProbeResult>, Verdict> formationRule = nodes -> currentRule.evaluate(selfAddress, candidates, nodes, stableFor);
+    Function<Map<String, ProbeResult>, Verdict> formationRule =
+        nodes -> currentRule.evaluate(selfAddress, candidates, nodes, stableFor);
     Verdict usual =
         withRoster
             .flatMap(roster -> roster.evaluate(results, formationRule))
@@ -432,7 +433,10 @@ final class FormationDecider implements Extension {
     Optional<String> silent = formationPromise.renewIfSilent(results, now);
     return silent.isEmpty() || verdict instanceof Verdict.Join
         ? verdict
-        : new Verdict.Wait(silent.get() + " was about to form a mesh and does not respond; if it has stopped, restart this node", true);
+        : new Verdict.Wait(
+            silent.get()
+                + " was about to form a mesh and does not respond; if it has stopped, restart this node",
+            true);
   }
 
   private Verdict consultDatabase(Verdict usual, Map<String, ProbeResult> results) {

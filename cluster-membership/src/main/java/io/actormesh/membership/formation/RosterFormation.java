@@ -1,17 +1,17 @@
 package io.actormesh.membership.formation;
 
-import java.util.function.Function;
-import java.util.HashMap;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.actormesh.membership.formation.FormationRule.Verdict;
 import io.actormesh.membership.formation.ProbeResult.NodeStatus;
 import io.actormesh.membership.quorum.Majority;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /**
  * Applies {@link RosterRule} to the rounds of a node that has not joined.
@@ -25,30 +25,39 @@ record RosterFormation(RosterKeeper keeper, Majority majority, Set<String> lost)
    *
    * @param formationRule applies {@link FormationRule} to probe results
    */
-  Optional<Verdict> evaluate(Map<String, ProbeResult> nodes, Function<Map<String, ProbeResult>, Verdict> formationRule) {
+  Optional<Verdict> evaluate(
+      Map<String, ProbeResult> nodes, Function<Map<String, ProbeResult>, Verdict> formationRule) {
     if (nodes.values().stream().anyMatch(node -> node.status() == NodeStatus.MEMBER)) {
       return Optional.empty();
     }
     Optional<Obstacle> problem = keeper.problem();
     if (problem.isPresent()) {
       // Only a former member knows that its settings are right, and may serve without a majority.
-      boolean meshMayExist = formationRule.apply(nodes) instanceof Verdict.Wait wait && wait.meshMayExist();
-      return Optional.of(new Verdict.Wait("the Lease is unavailable: " + problem.get().problem(), meshMayExist));
+      boolean meshMayExist =
+          formationRule.apply(nodes) instanceof Verdict.Wait wait && wait.meshMayExist();
+      return Optional.of(
+          new Verdict.Wait("the Lease is unavailable: " + problem.get().problem(), meshMayExist));
     }
     return rule(nodes).flatMap(rule -> evaluate(rule, formationRule));
   }
 
-  private Optional<Verdict> evaluate(RosterRule rule, Function<Map<String, ProbeResult>, Verdict> formationRule) {
+  private Optional<Verdict> evaluate(
+      RosterRule rule, Function<Map<String, ProbeResult>, Verdict> formationRule) {
     Optional<Verdict> obstacle = rule.obstacle();
     if (obstacle.isEmpty()) {
       // The roster supersedes the saved lists. The other conditions cover the pods that it does not
       // record, because they run an earlier release or have another label.
       Map<String, ProbeResult> withoutLists = new HashMap<>(rule.nodes());
-      withoutLists.replaceAll((address, node) -> new ProbeResult(node.status(), node.name(), KnownMesh.NONE, node.promised()));
+      withoutLists.replaceAll(
+          (address, node) ->
+              new ProbeResult(node.status(), node.name(), KnownMesh.NONE, node.promised()));
       return Optional.of(formationRule.apply(withoutLists));
     }
-    KnownMeshes known = new KnownMeshes(rule.nodes(), rule.lost(), node -> node.status() == NodeStatus.UNJOINED);
-    return rule.hasVote() && known.anyCrashed() && known.hasQuorum(majority) ? Optional.empty() : obstacle;
+    KnownMeshes known =
+        new KnownMeshes(rule.nodes(), rule.lost(), node -> node.status() == NodeStatus.UNJOINED);
+    return rule.hasVote() && known.anyCrashed() && known.hasQuorum(majority)
+        ? Optional.empty()
+        : obstacle;
   }
 
   /** Returns the verdict {@code Form} only if this node has become the founder in the roster. */

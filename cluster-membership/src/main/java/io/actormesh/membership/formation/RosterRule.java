@@ -1,6 +1,5 @@
 package io.actormesh.membership.formation;
 
-import java.util.Optional;
 import io.actormesh.membership.NodeId;
 import io.actormesh.membership.formation.FormationRule.Verdict;
 import io.actormesh.membership.formation.ProbeResult.NodeStatus;
@@ -9,6 +8,7 @@ import io.actormesh.membership.roster.Roster.Snapshot;
 import io.actormesh.membership.roster.Roster.Status;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

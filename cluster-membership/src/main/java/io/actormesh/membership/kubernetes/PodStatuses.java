@@ -1,5 +1,6 @@
 package io.actormesh.membership.kubernetes;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.actormesh.membership.roster.Roster.Status;
 import java.time.Duration;
 import java.util.HashMap;
@@ -11,6 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Finds out whether the containers of recorded processes have stopped. This class is thread-safe.
@@ -18,6 +21,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class PodStatuses {
 
   private static final Duration WATCH_DURATION = Duration.ofSeconds(30);
+
+  /** The end of the API's error for an expired version, which names the oldest one that it has. */
+  private static final Pattern OLDEST_VERSION =
+      Pattern.compile("too old resource version: \\d+ \\((\\d+)\\)");
 
   private final KubernetesApi api;
   private final Optional<String> portName;
@@ -27,6 +34,9 @@ final class PodStatuses {
 
   /** The UIDs of the pods that have stopped after their deletion, and therefore never restart. */
   private final Set<String> ended = ConcurrentHashMap.newKeySet();
+
+  /** The version from which the next watch starts. The first is too old, which the API corrects. */
+  private volatile String version = "1";
 
   PodStatuses(
       KubernetesApi api, Optional<String> portName, Optional<String> container, Duration timeout) {
@@ -80,7 +90,10 @@ final class PodStatuses {
     }
   }
 
-  /** Starts a watch unless one is running. A failure only loses evidence, so it is ignored. */
+  /**
+   * Starts a watch unless one is running. It replays the API server's recent history, because a
+   * deleted pod is often gone before its replacement starts. A failure only loses evidence.
+   */
   void watch(String mesh) {
     if (!watching.compareAndSet(false, true)) {
       return;
@@ -89,6 +102,7 @@ final class PodStatuses {
         ResourceQuery.pods(api.namespace())
             .with("labelSelector", selector(mesh))
             .with("watch", "true")
+            .with("resourceVersion", version)
             .with("timeoutSeconds", Long.toString(WATCH_DURATION.toSeconds()));
     var unused =
         CompletableFuture.completedFuture(query)
@@ -108,7 +122,15 @@ final class PodStatuses {
 
     @Override
     public void onNext(String line) {
-      observe(Pod.of(KubernetesApi.parseJson(line).path("object")));
+      JsonNode event = KubernetesApi.parseJson(line);
+      if (event.path("type").asText().equals("ERROR")) {
+        // Without that hint, an empty version starts at the present.
+        Matcher oldest = OLDEST_VERSION.matcher(event.at("/object/message").asText());
+        version = oldest.find() ? oldest.group(1) : "";
+      } else if (event.has("object")) {
+        observe(Pod.of(event.path("object")));
+        version = event.at("/object/metadata/resourceVersion").asText();
+      }
     }
 
     @Override

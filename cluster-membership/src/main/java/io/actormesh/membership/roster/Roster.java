@@ -64,6 +64,6 @@ public interface Roster {
    */
   CompletionStage<Optional<Snapshot>> read(boolean withStatus);
 
-  /** Watches for a few seconds for processes that the platform forgets right after they stop. */
+  /** Looks in the background for processes that the platform forgets right after they stop. */
   void watch();
 }

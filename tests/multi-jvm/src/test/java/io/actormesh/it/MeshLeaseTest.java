@@ -136,9 +136,20 @@ class MeshLeaseTest {
   }
 
   @Test
-  void podsThatSelectEachOtherFormOneMeshAlthoughTheirLeasesDiffer(JvmMesh mesh) throws IOException {
-    client.rbac().roles().inNamespace(SHOP).withName("greeter-finds-nodes")
-        .edit(role -> new RoleBuilder(role).editLastRule().addToResourceNames("actormesh-other").endRule().build());
+  void podsThatSelectEachOtherFormOneMeshAlthoughTheirLeasesDiffer(JvmMesh mesh)
+      throws IOException {
+    client
+        .rbac()
+        .roles()
+        .inNamespace(SHOP)
+        .withName("greeter-finds-nodes")
+        .edit(
+            role ->
+                new RoleBuilder(role)
+                    .editLastRule()
+                    .addToResourceNames("actormesh-other")
+                    .endRule()
+                    .build());
     JvmNodeBuilder other = mesh.node("other");
     pods.create("other", other.adminPort(), Map.of("app", "greeter", "actormesh.io/mesh", "other"));
     JvmNode first = launch(mesh, "first", "greeter");
@@ -146,6 +157,22 @@ class MeshLeaseTest {
 
     awaitMesh(first, 2);
     awaitMesh(second, 2);
+  }
+
+  @Test
+  void podThatWasKilledAndRemovedBeforeItsReplacementStartedDelaysNobody(JvmMesh mesh)
+      throws IOException {
+    JvmNode killed = launch(mesh, "killed", "greeter");
+    awaitMesh(killed, 1);
+    // A paused process is as silent as the address of a deleted pod.
+    killed.sigstop();
+    pods.delete("killed", 1);
+    pods.reportTermination("killed");
+    pods.delete("killed", 0);
+
+    awaitMesh(launch(mesh, "next", "greeter"), 1);
+
+    awaitRecorded("next");
   }
 
   @Test
