@@ -30,8 +30,8 @@ actormesh {
     join-timeout = 10 m
   }
   drain {
-    quiet-period = {{ .Values.quietPeriodSeconds }} s
-    grace-period = {{ .Values.terminationGracePeriodSeconds }} s
+    quiet-period = {{ required "quietPeriodSeconds is empty: set it to a number of seconds, such as 15" .Values.quietPeriodSeconds }} s
+    grace-period = {{ required "terminationGracePeriodSeconds is empty: set it to a number of seconds, such as 60" .Values.terminationGracePeriodSeconds }} s
   }
 }
 {{- with .Values.configuration }}

@@ -7,7 +7,7 @@ metadata:
   labels: {{ include "actormesh.labels" . }}
 spec:
   {{- if not .Values.autoscaling.enabled }}
-  replicas: {{ .Values.replicas }}
+  replicas: {{ required "replicas is empty: set it to a number of pods, such as 3" .Values.replicas }}
   {{- else }}
   {{- /* Removing replicas from a running Deployment would scale it down to 1 pod until the autoscaler reacts. */}}
   {{- with lookup "apps/v1" "Deployment" .Release.Namespace $name }}
