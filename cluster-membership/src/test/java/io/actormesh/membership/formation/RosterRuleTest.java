@@ -8,7 +8,6 @@ import io.actormesh.membership.formation.ProbeResult.NodeStatus;
 import io.actormesh.membership.roster.Roster.Entry;
 import io.actormesh.membership.roster.Roster.Snapshot;
 import io.actormesh.membership.roster.Roster.Status;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,7 +24,6 @@ class RosterRuleTest {
 
   private static final NodeId SELF = new NodeId("10.0.0.9:7355", 9);
   private static final NodeId ANN = new NodeId("10.0.0.1:7355", 1);
-
 
   private final List<Entry> entries = new ArrayList<>();
   private final Map<String, ProbeResult> nodes = new HashMap<>();
@@ -88,8 +86,7 @@ class RosterRuleTest {
   void nameThatAStatefulSetReusesProvesNothing() {
     record(Status.UNKNOWN, NodeStatus.UNREACHABLE);
     respond(SELF, "ann");
-    assertThat(((Verdict.Wait) evaluate()).reason())
-        .endsWith("meshctl lost 10.0.0.1:7355 --yes");
+    assertThat(((Verdict.Wait) evaluate()).reason()).endsWith("meshctl lost 10.0.0.1:7355 --yes");
 
     lost.addAll(LossDeclaration.resolve(Set.of(ANN.address()), nodes, entries).keySet());
 

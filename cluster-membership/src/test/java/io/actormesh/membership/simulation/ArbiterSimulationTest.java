@@ -253,7 +253,7 @@ class ArbiterSimulationTest {
     }
   }
 
-  @Tag("extended")
+  @Tag("full")
   @ParameterizedTest
   @CsvSource({"2, true", "3, true", "5, true", "2, false", "3, false", "5, false"})
   void switchIsSafeUnderFaults(int size, boolean on) {
