@@ -106,6 +106,15 @@ need_kubernetes() {
     from_conda kubernetes kubernetes-server=1.34 kubernetes-client=1.34 etcd=3.4 kubernetes-helm=4
 }
 
+# Provides the programs of build-config/kubernetes/cluster, which runs only as root. The Debian packages are those of Debian 12.
+need_pods() {
+  is_root && grep -qs '^12\.' /etc/debian_version && [ "$(uname -sm)" = "Linux x86_64" ] || return 0
+  [ -x "$cache/pods-kubernetes/bin/kubelet" ] || from_conda pods-kubernetes kubernetes-server=1.34 kubernetes-node=1.34 \
+    kubernetes-client=1.34 etcd=3.4 kubernetes-helm=4 || return
+  unpack pods-runtime containerd runc containernetworking-plugins catatonit buildah libgpgme11 libassuan0 libdevmapper1.02.1 \
+    libseccomp2 iproute2 libbpf1 libelf1 libmnl0 nftables libnftables1 libnftnl11 libxtables12 libjansson4 libedit2
+}
+
 need_dnsmasq() { has dnsmasq || unpack dnsmasq dnsmasq-base libnetfilter-conntrack3 libnfnetlink0 libmnl0 libnftables1 \
   libnftnl11 libxtables12 libjansson4 libdbus-1-3; }
 
