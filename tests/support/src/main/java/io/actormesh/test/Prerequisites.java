@@ -30,6 +30,17 @@ public final class Prerequisites {
     }
   }
 
+  /**
+   * Skips the calling test, also in CI. Use it only for a kernel feature or a privilege, which no
+   * installation can provide.
+   *
+   * @param name a noun phrase that completes the sentence "These tests need ..."
+   */
+  public static void skipWithout(String name) {
+    System.out.println(PREFIX + name);
+    abort(PREFIX + name);
+  }
+
   static void onMissing(String name, String ciVariable) {
     if (ciVariable.matches("|false|0")) {
       abort(PREFIX + name);
