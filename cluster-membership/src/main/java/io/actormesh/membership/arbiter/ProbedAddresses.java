@@ -10,7 +10,7 @@ import java.util.Map;
  */
 public record ProbedAddresses(Map<String, Finding> findings, boolean replacesSilentNodes) {
 
-  /** What is known about the former process at an address. */
+  /** The evidence about the former process at an address. */
   public enum Finding {
     /** The port refuses connections, or a process that is not a member has taken it. */
     VACANT,

@@ -3,7 +3,7 @@ package io.actormesh.membership.formation;
 import io.actormesh.membership.arbiter.ClaimWait;
 import java.util.List;
 
-/** Builds the messages that state for what and until when a node with an arbiter waits. */
+/** Builds the messages that give the reason and the end of the wait of a node with an arbiter. */
 final class ArbiterDiagnosis {
 
   private ArbiterDiagnosis() {}

@@ -1,6 +1,6 @@
 package io.actormesh.membership.formation;
 
-/** What a node does after members that it has seen alive, but has never reached, are gone. */
+/** The behavior of an outsider after the members that it could not reach have stopped. */
 public enum OutsiderMode {
   /** The node becomes ready for stateless calls, and never takes over. */
   SERVE,

@@ -86,7 +86,7 @@ final class ArbiterClaim {
     return voters.hasJoined() ? ofMember(confirmed, now) : ofFounder(now);
   }
 
-  /** Returns what a founder waits for, or null if it has not probed all former processes. */
+  /** Returns the wait of a founder, or null if it has not probed all former processes. */
   @Nullable ClaimWait describeWait(LeaseClock clock) {
     List<ArbiterRow> former = formerMembers();
     if (voters.hasJoined() || former.isEmpty() || !former.stream().allMatch(this::isProbed)) {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Roster {
 
-  /** What the platform knows about a process. */
+  /** The status of a process according to the platform. */
   enum Status {
     /** A process runs in its place, which may be a later one. */
     RUNNING,
