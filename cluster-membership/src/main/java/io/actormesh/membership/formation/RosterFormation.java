@@ -5,8 +5,10 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import io.actormesh.membership.formation.FormationRule.Verdict;
 import io.actormesh.membership.formation.ProbeResult.NodeStatus;
 import io.actormesh.membership.quorum.Majority;
+import io.actormesh.membership.roster.Roster.Entry;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -28,7 +30,9 @@ record RosterFormation(RosterKeeper keeper, Majority majority, Set<String> lost)
   Optional<Verdict> evaluate(
       Map<String, ProbeResult> nodes, Function<Map<String, ProbeResult>, Verdict> formationRule) {
     if (nodes.values().stream().anyMatch(node -> node.status() == NodeStatus.MEMBER)) {
-      return Optional.empty();
+      return formationRule.apply(nodes) instanceof Verdict.Wait wait && wait.meshMayExist()
+          ? rule(nodes).flatMap(RosterFormation::describeMissingMembers)
+          : Optional.empty();
     }
     Optional<Obstacle> problem = keeper.problem();
     if (problem.isPresent()) {
@@ -58,6 +62,14 @@ record RosterFormation(RosterKeeper keeper, Majority majority, Set<String> lost)
     return rule.hasVote() && known.anyCrashed() && known.hasQuorum(majority)
         ? Optional.empty()
         : obstacle;
+  }
+
+  /** Names the command that lets the survivors of a mesh without a majority continue. */
+  private static Optional<Verdict> describeMissingMembers(RosterRule rule) {
+    List<Entry> awaited = rule.awaited(rule.responding());
+    return awaited.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new Verdict.Wait(rule.describe(awaited), true));
   }
 
   /** Returns the verdict {@code Form} only if this node has become the founder in the roster. */

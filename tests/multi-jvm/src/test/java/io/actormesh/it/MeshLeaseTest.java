@@ -123,15 +123,18 @@ class MeshLeaseTest {
     a.kill9();
     b.kill9();
     awaitProbe(canary, "meshctl lost a b --yes");
+    JvmNode replacement = launch(mesh, "replacement", "greeter");
+    awaitProbe(replacement, "meshctl lost a b --yes");
     pods.reportTermination("a");
     pods.reportTermination("b");
-    awaitMesh(canary, 1);
-    awaitRecorded("canary");
+    awaitMesh(canary, 2);
+    awaitRecorded("canary", "replacement");
 
     server.pause();
     assertThat(canary.ready()).isTrue();
     server.resume();
     canary.sigterm();
+    replacement.sigterm();
     awaitRecorded();
   }
 
