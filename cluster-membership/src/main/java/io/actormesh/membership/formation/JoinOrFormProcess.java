@@ -3,14 +3,10 @@ package io.actormesh.membership.formation;
 import io.actormesh.membership.formation.FormationRule.Verdict;
 import io.actormesh.membership.logging.NonBlockingLogger;
 import java.time.Duration;
-import java.util.List;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
-import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.cluster.typed.Join;
-import org.apache.pekko.cluster.typed.JoinSeedNodes;
 import scala.concurrent.ExecutionContextExecutor;
 
 /**
@@ -29,7 +25,7 @@ final class JoinOrFormProcess {
   private final FormationCandidates candidates;
   private final BooleanSupplier isDone;
   private final ExecutionContextExecutor executor;
-  private Set<Address> joining = Set.of();
+  private final SeedJoin seeds;
 
   /**
    * Creates the process without starting it.
@@ -43,6 +39,7 @@ final class JoinOrFormProcess {
       BooleanSupplier isDone,
       ExecutionContextExecutor executor) {
     this.system = system;
+    this.seeds = new SeedJoin(system);
     this.decider = FormationDecider.of(system);
     this.candidates = candidates;
     this.isDone = isDone;
@@ -67,21 +64,8 @@ final class JoinOrFormProcess {
       return;
     }
     if (verdict instanceof Verdict.Join join) {
-      join(join.members().stream().map(decider::address).toList());
+      seeds.through(join.members().stream().map(decider::address).toList());
     }
     var unused = system.scheduler().scheduleOnce(POLL_INTERVAL, this::poll, executor);
-  }
-
-  /**
-   * Joins through the given members. Does nothing if a join through them is already in progress,
-   * because Pekko retries that join automatically. If a member has responded for the first time,
-   * the new request makes Pekko contact it immediately instead of at the next retry, several
-   * seconds later.
-   */
-  private void join(List<Address> members) {
-    if (!joining.containsAll(members)) {
-      joining = Set.copyOf(members);
-      Cluster.get(system).manager().tell(new JoinSeedNodes(members));
-    }
   }
 }

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
+import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
@@ -33,17 +33,26 @@ public final class MeshJoinDecider implements JoinDecider {
   private final ClusterBootstrapSettings settings;
   private final Duration seedTimeout;
   private final String systemName;
+  private final SeedJoin seeds;
 
   /** Creates the decider. Pekko calls this constructor reflectively. */
   public MeshJoinDecider(ActorSystem system, ClusterBootstrapSettings settings) {
     this.decider = FormationDecider.of(Adapter.toTyped(system));
     this.settings = settings;
+    this.seeds = new SeedJoin(Adapter.toTyped(system));
     this.systemName = system.name();
     this.seedTimeout = system.settings().config().getDuration("pekko.cluster.seed-node-timeout");
   }
 
   @Override
   public Future<JoinDecision> decide(SeedNodesInformation info) {
+    if (hasJoined()) {
+      // This decision ends the bootstrap, and the cluster ignores it.
+      return FutureConverters.asScala(
+          CompletableFuture.<JoinDecision>completedFuture(
+              new JoinOtherSeedNodes(
+                  Set.of(decider.address(decider.state().view().self().address())))));
+    }
     // A contact point can report a mesh whose cluster ports refuse this node's connections.
     boolean meshExists =
         info.getAllSeedNodes().stream().anyMatch(member -> member.system().equals(systemName));
@@ -52,13 +61,21 @@ public final class MeshJoinDecider implements JoinDecider {
   }
 
   private JoinDecision decision(Verdict verdict, boolean meshExists) {
+    if (hasJoined()) {
+      return KeepProbing$.MODULE$;
+    }
+    // Pekko would end the bootstrap and wait for these members forever, although they may be
+    // leaving.
     if (verdict instanceof Verdict.Join join) {
-      return new JoinOtherSeedNodes(
-          join.members().stream().map(decider::address).collect(Collectors.toSet()));
+      seeds.through(join.members().stream().map(decider::address).toList());
     }
     return verdict instanceof Verdict.Form && !meshExists
         ? JoinSelf$.MODULE$
         : KeepProbing$.MODULE$;
+  }
+
+  private boolean hasJoined() {
+    return decider.state().view().selfMember().isPresent();
   }
 
   /**
