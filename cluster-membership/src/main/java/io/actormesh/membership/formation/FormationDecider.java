@@ -21,9 +21,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.ExtensionId;
 import org.apache.pekko.cluster.typed.Cluster;
@@ -71,6 +73,13 @@ final class FormationDecider implements Extension {
   private final Address self;
   private final ProbeRounds rounds;
   private final JoinCheck joinCheck;
+
+  /**
+   * Runs the continuations of {@link JoinCheck}, which completes its stages under its lock. A round
+   * takes that lock while it holds this object's, so the opposite order would deadlock.
+   */
+  private final Executor executor;
+
   private final FormationPromise formationPromise = new FormationPromise();
   private final Config cluster;
   private final LeaseTerms terms;
@@ -93,6 +102,10 @@ final class FormationDecider implements Extension {
     this.self = Cluster.get(system).selfMember().address();
     this.cluster = system.settings().config().getConfig("pekko.cluster");
     this.terms = LeaseTerms.of(system.settings().config());
+    this.executor =
+        system
+            .dispatchers()
+            .lookup(DispatcherSelector.fromConfig("pekko.actor.internal-dispatcher"));
     NodeProbe probe = new NodeProbe(system);
     this.systemNames = new SystemNameCheck(self);
     Timers timers = Timers.of(system);
@@ -289,7 +302,7 @@ final class FormationDecider implements Extension {
     // The first reply from a member ends the search, so a silent seed node does not delay the join.
     return joinCheck
         .whenMeshFound()
-        .<Verdict>thenApply(found -> CHECKING_MEMBERS)
+        .<Verdict>thenApplyAsync(found -> CHECKING_MEMBERS, executor)
         .applyToEither(applyRule(candidates), Function.identity())
         .thenCompose(
             verdict ->
@@ -320,7 +333,8 @@ final class FormationDecider implements Extension {
     var unused = state().requestJoin();
     return joinCheck
         .poll()
-        .thenApply(contacts -> contacts.isEmpty() ? CHECKING_MEMBERS : joinThrough(contacts));
+        .thenApplyAsync(
+            contacts -> contacts.isEmpty() ? CHECKING_MEMBERS : joinThrough(contacts), executor);
   }
 
   /** Waits for the vote on a former process at this address, which a join would bypass. */
