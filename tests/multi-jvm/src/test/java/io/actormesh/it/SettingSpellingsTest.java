@@ -38,7 +38,7 @@ class SettingSpellingsTest {
   private static final Pattern SIZE = Pattern.compile(" to \\d+ [KMGT]iB");
   private static final Config DEFAULTS = ConfigFactory.defaultReference();
 
-  /** Values for the keys whose default is empty or {@code auto}. */
+  /** Values for the keys whose default is empty or a keyword. */
   private static final Map<String, Duration> WITHOUT_DEFAULT =
       Map.of(
           "actormesh.warm-up",
@@ -47,6 +47,8 @@ class SettingSpellingsTest {
           Duration.ofSeconds(40),
           "actormesh.ingress.stream.write-timeout",
           Duration.ofSeconds(30),
+          "actormesh.cluster.max-time-without-arbiter",
+          Duration.ofMinutes(2),
           "actormesh.link.dead-after",
           Duration.ofSeconds(2),
           "actormesh.cluster.split-brain.stable-after",
