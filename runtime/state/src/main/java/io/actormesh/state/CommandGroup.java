@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The decided commands that share one commit. This class is not thread-safe. */
-final class CommandGroup<S> {
+final class CommandGroup {
 
   static final int MAX_COMMANDS = 128;
   static final int MAX_EVENTS = 1_000;
@@ -12,29 +12,18 @@ final class CommandGroup<S> {
 
   private final List<Object> events = new ArrayList<>();
   private final List<Runnable> responses = new ArrayList<>();
-  private S state;
   private long bytes;
-
-  CommandGroup(S committed) {
-    this.state = committed;
-  }
-
-  /** Returns the state after all commands, which has not committed. */
-  S state() {
-    return state;
-  }
 
   List<Object> events() {
     return events;
   }
 
   /** Adds a command, whose response must wait for the commit even if it has no events. */
-  void add(List<?> decided, S next, Runnable response) {
+  void add(List<?> decided, Runnable response) {
     for (Object event : decided) {
       events.add(event);
       bytes += event instanceof PreparedEvent prepared ? prepared.value().bytes().length : 0;
     }
-    state = next;
     responses.add(response);
   }
 

@@ -3,7 +3,10 @@ package io.actormesh.state;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.host.actor.SupervisorNames;
+import io.actormesh.runtime.state.ApplicationClock;
 import io.actormesh.runtime.state.EntityFunctions;
+import io.actormesh.runtime.state.ReplayCheck;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.pekko.actor.AbstractExtensionId;
@@ -24,7 +27,7 @@ final class FoldVersions implements Extension {
       new AbstractExtensionId<>() {
         @Override
         public FoldVersions createExtension(ExtendedActorSystem system) {
-          return new FoldVersions(system.settings().config());
+          return new FoldVersions(system.settings().config(), ApplicationClock.of(system));
         }
       };
 
@@ -34,8 +37,12 @@ final class FoldVersions implements Extension {
   private final Map<Range, EntityFunctions<?>> byRange = new ConcurrentHashMap<>();
   private final boolean preparesEvents;
   private final boolean versionsSnapshots;
+  private final ReplayCheck replayCheck;
+  private final InstantSource clock;
 
-  private FoldVersions(Config config) {
+  private FoldVersions(Config config, InstantSource clock) {
+    this.clock = clock;
+    replayCheck = ReplayCheck.of(config);
     Config journal = plugin(config, "journal");
     Config snapshots = plugin(config, "snapshot-store");
     // An event adapter is selected by the class of the event, and must see it before its encoding.
@@ -69,6 +76,14 @@ final class FoldVersions implements Extension {
   /** Returns whether the snapshot store keeps the version of a fold. */
   boolean versionsSnapshots() {
     return versionsSnapshots;
+  }
+
+  ReplayCheck replayCheck() {
+    return replayCheck;
+  }
+
+  InstantSource clock() {
+    return clock;
   }
 
   void register(ActorPath actor, EntityFunctions<?> functions) {

@@ -7,7 +7,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * Creates the behaviors of entities that are pure functions. This class is public for the service
+ * Creates the behaviors of entities that are functions. This class is public for the service
  * loader.
  *
  * @hidden
@@ -21,9 +21,11 @@ public final class FunctionBehaviors implements EntityFunctions.Behaviors {
         context -> {
           FoldVersions folds = FoldVersions.of(context.getSystem().classicSystem());
           folds.register(context.getSelf().path(), functions);
-          EventPreparer preparer = folds.preparesEvents() ? new EventPreparer(context) : null;
-          GroupCommit link = hosted && preparer != null ? GroupCommit.connect().orElse(null) : null;
-          return new FunctionEntity<>(functions, key, preparer, link, folds.versionsSnapshots());
+          EventPreparer preparer = new EventPreparer(context, folds.preparesEvents());
+          GroupCommit link =
+              hosted && folds.preparesEvents() ? GroupCommit.connect().orElse(null) : null;
+          return Reloader.of(
+              () -> new FunctionEntity<>(context, functions, key, preparer, link), link != null);
         });
   }
 }

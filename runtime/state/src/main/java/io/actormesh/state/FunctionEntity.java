@@ -4,130 +4,245 @@ import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.keyed.GroupCommit;
+import io.actormesh.runtime.state.CheckedState;
 import io.actormesh.runtime.state.EntityFunctions;
 import io.actormesh.runtime.state.EntityFunctions.Handler;
+import io.actormesh.runtime.state.EntityFunctions.Position;
 import io.actormesh.runtime.state.EntityFunctions.Responder;
 import io.actormesh.runtime.state.EntityFunctions.Step;
-import io.actormesh.runtime.time.Timers;
+import io.actormesh.runtime.state.ReplayCheck;
+import io.actormesh.state.EventPreparer.Prepared;
+import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apache.pekko.persistence.typed.RecoveryCompleted;
 import org.apache.pekko.persistence.typed.SnapshotSelectionCriteria;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.Recovery;
+import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The behavior of an entity that consists of pure functions. While further calls are waiting, it
- * stages each command in a {@link CommandGroup}. A failed write stops the actor, which fails the
- * calls of the whole group.
+ * The behavior of an entity that consists of functions. While further calls are waiting, it stages
+ * each command in a {@link CommandGroup}. A failed write stops the actor, which fails the calls of
+ * the whole group. If a failed command may have changed the state, the entity commits the earlier
+ * commands and leaves the later ones to a {@link Reloader}.
  */
 final class FunctionEntity<S> extends EventSourcedBehavior<Object, Object, S> {
 
-  /** The number of events after which a snapshot is due. */
-  static final int SNAPSHOT_EVENTS = 200;
-
-  /** The minimum time between snapshots, each of which delays the replies of a busy entity. */
-  private static final long SNAPSHOT_PAUSE_NANOS = 1_000_000_000;
-
-  /** The number of events after which a snapshot is due even during that pause. */
-  private static final int MAX_UNSAVED_EVENTS = 5_000;
-
+  private final ActorContext<Object> context;
   private final EntityFunctions<S> functions;
   private final String key;
-  private final @Nullable EventPreparer preparer;
+  private final EventPreparer preparer;
   private final @Nullable GroupCommit link;
-  private final boolean snapshots;
-  private @Nullable CommandGroup<S> open;
+  private final InstantSource clock;
+  private final boolean checksReplay;
 
-  /** The state after the last write, which Pekko requests for each of its prepared events. */
-  private @Nullable S written;
+  /** The rule, or null if the snapshot store cannot tell the snapshots of this fold from others. */
+  private final @Nullable SnapshotRule snapshots;
 
-  private long unsavedEvents;
-  private long nextSnapshotNanos = Timers.system().nowNanos();
+  /** The empty state, until the recovery has started from it or from a snapshot. */
+  private @Nullable S empty;
+
+  /** The state after all staged commands, or null during the recovery. */
+  private @Nullable CheckedState<S> current;
+
+  private @Nullable ReplayedState<S> replayed;
+  private @Nullable CommandGroup open;
+  private @Nullable List<Object> skippedCommands;
+
+  /** The sequence number of the last staged event. */
+  private long sequenceNumber;
 
   /**
    * Creates the behavior.
    *
-   * @param preparer null if the journal must serialize the events
    * @param link null if each command commits separately
-   * @param snapshots whether the snapshot store can tell the snapshots of this fold from others
    */
   FunctionEntity(
+      ActorContext<Object> context,
       EntityFunctions<S> functions,
       String key,
-      @Nullable EventPreparer preparer,
-      @Nullable GroupCommit link,
-      boolean snapshots) {
+      EventPreparer preparer,
+      @Nullable GroupCommit link) {
     super(PersistenceId.ofUniqueId(functions.idPrefix() + key));
+    this.context = context;
     this.functions = functions;
     this.key = key;
     this.preparer = preparer;
     this.link = link;
-    this.snapshots = snapshots;
+    ActorSystem system = context.getSystem().classicSystem();
+    FoldVersions folds = FoldVersions.of(system);
+    this.clock = folds.clock();
+    this.checksReplay = folds.replayCheck() == ReplayCheck.ALWAYS;
+    this.snapshots =
+        folds.versionsSnapshots()
+            ? new SnapshotRule(functions, key, preparer, SnapshotObstacles.of(system))
+            : null;
+  }
+
+  /** Returns the commands that this behavior must not decide, or null while its state is valid. */
+  @Nullable List<Object> skippedCommands() {
+    return skippedCommands;
   }
 
   @Override
   public S emptyState() {
-    return functions.emptyState().apply(key);
+    S state = functions.startReplay(key);
+    empty = state;
+    return state;
   }
 
   @Override
   public Recovery recovery() {
-    return snapshots
+    return snapshots != null
         ? super.recovery()
         : Recovery.withSnapshotSelectionCriteria(SnapshotSelectionCriteria.none());
   }
 
   @Override
-  public CommandHandler<Object, Object, S> commandHandler() {
-    return this::onCommand;
+  public EventHandler<S, Object> eventHandler() {
+    return (state, event) -> {
+      if (snapshots != null) {
+        snapshots.onEvent();
+      }
+      // Pekko applies each event again before it writes, but the command has already folded it.
+      return current != null ? current.state() : replay(state, event);
+    };
   }
 
-  private Effect<Object, S> onCommand(S committed, Object command) {
-    CommandGroup<S> group = open == null ? new CommandGroup<>(committed) : open;
+  private S replay(S state, Object event) {
+    startRecovery(state);
+    if (snapshots != null) {
+      snapshots.onRecovered(event);
+    }
+    if (replayed != null) {
+      replayed.add(preparer.copiesOf(event));
+    }
+    return functions.replay(state, event);
+  }
+
+  /** Records the state from which the recovery starts, before a fold can modify it. */
+  @SuppressWarnings("ReferenceEquality") // Any other instance is a snapshot.
+  private void startRecovery(S state) {
+    if (empty == null) {
+      return;
+    }
+    if (snapshots != null) {
+      snapshots.onRecovered(state);
+    }
+    if (checksReplay) {
+      Supplier<Object> start =
+          state == empty ? () -> functions.startReplay(key) : preparer.copiesOf(state);
+      replayed = new ReplayedState<>(functions, () -> functions.stateType().cast(start.get()));
+    }
+    empty = null;
+  }
+
+  @Override
+  public SignalHandler<S> signalHandler() {
+    return newSignalHandlerBuilder()
+        .onSignal(
+            RecoveryCompleted.instance(),
+            state -> {
+              startRecovery(state);
+              sequenceNumber = lastSequenceNumber(context);
+              current = new CheckedState<>(functions, state, CheckedState.VALUES_PER_COMMAND);
+            })
+        .build();
+  }
+
+  @Override
+  public CommandHandler<Object, Object, S> commandHandler() {
+    return (committed, command) -> onCommand(requireNonNull(current), command);
+  }
+
+  private Effect<Object, S> onCommand(CheckedState<S> state, Object command) {
+    if (skippedCommands != null) {
+      skippedCommands.add(command);
+      return Effect().none();
+    }
+    CommandGroup group = open == null ? new CommandGroup() : open;
     if (command == GroupCommit.Request.COMMIT) {
-      return commit(group);
+      return commit(group, state);
     }
     Handler<S> handler = functions.handlers().apply(command);
     if (handler == null) {
       return Effect().unhandled();
     }
-    GroupCommit.Staged staged = stage(group, handler, command);
+    GroupCommit.Staged staged = stage(group, state, handler, command);
     if (group.events().isEmpty()) {
-      group.respond();
+      respond(group, state);
       return Effect().none();
     }
     if (link != null) {
       link.onStaged(staged);
-      if (link.expectsMore() && !group.isFull()) {
+      if (link.expectsMore() && !group.isFull() && !state.isOutdated()) {
         open = group;
         return Effect().none();
       }
     }
-    return commit(group);
+    return commit(group, state);
   }
 
-  private GroupCommit.Staged stage(CommandGroup<S> group, Handler<S> handler, Object command) {
+  private GroupCommit.Staged stage(
+      CommandGroup group, CheckedState<S> state, Handler<S> handler, Object command) {
     Responder responder = handler.open(command);
+    List<Prepared> events = new ArrayList<>();
     try {
-      Step<S> step = handler.apply(group.state(), command);
-      List<?> events =
-          preparer == null || step.events().isEmpty()
-              ? step.events()
-              : preparer.prepare(step.events());
+      Position position = new Position(key, sequenceNumber, clock);
+      Step<S> step =
+          state.run(
+              handler,
+              before -> handler.decide(before, command, position),
+              decided -> {
+                events.addAll(preparer.prepare(decided));
+                return map(events, event -> event.stored().get());
+              });
+      checkReplay(state, events);
       Object reply = step.reply();
-      group.add(events, step.state(), inCurrentScope(() -> responder.complete(reply)));
+      sequenceNumber += events.size();
+      group.add(map(events, Prepared::written), inCurrentScope(() -> responder.complete(reply)));
       return new GroupCommit.Staged(!events.isEmpty(), reply);
     } catch (Throwable failure) {
       if (failure instanceof VirtualMachineError fatal && !(fatal instanceof StackOverflowError)) {
         throw fatal;
       }
       // A rejection can depend on the staged events, so it waits for their commit too.
-      group.add(List.of(), group.state(), inCurrentScope(() -> responder.fail(failure)));
+      group.add(List.of(), inCurrentScope(() -> responder.fail(failure)));
       return new GroupCommit.Staged(false, null);
+    }
+  }
+
+  private static List<Object> map(List<Prepared> events, Function<Prepared, Object> part) {
+    List<Object> parts = new ArrayList<>(events.size());
+    events.forEach(event -> parts.add(part.apply(event)));
+    return parts;
+  }
+
+  private void checkReplay(CheckedState<S> state, List<Prepared> events) {
+    if (replayed == null) {
+      return;
+    }
+    for (Prepared event : events) {
+      replayed.add(event.stored());
+    }
+    if (events.isEmpty() || !state.wasCheckedCompletely()) {
+      return;
+    }
+    try {
+      replayed.requireEqual(state.state());
+    } catch (RuntimeException difference) {
+      state.invalidate();
+      throw difference;
     }
   }
 
@@ -137,37 +252,27 @@ final class FunctionEntity<S> extends EventSourcedBehavior<Object, Object, S> {
     return scope == null ? response : () -> scope.run(response);
   }
 
-  private Effect<Object, S> commit(CommandGroup<S> group) {
+  private Effect<Object, S> commit(CommandGroup group, CheckedState<S> state) {
     open = null;
-    written = group.state();
     if (link != null) {
       link.onCommitting();
     }
-    return Effect().persist(group.events()).thenRun(group::respond);
+    return Effect().persist(group.events()).thenRun(() -> respond(group, state));
   }
 
-  @Override
-  public EventHandler<S, Object> eventHandler() {
-    return (state, event) -> {
-      unsavedEvents++;
-      return event instanceof PreparedEvent
-          ? requireNonNull(written)
-          : functions.fold().apply(state, event);
-    };
+  private void respond(CommandGroup group, CheckedState<S> state) {
+    if (state.isOutdated()) {
+      skippedCommands = new ArrayList<>();
+      if (link != null) {
+        link.onOutdated();
+      }
+    }
+    group.respond();
   }
 
   /** Pekko saves the snapshot after the last event of the write, whichever event requests it. */
   @Override
   public boolean shouldSnapshot(S state, Object event, long sequenceNumber) {
-    if (!snapshots || unsavedEvents < SNAPSHOT_EVENTS) {
-      return false;
-    }
-    long now = Timers.system().nowNanos();
-    if (now - nextSnapshotNanos < 0 && unsavedEvents < MAX_UNSAVED_EVENTS) {
-      return false;
-    }
-    unsavedEvents = 0;
-    nextSnapshotNanos = now + SNAPSHOT_PAUSE_NANOS;
-    return true;
+    return snapshots != null && !requireNonNull(current).isOutdated() && snapshots.trySave(state);
   }
 }

@@ -36,6 +36,7 @@ final class TestNodeConfig {
         link { port = 0, bind-port = "" }
         ingress.port = 0
         admin.port = 0
+        state.replay-check = always
         drain { quiet-period = 100 ms, patience = 10 s }
       }
       pekko {

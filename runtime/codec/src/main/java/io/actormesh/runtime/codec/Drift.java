@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** Collects the differences between a stored value and the current types while it is decoded. */
 public final class Drift {
   private final Set<String> missingFields = new TreeSet<>();
-  private boolean unknownFields;
+  private final Set<String> ignoredFields = new TreeSet<>();
 
   /** Returns the instance that is attached to the root of a parser's input, if any. */
   static @Nullable Drift of(JsonParser in) {
@@ -25,8 +25,8 @@ public final class Drift {
     missingFields.add(field);
   }
 
-  void onUnknownField() {
-    unknownFields = true;
+  void onUnknownField(String description) {
+    ignoredFields.add(description);
   }
 
   /** Returns the fields that the writer's types did not have, in the form {@code Cart.total}. */
@@ -36,6 +36,11 @@ public final class Drift {
 
   /** Returns whether the writer's types had fields that the current ones lack. */
   public boolean hasUnknownFields() {
-    return unknownFields;
+    return !ignoredFields.isEmpty();
+  }
+
+  /** Returns a description of each such field, in the form {@code the field 'note' of Line}. */
+  public List<String> ignoredFields() {
+    return List.copyOf(ignoredFields);
   }
 }

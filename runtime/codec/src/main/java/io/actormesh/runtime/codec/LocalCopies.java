@@ -4,6 +4,7 @@ import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.Shape;
 import io.actormesh.runtime.contract.Shapes;
 import io.actormesh.runtime.contract.UnionShape;
+import java.lang.reflect.Array;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -14,7 +15,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.stream.javadsl.Source;
 import org.jspecify.annotations.Nullable;
@@ -30,11 +33,34 @@ public final class LocalCopies {
 
   private final Map<Shape, UnaryOperator<Object>> structures = new HashMap<>();
 
-  private LocalCopies() {}
+  private final Predicate<Shape> needsCopy;
+
+  private LocalCopies(Predicate<Shape> needsCopy) {
+    this.needsCopy = needsCopy;
+  }
 
   /** Returns a thread-safe function that copies a reply or a stream element of the shape. */
   public static UnaryOperator<Object> of(Shape shape) {
-    UnaryOperator<Object> copier = new LocalCopies().copier(shape);
+    return of(shape, Shapes::changesClass);
+  }
+
+  /**
+   * Returns a function like {@link #of}, which also copies arrays and classes other than records.
+   */
+  public static UnaryOperator<Object> ofMutable(Shape shape) {
+    return of(shape, whole -> Shapes.parts(whole).stream().anyMatch(LocalCopies::isMutable));
+  }
+
+  private static boolean isMutable(Shape part) {
+    return part instanceof CompositeShape composite
+        ? composite.isPlainClass()
+            || composite.isWrapper()
+            || IntStream.range(0, composite.components().size()).anyMatch(composite::isConverted)
+        : part instanceof Shape.Items || part instanceof Shape.Entries || part.rawType().isArray();
+  }
+
+  private static UnaryOperator<Object> of(Shape shape, Predicate<Shape> needsCopy) {
+    UnaryOperator<Object> copier = new LocalCopies(needsCopy).copier(shape);
     return UNCHANGED.equals(copier) ? copier : value -> copyNamingField(value, copier);
   }
 
@@ -56,7 +82,7 @@ public final class LocalCopies {
       return Optional.empty();
     }
     CompositeCopier copier = new CompositeCopier(message);
-    copier.init(new LocalCopies());
+    copier.init(new LocalCopies(Shapes::changesClass));
     Function<Object, @Nullable Object[]> fields = copier::fields;
     return Optional.of(value -> copyNamingField(value, fields));
   }
@@ -72,8 +98,11 @@ public final class LocalCopies {
   // A value of an unexpected class is passed on unchanged, so that the host's type check reports
   // it.
   private UnaryOperator<Object> copier(Shape shape) {
-    if (!Shapes.changesClass(shape)) {
+    if (!needsCopy.test(shape)) {
       return UNCHANGED;
+    }
+    if (shape instanceof Shape.Scalar) {
+      return LocalCopies::copyArray;
     }
     if (shape instanceof Shape.Maybe maybe) {
       UnaryOperator<Object> content = copier(maybe.value());
@@ -93,6 +122,13 @@ public final class LocalCopies {
       return cached;
     }
     return shape instanceof UnionShape union ? union(union) : composite((CompositeShape) shape);
+  }
+
+  private static Object copyArray(Object array) {
+    int length = Array.getLength(array);
+    Object copy = Array.newInstance(array.getClass().getComponentType(), length);
+    System.arraycopy(array, 0, copy, 0, length);
+    return copy;
   }
 
   private static Object copyItems(

@@ -155,7 +155,7 @@ final class RecordFields {
       log.onAmbiguousValues(values, otherVersion);
     }
     if (drift != null && (unknown != null || note.omitsAny(tag -> isUnknown(tag, note)))) {
-      drift.onUnknownField();
+      drift.onUnknownField((unknown == null ? "a field" : unknown) + " of " + shape);
     }
   }
 

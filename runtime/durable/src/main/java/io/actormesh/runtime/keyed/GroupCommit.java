@@ -12,9 +12,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GroupCommit {
 
-  /** The message that makes the behavior commit its staged commands. */
+  /** The messages from the interceptor to the behavior. */
   public enum Request {
-    COMMIT
+    /** Commits the staged commands. */
+    COMMIT,
+    /** Recovers the state again. */
+    RELOAD
   }
 
   /**
@@ -34,6 +37,7 @@ public final class GroupCommit {
 
   private boolean open;
   private boolean waits;
+  private boolean outdated;
   private int lookups;
   private long replyBytes;
   private @Nullable Staged last;
@@ -77,6 +81,18 @@ public final class GroupCommit {
     open = false;
     lookups = 0;
     replyBytes = 0;
+  }
+
+  /** Records that the behavior must recover again before its next command. */
+  public void onOutdated() {
+    outdated = true;
+  }
+
+  /** Returns once whether the behavior must recover again. */
+  boolean takeOutdated() {
+    boolean was = outdated;
+    outdated = false;
+    return was;
   }
 
   void onLookup() {

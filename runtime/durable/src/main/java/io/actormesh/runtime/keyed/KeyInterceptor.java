@@ -109,6 +109,10 @@ sealed class KeyInterceptor<C> extends ServiceInterceptor<C> permits Deduplicati
     if (dropIfEnded(delivery)) {
       return Behaviors.same();
     }
+    if (group != null && group.takeOutdated()) {
+      deferFirst(delivery);
+      return request(GroupCommit.Request.RELOAD, context, target);
+    }
     if (!call.holdsLease()) {
       awaitLease(delivery, context);
       return Behaviors.same();
@@ -240,18 +244,23 @@ sealed class KeyInterceptor<C> extends ServiceInterceptor<C> permits Deduplicati
   }
 
   @Override
-  @SuppressWarnings("unchecked") // The context is this actor's, regardless of its type argument.
   protected Behavior<C> runDeferred(TypedActorContext<?> context, ReceiveTarget<C> target) {
     ArrayDeque<Delivery<C>> waiting = deferred;
     // The calls for which a group has waited may have expired, or may have been repeats.
     if (waiting == null || (group != null && group.isFull())) {
-      return receiveOther((TypedActorContext<Object>) context, GroupCommit.Request.COMMIT, target);
+      return request(GroupCommit.Request.COMMIT, context, target);
     }
     Delivery<C> oldest = waiting.removeFirst();
     if (waiting.isEmpty()) {
       deferred = null;
     }
     return runCall(oldest, context, target);
+  }
+
+  @SuppressWarnings("unchecked") // The context is this actor's, regardless of its type argument.
+  private Behavior<C> request(
+      GroupCommit.Request request, TypedActorContext<?> context, ReceiveTarget<C> target) {
+    return receiveOther((TypedActorContext<Object>) context, request, target);
   }
 
   @Override

@@ -35,6 +35,7 @@ public final class StateSerializer extends SerializerWithStringManifest {
 
   private final Map<String, Stored> byManifest = new TreeMap<>();
   private final Map<String, Stored> byFormerManifest = new HashMap<>();
+  private final IgnoredFields ignored = new IgnoredFields();
 
   /**
    * The stored types that match each class. There can be several, because different services can
@@ -113,11 +114,20 @@ public final class StateSerializer extends SerializerWithStringManifest {
   public Object fromBinary(byte[] bytes, String manifest, Drift drift)
       throws NotSerializableException {
     try {
-      return codec(manifest).decode(bytes, drift);
+      Object value = codec(manifest).decode(bytes, drift);
+      if (drift.hasUnknownFields()) {
+        ignored.put(value, drift.ignoredFields());
+      }
+      return value;
     } catch (CodecException e) {
       throw new NotSerializableException(
           "Failed to deserialize a value stored as '" + manifest + "': " + e.getMessage());
     }
+  }
+
+  /** Returns the stored fields that this serializer has skipped when it created an object. */
+  public List<String> ignoredFieldsOf(Object value) {
+    return ignored.get(value);
   }
 
   /** Returns the codec of the type with this manifest, which may be a former one. */

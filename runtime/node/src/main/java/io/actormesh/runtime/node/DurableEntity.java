@@ -3,18 +3,20 @@ package io.actormesh.runtime.node;
 import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.state.CheckedState;
 import io.actormesh.runtime.state.EntityFunctions;
-import io.actormesh.runtime.state.EntityFunctions.Handler;
 import io.actormesh.runtime.state.EntityFunctions.Step;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.Behavior;
 
 /**
- * An event-sourced entity that consists of pure functions: an empty state, a decision for each
- * command, and a fold of events into the state. Immutable.
+ * An event-sourced entity that consists of functions: an empty state, a decision for each command,
+ * and a fold of events into the state. Immutable.
  *
  * <pre>{@code
  * DurableEntity.builder(CONTRACT, Added.class, Count.class)
@@ -24,8 +26,8 @@ import org.apache.pekko.actor.typed.Behavior;
  *     .build();
  * }</pre>
  *
- * <p>The functions must have no side effects, and must not modify a state. The mesh relies on that:
- * it decides all waiting commands of an entity, commits their events together, and then replies. It
+ * <p>The functions must have no side effects, and only the fold may modify a state. The mesh
+ * decides all waiting commands of an entity, commits their events together, and then replies. It
  * also takes snapshots. Running the entity requires the {@code actormesh-state} module.
  *
  * @param <C> the protocol of the service
@@ -43,12 +45,20 @@ public final class DurableEntity<C, E, S> {
 
   private final ServiceContract<C> contract;
   private final Class<E> eventType;
+  private final Map<Class<?>, EntityHandler<E, S>> handlers;
   private final EntityFunctions<S> functions;
+  private final StoredEventCopies storedEvents;
 
-  DurableEntity(ServiceContract<C> contract, Class<E> eventType, EntityFunctions<S> functions) {
+  DurableEntity(
+      ServiceContract<C> contract,
+      Class<E> eventType,
+      Map<Class<?>, EntityHandler<E, S>> handlers,
+      EntityFunctions<S> functions) {
     this.contract = contract;
     this.eventType = eventType;
+    this.handlers = handlers;
     this.functions = functions;
+    this.storedEvents = new StoredEventCopies(contract, eventType);
   }
 
   /** Returns a builder. Both types follow the rules of {@link KeyedPlacement#storing}. */
@@ -62,12 +72,31 @@ public final class DurableEntity<C, E, S> {
     return functions.emptyState().apply(requireNonNull(key, "key"));
   }
 
+  /** Returns the state of a key after the given events, for a unit test to start from. */
+  public S replay(String key, List<? extends E> events) {
+    S state = emptyState(key);
+    for (Object event : storedEvents.copy(events)) {
+      state = functions.fold().apply(state, event);
+    }
+    return state;
+  }
+
   /**
    * Decides a command and folds its events, without an actor or a database. An exception of a
    * function is propagated. The command's reply reference is not used, and may be null.
+   *
+   * @throws IllegalStateException if a function other than the fold modifies the state
    */
   public EntityResult<E, S> apply(S state, C command) {
-    Handler<S> handler = functions.handlers().apply(requireNonNull(command, "command"));
+    return apply(state, command, DecisionContext.withoutKey());
+  }
+
+  /**
+   * Applies a command like {@link #apply(Object, Object)}, and passes a context to its function.
+   */
+  public EntityResult<E, S> apply(S state, C command, DecisionContext context) {
+    requireNonNull(context, "context");
+    EntityHandler<E, S> handler = handlers.get(requireNonNull(command, "command").getClass());
     if (handler == null) {
       throw new IllegalArgumentException(
           "command: "
@@ -76,7 +105,12 @@ public final class DurableEntity<C, E, S> {
               + contract.name()
               + ")");
     }
-    Step<S> step = handler.apply(requireNonNull(state, "state"), command);
+    Step<S> step =
+        new CheckedState<>(functions, requireNonNull(state, "state"), CheckedState.MAX_VALUES)
+            .run(
+                handler,
+                current -> handler.decide(current, command, () -> context),
+                storedEvents::copy);
     return new EntityResult<>(
         step.events().stream().map(eventType::cast).toList(), step.state(), step.reply());
   }

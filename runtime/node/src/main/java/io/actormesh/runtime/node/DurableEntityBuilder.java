@@ -5,16 +5,19 @@ import static java.util.Objects.requireNonNull;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.node.EntityHandler.Decider;
+import io.actormesh.runtime.state.EmptyStates;
 import io.actormesh.runtime.state.EntityFunctions;
-import io.actormesh.runtime.state.EntityFunctions.Handler;
 import io.actormesh.runtime.state.EntityFunctions.Responder;
-import io.actormesh.runtime.state.EntityFunctions.Step;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.japi.function.Function3;
 import org.apache.pekko.pattern.StatusReply;
 import org.jspecify.annotations.Nullable;
 
@@ -32,42 +35,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DurableEntityBuilder<C, E, S> {
 
-  /** The function of one operation, whose reply is null if it is one-way. */
-  private record Decider<E, S>(
-      BiFunction<S, Object, EntityDecision<E, S, ?>> decide,
-      Function<Object, @Nullable Object> toMessage,
-      Function<Object, Responder> open) {}
-
-  private record FoldingHandler<E, S>(Decider<E, S> decider, BiFunction<S, Object, S> fold)
-      implements Handler<S> {
-    @Override
-    public Step<S> apply(S state, Object command) {
-      EntityDecision<E, S, ?> decision =
-          requireNonNull(
-              decider.decide().apply(state, command),
-              "The function returned null (expected: a decision)");
-      S next = state;
-      for (E event : decision.events) {
-        next = fold.apply(next, event);
-      }
-      Object reply =
-          requireNonNull(
-              decision.reply.apply(next),
-              "The reply is null (expected: a reply, or Done if there is no value)");
-      return new Step<>(decision.events, next, decider.toMessage().apply(reply));
-    }
-
-    @Override
-    public Responder open(Object command) {
-      return decider.open().apply(command);
-    }
-  }
-
   private final ServiceContract<C> contract;
   private final Class<E> eventType;
   private final Class<S> stateType;
   private final HandledOperations<C> operations;
-  private final Map<Operation<C>, Decider<E, S>> deciders = new HashMap<>();
+  private final Map<Class<?>, EntityHandler<E, S>> handlers = new HashMap<>();
   private @Nullable Function<String, S> emptyState;
   private @Nullable BiFunction<S, E, S> fold;
   private String idPrefix;
@@ -99,7 +71,10 @@ public final class DurableEntityBuilder<C, E, S> {
     return this;
   }
 
-  /** Sets the function that returns the state after any event. Call it exactly once. */
+  /**
+   * Sets the function that returns the state after any event. Call it exactly once. The function
+   * must be deterministic. It may modify the state that it receives, and return it.
+   */
   @CanIgnoreReturnValue
   public DurableEntityBuilder<C, E, S> fold(BiFunction<S, E, S> function) {
     if (fold != null) {
@@ -149,13 +124,16 @@ public final class DurableEntityBuilder<C, E, S> {
       Class<M> type,
       Function<M, ActorRef<R>> replyTo,
       BiFunction<S, M, EntityDecision<E, S, R>> decide) {
-    requireNonNull(replyTo, "replyTo");
-    return add(
-        type,
-        false,
-        decide,
-        reply -> reply,
-        command -> EntityResponders.plain(replyTo.apply(command)));
+    return addPlain(type, replyTo, withoutContext(type, decide));
+  }
+
+  /** Adds a function that also receives the context of the command. */
+  @CanIgnoreReturnValue
+  public <M extends C, R> DurableEntityBuilder<C, E, S> on(
+      Class<M> type,
+      Function<M, ActorRef<R>> replyTo,
+      Function3<S, M, DecisionContext, EntityDecision<E, S, R>> decide) {
+    return addPlain(type, replyTo, withContext(type, decide));
   }
 
   /** Adds a function whose reply is the value of a successful {@link StatusReply}. */
@@ -164,13 +142,16 @@ public final class DurableEntityBuilder<C, E, S> {
       Class<M> type,
       Function<M, ActorRef<StatusReply<R>>> replyTo,
       BiFunction<S, M, EntityDecision<E, S, R>> decide) {
-    requireNonNull(replyTo, "replyTo");
-    return add(
-        type,
-        false,
-        decide,
-        StatusReply::success,
-        command -> EntityResponders.status(replyTo.apply(command)));
+    return addStatus(type, replyTo, withoutContext(type, decide));
+  }
+
+  /** Adds a function with a {@link StatusReply} that also receives the context of the command. */
+  @CanIgnoreReturnValue
+  public <M extends C, R> DurableEntityBuilder<C, E, S> onStatus(
+      Class<M> type,
+      Function<M, ActorRef<StatusReply<R>>> replyTo,
+      Function3<S, M, DecisionContext, EntityDecision<E, S, R>> decide) {
+    return addStatus(type, replyTo, withContext(type, decide));
   }
 
   /** Adds a function that returns the events of a one-way message. The node logs its exceptions. */
@@ -178,29 +159,78 @@ public final class DurableEntityBuilder<C, E, S> {
   public <M extends C> DurableEntityBuilder<C, E, S> onOneWay(
       Class<M> type, BiFunction<S, M, List<? extends E>> decide) {
     requireNonNull(decide, "decide");
-    String target = contract.name() + "/" + type.getSimpleName();
-    return add(
-        type,
-        true,
-        (S state, M command) ->
-            EntityDecision.<E, S, S>persistAll(decide.apply(state, command), next -> next),
-        reply -> null,
-        command -> EntityResponders.oneWay(target, command));
+    return addOneWay(
+        type, withoutContext(type, (state, command) -> withoutReply(decide.apply(state, command))));
   }
 
-  private <M extends C, R> DurableEntityBuilder<C, E, S> add(
+  /** Adds a function for a one-way message that also receives the context of the message. */
+  @CanIgnoreReturnValue
+  public <M extends C> DurableEntityBuilder<C, E, S> onOneWay(
+      Class<M> type, Function3<S, M, DecisionContext, List<? extends E>> decide) {
+    requireNonNull(decide, "decide");
+    return addOneWay(
+        type,
+        withContext(
+            type,
+            (state, command, context) -> withoutReply(decide.apply(state, command, context))));
+  }
+
+  private EntityDecision<E, S, Done> withoutReply(List<? extends E> events) {
+    return EntityDecision.persistAll(events, next -> Done.done());
+  }
+
+  private <M, R> Decider<E, S> withoutContext(
+      Class<M> type, BiFunction<S, M, EntityDecision<E, S, R>> decide) {
+    requireNonNull(decide, "decide");
+    return (state, command, context) -> decide.apply(state, type.cast(command));
+  }
+
+  private <M, R> Decider<E, S> withContext(
+      Class<M> type, Function3<S, M, DecisionContext, EntityDecision<E, S, R>> decide) {
+    requireNonNull(decide, "decide");
+    return (state, command, context) -> decide.apply(state, type.cast(command), context.get());
+  }
+
+  private <M extends C, R> DurableEntityBuilder<C, E, S> addPlain(
+      Class<M> type, Function<M, ActorRef<R>> replyTo, Decider<E, S> decider) {
+    requireNonNull(replyTo, "replyTo");
+    return add(
+        type,
+        false,
+        decider,
+        reply -> reply,
+        command -> EntityResponders.plain(replyTo.apply(command)));
+  }
+
+  private <M extends C, R> DurableEntityBuilder<C, E, S> addStatus(
+      Class<M> type, Function<M, ActorRef<StatusReply<R>>> replyTo, Decider<E, S> decider) {
+    requireNonNull(replyTo, "replyTo");
+    return add(
+        type,
+        false,
+        decider,
+        StatusReply::success,
+        command -> EntityResponders.status(replyTo.apply(command)));
+  }
+
+  private <M extends C> DurableEntityBuilder<C, E, S> addOneWay(
+      Class<M> type, Decider<E, S> decider) {
+    String target = contract.name() + "/" + type.getSimpleName();
+    return add(
+        type, true, decider, reply -> null, command -> EntityResponders.oneWay(target, command));
+  }
+
+  private <M extends C> DurableEntityBuilder<C, E, S> add(
       Class<M> type,
       boolean oneWay,
-      BiFunction<S, M, EntityDecision<E, S, R>> decide,
+      Decider<E, S> decider,
       Function<Object, @Nullable Object> toMessage,
       Function<M, Responder> open) {
-    requireNonNull(decide, "decide");
-    deciders.put(
-        operations.add(type, oneWay),
-        new Decider<>(
-            (state, command) -> decide.apply(state, type.cast(command)),
-            toMessage,
-            command -> open.apply(type.cast(command))));
+    Operation<C> operation = operations.add(type, oneWay);
+    EntityHandler<E, S> handler =
+        new EntityHandler<>(
+            operation, decider, toMessage, command -> open.apply(type.cast(command)));
+    operation.message().valueClasses().forEach(each -> handlers.put(each, handler));
     return this;
   }
 
@@ -223,25 +253,20 @@ public final class DurableEntityBuilder<C, E, S> {
               + "(...) before build()");
     }
     operations.requireComplete();
-    BiFunction<S, Object, S> checkedFold = checked(fold);
-    Map<Class<?>, Handler<S>> handlers = new HashMap<>();
-    deciders.forEach(
-        (operation, decider) ->
-            operation
-                .message()
-                .valueClasses()
-                .forEach(type -> handlers.put(type, new FoldingHandler<>(decider, checkedFold))));
+    Map<Class<?>, EntityHandler<E, S>> byClass = Map.copyOf(handlers);
     return new DurableEntity<>(
         contract,
         eventType,
+        byClass,
         new EntityFunctions<>(
+            contract.name(),
             idPrefix,
             stateType,
             foldVersion,
-            emptyState.andThen(
-                state -> requireNonNull(state, "The empty state is null (expected: a state)")),
-            checkedFold,
-            command -> handlers.get(command.getClass())));
+            new EmptyStates<>(contract.name(), emptyState),
+            checked(fold),
+            command -> byClass.get(command.getClass()),
+            new AtomicBoolean()));
   }
 
   private BiFunction<S, Object, S> checked(BiFunction<S, E, S> function) {

@@ -25,6 +25,10 @@ final class StateKeys {
       NodeSettings.Cluster cluster) {
     boolean dev = profile == NodeSettings.Profile.DEV;
     DatabaseUrl url = url(state);
+    // The entities read this setting from their actor system, because they can run without a node.
+    var unused =
+        state.choice(
+            "replay-check", Map.of("sample", true, "always", true, "off", false, "false", false));
 
     return new StateSettings(
         url.jdbcUrl(),

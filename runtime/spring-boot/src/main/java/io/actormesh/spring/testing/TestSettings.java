@@ -41,6 +41,7 @@ record TestSettings(boolean keepPorts, ClassLoader loader) {
         discovery { method = self, seeds = [], forms-new = on }
         consul.publish = off
         policies.directory = ""
+        state.replay-check = always
         drain.quiet-period = 100 ms
       }
       pekko.coordinated-shutdown.exit-jvm = off

@@ -41,7 +41,9 @@ class ReplacedEntityTest {
     try (MeshCluster mesh =
         MeshCluster.builder()
             .nodes(1)
-            .config(Sql.settings(url) + "actormesh.services.ledger.deadline = 30 s")
+            .config(
+                Sql.settings(url)
+                    + "actormesh.services.ledger.deadline = 30 s, actormesh.state.replay-check = off")
             .each((node, index) -> host.accept(node))
             .start()) {
       return calls.applyAsLong(mesh.client(Ledger.CONTRACT));

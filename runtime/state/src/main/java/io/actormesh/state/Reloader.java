@@ -1,0 +1,64 @@
+package io.actormesh.state;
+
+import static java.util.Objects.requireNonNull;
+
+import io.actormesh.runtime.keyed.GroupCommit;
+import java.util.List;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.BehaviorInterceptor;
+import org.apache.pekko.actor.typed.TypedActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+
+/**
+ * Replaces a {@link FunctionEntity} whose state is outdated with one that recovers from the
+ * database. The actor and its waiting commands stay, which a restart would not ensure.
+ */
+final class Reloader extends BehaviorInterceptor<Object, Object> {
+
+  private final Supplier<FunctionEntity<?>> entities;
+
+  /** Whether the mesh requests the replacement, so that it does not mistake it for a failure. */
+  private final boolean onRequest;
+
+  private FunctionEntity<?> entity;
+
+  private Reloader(
+      Supplier<FunctionEntity<?>> entities, FunctionEntity<?> first, boolean onRequest) {
+    super(Object.class);
+    this.entities = entities;
+    this.entity = first;
+    this.onRequest = onRequest;
+  }
+
+  static Behavior<Object> of(Supplier<FunctionEntity<?>> entities, boolean onRequest) {
+    FunctionEntity<?> first = entities.get();
+    return Behaviors.intercept(() -> new Reloader(entities, first, onRequest), first);
+  }
+
+  @Override
+  public Behavior<Object> aroundReceive(
+      TypedActorContext<Object> context, Object message, ReceiveTarget<Object> target) {
+    if (message == GroupCommit.Request.RELOAD) {
+      return reload();
+    }
+    Behavior<Object> next = target.apply(context, message);
+    return !onRequest && entity.skippedCommands() != null && Behavior.isAlive(next)
+        ? reload()
+        : next;
+  }
+
+  private Behavior<Object> reload() {
+    List<Object> skipped = requireNonNull(entity.skippedCommands());
+    FunctionEntity<?> next = entities.get();
+    entity = next;
+    return skipped.isEmpty()
+        ? next
+        : Behaviors.withStash(
+            skipped.size(),
+            stash -> {
+              skipped.forEach(stash::stash);
+              return stash.unstashAll(next);
+            });
+  }
+}

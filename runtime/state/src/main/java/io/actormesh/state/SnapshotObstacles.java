@@ -1,0 +1,50 @@
+package io.actormesh.state;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.pekko.actor.AbstractExtensionId;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.actor.Extension;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The reasons for which entities of an actor system save no snapshots. Thread-safe. */
+final class SnapshotObstacles implements Extension {
+  private static final Logger LOG = LoggerFactory.getLogger(SnapshotObstacles.class);
+
+  private static final AbstractExtensionId<SnapshotObstacles> ID =
+      new AbstractExtensionId<>() {
+        @Override
+        public SnapshotObstacles createExtension(ExtendedActorSystem system) {
+          return new SnapshotObstacles();
+        }
+      };
+
+  /** A reason, with the first key that it has affected. */
+  record Obstacle(String service, String key, String problem, String fix) {}
+
+  /** The first obstacle for each service and fix. It lasts until the code changes. */
+  private final Map<List<String>, Obstacle> first = new ConcurrentHashMap<>();
+
+  static SnapshotObstacles of(ActorSystem system) {
+    return ID.get(system);
+  }
+
+  void report(Obstacle obstacle) {
+    if (first.putIfAbsent(List.of(obstacle.service(), obstacle.fix()), obstacle) == null) {
+      LOG.warn(
+          "Entity {} of service {} saves no snapshot, so its recoveries become slower: {}. {}."
+              + " Further occurrences are not logged.",
+          obstacle.key(),
+          obstacle.service(),
+          obstacle.problem(),
+          obstacle.fix());
+    }
+  }
+
+  List<Obstacle> current() {
+    return List.copyOf(first.values());
+  }
+}
