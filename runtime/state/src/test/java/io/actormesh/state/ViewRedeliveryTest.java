@@ -146,7 +146,8 @@ class ViewRedeliveryTest {
                 task -> new Thread(task).start(),
                 consumer,
                 ConsumerFixture.acknowledgement(events).get(0),
-                DeliveryAttempt.UNKNOWN));
+                DeliveryAttempt.UNKNOWN,
+                () -> false));
   }
 
   /** Returns the stored row as {@code text@sequenceNumber}. */

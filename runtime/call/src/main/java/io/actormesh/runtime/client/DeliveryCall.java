@@ -69,6 +69,10 @@ public record DeliveryCall(DeliveryScope scope, ScopedCall scoped, @Nullable Str
 
   /** Identifies the call. Returns whether it may be sent, and fails it otherwise. */
   public boolean admit(Call<?> call, Endpoint endpoint) {
+    if (scope.isAbandoned()) {
+      call.fail(FailureCode.STATE_UNAVAILABLE, Started.NO, DeliveryScope.ABANDONED, null);
+      return false;
+    }
     if (entity != null && entity.isEmpty() && call.resolveEntityKey() != null) {
       call.fail(
           FailureCode.NO_ROUTE,

@@ -6,6 +6,7 @@ import io.actormesh.runtime.state.HistoryGate;
 import io.actormesh.runtime.state.StateDatabase;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -19,7 +20,10 @@ public record DerivedState(
     NodeConsumers consumers,
     Supplier<List<PartitionOwnership>> storingServices) {
 
-  /** The wait for a blocked entity, which takes no further call when its handler returns. */
+  /**
+   * The wait for a blocked entity or delivery. When its handler continues, the entity takes no
+   * further call, and the delivery sends none.
+   */
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(25);
@@ -29,17 +33,20 @@ public record DerivedState(
 
   /**
    * Stops the consumers and the current entities. The stage completes when the entities have
-   * stopped.
+   * stopped and the deliveries in flight have ended. Their calls can wait in any queue of the mesh,
+   * and must fail before the {@link HistoryGate} opens, because their events may be lost.
    */
   public CompletionStage<?> discard() {
-    consumers.discardAll();
-    persistence.reminders().discardDeliveries();
-    return CompletableFuture.allOf(
-        storingServices.get().stream()
-            .map(
-                service ->
-                    timers.completeOnTimeout(service.discardEntities(), Done.done(), STOP_TIMEOUT))
-            .toArray(CompletableFuture<?>[]::new));
+    List<CompletableFuture<?>> stops = new ArrayList<>();
+    stops.add(consumers.discardAll());
+    stops.add(persistence.reminders().discardDeliveries());
+    storingServices.get().forEach(service -> stops.add(service.discardEntities()));
+    CompletableFuture<Done> stopped =
+        CompletableFuture.allOf(stops.toArray(CompletableFuture<?>[]::new))
+            .thenApply(all -> Done.done());
+    return timers
+        .completeOnTimeout(stopped, Done.done(), STOP_TIMEOUT)
+        .thenRun(persistence.reminders()::cancelDeliveries);
   }
 
   /**

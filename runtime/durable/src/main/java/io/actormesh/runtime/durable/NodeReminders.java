@@ -74,15 +74,18 @@ public final class NodeReminders {
   /**
    * Creates the {@link Reminders} instance that the entities of a service use to schedule
    * reminders.
+   *
+   * @param beforeChange runs on the calling thread, and throws to refuse a change
    */
-  public <C> Reminders<C> of(ServiceContract<C> contract) {
+  public <C> Reminders<C> of(ServiceContract<C> contract, Runnable beforeChange) {
     return new StoredReminders<>(
         contract,
         keyed(contract).field(),
         store(contract.name()),
         writes,
         dueClock,
-        node.system().ignoreRef());
+        node.system().ignoreRef(),
+        beforeChange);
   }
 
   ReminderStore store(String service) {
@@ -143,9 +146,20 @@ public final class NodeReminders {
     suspended = value;
   }
 
-  /** Ignores the outcomes of the deliveries in flight, so that their reminders are sent again. */
-  void discardDeliveries() {
-    senders.values().forEach(ReminderSender::discardDeliveries);
+  /**
+   * Ignores the outcomes of the deliveries in flight, so that their reminders are sent again. The
+   * stage completes when their calls have ended.
+   */
+  CompletableFuture<?> discardDeliveries() {
+    return CompletableFuture.allOf(
+        senders.values().stream()
+            .map(ReminderSender::discardDeliveries)
+            .toArray(CompletableFuture<?>[]::new));
+  }
+
+  /** Cancels the calls of the deliveries in flight. */
+  void cancelDeliveries() {
+    senders.values().forEach(ReminderSender::cancelDeliveries);
   }
 
   /** Returns whether a change of a reminder is running or waiting. */

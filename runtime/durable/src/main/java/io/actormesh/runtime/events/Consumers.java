@@ -2,6 +2,7 @@ package io.actormesh.runtime.events;
 
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import org.apache.pekko.Done;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,9 @@ public interface Consumers {
       ConsumerSettings settings, List<Class<?>> types, EventProcessor processor) {
     return add(settings, processor);
   }
+
+  /** Returns a condition that becomes true at the next promotion or restore of the database. */
+  BooleanSupplier watchDiscards();
 
   /** Stops a consumer on this node, if it runs. Its registration and pending events remain. */
   CompletionStage<Done> stop(String consumer);

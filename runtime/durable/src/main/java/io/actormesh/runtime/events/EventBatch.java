@@ -6,6 +6,7 @@ import io.actormesh.runtime.state.ConsumerStore.Acknowledgement;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -21,6 +22,7 @@ import org.jetbrains.annotations.ApiStatus;
  *     one
  * @param acknowledgement the acknowledgement of these events, for a processor that stores it in its
  *     own transaction through {@code ConsumerStore}
+ * @param abandoned returns whether the database may have lost these events since they were read
  * @hidden
  */
 @ApiStatus.Internal
@@ -35,7 +37,8 @@ public record EventBatch(
     Executor executor,
     RegisteredConsumer registration,
     Acknowledgement acknowledgement,
-    DeliveryAttempt attempt) {
+    DeliveryAttempt attempt,
+    BooleanSupplier abandoned) {
 
   /**
    * Returns a string that identifies the delivery of {@code events().get(index)} to this consumer,

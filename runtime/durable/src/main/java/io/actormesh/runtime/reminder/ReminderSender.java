@@ -18,7 +18,10 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -60,6 +63,7 @@ public final class ReminderSender<C> {
   private final @Nullable FaultSource faults;
   private final ScheduleRepair repair;
   private final SendWindow window = new SendWindow();
+  private final Set<CompletableFuture<?>> calls = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean reading = new AtomicBoolean();
   private final FailedReminders failures;
   private final AtomicLong attempts = new AtomicLong();
@@ -120,9 +124,19 @@ public final class ReminderSender<C> {
     return !reading.get() && window.inFlight() == 0;
   }
 
-  /** Ignores the outcomes of the deliveries in flight, whose effects the database may have lost. */
-  public void discardDeliveries() {
+  /**
+   * Ignores the outcomes of the deliveries in flight, whose effects the database may have lost. The
+   * stage completes when their calls have ended.
+   */
+  public CompletableFuture<?> discardDeliveries() {
     window.discardAll();
+    return CompletableFuture.allOf(calls.toArray(CompletableFuture<?>[]::new))
+        .exceptionally(failure -> null);
+  }
+
+  /** Cancels the calls of the deliveries in flight. */
+  public void cancelDeliveries() {
+    calls.forEach(call -> call.cancel(false));
   }
 
   /** Returns whether the outcome of a delivery is being stored. */
@@ -231,18 +245,25 @@ public final class ReminderSender<C> {
   private void deliver(Lane lane, StoredReminder reminder, boolean firstDelivery) {
     try {
       ReminderMessages.Decoded<C> stored = messages.decode(reminder.type(), reminder.message());
-      var unused =
+      CompletableFuture<?> call =
           (hasKeyField ? client : client.forKey(reminder.key()))
-              .call(stored.operation(), stored.message(), callOptions())
-              .whenCompleteAsync(
-                  (reply, failure) -> {
-                    if (failure == null && firstDelivery && injectsRepeat(reminder)) {
-                      deliver(lane, reminder, false);
-                    } else {
-                      onDeliveryCompleted(lane, reminder, failure);
-                    }
-                  },
-                  blocking);
+              .call(stored.operation(), stored.message(), callOptions());
+      calls.add(call);
+      if (window.isDiscarded(reminder.key(), reminder.name())) {
+        // A concurrent discard may have missed this call.
+        call.cancel(false);
+      }
+      var unused =
+          call.whenCompleteAsync(
+              (reply, failure) -> {
+                calls.remove(call);
+                if (failure == null && firstDelivery && injectsRepeat(reminder)) {
+                  deliver(lane, reminder, false);
+                } else {
+                  onDeliveryCompleted(lane, reminder, failure);
+                }
+              },
+              blocking);
     } catch (RuntimeException e) {
       onDeliveryCompleted(lane, reminder, e);
     }

@@ -34,6 +34,7 @@ public final class StoredReminders<C> implements Reminders<C> {
   private final OrderedWrites writes;
   private final InstantSource clock;
   private final ActorRef<?> placeholderReplyTo;
+  private final Runnable beforeChange;
   private final @Nullable String entityKey;
 
   /**
@@ -44,6 +45,7 @@ public final class StoredReminders<C> implements Reminders<C> {
    * @param clock the clock by which reminders are due, which may block
    * @param placeholderReplyTo the reply reference that is used to build a message for storage; the
    *     real one is supplied on delivery
+   * @param beforeChange runs on the calling thread, and throws to refuse a change
    */
   public StoredReminders(
       ServiceContract<C> contract,
@@ -51,13 +53,15 @@ public final class StoredReminders<C> implements Reminders<C> {
       ReminderStore store,
       OrderedWrites writes,
       InstantSource clock,
-      ActorRef<?> placeholderReplyTo) {
+      ActorRef<?> placeholderReplyTo,
+      Runnable beforeChange) {
     this.service = contract.name();
     this.messages = new ReminderMessages<>(contract, keyField);
     this.store = store;
     this.writes = writes;
     this.clock = clock;
     this.placeholderReplyTo = placeholderReplyTo;
+    this.beforeChange = beforeChange;
     this.entityKey = null;
   }
 
@@ -68,6 +72,7 @@ public final class StoredReminders<C> implements Reminders<C> {
     this.writes = source.writes;
     this.clock = source.clock;
     this.placeholderReplyTo = source.placeholderReplyTo;
+    this.beforeChange = source.beforeChange;
     this.entityKey = entityKey;
   }
 
@@ -129,6 +134,7 @@ public final class StoredReminders<C> implements Reminders<C> {
   }
 
   private CompletionStage<Done> run(String key, Runnable task) {
+    beforeChange.run();
     return writes.submit(
         service,
         key,

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,10 @@ import org.jspecify.annotations.Nullable;
 public final class DeliveryScope implements DeliveryContext {
   public static final String AFTER_CONFLICT =
       "The call was not sent, because an earlier call of this delivery was not recognized.";
+
+  public static final String ABANDONED =
+      "The delivery has been abandoned, because the database has failed over or been restored. If"
+          + " its event has survived, it is delivered again.";
 
   private static final Pattern STEP = Pattern.compile("#[1-9][0-9]{0,5}|(?!#)\\P{Cc}{1,255}");
 
@@ -41,6 +46,7 @@ public final class DeliveryScope implements DeliveryContext {
   private final Map<String, CompletionStage<Boolean>> stepEnds = new HashMap<>();
   private volatile @Nullable String source;
   private volatile boolean alwaysLimited;
+  private volatile BooleanSupplier abandoned = () -> false;
   private Duration retryDelay = Duration.ZERO;
   private int calls;
   private @Nullable String id;
@@ -138,6 +144,18 @@ public final class DeliveryScope implements DeliveryContext {
   public DeliveryScope from(String persistenceId) {
     source = persistenceId;
     return this;
+  }
+
+  /** Sets the condition under which the database may have lost the event of this delivery. */
+  @CanIgnoreReturnValue
+  public DeliveryScope abandonIf(BooleanSupplier condition) {
+    abandoned = condition;
+    return this;
+  }
+
+  /** Returns whether the delivery must have no further effect, because its event may be lost. */
+  public boolean isAbandoned() {
+    return abandoned.getAsBoolean();
   }
 
   /** Returns the persistence ID under which the steps are stored. */

@@ -8,6 +8,7 @@ import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.entity.Entities;
 import io.actormesh.runtime.external.ExternalClient;
 import io.actormesh.runtime.reminder.Reminders;
+import io.actormesh.runtime.replay.DeliveryScope;
 import io.actormesh.runtime.view.View;
 import io.actormesh.runtime.view.ViewClient;
 import io.actormesh.throttle.Rate;
@@ -80,8 +81,18 @@ final class CallerClients implements ServiceClients {
   private Supplier<CallOrigin> origin(String target) {
     return () -> {
       binding.require(service, target);
+      requireNotAbandoned();
       return node.access().origin(service, binding.parent());
     };
+  }
+
+  /** Refuses the operations of an abandoned delivery that are not calls, such as an erasure. */
+  private void requireNotAbandoned() {
+    DeliveryScope scope =
+        binding.request() == null ? null : DeliveryScope.forCallFrom(binding.parent());
+    if (scope != null && scope.isAbandoned()) {
+      throw new IllegalStateException(DeliveryScope.ABANDONED);
+    }
   }
 
   private <T> T scoped(Class<? super T> type, T client) {
@@ -114,6 +125,10 @@ final class CallerClients implements ServiceClients {
               + ", the service that this ServiceClients instance belongs to)");
     }
     return node.clients()
-        .scoped(Reminders.class, node.reminders().of(contract), service, node.unbound());
+        .scoped(
+            Reminders.class,
+            node.reminders().of(contract, this::requireNotAbandoned),
+            service,
+            node.unbound());
   }
 }

@@ -67,6 +67,7 @@ final class HandlerProcessor<E> implements EventProcessor {
     CallContext context =
         DeliveryScope.of(batch.attempt(), service, batch.deliveryId(index))
             .from(batch.persistenceId())
+            .abandonIf(batch.abandoned())
             .bind(batch.context(), service);
     return HandlerOutcome.of(
         context,

@@ -73,7 +73,7 @@ final class NodeTopics {
         subscriber.relayContract(),
         Placement.everywhereWith(RelayLabels.of(subscriber.subscription().settings())),
         Optional.empty(),
-        (clients, key) -> subscriber.relay(requireNonNull(environment).clients()));
+        (clients, key) -> subscriber.relay(requireNonNull(environment)));
   }
 
   /**

@@ -2,7 +2,6 @@ package io.actormesh.runtime.node;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.actormesh.runtime.client.Clients;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.contract.ServiceContract;
@@ -11,6 +10,7 @@ import io.actormesh.runtime.events.Subscription;
 import io.actormesh.runtime.events.Topic;
 import io.actormesh.runtime.events.topic.Relay;
 import io.actormesh.runtime.events.topic.RelayProtocol;
+import io.actormesh.runtime.events.topic.TopicEnvironment;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -31,8 +31,8 @@ final class TopicDeclarations {
       return RelayProtocol.contract(subscription.name());
     }
 
-    Behavior<RelayProtocol.Command> relay(Clients clients) {
-      return Relay.create(subscription, handler, clients);
+    Behavior<RelayProtocol.Command> relay(TopicEnvironment node) {
+      return Relay.create(subscription, handler, node);
     }
   }
 

@@ -71,7 +71,13 @@ class ReminderClockTest {
       OrderedWrites writes = new OrderedWrites(Runnable::run);
       reminders =
           new StoredReminders<>(
-              Lease.CONTRACT, "id", store, writes, clock, mesh.node(0).system().ignoreRef());
+              Lease.CONTRACT,
+              "id",
+              store,
+              writes,
+              clock,
+              mesh.node(0).system().ignoreRef(),
+              () -> {});
       sender =
           new ReminderSender<>(client, "id", store, Runnable::run, clock, timers, () -> true, null);
     }

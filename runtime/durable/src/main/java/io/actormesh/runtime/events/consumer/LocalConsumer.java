@@ -236,14 +236,12 @@ final class LocalConsumer {
     }
   }
 
-  /** Closes the engine. A consumer that an operator has retired keeps its closed one. */
-  synchronized void discard() {
+  /** Discards the engine. A consumer that an operator has retired keeps its closed one. */
+  synchronized CompletableFuture<?> discard() {
     suspended = true;
     DeliveryEngine running = engine;
-    if (running != null) {
-      running.close();
-      engine = problem == null ? null : running;
-    }
+    engine = problem == null ? null : running;
+    return running == null ? CompletableFuture.completedFuture(Done.done()) : running.discard();
   }
 
   /**

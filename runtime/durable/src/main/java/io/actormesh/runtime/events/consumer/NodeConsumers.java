@@ -32,6 +32,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -57,6 +59,7 @@ public final class NodeConsumers implements Consumers {
   private final ConsumerWatch watch;
   private final ConsumerOperations operations;
   private final Registry registry;
+  private final AtomicLong discards = new AtomicLong();
 
   /**
    * The first registration attempts of the consumers that were added before their source started.
@@ -254,10 +257,20 @@ public final class NodeConsumers implements Consumers {
 
   /**
    * Abandons all deliveries and acknowledgements until {@link #restartAll}. Their events stay
-   * pending.
+   * pending. The stage completes when the deliveries in flight have ended.
    */
-  public void discardAll() {
-    consumers.values().forEach(LocalConsumer::discard);
+  public CompletableFuture<?> discardAll() {
+    discards.incrementAndGet();
+    return CompletableFuture.allOf(
+        consumers.values().stream()
+            .map(LocalConsumer::discard)
+            .toArray(CompletableFuture<?>[]::new));
+  }
+
+  @Override
+  public BooleanSupplier watchDiscards() {
+    long before = discards.get();
+    return () -> discards.get() != before;
   }
 
   /** Restarts the consumers after {@link #discardAll}, without blocking. */

@@ -49,11 +49,8 @@ record RepeatingProcessor(EventProcessor delegate, String service, FaultSource f
         batch.registration(),
         batch.acknowledgement(),
         new DeliveryAttempt(
-            first.token() + 1,
-            first.failures(),
-            first.lastError(),
-            first.forced(),
-            first.legacy()));
+            first.token() + 1, first.failures(), first.lastError(), first.forced(), first.legacy()),
+        batch.abandoned());
   }
 
   @Override

@@ -96,6 +96,18 @@ public final class DeliveryEngine {
     closed.complete(Done.done());
   }
 
+  /**
+   * Stops immediately, and refuses the further calls of the deliveries in flight.
+   *
+   * @return a stage that completes when those deliveries have ended
+   */
+  public CompletableFuture<?> discard() {
+    calls.discard();
+    close();
+    return CompletableFuture.allOf(outcomes.values().toArray(CompletableFuture<?>[]::new))
+        .exceptionally(failure -> null);
+  }
+
   /** Stores the acknowledgements and scans the partitions without waiting for the next tick. */
   public void rescan(BitSet partitions) {
     BitSet held = (BitSet) partitions.clone();

@@ -10,6 +10,7 @@ import io.actormesh.runtime.events.Event;
 import io.actormesh.runtime.events.EventBatch;
 import io.actormesh.runtime.events.EventProcessor;
 import io.actormesh.runtime.replay.DeliveryAttempt;
+import io.actormesh.runtime.replay.DeliveryScope;
 import io.actormesh.runtime.state.ConsumerStore.Acknowledgement;
 import io.actormesh.runtime.state.DeliveryFailure;
 import io.actormesh.runtime.state.EventOrigin;
@@ -45,6 +46,7 @@ final class ProcessorCalls {
   private final LocalSource source;
   private final DeliveryEnvironment environment;
   private final Executor workers;
+  private volatile boolean discarded;
 
   /** The keys whose delivery has failed while a thread is still running the processor. */
   private final Set<String> abandoned = ConcurrentHashMap.newKeySet();
@@ -62,6 +64,11 @@ final class ProcessorCalls {
     this.source = source;
     this.environment = environment;
     this.workers = workers;
+  }
+
+  /** Abandons all deliveries, whose events the database may have lost. */
+  void discard() {
+    discarded = true;
   }
 
   /**
@@ -97,6 +104,7 @@ final class ProcessorCalls {
               }
             });
     try {
+      requireNotDiscarded();
       requireFreeThread(task.key());
       scope.run(
           () ->
@@ -135,6 +143,12 @@ final class ProcessorCalls {
       future.complete(null);
     } else {
       future.completeExceptionally(failure);
+    }
+  }
+
+  private void requireNotDiscarded() {
+    if (discarded) {
+      throw new RejectedExecutionException(DeliveryScope.ABANDONED);
     }
   }
 
@@ -188,7 +202,8 @@ final class ProcessorCalls {
         scope,
         registration,
         new Acknowledgement(task.key(), first, last.position()),
-        attempt(task));
+        attempt(task),
+        () -> discarded);
   }
 
   private @Nullable MeshSpan startSpan(
@@ -233,6 +248,7 @@ final class ProcessorCalls {
       if (outcome.isDone()) {
         throw new RejectedExecutionException("The delivery has timed out");
       }
+      requireNotDiscarded();
       workers.execute(() -> run(continuation));
     }
 

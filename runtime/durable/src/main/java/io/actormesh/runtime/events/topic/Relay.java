@@ -1,7 +1,6 @@
 package io.actormesh.runtime.events.topic;
 
 import io.actormesh.runtime.call.CallContext;
-import io.actormesh.runtime.client.Clients;
 import io.actormesh.runtime.codec.CodecException;
 import io.actormesh.runtime.events.Event;
 import io.actormesh.runtime.events.MessageHandler;
@@ -29,18 +28,19 @@ public final class Relay<T, C> {
 
   private final Subscription<T, C> subscription;
   private final MessageHandler<T, C> handler;
-  private final Clients clients;
+  private final TopicEnvironment node;
 
-  private Relay(Subscription<T, C> subscription, MessageHandler<T, C> handler, Clients clients) {
+  private Relay(
+      Subscription<T, C> subscription, MessageHandler<T, C> handler, TopicEnvironment node) {
     this.subscription = subscription;
     this.handler = handler;
-    this.clients = clients;
+    this.node = node;
   }
 
   /** Creates the behavior of a relay. */
   public static <T, C> Behavior<Command> create(
-      Subscription<T, C> subscription, MessageHandler<T, C> handler, Clients clients) {
-    Relay<T, C> relay = new Relay<>(subscription, handler, clients);
+      Subscription<T, C> subscription, MessageHandler<T, C> handler, TopicEnvironment node) {
+    Relay<T, C> relay = new Relay<>(subscription, handler, node);
     return Behaviors.receive(Command.class).onMessage(Deliver.class, relay::onDeliver).build();
   }
 
@@ -62,11 +62,12 @@ public final class Relay<T, C> {
     DeliveryScope topic = DeliveryScope.forCallFrom(call);
     DeliveryScope scope =
         DeliveryScope.of(
-            topic == null ? DeliveryAttempt.UNKNOWN : topic.attempt(),
-            subscription.name(),
-            delivery.key(),
-            Long.toString(delivery.sequenceNumber()),
-            Long.toString(delivery.timestamp().toEpochMilli()));
+                topic == null ? DeliveryAttempt.UNKNOWN : topic.attempt(),
+                subscription.name(),
+                delivery.key(),
+                Long.toString(delivery.sequenceNumber()),
+                Long.toString(delivery.timestamp().toEpochMilli()))
+            .abandonIf(node.consumers().watchDiscards());
     // The subscribing service calls itself, as it does for a reminder, and needs no access rule.
     CallContext parent = scope.bind(call, subscription.subscriber().name());
     String id =
@@ -86,7 +87,7 @@ public final class Relay<T, C> {
             Optional.ofNullable(call.identity()));
     return HandlerOutcome.of(
         scope.bind(call, call.service()),
-        () -> handler.handle(message, clients.client(subscription.subscriber(), parent)));
+        () -> handler.handle(message, node.clients().client(subscription.subscriber(), parent)));
   }
 
   private static StatusReply<Done> toReply(@Nullable Done done, @Nullable Throwable failure) {
