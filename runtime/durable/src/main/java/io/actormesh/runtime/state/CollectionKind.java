@@ -54,8 +54,8 @@ final class CollectionKind {
   }
 
   @SuppressWarnings("unchecked") // The probe is an empty copy, which accepts any key.
-  private static boolean hasAccessOrder(LinkedHashMap<?, ?> map) {
-    Map<Object, Object> probe = (Map<Object, Object>) map.clone();
+  private static boolean hasAccessOrder(Map<?, ?> linked) {
+    Map<Object, Object> probe = (Map<Object, Object>) ((LinkedHashMap<?, ?>) linked).clone();
     probe.clear();
     probe.put(1, 1);
     probe.put(2, 2);

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -35,12 +36,16 @@ class StateComparisonTest {
     return difference(new State(expected), new State(actual)).orElse("");
   }
 
+  private static Set<Line> twoLines() {
+    return new HashSet<>(List.of(new Line(), new Line()));
+  }
+
   @Test
   void implementationsWithTheSameBehaviorAreEqual() {
     assertThat(compare(List.of("a"), new ArrayList<>(List.of("a")))).isEmpty();
     assertThat(compare(Set.of("Aa", "BB"), new LinkedHashSet<>(List.of("BB", "Aa")))).isEmpty();
     assertThat(compare(Map.of(1, new Line()), new HashMap<>(Map.of(1, new Line())))).isEmpty();
-    assertThat(compare(Set.of(new Line(), new Line()), Set.of(new Line(), new Line()))).isEmpty();
+    assertThat(compare(twoLines(), twoLines())).isEmpty();
     assertThat(compare(new AtomicLong(1), new AtomicLong(1))).isEmpty();
     assertThat(compare(new int[] {1}, new int[] {1})).isEmpty();
   }
