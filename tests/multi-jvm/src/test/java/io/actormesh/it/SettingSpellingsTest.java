@@ -49,6 +49,8 @@ class SettingSpellingsTest {
           Duration.ofSeconds(30),
           "actormesh.cluster.max-time-without-arbiter",
           Duration.ofMinutes(2),
+          "actormesh.node.interrupt-functions-after",
+          Duration.ofSeconds(10),
           "actormesh.link.dead-after",
           Duration.ofSeconds(2),
           "actormesh.cluster.split-brain.stable-after",

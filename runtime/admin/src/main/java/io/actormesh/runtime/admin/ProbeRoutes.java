@@ -31,9 +31,7 @@ final class ProbeRoutes {
         view("/health/startup", (request, name) -> startupResponse()),
         view(
             "/health/live",
-            (request, name) ->
-                CompletableFuture.completedStage(
-                    JsonResponses.json(200, Map.of("status", "live")))),
+            (request, name) -> CompletableFuture.completedStage(livenessResponse())),
         view(
             "/health/ready",
             (request, name) -> readiness.reasons().thenApply(this::readinessResponse)),
@@ -54,6 +52,13 @@ final class ProbeRoutes {
     return readiness.hasStarted()
         ? CompletableFuture.completedStage(JsonResponses.json(200, Map.of("status", "started")))
         : readiness.reasons().thenApply(reasons -> healthResponse(503, "starting", reasons));
+  }
+
+  private HttpResponse livenessResponse() {
+    List<Readiness.Reason> reasons = readiness.livenessFailures();
+    return reasons.isEmpty()
+        ? JsonResponses.json(200, Map.of("status", "live"))
+        : healthResponse(503, "not live", reasons);
   }
 
   private HttpResponse readinessResponse(List<Readiness.Reason> reasons) {

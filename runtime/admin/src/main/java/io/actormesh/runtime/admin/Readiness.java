@@ -55,6 +55,11 @@ final class Readiness {
             .collect(Collectors.groupingBy(HealthWarning::check, Collectors.counting())));
   }
 
+  /** Returns the reasons why this node needs a restart, or an empty list if it is live. */
+  List<Reason> livenessFailures() {
+    return checks.livenessFailures().stream().map(text -> new Reason("handlers", text)).toList();
+  }
+
   /** Returns whether this node has completed startup. */
   boolean hasStarted() {
     return checks.hasStarted();

@@ -11,6 +11,7 @@ public final class ReadinessChecks {
 
   private final List<ReadinessCheckRunner> checks = new CopyOnWriteArrayList<>();
   private final List<WarningSource> warningSources = new CopyOnWriteArrayList<>();
+  private volatile Supplier<List<String>> livenessFailures = List::of;
   private volatile boolean started;
 
   private record WarningSource(String name, Supplier<List<NodeWarning>> source) {
@@ -37,6 +38,15 @@ public final class ReadinessChecks {
   /** Returns the current warnings from all sources. */
   public List<HealthWarning> warnings() {
     return warningSources.stream().flatMap(WarningSource::warnings).toList();
+  }
+
+  /** Sets the source of the problems that fail the liveness probe. It must not block or throw. */
+  public void setLiveness(Supplier<List<String>> failures) {
+    livenessFailures = failures;
+  }
+
+  List<String> livenessFailures() {
+    return livenessFailures.get();
   }
 
   /** Marks the node as started, so that the startup probe succeeds. */

@@ -28,6 +28,11 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Status'}
+        '503':
+          description: Stuck functions have taken all threads of a service. The body lists the reasons.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Status'}
         default: {$ref: '#/components/responses/Problem'}
   /health/ready:
     get:
@@ -1778,11 +1783,11 @@ components:
     Status:
       type: object
       properties:
-        status: {type: string, description: 'The result of the probe: live, started, starting, ready or not ready.'}
+        status: {type: string, description: 'The result of the probe: live, not live, started, starting, ready or not ready.'}
         reasons:
           type: array
           items: {type: object}
-          description: The reasons why the node is not ready.
+          description: The reasons why the node is not ready or not live.
         warnings:
           type: array
           items: {type: object}

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.client;
 
 import io.actormesh.runtime.call.Authorities;
+import io.actormesh.runtime.call.CallChain;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.IdempotencyKeys;
 import io.actormesh.runtime.call.InheritedValues;
@@ -127,6 +128,10 @@ final class CallFactory<C> {
     }
     if (source.identity() != null && options.identity() == null) {
       inherited = inherited.withAuthorities(given.inherited().authorities());
+    }
+    if (operation.oneWay() || source.detached()) {
+      inherited =
+          inherited.withChain(operation.oneWay() ? CallChain.NONE : inherited.chain().detached());
     }
     Call<C> call =
         new Call<>(

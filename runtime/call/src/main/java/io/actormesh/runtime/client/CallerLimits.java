@@ -168,7 +168,9 @@ public final class CallerLimits {
   private @Nullable Refused acquirePolicyLimits(Call<?> call) {
     long now = call.startedNanos;
     RemoteAdmissionLevel overload = call.target.overload();
+    // Shedding a reentrant call would waste the work of a call that the service has admitted.
     if (overload.cut(now) > 0
+        && !call.given.inherited().chain().isAwaitedBy(call.target.key().service())
         && overload.tryAcquire(call, call.priority.code(), sublevel(call), now)
             instanceof Refused rejection
         && recordRejection(overloadStats, call)) {

@@ -255,8 +255,8 @@ public final class WorkScope implements AmbientContext.Guard {
         call.trace(),
         call.identity(),
         call.baggage(),
-        call.delivery(),
-        call.inherited());
+        call.inherited().withChain(call.inherited().chain().detached()),
+        call.nestedCalls());
   }
 
   private static CallContext anonymous(CallContext call) {

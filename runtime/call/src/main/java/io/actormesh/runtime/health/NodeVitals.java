@@ -43,6 +43,7 @@ public final class NodeVitals implements AutoCloseable {
   private final HostDispatchers dispatchers;
   private final StuckHandlers stuckHandlers =
       new StuckHandlers(text -> LOG.warn("{}", text), text -> LOG.info("{}", text));
+  private final Optional<OverdueFunctions> overdueFunctions;
   private final Future<?> polling;
   private volatile List<StarvedPoolDetector> poolDetectors = List.of();
   private List<WatchedThreads> watchedPools = List.of();
@@ -63,6 +64,11 @@ public final class NodeVitals implements AutoCloseable {
     this.pauseDetector = new PauseDetector(PERIOD_NANOS, lastNanos, totalGcNanos());
     this.pools = pools;
     this.dispatchers = dispatchers;
+    this.overdueFunctions =
+        dispatchers
+            .limits()
+            .interruptAfter()
+            .map(after -> new OverdueFunctions(after, text -> LOG.warn("{}", text)));
     updateDetectors();
     this.polling = Sampler.repeat(this::poll, PERIOD_NANOS);
   }
@@ -98,11 +104,17 @@ public final class NodeVitals implements AutoCloseable {
   }
 
   private void pollHandlers(long nowNanos) {
-
-    List<RunningHandler> stuck =
-        dispatchers.watchdog().running().stream().filter(RunningHandler::isStuck).toList();
+    List<RunningHandler> running = dispatchers.watchdog().running();
+    List<RunningHandler> stuck = running.stream().filter(RunningHandler::isStuck).toList();
     dispatchers.replaceStuckThreads(stuck);
     stuckHandlers.update(stuck, nowNanos);
+    overdueFunctions.ifPresent(
+        each -> each.update(running, dispatchers.exhaustedLanes().keySet(), nowNanos));
+  }
+
+  /** Returns the problems that only a restart of the node can resolve. */
+  public List<String> livenessFailures() {
+    return overdueFunctions.map(OverdueFunctions::livenessFailures).orElse(List.of());
   }
 
   public StuckHandlers stuckHandlers() {
@@ -162,6 +174,7 @@ public final class NodeVitals implements AutoCloseable {
         "Time for which a thread pool has been too busy to start a new task, in seconds.",
         "threads",
         waits);
+    overdueFunctions.ifPresent(each -> each.writeMetrics(out));
     // Keys and stacks are omitted, because metrics are served without authentication.
     for (StuckHandlerCount count : stuckHandlers.counts()) {
       out.with("service", count.service())

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.call;
 
+import java.util.Set;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -101,6 +102,16 @@ public final class NestedCalls {
       failed = entry;
       failureCode = code;
     }
+  }
+
+  /**
+   * Adds the services of the calls in flight to a set, and returns whether there is such a call.
+   */
+  public synchronized boolean addAwaitedServices(Set<String> services) {
+    for (Entry entry = first; entry != null; entry = entry.next) {
+      services.add(entry.service);
+    }
+    return first != null;
   }
 
   /** Describes the last failure and the oldest call in flight. Returns null if neither exists. */

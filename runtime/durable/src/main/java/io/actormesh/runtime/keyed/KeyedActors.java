@@ -10,7 +10,6 @@ import io.actormesh.runtime.fault.FaultSource;
 import io.actormesh.runtime.fault.FaultSource.Point;
 import io.actormesh.runtime.host.Host;
 import io.actormesh.runtime.host.HostedService;
-import io.actormesh.runtime.host.actor.CallInterceptor;
 import io.actormesh.runtime.host.instance.HostedCall;
 import io.actormesh.runtime.host.instance.Instance;
 import io.actormesh.runtime.host.instance.InstanceActor;
@@ -218,7 +217,7 @@ public final class KeyedActors<C> {
   }
 
   private void dispatch(HostedCall<C> call) {
-    C message = CallInterceptor.decode(call);
+    C message = call.decode();
     if (message == null) {
       return;
     }

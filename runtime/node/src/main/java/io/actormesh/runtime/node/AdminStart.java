@@ -73,6 +73,7 @@ final class AdminStart implements AdminPort {
     checks.add("node", this::notReadyReason);
     hooks.readiness.forEach(source -> checks.add(source.name(), source.value()::get));
     hooks.warnings.forEach(source -> checks.addWarningSource(source.name(), source.value()));
+    checks.setLiveness(() -> hooks.livenessFailures.get());
     checks.addWarningSource("consul", () -> NodeWarning.ofAll(registrations.warnings()));
     Optional<ServerTls> tls = startTls();
     tls.filter(serverTls -> hasDedicatedCertificate())

@@ -53,6 +53,9 @@ final class FeatureHooks {
   /** The reason why the node's database is unavailable, if it has one. */
   volatile Supplier<Optional<String>> databaseProblem = Optional::empty;
 
+  /** The problems that only a restart of the node can resolve. */
+  volatile Supplier<List<String>> livenessFailures = List::of;
+
   private final CallMetrics metrics;
 
   FeatureHooks(StartedParts started, CallMetrics metrics) {

@@ -24,12 +24,17 @@ final class FunctionBehavior<C> extends ExtensibleBehavior<C> implements Concurr
 
   @Override
   public Behavior<C> receive(TypedActorContext<C> context, C message) {
+    return tryHandle(message) ? Behaviors.same() : Behaviors.unhandled();
+  }
+
+  @Override
+  @SuppressWarnings("unchecked") // Only the classes of the protocol have a function.
+  public boolean tryHandle(Object message) {
     Consumer<C> handler = byClass.get(message.getClass());
-    if (handler == null) {
-      return Behaviors.unhandled();
+    if (handler != null) {
+      handler.accept((C) message);
     }
-    handler.accept(message);
-    return Behaviors.same();
+    return handler != null;
   }
 
   @Override

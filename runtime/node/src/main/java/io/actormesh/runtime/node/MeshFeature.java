@@ -75,6 +75,7 @@ record MeshFeature(
     hooks.warnings("node", () -> deploymentWarnings);
     hooks.warnings("heap", vitals::heapWarnings);
     hooks.detailedWarnings(StuckHandlerWarning.CHECK, vitals.stuckHandlers()::warnings);
+    hooks.livenessFailures = vitals::livenessFailures;
     hooks.warnings("cluster", membership::warnings);
     hooks.warnings("majority", () -> membership.missingMajority().stream().toList());
     hooks.metrics(this::writeMetrics);

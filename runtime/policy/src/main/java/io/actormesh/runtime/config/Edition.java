@@ -43,7 +43,11 @@ public final class Edition {
                   "actormesh.cluster.max-time-without-arbiter",
                   "2 min",
                   "actormesh.discovery.outsider",
-                  "wait")));
+                  "wait",
+                  "actormesh.node.interrupt-functions-after",
+                  "10 s",
+                  "actormesh.node.max-call-depth",
+                  "100")));
 
   public static final String LATEST = "2027.1";
 

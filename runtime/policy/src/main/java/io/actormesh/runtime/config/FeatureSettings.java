@@ -24,6 +24,7 @@ public record FeatureSettings(
     List<String> editionChanges) {
 
   static FeatureSettings read(StrictConfig root, Config config) {
+    var unused = HandlerLimits.read(root);
     ExternalServices external = ExternalServices.read(root.section("external"));
     return new FeatureSettings(
         KeyedSettings.read(root.section("keyed")),

@@ -138,7 +138,7 @@ final class SpringSecurity implements SecurityIntegration {
       CallContext current = own.identity() == null ? null : AmbientContext.current();
       return current != null
           && Objects.equals(own.identity(), current.identity())
-          && own.inherited().equals(current.inherited());
+          && own.inherited().withChain(current.inherited().chain()).equals(current.inherited());
     }
 
     private static Authentication authenticationOf(RequestOrigin origin) {

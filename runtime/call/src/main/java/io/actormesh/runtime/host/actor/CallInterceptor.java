@@ -2,7 +2,6 @@ package io.actormesh.runtime.host.actor;
 
 import static java.util.Objects.requireNonNull;
 
-import io.actormesh.runtime.codec.CodecException;
 import io.actormesh.runtime.host.dispatch.RunningHandler;
 import io.actormesh.runtime.host.instance.ConcurrentBehavior;
 import io.actormesh.runtime.host.instance.HostedCall;
@@ -12,8 +11,6 @@ import io.actormesh.runtime.host.instance.RunToken;
 import io.actormesh.runtime.host.refusal.RefusalMessages;
 import io.actormesh.runtime.link.BatchWindow;
 import io.actormesh.runtime.link.Refusal;
-import io.actormesh.runtime.link.RefusalReason;
-import io.actormesh.throttle.Limiter;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.TypedActorContext;
@@ -157,7 +154,7 @@ public final class CallInterceptor<C> extends ServiceInterceptor<C> {
 
   private Behavior<C> runNext(TypedActorContext<?> context, ReceiveTarget<C> target) {
     HostedCall<C> call = instance.scheduler().claim(extra);
-    C message = call == null ? null : decode(call);
+    C message = call == null ? null : call.decode();
     Behavior<C> next =
         call == null || message == null ? Behaviors.same() : apply(call, message, context, target);
     instance.scheduler().onTokenProcessed(call, actor());
@@ -190,26 +187,5 @@ public final class CallInterceptor<C> extends ServiceInterceptor<C> {
     if (extra && !isReplaceable()) {
       failOpenCalls(RefusalMessages.stopped());
     }
-  }
-
-  /** Returns the message of a call. If it cannot be decoded, fails the call and returns null. */
-  public static <C> @Nullable C decode(HostedCall<C> call) {
-    try {
-      return call.message();
-    } catch (CodecException e) {
-      return failUndecodable(call, String.valueOf(e.getMessage()));
-    } catch (StackOverflowError e) {
-      return failUndecodable(
-          call,
-          "the message has a cycle or is nested too deeply (StackOverflowError); declare back"
-              + " references transient");
-    } catch (RuntimeException e) {
-      return failUndecodable(call, RefusalMessages.describe(e));
-    }
-  }
-
-  private static <C> @Nullable C failUndecodable(HostedCall<C> call, String detail) {
-    call.fail(Refusal.of(RefusalReason.NOT_READABLE, detail), Limiter.Outcome.IGNORED);
-    return null;
   }
 }

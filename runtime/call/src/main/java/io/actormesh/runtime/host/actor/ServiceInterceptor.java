@@ -6,6 +6,7 @@ import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.host.dispatch.Handler;
 import io.actormesh.runtime.host.dispatch.HandlerSlot;
 import io.actormesh.runtime.host.instance.CallState;
+import io.actormesh.runtime.host.instance.ConcurrentBehavior;
 import io.actormesh.runtime.host.instance.HostedCall;
 import io.actormesh.runtime.host.instance.Instance;
 import io.actormesh.runtime.host.refusal.RefusalMessages;
@@ -50,6 +51,9 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
 
   /** The actor, or null before its start. The watchdog's slot publishes it to other threads. */
   private @Nullable ActorRef<?> selfRef;
+
+  /** Whether the behavior consists of functions. It is published like {@link #selfRef}. */
+  private boolean functions;
 
   /** The call that has just run or that triggered the current write, or null if there is none. */
   private @Nullable HostedCall<C> currentCall;
@@ -147,6 +151,16 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
   @Override
   public final long timeoutNanosOf(Object subject) {
     return HandlerSubjects.timeoutNanos(subject, instance.policy());
+  }
+
+  @Override
+  public final boolean isInterruptible(Object subject) {
+    return functions && subject instanceof HostedCall<?> call && !call.oneWay();
+  }
+
+  @Override
+  public final boolean rejectsAllCalls() {
+    return instance.actors().checkStuck() != null;
   }
 
   @Override
@@ -400,6 +414,7 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
         isNew(result) ? Behavior.start(result, (TypedActorContext<C>) context) : result;
     ActorPhase before = phase();
     if (isNew(next)) {
+      functions = next instanceof ConcurrentBehavior;
       next = ObservedSupervisor.decorate(next, this);
       enter(PekkoInternals.phase(next));
     } else if (!Behavior.isAlive(next)) {

@@ -23,7 +23,7 @@ public final class BlockingPool extends BorrowedExecutor {
   public static final String THREADS = "blocking-threads";
 
   /** The maximum number of stuck threads that a pool replaces. */
-  static final int MAX_REPLACED_THREADS = 256;
+  public static final int MAX_REPLACED_THREADS = 256;
 
   private static final NonBlockingLogger LOG = NonBlockingLogger.of(BlockingPool.class);
 

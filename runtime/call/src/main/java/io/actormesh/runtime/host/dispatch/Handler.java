@@ -21,6 +21,16 @@ public interface Handler {
   /** Returns how long the actor may take to handle a subject. */
   long timeoutNanosOf(Object subject);
 
+  /** Returns whether a function handles the subject, and its work is useless after the timeout. */
+  default boolean isInterruptible(Object subject) {
+    return false;
+  }
+
+  /** Returns whether the instance rejects its calls, because all its actors are stuck. */
+  default boolean rejectsAllCalls() {
+    return false;
+  }
+
   /** Runs when a sample first finds the actor handling a subject. */
   default void onSampled(RunningHandler running) {}
 

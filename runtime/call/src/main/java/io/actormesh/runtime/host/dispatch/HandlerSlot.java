@@ -5,7 +5,10 @@ import java.lang.invoke.VarHandle;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
-/** The record of what one thread is handling. Only that thread writes it, and takes no lock. */
+/**
+ * The record of what one thread is handling. Only that thread writes it. It takes a lock only after
+ * an interrupt.
+ */
 public final class HandlerSlot {
   /** One invocation of a handler. Invocations are compared by identity. */
   static final class Invocation {
@@ -41,6 +44,9 @@ public final class HandlerSlot {
   /** The invocation that the last sample has found. The watchdog's lock guards this field. */
   @Nullable RunningHandler running;
 
+  /** Whether another thread may have interrupted this one, or is about to. */
+  private volatile boolean interrupting;
+
   HandlerSlot() {}
 
   void enter(Handler handler, Object subject) {
@@ -54,13 +60,30 @@ public final class HandlerSlot {
       VarHandle.releaseFence();
       current.call = call;
     } else {
+      leave();
       enter(handler, call);
     }
   }
 
-  /** Records that the thread has left the actor. */
+  /** Records that the thread has left the actor, and clears an interrupt that was meant for it. */
   public void leave() {
-    padded.setRelease(INDEX, null);
+    // Both threads write before they read, so at least one of them notices the other.
+    padded.set(INDEX, null);
+    if (interrupting) {
+      synchronized (this) {
+        interrupting = false;
+        var unused = Thread.interrupted();
+      }
+    }
+  }
+
+  /** Interrupts an invocation, unless it has ended. The interrupt never reaches a later one. */
+  @SuppressWarnings("ReferenceEquality") // Equal invocations are still different ones.
+  synchronized void interrupt(Invocation invocation) {
+    interrupting = true;
+    if (padded.get(INDEX) == invocation) {
+      thread.interrupt();
+    }
   }
 
   @Nullable Invocation current() {

@@ -1,10 +1,12 @@
 package io.actormesh.runtime.host.dispatch;
 
 import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.config.HandlerLimits;
 import io.actormesh.runtime.policy.ExecutionModel;
 import io.actormesh.runtime.policy.ServiceModes;
 import io.actormesh.runtime.policy.ServicePolicy;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -41,9 +43,13 @@ public final class HostDispatchers implements AutoCloseable {
   private final ExecutorService pool;
   private final AtomicInteger replacedThreads = new AtomicInteger();
 
+  /** The replaced threads of nested calls, which have spare threads of their own. */
+  private final AtomicInteger nestedThreads = new AtomicInteger();
+
   private final Map<String, BlockingPool> blockingPools = new ConcurrentHashMap<>();
   private final Map<String, PoolLane> lanes = new ConcurrentHashMap<>();
   private final HandlerWatchdog watchdog;
+  private final HandlerLimits limits;
 
   /**
    * Creates the dispatchers for an actor system.
@@ -60,6 +66,16 @@ public final class HostDispatchers implements AutoCloseable {
         dispatchers.registerConfigurator(
             POOL, ExecutorDispatcherConfigurator.of(dispatchers, POOL, POOL, newLane()));
     this.watchdog = new HandlerWatchdog(ticker);
+    this.limits = HandlerLimits.of(system.settings().config());
+  }
+
+  public HandlerLimits limits() {
+    return limits;
+  }
+
+  /** Returns an executor for nested calls, whose threads no other kind of task can use up. */
+  public Executor newNestedLane() {
+    return new PoolLane(pool, nestedThreads);
   }
 
   /**
@@ -145,12 +161,12 @@ public final class HostDispatchers implements AutoCloseable {
     return exhausted;
   }
 
-  /** Gives each blocking pool an additional thread for each of its handlers in the list. */
+  /** Gives each service an additional thread for each of its handlers in the list. */
   public void replaceStuckThreads(List<RunningHandler> stuck) {
-    blockingPools.forEach(
-        (service, executor) ->
-            executor.setStuckThreads(
-                (int) stuck.stream().filter(each -> each.service().equals(service)).count()));
+    Map<String, Integer> counts = new HashMap<>();
+    stuck.forEach(handler -> counts.merge(handler.service(), 1, Integer::sum));
+    blockingPools.forEach((name, each) -> each.setStuckThreads(counts.getOrDefault(name, 0)));
+    lanes.forEach((name, each) -> each.setStuckThreads(counts.getOrDefault(name, 0)));
   }
 
   public HandlerWatchdog watchdog() {
@@ -173,7 +189,10 @@ public final class HostDispatchers implements AutoCloseable {
 
   /** Releases the threads of a service whose actors have stopped. */
   public void release(String service) {
-    lanes.remove(service);
+    PoolLane lane = lanes.remove(service);
+    if (lane != null) {
+      lane.setStuckThreads(0);
+    }
 
     BlockingPool executor = blockingPools.remove(service);
     if (executor != null) {

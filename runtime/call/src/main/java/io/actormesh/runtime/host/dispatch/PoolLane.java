@@ -28,7 +28,10 @@ final class PoolLane extends BorrowedExecutor {
   // The following fields are written only under this object's lock.
   private final Queue<Task> waiting = new ArrayDeque<>();
   private volatile int held;
-  private int computing;
+  private volatile int computing;
+
+  /** The stuck threads that have been subtracted from the held ones. */
+  private int stuck;
 
   /**
    * Creates a lane.
@@ -47,14 +50,13 @@ final class PoolLane extends BorrowedExecutor {
 
   /** Returns whether a task may start. If not, the task is resubmitted when a thread returns. */
   boolean tryStart(Task task, int cores) {
-    if (held == 0) {
+    if (held == 0 && computing == 0) {
       return true;
     }
     synchronized (this) {
       boolean withinShare =
-          held == 0
-              || (held < SPARE_THREADS - heldByAll.get()
-                  && computing < COMPUTATIONS_PER_CORE * cores);
+          (held <= 0 || held < SPARE_THREADS - heldByAll.get())
+              && computing < COMPUTATIONS_PER_CORE * cores;
       if (!withinShare) {
         waiting.add(task);
       }
@@ -69,14 +71,31 @@ final class PoolLane extends BorrowedExecutor {
 
   private synchronized void count(int change, boolean blocked) {
     held = held + change;
-    computing += blocked ? 0 : change;
+    computing = computing + (blocked ? 0 : change);
     heldByAll.addAndGet(change);
   }
 
+  /** Exempts the service's stuck threads from its share, as a {@link BlockingPool} does. */
+  void setStuckThreads(int threads) {
+    synchronized (this) {
+      int exempt = Math.min(Math.min(threads, BlockingPool.MAX_REPLACED_THREADS), held + stuck);
+      if (exempt == stuck) {
+        return;
+      }
+      count(stuck - exempt, true);
+      stuck = exempt;
+    }
+    resume();
+  }
+
   private void release(boolean blocked) {
+    count(-1, blocked);
+    resume();
+  }
+
+  private void resume() {
     List<Task> resumed;
     synchronized (this) {
-      count(-1, blocked);
       // All tasks are resubmitted, because those that do not block release no further thread.
       resumed = List.copyOf(waiting);
       waiting.clear();

@@ -47,6 +47,13 @@ public final class RunningHandler {
     return nanos >= MIN_STUCK_NANOS && nanos >= handler().timeoutNanosOf(invocation.subject());
   }
 
+  /** Returns whether this is a function that has outlived its call's deadline by the given time. */
+  public boolean isOverdueFunction(Duration time) {
+    Object subject = invocation.subject();
+    return handler().isInterruptible(subject)
+        && runningNanos - handler().timeoutNanosOf(subject) >= time.toNanos();
+  }
+
   public Handler handler() {
     return invocation.handler();
   }
@@ -75,9 +82,7 @@ public final class RunningHandler {
 
   /** Interrupts the handler's thread, unless the handler has returned. */
   public void interrupt() {
-    if (isRunning()) {
-      slot.thread.interrupt();
-    }
+    slot.interrupt(invocation);
   }
 
   /** Returns the current stack of the handler, which is empty if the handler has returned. */

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.host.instance;
 
+import io.actormesh.runtime.call.CallChain;
 import io.actormesh.runtime.call.MeshCaller;
 import io.actormesh.runtime.call.OverloadPropagation;
 import io.actormesh.runtime.link.InboundCall;
@@ -40,6 +41,15 @@ abstract class AdmittedCall<C> extends QueuedWork implements Claimant {
   /** Whether the call has arrived behind more calls than a slow entity may have. */
   boolean inBurst;
 
+  /** Whether a function of the same service waits for this call, which then bypasses the queue. */
+  boolean reentrant;
+
+  /** Whether the sweep has offered this queued call to the {@link ReservedThreads}. */
+  boolean offered;
+
+  /** Whether the {@link ReservedThreads} run this call. It is set before the call starts. */
+  boolean onReservedThread;
+
   private final int payloadBytes;
   private final int contextSize;
   private final long arrivedNanos;
@@ -75,6 +85,11 @@ abstract class AdmittedCall<C> extends QueuedWork implements Claimant {
 
   void limitedCall(InboundLimitedCall view) {
     limitedCall = view;
+  }
+
+  /** Returns the calls on whose behalf this call is made. */
+  CallChain chain() {
+    return inbound.values().inherited().chain();
   }
 
   InboundCall inbound() {

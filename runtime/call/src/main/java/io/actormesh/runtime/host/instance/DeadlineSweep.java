@@ -68,7 +68,7 @@ final class DeadlineSweep<C> implements Consumer<HostedCall<C>> {
       onDeadlinePassed(call);
       return;
     }
-    boolean queued = call.state() == CallState.QUEUED;
+    boolean queued = call.state() == CallState.QUEUED && !call.reentrant;
     if (queued && rejectIfLate.test(call)) {
       return;
     }

@@ -4,8 +4,10 @@ import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.NestedCalls;
+import io.actormesh.runtime.codec.CodecException;
 import io.actormesh.runtime.context.RequestOrigin;
 import io.actormesh.runtime.host.instance.ReplySender.SendResult;
+import io.actormesh.runtime.host.refusal.RefusalMessages;
 import io.actormesh.runtime.host.refusal.RelayedFailures;
 import io.actormesh.runtime.link.InboundCall;
 import io.actormesh.runtime.link.Refusal;
@@ -213,6 +215,26 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable, Re
   public C message() {
     return binding.message(
         requireNonNull(body), replyRef == null ? null : replyRef.typed(), openRequestStream());
+  }
+
+  /** Returns the message of this call. If it cannot be decoded, fails the call and returns null. */
+  public @Nullable C decode() {
+    try {
+      return message();
+    } catch (CodecException e) {
+      return failUndecodable(String.valueOf(e.getMessage()));
+    } catch (StackOverflowError e) {
+      return failUndecodable(
+          "the message has a cycle or is nested too deeply (StackOverflowError); declare back"
+              + " references transient");
+    } catch (RuntimeException e) {
+      return failUndecodable(RefusalMessages.describe(e));
+    }
+  }
+
+  private @Nullable C failUndecodable(String detail) {
+    fail(Refusal.of(RefusalReason.NOT_READABLE, detail), Limiter.Outcome.IGNORED);
+    return null;
   }
 
   private @Nullable Source<Object, NotUsed> openRequestStream() {
@@ -505,7 +527,7 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable, Re
         span == null ? inbound.trace() : span.trace(),
         inbound.identity(),
         inbound.values().baggage(),
-        inbound.values().inherited(),
+        inbound.values().inherited().withChain(chain().followedBy(binding.chain(service))),
         new NestedCalls(delivery == null ? null : DeliveryScope.within(delivery)));
   }
 

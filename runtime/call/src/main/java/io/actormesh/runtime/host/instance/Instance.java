@@ -1,5 +1,6 @@
 package io.actormesh.runtime.host.instance;
 
+import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.router.LocalInstance;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.host.dispatch.BlockingPool;
@@ -20,6 +21,7 @@ import io.actormesh.runtime.policy.ServicePolicy.Restart;
 import io.actormesh.runtime.telemetry.HardLimitUsage;
 import io.actormesh.runtime.telemetry.HostObserver.InstanceObserver;
 import io.actormesh.runtime.telemetry.PersistenceStats;
+import io.actormesh.runtime.time.LogThrottle;
 import io.actormesh.runtime.tracing.Tracing;
 import io.actormesh.throttle.Limiter.Outcome;
 import io.actormesh.throttle.queue.AdmissionQueue;
@@ -40,6 +42,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Instance<C> {
 
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(Instance.class);
+
   private final int id;
   private final ServiceContext service;
   private final InstanceObserver observer;
@@ -54,6 +58,8 @@ public final class Instance<C> {
   private final InstanceLifecycle<C> lifecycle;
   private final InstanceActors actors;
   private final InstanceBacklog backlog;
+  private final ReservedThreads<C> reserved;
+  private final LogThrottle depthWarnings;
   private final OrderGate order = new OrderGate();
 
   /**
@@ -81,9 +87,12 @@ public final class Instance<C> {
     backlog = new InstanceBacklog(load, tokens, actors);
     admission = new InstanceAdmission<>(service, load, observer, queue);
     running = new RunningCalls<>(service, load, queue, admission);
+    reserved = new ReservedThreads<>(this, load);
+    depthWarnings = LogThrottle.oncePerMinute(nowNanos());
     scheduler =
         new InstanceScheduler<>(
-            service, observer, queue, openCalls, load, tokens, actors, admission, running);
+            service, observer, queue, openCalls, load, tokens, actors, admission, running,
+            reserved);
     lifecycle = new InstanceLifecycle<>(id, service, observer, openCalls, tokens, actors);
     reportsPool = id == 0 && service.policy().execution() == ExecutionModel.BLOCKING;
   }
@@ -243,6 +252,10 @@ public final class Instance<C> {
   }
 
   private @Nullable Refusal tryAdmit(HostedCall<C> call, long now) {
+    Refusal nested = call.chain().isEmpty() ? null : checkNested(call);
+    if (nested != null) {
+      return nested;
+    }
     Refusal limitRejection = service.limits().tryAcquire(call, service.policy().throttle(), now);
     if (limitRejection != null) {
       return limitRejection;
@@ -250,6 +263,27 @@ public final class Instance<C> {
     Refusal refusal = admission.tryAdmit(call, now);
     if (refusal != null) {
       service.limits().release(call, Outcome.UNUSED, now);
+    }
+    return refusal;
+  }
+
+  /** Returns the rejection for a nested call or null, and records whether it is reentrant. */
+  private @Nullable Refusal checkNested(HostedCall<C> call) {
+    int maxDepth = service.host().dispatchers().limits().maxCallDepth();
+    if (call.chain().awaited() >= maxDepth) {
+      return tooDeep(call, maxDepth + " calls (actormesh.node.max-call-depth)");
+    }
+    call.reentrant =
+        !call.oneWay() && actors.functions() != null && call.chain().isAwaitedBy(service.name());
+    return call.reentrant ? reserved.check(call) : null;
+  }
+
+  /** Logs and returns the rejection for a call whose chain has reached a limit. */
+  Refusal tooDeep(HostedCall<C> call, String limit) {
+    Refusal refusal =
+        RefusalMessages.tooDeep(limit, call.chain().describe(call.binding.chain(service.name())));
+    if (depthWarnings.isDue(nowNanos())) {
+      LOG.warn("Rejected a call to {}: {}", service.name(), refusal.detail());
     }
     return refusal;
   }
@@ -263,10 +297,15 @@ public final class Instance<C> {
   }
 
   private void enqueue(HostedCall<C> call, long now) {
-    load.onQueued(call.arrivedNanos());
-    backlog.onQueued(call.binding);
-    openCalls.add(call);
-    queue.add(call);
+    if (call.reentrant) {
+      load.addReentrant(1);
+      openCalls.add(call);
+    } else {
+      load.onQueued(call.arrivedNanos());
+      backlog.onQueued(call.binding);
+      openCalls.add(call);
+      queue.add(call);
+    }
     observer.onQueued(call.payloadBytes());
     // Check again after the call has become visible to other threads. If the instance is closed
     // concurrently, either this thread or the closing thread rejects the call.
@@ -280,7 +319,11 @@ public final class Instance<C> {
       call.listenForCancellation();
     }
     service.host().sweeper().arm();
-    tokens.onQueued(call, now);
+    if (call.reentrant) {
+      reserved.submit(call);
+    } else {
+      tokens.onQueued(call, now);
+    }
   }
 
   private @Nullable Refusal checkAvailable() {
@@ -297,13 +340,17 @@ public final class Instance<C> {
   /** Releases the resources of a call that left the queue without running. */
   void onRemovedFromQueue(HostedCall<C> call, RefusalReason reason) {
     order.onEnded(call.inbound.values().order());
-    admission.onStaleEntryAdded();
     call.releaseMemory();
     call.releaseQueueCapacity();
     openCalls.remove(call);
     boolean expired = call.state() == CallState.EXPIRED;
     long now = nowNanos();
-    queue.release(call, expired ? Outcome.DROPPED : Outcome.IGNORED, now);
+    if (call.reentrant) {
+      load.addReentrant(-1);
+    } else {
+      admission.onStaleEntryAdded();
+      queue.release(call, expired ? Outcome.DROPPED : Outcome.IGNORED, now);
+    }
     service.limits().release(call, Outcome.UNUSED, now);
     observer.onEvicted(reason, call.inbound().priority());
   }
@@ -318,6 +365,9 @@ public final class Instance<C> {
     long now = nowNanos();
     service.limits().release(call, outcome, now);
     running.release(call, outcome, now);
+    if (call.onReservedThread) {
+      reserved.onFinished(call);
+    }
     tokens.issue();
   }
 

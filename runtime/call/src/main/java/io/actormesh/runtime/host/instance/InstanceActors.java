@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * is thread-safe.
  */
 public final class InstanceActors {
-  private static final int MAX_ACTORS = 200;
+  static final int MAX_ACTORS = 200;
   private static final int CORES = Runtime.getRuntime().availableProcessors();
   private static final int BUSY_PERMILLE = 700;
   private static final NonBlockingLogger LOG = NonBlockingLogger.of(InstanceActors.class);
@@ -184,13 +184,38 @@ public final class InstanceActors {
         || (starting > 0 && now - startedNanos > START_TIMEOUT_NANOS)) {
       return 1 + extras.size();
     }
+    BlockingPool pool = boundedPool();
+    int max = pool == null ? MAX_ACTORS + stuckFunctions() : pool.threads();
+    // An overdue call loses its permit, although its function may still occupy a dependency.
+    return functions == null ? max : (int) Math.min(max, load.permits().limit());
+  }
+
+  /** Returns the number of stuck functions that are replaced, as in a service's own pool. */
+  private int stuckFunctions() {
+    if (functions == null || 1 + extras.size() < MAX_ACTORS) {
+      return 0;
+    }
+    long found = tokens.targets().stream().filter(InstanceActor::isStuck).count();
+    return (int) Math.min(found, BlockingPool.MAX_REPLACED_THREADS);
+  }
+
+  private @Nullable BlockingPool boundedPool() {
     BlockingPool pool =
         service.policy().execution() == ExecutionModel.BLOCKING
             ? service.host().dispatchers().blockingPool(service.name())
             : null;
-    int max = pool == null || pool.isVirtual() ? MAX_ACTORS : pool.threads();
-    // An overdue call loses its permit, although its function may still occupy a dependency.
-    return functions == null ? max : (int) Math.min(max, load.permits().limit());
+    return pool == null || pool.isVirtual() ? null : pool;
+  }
+
+  /** Returns the number of functions that may block concurrently. */
+  int maxThreads() {
+    BlockingPool pool = boundedPool();
+    return pool == null ? MAX_ACTORS : pool.configuredThreads();
+  }
+
+  /** Returns whether the application has limited the number of concurrent calls. */
+  boolean hasConfiguredLimit() {
+    return boundedPool() != null || !load.permits().isDefault();
   }
 
   private void start(int actors, long now) {
@@ -219,7 +244,7 @@ public final class InstanceActors {
   }
 
   /** Returns the rejection for a call if all actors are stuck and no other can start, or null. */
-  @Nullable Refusal checkStuck() {
+  public @Nullable Refusal checkStuck() {
     return allStuck && areAllStuck() ? stuck : null;
   }
 

@@ -83,6 +83,9 @@ final class InstanceAdmission<C> {
       return Refusal.of(
           RefusalReason.EXPIRED, "the deadline had already passed when the call arrived");
     }
+    if (call.reentrant) {
+      return tryReserveMemory(call);
+    }
     ServicePolicy.Throttle throttle = policy.throttle();
     if (queue.tryAdmit(call, nowNanos) instanceof Refused refused) {
       if (load.sheds()) {

@@ -6,6 +6,7 @@ import io.actormesh.runtime.policy.AutoLimits;
 import io.actormesh.runtime.policy.ServicePolicy.Throttle;
 import io.actormesh.throttle.share.SharedLimit;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** Tracks the queued and running calls of an instance. This class is thread-safe. */
 final class InstanceLoad {
@@ -18,6 +19,7 @@ final class InstanceLoad {
   private final SharedLimit queueBytes;
   private final SharedLimit permits;
   private final UtilizationMeter utilization;
+  private final AtomicInteger reentrant = new AtomicInteger();
   private volatile long lastQueueTimeNanos;
   private volatile long oldestArrivedNanos;
   private volatile long lastStartNanos;
@@ -59,8 +61,14 @@ final class InstanceLoad {
     return (int) queue.used();
   }
 
+  /** Returns the number of calls in progress, including all open reentrant calls. */
   int running() {
-    return (int) permits.used();
+    return (int) permits.used() + reentrant.get();
+  }
+
+  /** Counts the open reentrant calls, which hold neither queue capacity nor a permit. */
+  void addReentrant(int calls) {
+    reentrant.addAndGet(calls);
   }
 
   int freePermits() {

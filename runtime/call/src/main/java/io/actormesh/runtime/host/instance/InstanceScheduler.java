@@ -10,6 +10,7 @@ import io.actormesh.runtime.tracing.Tracing;
 import io.actormesh.throttle.ConcurrencyLimiter;
 import io.actormesh.throttle.queue.AdmissionQueue;
 import io.actormesh.throttle.queue.PeakTolerance;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class InstanceScheduler<C> {
 
+  /** The time without a start after which the running calls may be waiting for queued ones. */
+  private static final long STALL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
   private final ServiceContext service;
   private final InstanceObserver observer;
   private final AdmissionQueue<HostedCall<C>> queue;
@@ -29,6 +33,7 @@ public final class InstanceScheduler<C> {
   private final InstanceActors actors;
   private final InstanceAdmission<C> admission;
   private final RunningCalls<C> running;
+  private final ReservedThreads<C> reserved;
   private final PeakTolerance peaks = new PeakTolerance();
   private final AtomicLong unanswered = new AtomicLong();
 
@@ -41,7 +46,9 @@ public final class InstanceScheduler<C> {
       TokenIssuer tokens,
       InstanceActors actors,
       InstanceAdmission<C> admission,
-      RunningCalls<C> running) {
+      RunningCalls<C> running,
+      ReservedThreads<C> reserved) {
+    this.reserved = reserved;
     this.running = running;
     this.service = service;
     this.observer = observer;
@@ -87,28 +94,43 @@ public final class InstanceScheduler<C> {
 
   private @Nullable HostedCall<C> startNext(boolean extra, long now) {
     HostedCall<C> call;
-    Tracing tracing = service.host().tracing();
     boolean newestFirst = service.policy().throttle().newestFirst();
     shedSurplus();
     while ((call = queue.take(newestFirst, now)) != null) {
-      if (call.ended()
+      if (call.state() != CallState.QUEUED
           || (call.isExpired(now) ? DeadlineSweep.expire(call) : rejectIfLate(call, now))
           || rejectWithoutPermit(call, now)) {
         admission.onStaleEntryRemoved();
         continue;
       }
-      if (tracing != null) {
-        call.startSpan(tracing, service.name(), now);
-      }
       call.inExtraActor = extra;
-      if (call.start(newContext(call, now), now)) {
-        onStarted(call, now);
+      if (start(call, now)) {
+        load.onStarted(now - call.arrivedNanos(), now);
         return call;
       }
       call.releasePermit();
       admission.onStaleEntryRemoved();
     }
     return null;
+  }
+
+  /** Starts a call out of turn for a reserved thread. Returns false if it is no longer queued. */
+  synchronized boolean claimReserved(HostedCall<C> call) {
+    long now = nowNanos();
+    if (call.state() != CallState.QUEUED || (call.isExpired(now) && DeadlineSweep.expire(call))) {
+      return false;
+    }
+    call.onReservedThread = true;
+    if (call.reentrant) {
+      return start(call, now);
+    }
+    call.permit = load.permits().acquire(call, 1);
+    if (!start(call, now)) {
+      call.releasePermit();
+      return false;
+    }
+    admission.onStaleEntryAdded();
+    return true;
   }
 
   private boolean rejectWithoutPermit(HostedCall<C> call, long now) {
@@ -145,11 +167,17 @@ public final class InstanceScheduler<C> {
             RefusalMessages.insufficientTime(queue.limit(call), load.retryAfterMillis()));
   }
 
-  private void onStarted(HostedCall<C> call, long now) {
+  private boolean start(HostedCall<C> call, long now) {
+    Tracing tracing = service.host().tracing();
+    if (tracing != null) {
+      call.startSpan(tracing, service.name(), now);
+    }
+    if (!call.start(newContext(call, now), now)) {
+      return false;
+    }
     call.releaseQueueCapacity();
-    long queueTimeNanos = now - call.arrivedNanos();
-    load.onStarted(queueTimeNanos, now);
-    observer.onStarted(queueTimeNanos);
+    observer.onStarted(now - call.arrivedNanos());
+    return true;
   }
 
   /**
@@ -232,8 +260,27 @@ public final class InstanceScheduler<C> {
     if (stuck != null) {
       openCalls.rejectQueued(stuck);
     }
+    resolveMutualWait(now);
     tokens.resume();
     return sweep.callsRemain() || hasExtraActors;
+  }
+
+  private void resolveMutualWait(long now) {
+    if (load.queued() > 0
+        && now - load.lastStartNanos() > STALL_NANOS
+        && actors.functions() != null) {
+      MutualWait<C> wait = new MutualWait<>();
+      openCalls.forEach(wait);
+      for (HostedCall<C> call : wait.blockedCalls(actors.hasConfiguredLimit())) {
+        call.offered = true;
+        Refusal refusal = reserved.check(call, wait.waitingLevels());
+        if (refusal == null) {
+          reserved.submit(call);
+        } else {
+          call.rejectIfQueued(CallState.REJECTED, refusal);
+        }
+      }
+    }
   }
 
   /** Returns whether the queued calls wait only for an actor, and leave room for others. */

@@ -3,6 +3,7 @@ package io.actormesh.runtime.host.instance;
 import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.access.OperationAccess;
+import io.actormesh.runtime.call.CallChain;
 import io.actormesh.runtime.call.OverloadPropagation;
 import io.actormesh.runtime.codec.LocalCopies;
 import io.actormesh.runtime.codec.OperationCodec;
@@ -38,6 +39,9 @@ public final class OperationBinding<C> {
   private final LateCallDetector lateCallDetector = new LateCallDetector();
   private final HangDetector hangDetector = new HangDetector();
 
+  /** An immutable value that is created on first use, possibly by several threads. */
+  private @Nullable CallChain chain;
+
   /** The time for which a call occupies its actor. */
   final TypicalDuration runTime = new TypicalDuration();
 
@@ -70,6 +74,16 @@ public final class OperationBinding<C> {
             ? roundTrips::requestStream
             : LocalCopies.ofStream(operation.argumentElement());
     this.replySender = new ReplySender(operation, codec, roundTrips);
+  }
+
+  /** Returns the chain that consists of one call to this operation. */
+  CallChain chain(String service) {
+    CallChain known = chain;
+    if (known == null) {
+      known = CallChain.of(service, name());
+      chain = known;
+    }
+    return known;
   }
 
   public String name() {

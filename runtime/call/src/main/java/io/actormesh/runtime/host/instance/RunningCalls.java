@@ -151,7 +151,9 @@ public final class RunningCalls<C> {
   }
 
   private void releaseShares(HostedCall<C> call, Outcome outcome, long nowNanos) {
-    if (call.behindHotKey) {
+    if (call.reentrant) {
+      load.addReentrant(-1);
+    } else if (call.behindHotKey) {
       behindHotKeys.addAndGet(call.inBurst ? 0 : -1);
     } else {
       queue.release(call, outcome, nowNanos);

@@ -269,6 +269,19 @@ public final class RefusalMessages {
     return StoreFailures.isStoreFailure(cause) ? stateUnavailable(actor, cause) : failed(cause);
   }
 
+  /** Creates the failure for a call that is nested too deeply. The instance is not at fault. */
+  public static Refusal tooDeep(String limit, String path) {
+    return new Refusal(
+        RefusalReason.FAILED,
+        "the nested calls exceed the limit of "
+            + limit
+            + ", on the path "
+            + path
+            + ". End the cycle, or continue the work with a one-way message",
+        0,
+        true);
+  }
+
   public static Refusal unhandled(String operation) {
     return Refusal.of(
         RefusalReason.UNHANDLED, "the service returned Behaviors.unhandled() for " + operation);

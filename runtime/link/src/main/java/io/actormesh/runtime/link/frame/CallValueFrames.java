@@ -2,6 +2,7 @@ package io.actormesh.runtime.link.frame;
 
 import io.actormesh.runtime.call.Authorities;
 import io.actormesh.runtime.call.Baggage;
+import io.actormesh.runtime.call.CallChain;
 import io.actormesh.runtime.call.InheritedValues;
 import io.actormesh.runtime.link.CallValues;
 import io.actormesh.runtime.link.MessageOrder;
@@ -55,6 +56,14 @@ public final class CallValueFrames {
       FrameFields.writeText(out, authorities.text());
       writer.end(out, start);
     }
+    CallChain chain = values.inherited().chain();
+    if (!chain.isEmpty()) {
+      int start = writer.begin(out, FrameType.CHAIN, FrameType.OPTIONAL);
+      FrameFields.writeVarint(out, chain.depth());
+      FrameFields.writeVarint(out, chain.awaited());
+      FrameFields.writeText(out, chain.path());
+      writer.end(out, start);
+    }
     MessageOrder order = values.order();
     if (order != null) {
       writer.end(out, writer.begin(out, FrameType.ORDERED, FrameType.OPTIONAL));
@@ -77,6 +86,7 @@ public final class CallValueFrames {
       case FrameType.REQUEST_ID ->
           inherited = inherited.withRequestId(CallValues.loggable(FrameFields.readText(body)));
       case FrameType.AUTHORITIES -> inherited = inherited.withAuthorities(readAuthorities(body));
+      case FrameType.CHAIN -> inherited = inherited.withChain(readChain(body));
       case FrameType.ORDERED -> order = MessageOrder.UNNUMBERED;
       case FrameType.SEQUENCE ->
           order = new MessageOrder(body.readLong(), body.readLong(), body.readLong());
@@ -85,6 +95,11 @@ public final class CallValueFrames {
       }
     }
     return true;
+  }
+
+  private static CallChain readChain(ByteBuf body) {
+    return new CallChain(
+        FrameFields.readVarint(body), FrameFields.readVarint(body), FrameFields.readText(body));
   }
 
   private static Authorities readAuthorities(ByteBuf body) {

@@ -97,6 +97,9 @@ public final class FrameType {
   /** Follows ORDERED, and carries the place of the next CALL in its window. Always optional. */
   public static final int SEQUENCE = 26;
 
+  /** Carries the calls on whose behalf the next CALL frame is sent. Always optional. */
+  public static final int CHAIN = 27;
+
   /** Grants credits for more elements and bytes of a stream. Sent by the stream's reader. */
   public static final int STREAM_DEMAND = 32;
 
