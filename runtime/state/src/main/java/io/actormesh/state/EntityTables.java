@@ -1,8 +1,10 @@
 package io.actormesh.state;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import com.typesafe.config.Config;
+import io.actormesh.runtime.state.PrefixSample;
 import io.actormesh.runtime.state.StateDatabase.Row;
 import io.actormesh.state.JournalRow.Value;
 import java.sql.Connection;
@@ -42,6 +44,12 @@ final class EntityTables {
         FROM {durable_state} WHERE {persistenceId} = ? AND {revision} >= ? LIMIT ?\
       """;
 
+  private static final String NEXT_ID =
+      "SELECT {persistenceId}, {%s} FROM {%s} WHERE {persistenceId} > ? AND {persistenceId} > ? ORDER BY %s";
+
+  /** The suffix with which a prefix sorts after its keys. */
+  private static final String AFTER_KEYS = Character.toString(Character.MAX_CODE_POINT);
+
   private static final String DELETE = "DELETE FROM {%s} WHERE {persistenceId} = ?";
 
   /**
@@ -58,6 +66,7 @@ final class EntityTables {
   private final @Nullable SqlTemplate states;
   private final List<String> rangeQueries = new ArrayList<>();
   private final List<String> idQueries = new ArrayList<>();
+  private final List<String> nextIdQueries = new ArrayList<>();
   private final List<String> readQueries = new ArrayList<>();
   private final List<String> deletes = new ArrayList<>();
   private final List<String> tables = new ArrayList<>();
@@ -70,6 +79,14 @@ final class EntityTables {
         new SqlTemplate(config.getConfig("jdbc-snapshot-store.tables"), List.of("snapshot"), quote);
     idQueries.add(journal.expand(String.format(Locale.ROOT, IDS, "event_journal")));
     rangeQueries.add(IdRanges.query(journal, "event_journal"));
+    nextIdQueries.add(
+        journal.expand(
+            String.format(
+                Locale.ROOT,
+                NEXT_ID,
+                "eventSerManifest",
+                "event_journal",
+                "{persistenceId}, {sequenceNumber}")));
     readQueries.add(journal.expand(EventPages.upTo(PAGE_BYTES, EVENTS)));
     // The foreign key of the tag table cascades, so tags are deleted together with their events.
     deletes.add(journal.expand(String.format(Locale.ROOT, DELETE, "event_journal")));
@@ -84,6 +101,10 @@ final class EntityTables {
               config.getConfig("jdbc-durable-state-store.tables"), List.of("durable_state"), quote);
       idQueries.add(states.expand(String.format(Locale.ROOT, IDS, "durable_state")));
       rangeQueries.add(IdRanges.query(states, "durable_state"));
+      nextIdQueries.add(
+          states.expand(
+              String.format(
+                  Locale.ROOT, NEXT_ID, "stateSerManifest", "durable_state", "{persistenceId}")));
       readQueries.add(states.expand(STATE));
       deletes.add(states.expand(String.format(Locale.ROOT, DELETE, "durable_state")));
       tables.add(states.expand("{durable_state}"));
@@ -112,6 +133,32 @@ final class EntityTables {
     idQueries.forEach(query -> values.addAll(List.of(pattern, after, limit)));
     values.add(limit);
     return Jdbc.strings(connection, sql, values.toArray());
+  }
+
+  List<PrefixSample> samplePrefixes(Connection connection, String after, int limit)
+      throws SQLException {
+    List<PrefixSample> samples = new ArrayList<>();
+    for (String sql : nextIdQueries) {
+      String id = after;
+      String endOfPrefix = after;
+      for (int i = 0; i < limit; i++) {
+        // The ID ensures progress if the collation does not sort the suffix last.
+        Optional<PrefixSample> next =
+            Jdbc.first(
+                connection,
+                sql + database.limit(0, 1),
+                row -> new PrefixSample(row.getString(1), requireNonNullElse(row.getString(2), "")),
+                id,
+                endOfPrefix);
+        if (next.isEmpty()) {
+          break;
+        }
+        samples.add(next.get());
+        id = next.get().persistenceId();
+        endOfPrefix = next.get().prefix() + AFTER_KEYS;
+      }
+    }
+    return samples;
   }
 
   List<Row> read(Connection connection, String id, long from, int limit) throws SQLException {

@@ -6,6 +6,7 @@ import com.zaxxer.hikari.HikariPoolMXBean;
 import io.actormesh.runtime.config.StateSettings;
 import io.actormesh.runtime.state.ConsumerStore;
 import io.actormesh.runtime.state.DatabaseClock;
+import io.actormesh.runtime.state.PrefixSample;
 import io.actormesh.runtime.state.StateDatabase;
 import io.actormesh.runtime.state.view.ViewStore;
 import io.actormesh.runtime.time.Timers;
@@ -171,6 +172,11 @@ final class JdbcStateDatabase implements StateDatabase {
   @Override
   public List<String> persistenceIds(String prefix, String after, int limit) {
     return run(connection -> entities.ids(connection, prefix, after, limit));
+  }
+
+  @Override
+  public List<PrefixSample> samplePrefixes(String after, int limit) {
+    return run(connection -> entities.samplePrefixes(connection, after, limit));
   }
 
   @Override

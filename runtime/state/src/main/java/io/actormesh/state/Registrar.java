@@ -98,7 +98,8 @@ final class Registrar {
                 "The persistence ID prefix '%s' of %s overlaps with the prefix '%s' of %s, so a"
                     + " consumer would receive the events of both services. Use"
                     + " PersistenceId.of(type, key) with a different type for each service, or"
-                    + " retire the consumer '%s' if it is obsolete",
+                    + " retire the consumer '%s' if it is obsolete. If the service was renamed, run:"
+                    + " UPDATE actormesh_consumer SET service = '%2$s' WHERE service = '%4$s';",
                 source.idPrefix(),
                 source.service(),
                 other.idPrefix(),

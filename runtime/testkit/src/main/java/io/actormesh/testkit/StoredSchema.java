@@ -55,7 +55,8 @@ public final class StoredSchema {
           "Stored data with the following schema entries can no longer be read:\n  "
               + String.join("\n  ", lost)
               + "\n"
-              + "Annotate renamed elements with @FormerName, and restore any changed types. If you"
+              + "Annotate renamed elements with @FormerName, and restore any changed types. Keep"
+              + " listing a record that has become a subtype of another stored type. If you"
               + " removed an element on purpose, or know that all of its stored values fit the new"
               + " type, delete its lines from "
               + file

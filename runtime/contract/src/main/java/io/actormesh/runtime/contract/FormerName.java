@@ -18,8 +18,9 @@ import java.lang.annotation.Target;
  * }</pre>
  *
  * <p>On a type that is listed in {@code storing(...)}, a former name can be prefixed with the
- * service that stored the type, as in {@code "archive/Person"}. The annotation affects neither JSON
- * nor the name of an operation. For gRPC clients, also add {@link ProtoNumber}.
+ * service that stored the type, as in {@code "archive/Person"}. A renamed service must also keep
+ * its persistence IDs. The annotation affects neither JSON nor the name of an operation. For gRPC
+ * clients, also add {@link ProtoNumber}.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

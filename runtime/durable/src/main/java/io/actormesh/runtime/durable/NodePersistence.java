@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.jspecify.annotations.Nullable;
@@ -93,6 +94,17 @@ public final class NodePersistence {
               .orElseGet(() -> CompletableFuture.completedFuture(Done.getInstance()));
     }
     return prepared;
+  }
+
+  /**
+   * Checks that a service reaches the data that it has stored. Call it after {@link #prepare}.
+   *
+   * @param isHosted tests whether any node of the mesh hosts a service
+   * @return a stage that fails if the service must not start
+   */
+  public CompletionStage<Void> checkStoredData(
+      KeyedDefinition<?> service, Predicate<String> isHosted) {
+    return new RenameCheck(node, health, reminders, service, isHosted).run();
   }
 
   /** Returns whether the database is prepared and healthy, so that an entity can recover. */

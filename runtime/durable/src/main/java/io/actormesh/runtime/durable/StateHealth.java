@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
@@ -40,6 +41,7 @@ public final class StateHealth {
   private final DurableNode node;
   private final Supplier<Optional<String>> unverified;
   private final ClockWarning clockWarning;
+  private final List<String> startWarnings = new CopyOnWriteArrayList<>();
   private volatile @Nullable StateDatabase database;
   private volatile @Nullable String problem;
   private volatile boolean hasSucceeded;
@@ -131,8 +133,15 @@ public final class StateHealth {
     return Optional.ofNullable(problem).filter(any -> unverified.get().isEmpty());
   }
 
+  /** Logs a problem that a starting service has found, and reports it until the node stops. */
+  void addStartWarning(String warning) {
+    LOG.warn("{}", warning);
+    startWarnings.add(warning);
+  }
+
   public List<String> warnings() {
     List<String> warnings = new ArrayList<>(databaseWarnings);
+    warnings.addAll(startWarnings);
     outage().ifPresent(warnings::add);
     clockWarning.current().ifPresent(warnings::add);
     for (PersistenceStats.Snapshot stats : services.get()) {

@@ -50,6 +50,15 @@ public interface StateDatabase {
    */
   List<String> persistenceIds(String prefix, String after, int limit);
 
+  /**
+   * Returns one stored entity for each persistence ID prefix, from the journal and from the durable
+   * states. Each entity costs one index lookup.
+   *
+   * @param after the text after which the persistence IDs sort
+   * @param limit the maximum number of entities from each table
+   */
+  List<PrefixSample> samplePrefixes(String after, int limit);
+
   /** Returns an actor's durable state, or its events from a sequence number up to about 256 KiB. */
   List<Row> read(String persistenceId, long from, int limit);
 

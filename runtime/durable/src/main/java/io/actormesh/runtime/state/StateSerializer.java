@@ -1,18 +1,22 @@
 package io.actormesh.runtime.state;
 
+import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.runtime.codec.CodecException;
 import io.actormesh.runtime.codec.Drift;
 import io.actormesh.runtime.codec.StoredCodec;
 import io.actormesh.runtime.contract.FormerNames;
 import io.actormesh.runtime.contract.StoredType;
+import io.actormesh.runtime.contract.UnionShape;
 import java.io.NotSerializableException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.pekko.serialization.SerializerWithStringManifest;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Serializes events and states for Pekko Persistence. A manifest such as {@code 1/cart/event}
@@ -24,6 +28,8 @@ public final class StateSerializer extends SerializerWithStringManifest {
   /** Pekko stores this id with each value, so it must never change. */
   public static final int IDENTIFIER = 7_355_026;
 
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(StateSerializer.class);
+
   /** The current format version. Values are encoded as CBOR, like messages between nodes. */
   private static final String VERSION = "1/";
 
@@ -31,11 +37,22 @@ public final class StateSerializer extends SerializerWithStringManifest {
   @SuppressWarnings("ArrayRecordComponent") // The bytes are only passed on, and never compared.
   public record Serialized(String manifest, byte[] bytes) {}
 
-  private record Stored(String manifest, String service, Class<?> type, StoredCodec codec) {}
+  private record Stored(String manifest, String service, Class<?> type, StoredCodec codec) {
+    boolean isSubtypeOf(Stored other) {
+      return service.equals(other.service)
+          && type != other.type
+          && other.type.isAssignableFrom(type);
+    }
+  }
 
   private final Map<String, Stored> byManifest = new TreeMap<>();
   private final Map<String, Stored> byFormerManifest = new HashMap<>();
   private final IgnoredFields ignored = new IgnoredFields();
+
+  /** The subtypes of the stored types, which another release may have declared on their own. */
+  private final Map<String, Stored> bySubtypeManifest = new HashMap<>();
+
+  private final Set<String> reportedSubtypes = ConcurrentHashMap.newKeySet();
 
   /**
    * The stored types that match each class. There can be several, because different services can
@@ -52,7 +69,19 @@ public final class StateSerializer extends SerializerWithStringManifest {
       byManifest.put(manifest, stored);
       FormerNames.qualified(type.service(), raw)
           .forEach(name -> byFormerManifest.put(VERSION + name, stored));
+      if (type.shape() instanceof UnionShape union) {
+        union.members().forEach(member -> addSubtype(type.service(), member));
+      }
     }
+  }
+
+  private void addSubtype(String service, UnionShape.Member member) {
+    Class<?> raw = member.shape().rawType();
+    String manifest = VERSION + service + "/" + member.name();
+    Stored stored = new Stored(manifest, service, raw, new StoredCodec(member.shape()));
+    bySubtypeManifest.put(manifest, stored);
+    FormerNames.qualified(service, raw)
+        .forEach(name -> bySubtypeManifest.putIfAbsent(VERSION + name, stored));
   }
 
   @Override
@@ -102,7 +131,11 @@ public final class StateSerializer extends SerializerWithStringManifest {
       throw new IllegalArgumentException(
           type.getName() + " is not a stored type. Add it to Placement.keyed(...).storing(...)");
     }
-    return found;
+    // A record that is declared beside its interface keeps its own manifest, which the release
+    // without the interface can read.
+    return found.stream()
+        .filter(each -> found.stream().noneMatch(other -> other.isSubtypeOf(each)))
+        .toList();
   }
 
   @Override
@@ -132,8 +165,27 @@ public final class StateSerializer extends SerializerWithStringManifest {
 
   /** Returns the codec of the type with this manifest, which may be a former one. */
   public Optional<StoredCodec> findCodec(String manifest) {
-    return Optional.ofNullable(byManifest.getOrDefault(manifest, byFormerManifest.get(manifest)))
+    return Optional.ofNullable(declared(manifest))
+        .or(() -> Optional.ofNullable(bySubtypeManifest.get(manifest)))
         .map(Stored::codec);
+  }
+
+  private @Nullable Stored declared(String manifest) {
+    return byManifest.getOrDefault(manifest, byFormerManifest.get(manifest));
+  }
+
+  private @Nullable Stored undeclaredSubtype(String manifest) {
+    Stored subtype = bySubtypeManifest.get(manifest);
+    if (subtype != null && reportedSubtypes.add(manifest)) {
+      LOG.warn(
+          "Values are stored as '{}', but this release stores {} under the name of its interface. A"
+              + " release without the interface cannot read that after a rollback. Add {}.class to"
+              + " Placement.keyed(...).storing(...).",
+          manifest,
+          subtype.type().getName(),
+          subtype.type().getSimpleName());
+    }
+    return subtype;
   }
 
   /** Converts a stored value to JSON. */
@@ -142,7 +194,8 @@ public final class StateSerializer extends SerializerWithStringManifest {
   }
 
   private StoredCodec codec(String manifest) throws NotSerializableException {
-    Stored stored = byManifest.getOrDefault(manifest, byFormerManifest.get(manifest));
+    Stored declared = declared(manifest);
+    Stored stored = declared != null ? declared : undeclaredSubtype(manifest);
     if (stored == null) {
       throw new NotSerializableException(
           "Unknown stored type '"
@@ -151,7 +204,7 @@ public final class StateSerializer extends SerializerWithStringManifest {
               + byManifest.keySet()
               + "). If the type or its service was renamed, annotate the type with @FormerName(\""
               + manifest.substring(manifest.indexOf('/') + 1)
-              + "\"). If it has become a subtype of another stored type, also list it in"
+              + "\"). If it is an interface that one of its records has replaced, keep it in"
               + " Placement.keyed(...).storing(...)");
     }
     return stored.codec();

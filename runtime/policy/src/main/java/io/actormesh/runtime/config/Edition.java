@@ -47,7 +47,9 @@ public final class Edition {
                   "actormesh.node.interrupt-functions-after",
                   "10 s",
                   "actormesh.node.max-call-depth",
-                  "100")));
+                  "100",
+                  "actormesh.state.prefix-check",
+                  "strict")));
 
   public static final String LATEST = "2027.1";
 

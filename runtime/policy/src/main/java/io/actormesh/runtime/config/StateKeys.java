@@ -2,6 +2,7 @@ package io.actormesh.runtime.config;
 
 import io.actormesh.membership.secrets.CredentialFile;
 import io.actormesh.membership.secrets.CredentialFileException;
+import io.actormesh.runtime.config.StateSettings.PrefixCheck;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -44,7 +45,16 @@ final class StateKeys {
             "create-tables",
             Map.of("auto", dev, "on", true, "off", false, "true", true, "false", false)),
         state.choice("serializer", Map.of("actormesh", true, "application", false)),
-        state.optionalString("replaces", TextRule.LINE).orElse("").strip());
+        state.optionalString("replaces", TextRule.LINE).orElse("").strip(),
+        state.choice(
+            "prefix-check",
+            Map.of(
+                "warn",
+                PrefixCheck.WARN,
+                "renames",
+                PrefixCheck.RENAMES,
+                "strict",
+                PrefixCheck.STRICT)));
   }
 
   private static DatabaseUrl url(StrictConfig state) {

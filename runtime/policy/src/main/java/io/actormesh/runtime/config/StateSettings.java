@@ -28,7 +28,23 @@ public record StateSettings(
     int connections,
     boolean createsTables,
     boolean usesMeshSerializer,
-    String replacedDatabase) {
+    String replacedDatabase,
+    PrefixCheck prefixCheck) {
+
+  /**
+   * The cases in which a service does not start, because its entities have other persistence IDs
+   * than its stored data.
+   *
+   * @hidden
+   */
+  public enum PrefixCheck {
+    /** None. The node only warns. */
+    WARN,
+    /** The data belongs to a former name of the service. */
+    RENAMES,
+    /** The data belongs to the current or a former name of the service. */
+    STRICT
+  }
 
   /** Creates settings with the mesh's serializer and without a password file. */
   public StateSettings(
@@ -38,7 +54,17 @@ public record StateSettings(
       Path directory,
       int connections,
       boolean createsTables) {
-    this(url, user, password, Optional.empty(), directory, connections, createsTables, true, "");
+    this(
+        url,
+        user,
+        password,
+        Optional.empty(),
+        directory,
+        connections,
+        createsTables,
+        true,
+        "",
+        PrefixCheck.RENAMES);
   }
 
   /** Returns whether the node uses an embedded database, which other nodes cannot read. */

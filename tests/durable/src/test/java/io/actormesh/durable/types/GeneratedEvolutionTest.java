@@ -15,6 +15,7 @@ import io.actormesh.runtime.codec.Codecs;
 import io.actormesh.runtime.codec.Drift;
 import io.actormesh.runtime.codec.PayloadCodec;
 import io.actormesh.runtime.codec.StoredCodec;
+import io.actormesh.testkit.MeshCluster;
 import io.actormesh.testkit.StoredSchema;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -162,6 +163,27 @@ class GeneratedEvolutionTest {
   void storedValuesAreReadInBothDirections(Case test) {
     assertStored(test.before(), test.after());
     assertStored(test.after(), test.before());
+  }
+
+  @Test
+  @Timeout(300)
+  void entitiesRecoverFromEventsAndSnapshotsInBothDirections() {
+    List<Case> records =
+        cases.stream().filter(each -> each.layout().style() == Style.RECORD).toList();
+    List<Side> before = records.stream().map(Case::before).toList();
+    List<Side> after = records.stream().map(Case::after).toList();
+    EvolvingEntities entities = new EvolvingEntities();
+
+    try (MeshCluster mesh = entities.start(before)) {
+      entities.write(mesh, "old", before);
+    }
+    try (MeshCluster mesh = entities.start(after)) {
+      entities.assertReads(mesh, "old", before);
+      entities.write(mesh, "new", after);
+    }
+    try (MeshCluster mesh = entities.start(before)) {
+      entities.assertReads(mesh, "new", after);
+    }
   }
 
   private static void assertStored(Side writer, Side reader) {

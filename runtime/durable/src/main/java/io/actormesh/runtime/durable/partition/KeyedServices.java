@@ -233,6 +233,10 @@ public final class KeyedServices {
         .thenCompose(checked -> persistence.prepare())
         .thenCompose(
             prepared ->
+                persistence.checkStoredData(
+                    definition, other -> !registry.snapshot().instances(other).isEmpty()))
+        .thenCompose(
+            prepared ->
                 consumers.onServiceStarting(
                     definition,
                     ownership,

@@ -1,0 +1,286 @@
+package io.actormesh.runtime.durable;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.actormesh.runtime.codec.Drift;
+import io.actormesh.runtime.config.StartRejectedException;
+import io.actormesh.runtime.config.StateSettings.PrefixCheck;
+import io.actormesh.runtime.contract.FormerNames;
+import io.actormesh.runtime.events.topic.TopicProtocol;
+import io.actormesh.runtime.keyed.KeyedDefinition;
+import io.actormesh.runtime.keyed.PersistenceIds;
+import io.actormesh.runtime.state.PrefixSample;
+import io.actormesh.runtime.state.StateDatabase;
+import io.actormesh.runtime.state.StateSerializer;
+import java.io.NotSerializableException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds the data that a starting service no longer reaches, because its name or its persistence ID
+ * prefix has changed.
+ *
+ * <p>Each manifest names the service that wrote it, so one entity of each prefix shows the prefixes
+ * that a service has used, in any release. A service that has entities under its current prefix is
+ * never rejected, because it may have left the others behind on purpose.
+ */
+final class RenameCheck {
+
+  private static final Logger LOG = LoggerFactory.getLogger(RenameCheck.class);
+
+  /** The maximum number of index lookups in a table, which IDs without a prefix can reach. */
+  private static final int MAX_PREFIXES = 256;
+
+  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
+
+  private final DurableNode node;
+  private final StateHealth health;
+  private final NodeReminders reminders;
+  private final KeyedDefinition<?> service;
+  private final Predicate<String> isHosted;
+  private final Set<String> formerNames = new TreeSet<>();
+
+  /** Whether the service has started during an outage, and can no longer be rejected. */
+  private volatile boolean postponed;
+
+  RenameCheck(
+      DurableNode node,
+      StateHealth health,
+      NodeReminders reminders,
+      KeyedDefinition<?> service,
+      Predicate<String> isHosted) {
+    this.node = node;
+    this.health = health;
+    this.reminders = reminders;
+    this.service = service;
+    this.isHosted = isHosted;
+    service.stored().stream()
+        .flatMap(type -> FormerNames.qualified(service.name(), type).stream())
+        .map(name -> name.substring(0, name.indexOf('/')))
+        .filter(name -> !isDeclared(name))
+        .forEach(formerNames::add);
+  }
+
+  /**
+   * Returns a stage that fails with a {@link StartRejectedException} if the service must not start.
+   */
+  CompletionStage<Void> run() {
+    StateDatabase database = health.database().orElse(null);
+    if (database == null
+        || !service.stores()
+        || service.contract().protocol().equals(TopicProtocol.Command.class)
+        || node.leaving().getAsBoolean()) {
+      return CompletableFuture.allOf();
+    }
+    if (health.notReadyReason().isPresent()) {
+      postponed = true;
+      node.timers()
+          .schedule(
+              RETRY_INTERVAL,
+              () -> {
+                var unused = run();
+              });
+      return CompletableFuture.allOf();
+    }
+    return CompletableFuture.supplyAsync(() -> findCandidates(database), node.blocking())
+        .thenCompose(candidates -> checkAll(database, candidates))
+        .exceptionally(
+            failure -> {
+              if (failure.getCause() instanceof StartRejectedException rejected) {
+                throw rejected;
+              }
+              LOG.warn(
+                  "Failed to check the persistence ID prefix of {}: {}",
+                  service.name(),
+                  failure.getMessage());
+              return null;
+            });
+  }
+
+  private List<PrefixSample> findCandidates(StateDatabase database) {
+    formerNames.forEach(this::checkReminders);
+    List<PrefixSample> samples = database.samplePrefixes("", MAX_PREFIXES);
+    List<PrefixSample> own = samples.stream().filter(this::isOwn).toList();
+    return own.isEmpty()
+        ? samples.stream().filter(sample -> hasSameType(database, sample)).toList()
+        : own;
+  }
+
+  private boolean isOwn(PrefixSample sample) {
+    return sample.service().equals(service.name()) || formerNames.contains(sample.service());
+  }
+
+  private boolean isDeclared(String name) {
+    return node.state().types().stream().anyMatch(type -> type.service().equals(name));
+  }
+
+  /** Returns whether an unknown service has stored a value that fits a type of this service. */
+  private boolean hasSameType(StateDatabase database, PrefixSample sample) {
+    if (isDeclared(sample.service())) {
+      return false;
+    }
+    String manifest = sample.manifestOf(service.name());
+    StateSerializer serializer = new StateSerializer(node.state().types());
+    if (serializer.findCodec(manifest).isEmpty()) {
+      return false;
+    }
+    Drift drift = new Drift();
+    try {
+      for (StateDatabase.Row row : database.read(sample.persistenceId(), 0, 1)) {
+        var unused = serializer.fromBinary(row.bytes().toArray(), manifest, drift);
+      }
+      return !drift.hasUnknownFields();
+    } catch (NotSerializableException otherType) {
+      return false;
+    }
+  }
+
+  private void checkReminders(String former) {
+    if (!isHosted.test(former)
+        && !reminders.store(former).findDue(former, Long.MAX_VALUE, 1).isEmpty()) {
+      health.addStartWarning(
+          String.format(
+              Locale.ROOT,
+              "The reminders of %1$s, a former name of %2$s, are not sent. Annotate their messages"
+                  + " with @FormerName(\"%1$s/<message>\"), stop the nodes, and run: UPDATE"
+                  + " actormesh_reminder SET service = '%2$s' WHERE service = '%1$s';",
+              former,
+              service.name()));
+    }
+  }
+
+  private CompletionStage<Void> checkAll(StateDatabase database, List<PrefixSample> candidates) {
+    CompletionStage<Void> checked = CompletableFuture.allOf();
+    for (PrefixSample sample : candidates) {
+      checked =
+          checked
+              .thenCompose(done -> prefixOf(service, sample))
+              .thenComposeAsync(
+                  prefix ->
+                      prefix
+                          .map(current -> check(database, sample, current))
+                          .orElseGet(CompletableFuture::allOf),
+                  node.blocking());
+    }
+    return checked;
+  }
+
+  private CompletionStage<Void> check(StateDatabase database, PrefixSample sample, String prefix) {
+    if (sample.persistenceId().startsWith(prefix)) {
+      checkSecondWriter(sample.service());
+      return CompletableFuture.allOf();
+    }
+    if (database.samplePrefixes(prefix, 1).stream()
+        .anyMatch(next -> next.persistenceId().startsWith(prefix))) {
+      if (formerNames.contains(sample.service())) {
+        LOG.warn(
+            "{} has entities under the persistence ID prefix '{}', and does not read those that {} stored under '{}'.",
+            service.name(),
+            prefix,
+            sample.service(),
+            sample.prefix());
+      }
+      return CompletableFuture.allOf();
+    }
+    return isReachedByOtherService(sample)
+        .thenAccept(
+            reached -> {
+              if (!reached) {
+                report(sample, prefix);
+              }
+            });
+  }
+
+  private void checkSecondWriter(String writer) {
+    if (formerNames.contains(writer) && isHosted.test(writer)) {
+      LOG.warn(
+          "{} and its former name {} both run in this mesh with the same persistence IDs, so their"
+              + " entities can return outdated state. Stop the nodes that host {}.",
+          service.name(),
+          writer,
+          writer);
+    }
+  }
+
+  private CompletionStage<Boolean> isReachedByOtherService(PrefixSample sample) {
+    CompletionStage<Boolean> reached = completedFuture(false);
+    for (KeyedDefinition<?> other : node.services()) {
+      if (other.stores() && !other.name().equals(service.name())) {
+        reached =
+            reached.thenCombine(
+                prefixOf(other, sample),
+                (earlier, prefix) ->
+                    earlier || prefix.filter(sample.persistenceId()::startsWith).isPresent());
+      }
+    }
+    return reached;
+  }
+
+  /** Returns the prefix that a service puts before a stored key, or empty if it has none. */
+  private <C> CompletionStage<Optional<String>> prefixOf(
+      KeyedDefinition<C> owner, PrefixSample sample) {
+    String key = sample.key();
+    return PersistenceIds.of(node.system(), () -> owner.probe().apply(key))
+        .exceptionally(invalidKey -> Optional.empty())
+        .thenApply(
+            id ->
+                id.filter(it -> it.endsWith(key))
+                    .map(it -> it.substring(0, it.length() - key.length())));
+  }
+
+  private void report(PrefixSample sample, String prefix) {
+    String writer = sample.service();
+    String problem =
+        String.format(
+            Locale.ROOT,
+            "%s has no entities under its persistence ID prefix '%s', but %s has stored entities under '%s'.",
+            service.name(),
+            prefix,
+            writer,
+            sample.prefix());
+    String fix =
+        String.format(
+            Locale.ROOT,
+            "add persistenceIdPrefix(\"%1$s\") to the DurableEntity, or give the behavior the ID"
+                + " PersistenceId.ofUniqueId(\"%1$s\" + key).",
+            sample.prefix());
+    if (!isOwn(sample)) {
+      String guess =
+          String.format(
+              Locale.ROOT,
+              "%s They have the same type. If the service was renamed, annotate its stored types"
+                  + " with @FormerName(\"%s/<type>\"), and %s Otherwise, ignore this warning, which"
+                  + " ends at the first start with entities.",
+              problem,
+              writer,
+              fix);
+      if (isHosted.test(writer)) {
+        LOG.warn("{}", guess);
+      } else {
+        health.addStartWarning(guess);
+      }
+      return;
+    }
+    String advice = problem + " To use them, " + fix;
+    PrefixCheck mode = node.settings().state().prefixCheck();
+    if (!postponed
+        && (mode == PrefixCheck.STRICT
+            || (mode == PrefixCheck.RENAMES && formerNames.contains(writer)))) {
+      throw new StartRejectedException(
+          "The entities of " + service.name() + " would start without their stored data.",
+          List.of(
+              advice + " To start with empty entities, set actormesh.state.prefix-check = warn"),
+          null);
+    }
+    health.addStartWarning(advice);
+  }
+}

@@ -1,0 +1,262 @@
+package io.actormesh.durable.upgrades;
+
+import static io.actormesh.test.Stages.get;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.actormesh.durable.upgrades.Tally.Add;
+import io.actormesh.durable.upgrades.Tally.Row;
+import io.actormesh.runtime.contract.FormerName;
+import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.durable.StateHealth;
+import io.actormesh.runtime.events.EventConsumer;
+import io.actormesh.runtime.node.MeshNodeBuilder;
+import io.actormesh.runtime.node.Placement;
+import io.actormesh.runtime.node.StartException;
+import io.actormesh.runtime.view.View;
+import io.actormesh.test.CapturedLogs;
+import io.actormesh.test.database.PostgresDatabase;
+import io.actormesh.test.database.Sql;
+import io.actormesh.testkit.MeshCluster;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apache.pekko.persistence.typed.state.javadsl.CommandHandler;
+import org.apache.pekko.persistence.typed.state.javadsl.DurableStateBehavior;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Renames the service basket to cart, with and without the steps of the manual. */
+@Tag("full")
+@Timeout(value = 3, unit = TimeUnit.MINUTES)
+@SuppressWarnings("SameNameButDifferent") // The releases use the same type names.
+class RenamedServiceTest {
+  private static final ServiceContract<Add> BASKET = Tally.contract("basket");
+  private static final ServiceContract<Add> CART = Tally.contract("cart");
+  private static final String STRICT = "actormesh.edition = 2027.1";
+  private static final String RENAMES = "actormesh.state.prefix-check = renames";
+
+  interface Plain {
+    record Item(int amount) {}
+
+    record Total(int count) {}
+
+    static Tally<Item, Total> named(ServiceContract<Add> contract) {
+      return new Tally<>(contract, Item.class, new Item(1), Total.class, Total::new, Total::count);
+    }
+  }
+
+  /** The types of the release that prepares the rename, and of the one that performs it. */
+  interface Annotated {
+    @FormerName({"basket/Item", "cart/Item"})
+    record Item(int amount) {}
+
+    @FormerName({"basket/Total", "cart/Total"})
+    record Total(int count) {}
+
+    static Tally<Item, Total> named(ServiceContract<Add> contract) {
+      return new Tally<>(contract, Item.class, new Item(1), Total.class, Total::new, Total::count);
+    }
+  }
+
+  @RegisterExtension final CapturedLogs log = CapturedLogs.of(StateHealth.class);
+
+  private String url = Tally.newH2();
+
+  private static Consumer<MeshNodeBuilder> host(Tally<?, ?> tally) {
+    return node -> node.host(tally.entity().build(), Placement.keyed("id"));
+  }
+
+  private static Consumer<MeshNodeBuilder> host(Tally<?, ?> tally, String prefix) {
+    return node ->
+        node.host(tally.entity().persistenceIdPrefix(prefix).build(), Placement.keyed("id"));
+  }
+
+  /** Starts a release, stores one event, and returns the number of the entity's events. */
+  private int add(
+      ServiceContract<Add> service, String settings, Consumer<MeshNodeBuilder> release) {
+    try (MeshCluster mesh = Tally.start(url, settings, release)) {
+      return Tally.add(mesh.client(service), "ann", 1);
+    }
+  }
+
+  private void assertRejected(String settings, Consumer<MeshNodeBuilder> release, String prefix) {
+    assertThatThrownBy(() -> Tally.start(url, settings, release).close())
+        .isInstanceOf(StartException.class)
+        .hasMessageContainingAll("persistenceIdPrefix(\"" + prefix + "\")", "prefix-check = warn");
+  }
+
+  private List<String> warnings() {
+    return log.messages().stream().filter(message -> message.contains("prefix")).toList();
+  }
+
+  @Test
+  void procedureKeepsAllDataAndCanBeRolledBackOnH2() throws SQLException {
+    renameAndRollBack();
+  }
+
+  @Test
+  void procedureKeepsAllDataAndCanBeRolledBackOnPostgres() throws Exception {
+    try (PostgresDatabase database = PostgresDatabase.create()) {
+      url = database.url();
+      renameAndRollBack();
+    }
+  }
+
+  private void renameAndRollBack() throws SQLException {
+    Tally<?, ?> basket = Annotated.named(BASKET);
+    Tally<?, ?> cart = Annotated.named(CART);
+    Queue<String> received = new ConcurrentLinkedQueue<>();
+    deploy(basket, host(basket).andThen(RenamedServiceTest::remindCarl), 1, received);
+
+    assertRejected(RENAMES, host(cart), "basket|");
+    String update = "UPDATE actormesh_reminder SET service = 'cart' WHERE service = 'basket';";
+    log.awaitMessage("The reminders of basket", update);
+    Sql.execute(url, update);
+
+    String consumers = "UPDATE actormesh_consumer SET service = 'cart' WHERE service = 'basket';";
+    assertThatThrownBy(() -> deploy(cart, host(cart, "basket|"), 2, received))
+        .hasMessageContaining(consumers);
+    Sql.execute(url, consumers);
+    Sql.execute(url, "UPDATE actormesh_reminder SET due = 1, next_try = 1 WHERE name = 'later'");
+
+    deploy(cart, host(cart, "basket|"), 2, received);
+    Sql.execute(url, "UPDATE actormesh_consumer SET service = 'basket' WHERE service = 'cart'");
+    deploy(basket, host(basket), 3, received);
+
+    assertThat(received).contains("ann1", "ann2", "ann3", "bob750", "carl1");
+    assertThat(warnings()).isEmpty();
+  }
+
+  private static void remindCarl(MeshNodeBuilder node) {
+    node.consume(
+        EventConsumer.fromBeginning("remind", BASKET, Annotated.Item.class),
+        (event, clients) ->
+            event.key().equals("ann")
+                ? clients
+                    .reminders(BASKET)
+                    .<Integer>at(
+                        "later",
+                        clients.clock().instant().plus(Duration.ofDays(1)),
+                        replyTo -> new Add("carl", 1, replyTo))
+                : CompletableFuture.completedFuture(false));
+  }
+
+  /** Checks events, snapshots, idempotency keys, reminders and a view in the nth deployment. */
+  private void deploy(
+      Tally<?, ?> tally, Consumer<MeshNodeBuilder> release, int n, Queue<String> received) {
+    View<Row> view = tally.view(n == 2 ? 2 : 1);
+    try (MeshCluster mesh =
+        Tally.start(
+            url,
+            STRICT,
+            release.andThen(node -> tally.consume(node.view(view), "audit", received)))) {
+      assertThat(tally.add(mesh, "ann", 1)).isEqualTo(n);
+      assertThat(tally.add(mesh, "bob", 250)).isEqualTo(250 * n);
+      assertThat(Tally.add(mesh.client(tally.contract()).withIdempotencyKey("once"), "dora", 1))
+          .isOne();
+      String snapshot =
+          "snapshot where persistence_id = 'basket|bob' and sequence_number = " + 250 * n;
+      await()
+          .atMost(Duration.ofSeconds(30))
+          .until(
+              () ->
+                  Sql.count(url, snapshot) == 1
+                      && received.contains("bob" + 250 * n)
+                      && received.contains("ann" + n)
+                      && (n == 1
+                          ? Sql.count(url, "actormesh_reminder where name = 'later'") == 1
+                          : received.contains("carl1")));
+      await()
+          .atMost(Duration.ofSeconds(30))
+          .ignoreExceptions()
+          .untilAsserted(() -> assertThat(get(mesh.view(view).get("ann"))).contains(new Row(n)));
+    }
+  }
+
+  @Test
+  void renameWithoutAnnotationWarnsUntilTheServiceHasEntities() {
+    assertThat(add(BASKET, STRICT, host(Plain.named(BASKET)))).isOne();
+
+    assertThat(add(CART, STRICT, host(Plain.named(CART)))).isOne();
+    assertThat(add(CART, STRICT, host(Plain.named(CART)))).isEqualTo(2);
+
+    assertThat(warnings())
+        .singleElement()
+        .asString()
+        .contains("@FormerName(\"basket/", "persistenceIdPrefix(\"basket|\")");
+  }
+
+  @Test
+  void removedPrefixIsRejectedSinceTheEditionAndCanBeAbandoned() {
+    Tally<?, ?> cart = Plain.named(CART);
+    assertThat(add(CART, STRICT, host(cart, "Cart-"))).isOne();
+
+    assertRejected(STRICT, host(cart), "Cart-");
+    Tally.start(url, RENAMES, host(cart)).close();
+    assertThat(add(CART, STRICT + "\nactormesh.state.prefix-check = warn", host(cart))).isOne();
+    assertThat(add(CART, STRICT, host(cart))).isEqualTo(2);
+
+    assertThat(warnings()).hasSize(2).allMatch(warning -> warning.contains("'Cart-'"));
+  }
+
+  @Test
+  void newServiceStartsBesideOneThatHasTakenOverItsTypes() {
+    assertThat(add(BASKET, STRICT, host(Plain.named(BASKET)))).isOne();
+    ServiceContract<Add> wishes = Tally.contract("wishes");
+
+    assertThat(
+            add(
+                wishes,
+                STRICT,
+                host(Annotated.named(CART), "basket|").andThen(host(Annotated.named(wishes)))))
+        .isOne();
+
+    assertThat(warnings()).isEmpty();
+  }
+
+  @Test
+  void behaviorWhoseIdContainsTheServiceIsRejected() {
+    assertThat(add(BASKET, RENAMES, behavior(BASKET, "Basket"))).isOne();
+
+    assertRejected(RENAMES, behavior(CART, "Cart"), "Basket|");
+
+    assertThat(add(CART, STRICT, behavior(CART, "Basket"))).isEqualTo(2);
+  }
+
+  private static Consumer<MeshNodeBuilder> behavior(ServiceContract<Add> service, String type) {
+    return node ->
+        node.host(
+            ServiceContract.of(service.name(), Add.class),
+            Placement.keyed("id").storing(Annotated.Total.class),
+            id -> new Counter(PersistenceId.of(type, id)));
+  }
+
+  private static final class Counter extends DurableStateBehavior<Add, Annotated.Total> {
+    Counter(PersistenceId id) {
+      super(id);
+    }
+
+    @Override
+    public Annotated.Total emptyState() {
+      return new Annotated.Total(0);
+    }
+
+    @Override
+    public CommandHandler<Add, Annotated.Total> commandHandler() {
+      return (total, add) ->
+          Effect()
+              .persist(new Annotated.Total(total.count() + add.events()))
+              .thenReply(add.replyTo(), Annotated.Total::count);
+    }
+  }
+}
