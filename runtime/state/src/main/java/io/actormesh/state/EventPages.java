@@ -47,6 +47,12 @@ final class EventPages {
         replay.limit(maxRows));
   }
 
+  /** Returns a full page of an inclusive range. */
+  List<JournalRow> read(Connection connection, String id, long from, long to, int maxRows)
+      throws SQLException {
+    return Jdbc.query(connection, laterSql, row -> toRow(id, row), id, from, to, maxRows);
+  }
+
   static JournalRow toRow(String id, ResultSet row) throws SQLException {
     return new JournalRow(
         id,

@@ -5,7 +5,9 @@ import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.host.actor.SupervisorNames;
 import io.actormesh.runtime.state.ApplicationClock;
 import io.actormesh.runtime.state.EntityFunctions;
+import io.actormesh.runtime.state.ProbedFunctions;
 import io.actormesh.runtime.state.ReplayCheck;
+import io.actormesh.runtime.state.StoredSnapshots;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -39,6 +41,7 @@ final class FoldVersions implements Extension {
   private final boolean versionsSnapshots;
   private final ReplayCheck replayCheck;
   private final InstantSource clock;
+  private volatile StoredSnapshots.Listener listener = (service, key, sequenceNumber) -> {};
 
   private FoldVersions(Config config, InstantSource clock) {
     this.clock = clock;
@@ -88,6 +91,17 @@ final class FoldVersions implements Extension {
 
   void register(ActorPath actor, EntityFunctions<?> functions) {
     byRange.put(new Range(SupervisorNames.serviceOf(actor), functions.idPrefix()), functions);
+    ProbedFunctions.onStart(functions);
+  }
+
+  void listen(StoredSnapshots.Listener newListener) {
+    listener = newListener;
+  }
+
+  /** Reports the snapshot that an entity has saved or recovers from, or 0 if there is none. */
+  void onSnapshot(ActorPath actor, EntityFunctions<?> functions, String id, long sequenceNumber) {
+    String key = id.substring(functions.idPrefix().length());
+    listener.onSnapshot(SupervisorNames.serviceOf(actor), key, sequenceNumber);
   }
 
   /** Returns the functions of the actor with a persistence ID, or null if it has none. */

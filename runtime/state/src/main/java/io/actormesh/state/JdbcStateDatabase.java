@@ -8,6 +8,7 @@ import io.actormesh.runtime.state.ConsumerStore;
 import io.actormesh.runtime.state.DatabaseClock;
 import io.actormesh.runtime.state.PrefixSample;
 import io.actormesh.runtime.state.StateDatabase;
+import io.actormesh.runtime.state.StoredSnapshots;
 import io.actormesh.runtime.state.view.ViewStore;
 import io.actormesh.runtime.time.Timers;
 import io.actormesh.state.PooledStatements.Work;
@@ -50,6 +51,7 @@ final class JdbcStateDatabase implements StateDatabase {
   private final PositionCheck positions;
   private final ConsumerStore consumers;
   private final ViewStore views;
+  private final StoredSnapshots snapshots;
   private final boolean meshJournal;
   private final HikariDataSource pool;
   private final ActorSystem<?> system;
@@ -98,6 +100,7 @@ final class JdbcStateDatabase implements StateDatabase {
     this.views =
         new JdbcViewStore(
             system.classicSystem(), pool, database, settings, tables, journal, positions);
+    this.snapshots = new JdbcSnapshots(system.classicSystem(), this, quote);
     this.meshJournal = usesMeshJournal(config);
   }
 
@@ -243,6 +246,11 @@ final class JdbcStateDatabase implements StateDatabase {
                 persistenceId,
                 handled,
                 entities.tombstones.exist(connection, persistenceId)));
+  }
+
+  @Override
+  public StoredSnapshots snapshots() {
+    return snapshots;
   }
 
   @Override

@@ -92,7 +92,15 @@ public final class SnapshotPlugin extends JdbcSnapshotStore {
     // Deserializing on the plugin's dispatcher frees the database thread for the next batch.
     return PooledStatements.asScala(row)
         .flatMap(found -> PooledStatements.asScala(select(entity, found, criteria)), ec())
-        .map(OptionConverters::toScala, ec());
+        .map(
+            selected -> {
+              if (entity != null) {
+                long number = selected.map(found -> found.metadata().sequenceNr()).orElse(0L);
+                functions.onSnapshot(actor.path(), entity, id, number);
+              }
+              return OptionConverters.toScala(selected);
+            },
+            ec());
   }
 
   private CompletableFuture<Optional<SnapshotTable.Row>> readLatest(
@@ -194,6 +202,12 @@ public final class SnapshotPlugin extends JdbcSnapshotStore {
                     statements
                         .run(connection -> folds.deleteEarlier(connection, metadata))
                         .thenApply(deleted -> saved)),
+            ec())
+        .map(
+            saved -> {
+              functions.onSnapshot(actor, entity, metadata.persistenceId(), metadata.sequenceNr());
+              return saved;
+            },
             ec());
   }
 }

@@ -69,10 +69,19 @@ final class SnapshotTable {
         ORDER BY {persistenceId} DESC, {sequenceNumber} DESC
       """;
 
+  private static final String SELECT_NEXT =
+      """
+      SELECT {sequenceNumber}, {created}, {snapshotSerId}, {snapshotSerManifest}, {snapshotPayload},
+          {metaSerId}, {metaSerManifest}, {metaPayload}
+        FROM {snapshot} WHERE {persistenceId} = ? AND {sequenceNumber} > ?
+        ORDER BY {persistenceId}, {sequenceNumber} LIMIT 1
+      """;
+
   private static final String SELECT_LOWEST =
       "SELECT min({sequenceNumber}) FROM {snapshot} WHERE {persistenceId} = ?";
 
   private final LazySql selectLowest;
+  private final LazySql selectNext;
   private final String selectLatest;
   private final boolean probesJournal;
   private final LazySql selectMatching;
@@ -96,6 +105,7 @@ final class SnapshotTable {
               + template.expand(SELECT_LATEST).replace("%s", journal.expand(SELECT_HIGHEST));
     }
     selectMatching = new LazySql(template, SELECT_MATCHING);
+    selectNext = new LazySql(template, SELECT_NEXT);
     selectLowest = new LazySql(template, SELECT_LOWEST);
   }
 
@@ -118,6 +128,11 @@ final class SnapshotTable {
       return Jdbc.rows(select, row -> toRow(id, row), id, maxSequenceNumber, maxCreated).stream()
           .findFirst();
     }
+  }
+
+  /** Returns an actor's first snapshot after a sequence number. */
+  Optional<Row> next(Connection connection, String id, long after) throws SQLException {
+    return Jdbc.first(connection, selectNext.on(connection), row -> toRow(id, row), id, after);
   }
 
   private static Row toRow(String id, ResultSet row) throws SQLException {

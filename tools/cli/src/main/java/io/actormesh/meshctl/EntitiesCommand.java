@@ -4,6 +4,7 @@ import static io.actormesh.meshctl.TextFormats.printable;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -97,6 +98,25 @@ final class EntitiesCommand {
                     + ". Deleted rows: "
                     + response.path("deleted")
                     + "."));
+  }
+
+  @Command(
+      name = "verify",
+      description = {
+        "Replays the events of a DurableEntity, and discards the snapshots that differ from them.",
+        "Without a key, it verifies all entities. Exits with status 1 if there was a difference."
+      })
+  int verify(
+      @Parameters(index = "0", paramLabel = "<service>", description = SERVICE) String service,
+      @Parameters(index = "1", arity = "0..1", paramLabel = "<key>", description = KEY)
+          @Nullable String key)
+      throws InterruptedException {
+    if (key != null && key.isEmpty()) {
+      throw new CommandFailure(
+          ExitStatus.USAGE, "The key is empty. To verify all entities, omit the argument.");
+    }
+    AdminRequest request = request("POST", service, "verify").with("key", key == null ? "" : key);
+    return new EntityVerification(context, request).run().code();
   }
 
   @Command(

@@ -108,6 +108,36 @@ class MeshctlTest {
   }
 
   @Test
+  void verificationFollowsItsCursorAndExitsWithOneAfterADifference() {
+    String verify = "POST /mesh/v1/entities/cart/verify";
+    node.on(
+        verify,
+        200,
+        """
+        {"equal":2,"cursor":"c","results":[{"key":"ann","outcome":"discarded","detail":"Cart.total"}]}
+        """);
+    String last =
+        """
+        {"equal":1,"cursor":"","results":[{"key":"bob","outcome":"unverifiable","detail":"Deleted"}]}
+        """;
+    node.on(verify + "?cursor=c", 200, last).on(verify + "?key=bob", 200, last);
+
+    FakeNode.Run all = node.meshctl("entities", "verify", "cart");
+
+    assertThat(all.code()).isOne();
+    assertThat(all.out().lines())
+        .containsExactly(
+            "ann: discarded. Cart.total.",
+            "bob: unverifiable. Deleted.",
+            "Entities with snapshots: 3 equal, 1 different, 1 unverifiable.");
+    assertThat(node.meshctl("-o", "json", "entities", "verify", "cart").out())
+        .startsWith("{")
+        .contains("\"equal\" : 3", "ann", "bob");
+    assertThat(node.meshctl("entities", "verify", "cart", "bob").code()).isZero();
+    assertThat(node.meshctl("entities", "verify", "cart", "").code()).isEqualTo(2);
+  }
+
+  @Test
   void jsonOutputMatchesNodeResponse() throws IOException {
     node.on("GET /mesh/v1/nodes", 200, NODES);
 

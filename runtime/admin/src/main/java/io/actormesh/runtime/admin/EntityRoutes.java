@@ -37,6 +37,7 @@ final class EntityRoutes {
         route("GET", "events", "key", "from", "limit"),
         route("GET", "reminders", "key", "limit"),
         route("POST", "passivate", "key"),
+        route("POST", "verify", "key", "cursor"),
         route("POST", "erase", "key"),
         route("POST", "release-keys", "key"),
         route("POST", "cancel-reminder", "key", "reminder"));
@@ -87,6 +88,18 @@ final class EntityRoutes {
               .thenApply(all -> Map.of("reminders", all.stream().map(EntityRoutes::json).toList()));
       case "passivate" ->
           service.passivate(key).thenApply(done -> Map.of("key", key, "deleted", 0));
+      case "verify" ->
+          service
+              .verifyPage(query.get("key"), query.getOrElse("cursor", ""))
+              .thenApply(
+                  page ->
+                      Map.of(
+                          "equal",
+                          page.equal(),
+                          "results",
+                          page.results(),
+                          "cursor",
+                          page.cursor()));
       case "erase" -> service.erase(key).thenApply(count -> Map.of("key", key, "deleted", count));
       case "release-keys" ->
           service.releaseKeys(key).thenApply(count -> Map.of("key", key, "deleted", count));

@@ -26,7 +26,7 @@ final class NodeWarnings {
             node ->
                 node.reported().warnings().stream()
                     .filter(warning -> !isReportedElsewhere(warning, node))
-                    .map(warning -> new NodeWarnings(node, warning, detailed).symptom()));
+                    .map(warning -> new NodeWarnings(node, warning, detailed).symptom(snapshot)));
   }
 
   private static boolean isReportedElsewhere(ReportedWarning reported, NodeSnapshot node) {
@@ -36,7 +36,7 @@ final class NodeWarnings {
             && USE_DATABASE.contains(reported.check()));
   }
 
-  private Symptom symptom() {
+  private Symptom symptom(MeshSnapshot snapshot) {
     return switch (reported.warning().kind()) {
       case STUCK_ENTITY_OR_SINGLETON ->
           ofService(
@@ -68,6 +68,19 @@ final class NodeWarnings {
               FindingCode.CAPACITY,
               Severity.INFO,
               "Find out why the holder's calls are slow or numerous. If they are legitimate, add capacity or raise the limit.");
+      case WRONG_SNAPSHOT ->
+          ofService(
+              FindingCode.SNAPSHOTS,
+              Severity.WARNING,
+              "If the fold has changed, increase foldVersion and deploy. Otherwise, run 'meshctl entities verify "
+                  + reported.warning().service()
+                  + "', which discards the wrong snapshots. If they return, make the fold depend only on its arguments.");
+      // The former release ignores the new fields of events until the update has replaced it.
+      case UNSAVED_SNAPSHOTS ->
+          ofService(
+              FindingCode.SNAPSHOTS,
+              VersionSkew.of(snapshot).findAny().isPresent() ? Severity.INFO : Severity.WARNING,
+              "The states are right, but recoveries become slower. Deploy a release that avoids the cause.");
       case EXPIRING_CERTIFICATE, EXPIRING_AUTHORITY, OTHER -> Symptom.of(ofCheck(reported.check()));
     };
   }

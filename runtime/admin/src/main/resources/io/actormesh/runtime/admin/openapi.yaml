@@ -373,6 +373,28 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
       security:
       - token: []
+  /mesh/v1/entities/{name}/verify:
+    post:
+      summary: Compare snapshots with their events for up to 2 seconds, and discard the wrong ones
+      parameters:
+      - {$ref: '#/components/parameters/Service'}
+      - name: key
+        in: query
+        description: The key. Without it, all entities are verified.
+        schema: {type: string}
+      - name: cursor
+        in: query
+        description: The cursor of the previous response.
+        schema: {type: string}
+      responses:
+        '200':
+          description: The progress since the previous response.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/VerificationPage'}
+        default: {$ref: '#/components/responses/Problem'}
+      security:
+      - token: []
   /mesh/v1/entities/{name}/erase:
     post:
       summary: Stop the actor of a key and delete its events, snapshots, state and reminders
@@ -1306,6 +1328,22 @@ components:
               readable: {type: boolean, description: Whether the running version can read the message.}
             required: [key, name, due, intervalMs, failures, type, readable]
       required: [reminders]
+    VerificationPage:
+      type: object
+      properties:
+        equal: {type: integer, description: The number of entities whose snapshots equal their events.}
+        results:
+          type: array
+          description: The entities that differ or cannot be verified.
+          items:
+            type: object
+            properties:
+              key: {type: string, description: The key.}
+              outcome: {type: string, description: 'One of discarded, different (the snapshot may still be in use) and unverifiable.'}
+              detail: {type: string, description: 'The first difference, or the reason why the entity cannot be verified.'}
+            required: [key, outcome, detail]
+        cursor: {type: string, description: 'The value that continues the verification, or an empty string at its end.'}
+      required: [equal, results, cursor]
     EntityChange:
       type: object
       properties:

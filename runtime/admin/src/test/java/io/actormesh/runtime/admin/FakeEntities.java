@@ -3,9 +3,11 @@ package io.actormesh.runtime.admin;
 import io.actormesh.runtime.entity.Entities;
 import io.actormesh.runtime.entity.EntityEvent;
 import io.actormesh.runtime.entity.EntityReminder;
+import io.actormesh.runtime.entity.verify.VerificationPage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
@@ -45,6 +47,11 @@ final class FakeEntities implements Entities {
   @Override
   public CompletionStage<Boolean> cancelReminder(String key, String name) {
     return CompletableFuture.completedStage(true);
+  }
+
+  @Override
+  public CompletionStage<VerificationPage> verifyPage(Optional<String> key, String cursor) {
+    return CompletableFuture.completedStage(new VerificationPage(1, List.of(), ""));
   }
 
   @Override

@@ -2,9 +2,13 @@ package io.actormesh.runtime.durable;
 
 import io.actormesh.runtime.access.StoredDataAccess;
 import io.actormesh.runtime.config.StateSettings;
+import io.actormesh.runtime.entity.Entities;
 import io.actormesh.runtime.entity.EntityServer;
 import io.actormesh.runtime.entity.LocalEntities;
+import io.actormesh.runtime.entity.RoutedEntities;
 import io.actormesh.runtime.entity.StoredEntities;
+import io.actormesh.runtime.entity.verify.NodeVerification;
+import io.actormesh.runtime.entity.verify.ServiceVerification;
 import io.actormesh.runtime.host.Host;
 import io.actormesh.runtime.keyed.KeyedDefinition;
 import io.actormesh.runtime.keyed.PartitionOwnership;
@@ -45,6 +49,7 @@ public final class NodePersistence {
   private final NodeReminders reminders;
   private final Executor blocking;
   private final StateHealth health;
+  private final NodeVerification verification;
   private @Nullable CompletionStage<Done> prepared;
   private @Nullable EntityServer server;
   private volatile boolean warmedUp;
@@ -65,6 +70,7 @@ public final class NodePersistence {
     this.reminders = reminders;
     this.blocking = node.blocking();
     this.health = new StateHealth(host::persistenceStats, reminders, node, unverified);
+    this.verification = new NodeVerification(node.system(), blocking, node.timers());
   }
 
   public NodeReminders reminders() {
@@ -74,6 +80,10 @@ public final class NodePersistence {
   /** Returns the database's clock, which blocks until the first database check has succeeded. */
   public InstantSource databaseClock() {
     return reminders.clock();
+  }
+
+  public NodeVerification verification() {
+    return verification;
   }
 
   public StateHealth health() {
@@ -116,6 +126,9 @@ public final class NodePersistence {
     StateSettings settings = node.settings().state();
     return CompletableFuture.runAsync(() -> store.prepare(settings), blocking)
         .thenCompose(tables -> health.start(() -> store.database(node.system(), settings)))
+        .whenComplete(
+            (checked, failure) ->
+                health.database().ifPresent(db -> verification.start(db.snapshots())))
         .thenCompose(
             checked ->
                 health.notReadyReason().isEmpty()
@@ -136,13 +149,18 @@ public final class NodePersistence {
    * Starts serving requests to list, inspect, passivate and erase the entities of a keyed service.
    */
   public synchronized void serveEntities(
-      KeyedDefinition<?> service, PartitionOwnership ownership, Supplier<String> nodeName) {
+      KeyedDefinition<?> service,
+      PartitionOwnership ownership,
+      Entities routed,
+      Supplier<String> nodeName) {
     if (server == null) {
       server = EntityServer.start(node.system(), access);
     }
+    ServiceVerification verified =
+        verification.add(service, routed::passivate, RoutedEntities.selfAddress(node.system()));
     server.add(
         service.name(),
-        new LocalEntities(ownership, () -> storedEntities(service), blocking, nodeName));
+        new LocalEntities(ownership, () -> storedEntities(service), verified, blocking, nodeName));
     if (service.stores() && node.state().store().isPresent()) {
       server.watchErasures(service.name(), node.timers());
     }

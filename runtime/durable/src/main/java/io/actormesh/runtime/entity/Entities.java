@@ -1,8 +1,11 @@
 package io.actormesh.runtime.entity;
 
+import io.actormesh.runtime.entity.verify.VerificationPage;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Manages the entities of one keyed service, from any node of the mesh. Thread-safe.
@@ -79,5 +82,29 @@ public interface Entities {
   default CompletionStage<Integer> releaseKeys(String key) {
     throw new UnsupportedOperationException(
         getClass().getName() + " does not implement releaseKeys");
+  }
+
+  /**
+   * Replays the events of a {@code DurableEntity} from the first one, and compares the result with
+   * its snapshots. If one differs, this method discards it and passivates the entity.
+   *
+   * <p>The stage fails with {@link IllegalStateException} if the entity cannot be verified, for
+   * example because its first events have been deleted.
+   *
+   * @return a description of the first difference, or empty if there was none
+   */
+  default CompletionStage<Optional<String>> verify(String key) {
+    throw new UnsupportedOperationException(getClass().getName() + " does not implement verify");
+  }
+
+  /**
+   * Starts or continues the verification of one key, or of all keys if there is none.
+   *
+   * @param cursor the cursor of the previous page, or an empty string
+   * @hidden
+   */
+  @ApiStatus.Internal
+  default CompletionStage<VerificationPage> verifyPage(Optional<String> key, String cursor) {
+    throw new UnsupportedOperationException(getClass().getName() + " does not implement verify");
   }
 }

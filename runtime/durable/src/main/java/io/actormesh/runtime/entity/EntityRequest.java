@@ -2,6 +2,7 @@ package io.actormesh.runtime.entity;
 
 import io.actormesh.membership.registry.ControlMessage;
 import io.actormesh.runtime.access.CallOrigin;
+import io.actormesh.runtime.entity.verify.VerificationPage;
 import io.actormesh.runtime.policy.OperationNames;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param key the entity's key; for {@link Action#KEYS}, the last key of the previous page
  * @param name the name of a reminder, the consumer that erases a key after its event {@code from},
- *     or an empty string
+ *     the cursor of a verification, or an empty string
  * @param origin the caller, or null for the admin port, which has its own roles, and for a node of
  *     an earlier release
  * @hidden
@@ -41,6 +42,7 @@ public record EntityRequest(
     EVENTS,
     PASSIVATE,
     ERASE,
+    VERIFY,
     REMINDERS,
     CANCEL_REMINDER,
     RELEASE_KEYS;
@@ -83,7 +85,8 @@ public record EntityRequest(
       List<String> keys,
       List<EntityEvent> events,
       List<EntityReminder> reminders,
-      int count)
+      int count,
+      @Nullable VerificationPage verification)
       implements ControlMessage {
 
     /** Returns whether the erasure needs another run. */
@@ -92,28 +95,32 @@ public record EntityRequest(
     }
 
     static Reply failure(Status status, String problem) {
-      return new Reply(status, problem, List.of(), List.of(), List.of(), 0);
+      return new Reply(status, problem, List.of(), List.of(), List.of(), 0, null);
     }
 
     static Reply ofKeys(List<String> keys) {
-      return new Reply(Status.OK, "", keys, List.of(), List.of(), 0);
+      return new Reply(Status.OK, "", keys, List.of(), List.of(), 0, null);
     }
 
     static Reply ofEvents(List<EntityEvent> events) {
-      return new Reply(Status.OK, "", List.of(), events, List.of(), 0);
+      return new Reply(Status.OK, "", List.of(), events, List.of(), 0, null);
     }
 
     static Reply ofReminders(List<EntityReminder> reminders) {
-      return new Reply(Status.OK, "", List.of(), List.of(), reminders, 0);
+      return new Reply(Status.OK, "", List.of(), List.of(), reminders, 0, null);
     }
 
     static Reply ofCount(int count) {
-      return new Reply(Status.OK, "", List.of(), List.of(), List.of(), count);
+      return new Reply(Status.OK, "", List.of(), List.of(), List.of(), count, null);
+    }
+
+    static Reply ofVerification(VerificationPage page) {
+      return new Reply(Status.OK, "", List.of(), List.of(), List.of(), 0, page);
     }
 
     /** Returns a copy of this reply whose count includes the rows deleted by an earlier attempt. */
     Reply plus(int deleted) {
-      return new Reply(status, problem, keys, events, reminders, count + deleted);
+      return new Reply(status, problem, keys, events, reminders, count + deleted, verification);
     }
   }
 }

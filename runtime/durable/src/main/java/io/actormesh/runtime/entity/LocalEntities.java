@@ -2,6 +2,7 @@ package io.actormesh.runtime.entity;
 
 import io.actormesh.runtime.entity.EntityRequest.Reply;
 import io.actormesh.runtime.entity.EntityRequest.Status;
+import io.actormesh.runtime.entity.verify.ServiceVerification;
 import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.keyed.PartitionOwnership;
 import io.actormesh.runtime.keyed.Retainer;
@@ -27,6 +28,7 @@ import org.jetbrains.annotations.ApiStatus;
 public record LocalEntities(
     PartitionOwnership ownership,
     Supplier<StoredEntities> stored,
+    ServiceVerification verification,
     Executor blocking,
     Supplier<String> nodeName) {
 
@@ -45,6 +47,7 @@ public record LocalEntities(
           erase(stored.get(), key, new StateDatabase.Handled(request.name(), request.from()));
       case RELEASE_KEYS ->
           whileStopped(key, () -> stored.get().releaseKeys(key).thenApply(Reply::ofCount));
+      case VERIFY -> verification.page(key, request.name()).thenApply(Reply::ofVerification);
       case REMINDERS -> stored.get().reminders(key, request.limit()).thenApply(Reply::ofReminders);
       case CANCEL_REMINDER ->
           stored

@@ -1,5 +1,7 @@
 package io.actormesh.runtime.entity;
 
+import static java.util.Objects.requireNonNull;
+
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.membership.ServiceInstance;
 import io.actormesh.membership.registry.PeerActors;
@@ -9,11 +11,15 @@ import io.actormesh.runtime.client.ScopedStages;
 import io.actormesh.runtime.entity.EntityRequest.Action;
 import io.actormesh.runtime.entity.EntityRequest.Reply;
 import io.actormesh.runtime.entity.EntityRequest.Status;
+import io.actormesh.runtime.entity.verify.VerificationCursor;
+import io.actormesh.runtime.entity.verify.VerificationPage;
+import io.actormesh.runtime.entity.verify.VerificationPage.Result;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.FailureDetail;
 import io.actormesh.runtime.failure.MeshFailure;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -49,6 +55,9 @@ public final class RoutedEntities implements Entities {
    * The maximum number of attempts. A planned partition handoff completes well within this limit.
    */
   private static final int MAX_ATTEMPTS = 20;
+
+  /** The timeout for a page of a verification, which a host sends after 2 seconds. */
+  private static final Duration VERIFY_TIMEOUT = Duration.ofSeconds(7);
 
   private static final Duration RETRY_DELAY = Duration.ofMillis(250);
 
@@ -138,6 +147,82 @@ public final class RoutedEntities implements Entities {
     return send(Action.CANCEL_REMINDER, key, name, 0, 1).thenApply(reply -> reply.count() > 0);
   }
 
+  @Override
+  public CompletionStage<Optional<String>> verify(String key) {
+    CompletableFuture<Optional<String>> difference = new CompletableFuture<>();
+    verify(key, "", origin == null ? null : origin.get(), difference);
+    return ScopedStages.of(difference);
+  }
+
+  private void verify(
+      String key,
+      String cursor,
+      @Nullable CallOrigin caller,
+      CompletableFuture<Optional<String>> difference) {
+    var unused =
+        verifyPage(Optional.of(key), cursor, caller)
+            .thenAccept(
+                page -> {
+                  if (page.cursor().isEmpty()) {
+                    difference.complete(page.results().stream().findFirst().map(Result::orThrow));
+                  } else {
+                    verify(key, page.cursor(), caller, difference);
+                  }
+                })
+            .whenComplete(
+                (done, failure) ->
+                    Optional.ofNullable(failure).ifPresent(difference::completeExceptionally));
+  }
+
+  @Override
+  public CompletionStage<VerificationPage> verifyPage(Optional<String> key, String cursor) {
+    return verifyPage(key, cursor, origin == null ? null : origin.get());
+  }
+
+  private CompletionStage<VerificationPage> verifyPage(
+      Optional<String> key, String cursor, @Nullable CallOrigin caller) {
+    Optional<String> problem =
+        validate(key.isPresent() ? Action.VERIFY : Action.KEYS, key.orElse(""), "", 1);
+    if (problem.isPresent()) {
+      return CompletableFuture.failedStage(new IllegalArgumentException(problem.get()));
+    }
+    // The previous host has the partial replay, and this node is known to support the action.
+    List<String> preferred =
+        List.of(selfAddress(system), VerificationCursor.parse(cursor).address());
+    Iterator<String> hosts =
+        hostingInstances().stream()
+            .map(instance -> instance.nodeId().address())
+            .distinct()
+            .sorted(Comparator.comparing(address -> -preferred.lastIndexOf(address)))
+            .iterator();
+    if (!hosts.hasNext()) {
+      return CompletableFuture.failedStage(new IllegalStateException(NO_MAJORITY));
+    }
+    return askInTurn(
+            hosts,
+            replyTo ->
+                new EntityRequest(
+                    Action.VERIFY, service, key.orElse(""), cursor, 0, 1, caller, replyTo))
+        .thenApply(reply -> requireNonNull(orThrow(Action.VERIFY, reply).verification()));
+  }
+
+  /** Skips the hosts that fail or do not reply, as those of an earlier release do. */
+  private CompletionStage<Reply> askInTurn(
+      Iterator<String> hosts, Function<ActorRef<Reply>, EntityRequest> request) {
+    return ask(hosts.next(), request, VERIFY_TIMEOUT)
+        .thenCompose(
+            reply ->
+                (reply.status() == Status.FAILED || reply.status() == Status.MOVED)
+                        && hosts.hasNext()
+                    ? askInTurn(hosts, request)
+                    : CompletableFuture.completedStage(reply));
+  }
+
+  /** Returns the cluster address of a node, as its instances in the registry have it. */
+  public static String selfAddress(ActorSystem<?> system) {
+    return system.address().hostPort().substring(system.address().system().length() + 1);
+  }
+
   private CompletionStage<Reply> send(
       Action action, String key, String name, long from, int limit) {
     Optional<String> problem = validate(action, key, name, limit);
@@ -183,7 +268,7 @@ public final class RoutedEntities implements Entities {
         hostingInstances().stream()
             .filter(instance -> key.isEmpty() || ownsKey(instance, key.get()))
             .max(Comparator.comparing(ServiceInstance::selectable))
-            .map(instance -> ask(instance.nodeId().address(), request))
+            .map(instance -> ask(instance.nodeId().address(), request, TIMEOUT))
             .orElseGet(
                 () ->
                     CompletableFuture.completedStage(
@@ -198,18 +283,18 @@ public final class RoutedEntities implements Entities {
   }
 
   private CompletionStage<Reply> ask(
-      String address, Function<ActorRef<Reply>, EntityRequest> request) {
+      String address, Function<ActorRef<Reply>, EntityRequest> request, Duration timeout) {
     String timeoutMessage =
         String.format(
             Locale.ROOT,
             "The node at %s did not reply within %d s, or its version does not support entity"
                 + " operations",
             address,
-            TIMEOUT.toSeconds());
+            timeout.toSeconds());
     return new PeerActors<EntityRequest>(system, EntityServer.NAME)
         .at(address)
-        .ask(request, TIMEOUT)
-        .exceptionally(timeout -> Reply.failure(Status.FAILED, timeoutMessage));
+        .ask(request, timeout)
+        .exceptionally(expired -> Reply.failure(Status.FAILED, timeoutMessage));
   }
 
   private Reply orThrow(Action action, Reply reply) {

@@ -26,9 +26,9 @@ import org.jspecify.annotations.Nullable;
 public final class PersistenceIds {
 
   /** Pairs of sample keys. A factory may accept only numbers or only UUIDs. */
-  private static final List<String> NUMERIC_KEYS = List.of("735502673", "18");
+  public static final List<String> NUMERIC_KEYS = List.of("735502673", "18");
 
-  private static final List<String> UUID_KEYS =
+  public static final List<String> UUID_KEYS =
       List.of("73550267-0000-4000-8000-000000000000", "1b0c3a52-9e77-4d10-a6f3-5c2e8d41f09b");
 
   private PersistenceIds() {}

@@ -77,6 +77,9 @@ public interface StateDatabase {
   /** Returns keys of a service whose erasure is incomplete. */
   List<String> incompleteErasures(String service);
 
+  /** Returns the snapshots of entities that are pure functions, without accessing the database. */
+  StoredSnapshots snapshots();
+
   /** Deletes an actor's idempotency keys whose outcome is unknown, and returns their number. */
   int releaseKeys(String persistenceId);
 

@@ -42,6 +42,8 @@ record KeyedFeature(NodePersistence persistence, KeyedServices keyed) implements
     hooks.detailedWarnings("handoff", keyed::warnings);
     hooks.warnings("partitions", keyed::unownedPartitions);
     hooks.warnings("entities", keyed.memory()::warnings);
+    hooks.detailedWarnings("snapshots", persistence.verification()::warnings);
+    hooks.metrics(persistence.verification()::writeMetrics);
     hooks.metrics(keyed.memory()::writeMetrics);
     hooks.metrics(persistence.health()::writeMetrics);
     hooks.onLeave(keyed::handOff, keyed::stopImmediately);

@@ -34,6 +34,8 @@ public record NodeWarning(
     FIXED_LIMIT,
     EXPIRING_CERTIFICATE,
     EXPIRING_AUTHORITY,
+    WRONG_SNAPSHOT,
+    UNSAVED_SNAPSHOTS,
     OTHER
   }
 

@@ -21,6 +21,7 @@ import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.durable.DurableNode;
 import io.actormesh.runtime.durable.NodeDeduplication;
 import io.actormesh.runtime.durable.NodePersistence;
+import io.actormesh.runtime.entity.RoutedEntities;
 import io.actormesh.runtime.events.consumer.NodeConsumers;
 import io.actormesh.runtime.events.topic.TopicProtocol;
 import io.actormesh.runtime.fault.FaultSetup;
@@ -220,7 +221,10 @@ public final class KeyedServices {
     publishers.add(publish);
     persistence.reminders().addSender(clients.client(contract, name), definition, ownership);
     persistence.serveEntities(
-        definition, ownership, () -> LocalPartitions.nodeName(registry.snapshot()));
+        definition,
+        ownership,
+        new RoutedEntities(node.system(), registry::snapshot, membership::lacksMajority, name),
+        () -> LocalPartitions.nodeName(registry.snapshot()));
     labels.accept(() -> NodeDeduplication.withLabel(contract, labels(name, local)));
     // Only the mesh's journal is known to reject a former owner, and it does not see consumers.
     boolean journaled = definition.stores() && node.state().store().isPresent();

@@ -1,0 +1,129 @@
+package io.actormesh.state;
+
+import com.typesafe.config.Config;
+import io.actormesh.runtime.state.EntityFunctions;
+import io.actormesh.runtime.state.StoredSnapshots;
+import io.actormesh.runtime.telemetry.NodeWarning;
+import io.actormesh.state.SnapshotTable.Row;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.serialization.Serialization;
+import org.apache.pekko.serialization.SerializationExtension;
+
+/** The {@link StoredSnapshots} in the JDBC plugin's tables. */
+final class JdbcSnapshots implements StoredSnapshots {
+
+  /** H2 reads an index in order only if the query sorts by all of its columns. */
+  private static final String IDS =
+      """
+      SELECT {persistenceId} FROM {snapshot} WHERE {persistenceId} LIKE ? ESCAPE '!' AND {persistenceId} > ?
+        ORDER BY {persistenceId}, {sequenceNumber} LIMIT 500\
+      """;
+
+  private static final String LATEST =
+      "SELECT max({sequenceNumber}) FROM {snapshot} WHERE {persistenceId} = ?";
+
+  /**
+   * A snapshot of an {@code EventSourcedBehavior} is deleted only if it was compared. A later one
+   * can stem from a node that still runs that behavior, and is about to delete events.
+   */
+  private static final String DISCARD =
+      "DELETE FROM {snapshot} WHERE {persistenceId} = ? AND {sequenceNumber} >= ?"
+          + (" AND ({sequenceNumber} = ? OR {metaSerId} = " + JournalRow.BYTE_ARRAY_SERIALIZER)
+          + ")";
+
+  final JdbcStateDatabase database;
+  final Serialization serialization;
+  final FoldSnapshots folds;
+
+  private final FoldVersions versions;
+  private final SnapshotObstacles obstacles;
+  private final SqlTemplate names;
+  private final SnapshotTable table;
+  private final EventPages events;
+
+  JdbcSnapshots(ActorSystem system, JdbcStateDatabase database, UnaryOperator<String> quote) {
+    Config snapshots = system.settings().config().getConfig("jdbc-snapshot-store.tables");
+    Config journal = system.settings().config().getConfig("jdbc-journal.tables");
+    this.database = database;
+    serialization = SerializationExtension.get(system);
+    versions = FoldVersions.of(system);
+    obstacles = SnapshotObstacles.of(system);
+    names = new SqlTemplate(snapshots, List.of("snapshot"), quote);
+    table = new SnapshotTable(snapshots, null);
+    events = new EventPages(new SqlTemplate(journal, List.of("event_journal"), quote));
+    folds =
+        new FoldSnapshots(
+            table,
+            snapshots,
+            journal,
+            serialization,
+            new IncompleteSnapshots(table, journal, serialization));
+  }
+
+  @Override
+  public void listen(Listener listener) {
+    versions.listen(listener);
+  }
+
+  @Override
+  public List<String> persistenceIds(String prefix, String after) {
+    String pattern = prefix.replaceAll("[!%_]", "!$0") + "%";
+    List<String> ids =
+        database.run(connection -> Jdbc.strings(connection, names.expand(IDS), pattern, after));
+    return ids.stream().distinct().toList();
+  }
+
+  @Override
+  public long latest(String id) {
+    return database.run(
+        connection ->
+            Jdbc.query(connection, names.expand(LATEST), row -> row.getLong(1), id).get(0));
+  }
+
+  @Override
+  public Comparison compare(EntityFunctions<?> functions, String key) {
+    return new SnapshotComparison<>(this, functions, key);
+  }
+
+  @Override
+  public int discard(Verdict verdict) {
+    String id = verdict.persistenceId();
+    if (events(id, 1, 1, 1).isEmpty() && latest(id) > 0) {
+      throw new IllegalStateException("The entity's first event has been deleted");
+    }
+    int deleted = 0;
+    for (long number : verdict.wrong()) {
+      deleted +=
+          database.run(
+              connection -> Jdbc.update(connection, names.expand(DISCARD), id, number, number));
+    }
+    return deleted;
+  }
+
+  @Override
+  public List<NodeWarning> warnings() {
+    return obstacles.current().stream().map(JdbcSnapshots::toWarning).toList();
+  }
+
+  private static NodeWarning toWarning(SnapshotObstacles.Obstacle obstacle) {
+    String summary = "Entities of " + obstacle.service() + " save no snapshots.";
+    String details = " Key '" + obstacle.key() + "': " + obstacle.problem() + ".";
+    String fix = " " + obstacle.fix() + ".";
+    return NodeWarning.of(
+        NodeWarning.Kind.UNSAVED_SNAPSHOTS,
+        obstacle.service(),
+        summary + fix,
+        summary + details + fix);
+  }
+
+  Optional<Row> snapshotAfter(String id, long sequenceNumber) {
+    return database.run(connection -> table.next(connection, id, sequenceNumber));
+  }
+
+  List<JournalRow> events(String id, long from, long to, int maxRows) {
+    return database.run(connection -> events.read(connection, id, from, to, maxRows));
+  }
+}
