@@ -55,7 +55,7 @@ record JournalRow(
       return new Value(
           serializer.identifier(),
           Serializers.manifestFor(serializer, value),
-          serialization.serialize(value).get());
+          Conversions.run(() -> serialization.serialize(value).get()));
     }
 
     /** Reads the serializer ID, manifest and payload from three consecutive columns. */
@@ -70,7 +70,7 @@ record JournalRow(
       if (serializer == Tombstones.SERIALIZER) {
         throw new IllegalStateException(Tombstones.MESSAGE);
       }
-      return serialization.deserialize(bytes, serializer, manifest).get();
+      return Conversions.run(() -> serialization.deserialize(bytes, serializer, manifest).get());
     }
 
     /** Deserializes the value. Only the mesh's own serializer reports a drift. */
@@ -79,11 +79,12 @@ record JournalRow(
           serializer == StateSerializer.IDENTIFIER
               ? StoredTypeBinding.find(serialization)
               : Optional.empty();
-      if (own.isEmpty()) {
-        return read(serialization);
-      }
+      return own.isEmpty() ? read(serialization) : Conversions.run(() -> read(own.get(), drift));
+    }
+
+    private Object read(StateSerializer own, Drift drift) {
       try {
-        return own.get().fromBinary(bytes, manifest, drift);
+        return own.fromBinary(bytes, manifest, drift);
       } catch (NotSerializableException e) {
         // This rethrows the checked exception unwrapped, as Pekko's serialization does.
         return new Failure<>(e).get();

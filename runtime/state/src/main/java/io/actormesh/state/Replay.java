@@ -46,7 +46,8 @@ final class Replay {
     for (JournalRow row : page) {
       next = row.sequenceNumber() + 1;
       remaining--;
-      receiver.apply(row.read(serialization));
+      // The receiver applies the journal's event adapters.
+      var unused = Conversions.run(() -> receiver.apply(row.read(serialization)));
     }
     return !page.isEmpty() && next <= to && remaining > 0;
   }

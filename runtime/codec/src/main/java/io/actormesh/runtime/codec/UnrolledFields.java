@@ -83,7 +83,7 @@ record UnrolledFields(MethodHandle writer, MethodHandle reader, MethodHandle cre
     }
     return thrown instanceof RuntimeException runtime
         ? runtime
-        : new IllegalStateException("The record threw a checked exception", thrown);
+        : new IllegalStateException("The record threw " + thrown, thrown);
   }
 
   /** Reads and creates a record in one method, so that its values need no array and no boxes. */

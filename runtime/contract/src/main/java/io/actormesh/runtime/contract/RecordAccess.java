@@ -208,6 +208,6 @@ final class RecordAccess {
     }
     return thrown instanceof RuntimeException runtime
         ? runtime
-        : new IllegalStateException("The constructor threw a checked exception", thrown);
+        : new IllegalStateException("The constructor threw " + thrown, thrown);
   }
 }

@@ -86,7 +86,7 @@ public final class HandlerOutcome {
           ? stage
           : CompletableFuture.failedFuture(
               new IllegalStateException("The handler returned null (expected: a CompletionStage)"));
-    } catch (Exception | LinkageError | AssertionError e) {
+    } catch (Throwable e) {
       return CompletableFuture.failedFuture(e);
     } finally {
       var unused = AmbientContext.swap(outer);

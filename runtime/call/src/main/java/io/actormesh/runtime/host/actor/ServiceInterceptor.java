@@ -9,6 +9,7 @@ import io.actormesh.runtime.host.instance.CallState;
 import io.actormesh.runtime.host.instance.ConcurrentBehavior;
 import io.actormesh.runtime.host.instance.HostedCall;
 import io.actormesh.runtime.host.instance.Instance;
+import io.actormesh.runtime.host.refusal.RecoveryFailedException;
 import io.actormesh.runtime.host.refusal.RefusalMessages;
 import io.actormesh.runtime.host.refusal.StoreFailures;
 import io.actormesh.runtime.link.Refusal;
@@ -25,6 +26,7 @@ import org.apache.pekko.actor.typed.Signal;
 import org.apache.pekko.actor.typed.TypedActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.jspecify.annotations.Nullable;
+import scala.util.control.NonFatal;
 
 /**
  * Tracks when each call actually starts and finishes in a service actor. Subclasses define which
@@ -176,6 +178,12 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
     HandlerSlot thread = instance.watchdog().enter(this, HandlerSubjects.STARTUP);
     try {
       return observe(context, target.start(context));
+    } catch (Throwable thrown) {
+      if (NonFatal.apply(thrown)) {
+        throw thrown;
+      }
+      throw new IllegalStateException(
+          "The behavior failed to start: " + RefusalMessages.describe(thrown), thrown);
     } finally {
       thread.leave();
     }
@@ -201,6 +209,9 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
       }
       return receive(context, trigger, target);
     } catch (Throwable thrown) {
+      if (!NonFatal.apply(thrown)) {
+        return stopAfterError(thrown, trigger);
+      }
       if (!tryContain(thrown, trigger)) {
         throw thrown;
       }
@@ -238,7 +249,7 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
       TypedActorContext<Object> context, C message, ReceiveTarget<C> target) {
     try {
       return target.apply(context, message);
-    } catch (RuntimeException failure) {
+    } catch (Throwable failure) {
       recordPhaseEnd(false);
       throw failure;
     }
@@ -258,6 +269,9 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
           ? next
           : resume(context, observe(context, next));
     } catch (Throwable thrown) {
+      if (!NonFatal.apply(thrown)) {
+        return stopAfterError(thrown, signal);
+      }
       if (signal instanceof PostStop || !tryContain(thrown, signal)) {
         throw thrown;
       }
@@ -265,6 +279,31 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
     } finally {
       thread.leave();
     }
+  }
+
+  /**
+   * Stops the actor after a throwable that Pekko does not supervise. Pekko would pass the next
+   * message to the same behavior, so a recovery would skip the event that has failed.
+   *
+   * <p>An {@link OutOfMemoryError} still ends the node, except in a recovery. The recovery's state
+   * is garbage now, and the same events would end each node that takes over the entity.
+   */
+  private Behavior<C> stopAfterError(Throwable error, Object trigger) {
+    boolean recovering = phase() == ActorPhase.RECOVERING;
+    Throwable cause = recovering ? new RecoveryFailedException(error) : error;
+    if (!(trigger instanceof PostStop) && tryContain(cause, trigger)) {
+      return Behaviors.stopped();
+    }
+    if (isFatal(cause)) {
+      Thread thread = Thread.currentThread();
+      thread.getUncaughtExceptionHandler().uncaughtException(thread, error);
+    }
+    instance.exceptions().log("The actor of " + describe() + " failed", error);
+    return PekkoInternals.failed(cause).narrow();
+  }
+
+  private static boolean isFatal(Throwable cause) {
+    return cause instanceof VirtualMachineError && !(cause instanceof StackOverflowError);
   }
 
   /**
@@ -276,8 +315,7 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
     SupervisedFailure failure =
         new SupervisedFailure(thrown, result == null ? trigger : result, true);
     Throwable cause = failure.cause();
-    boolean fatal = cause instanceof VirtualMachineError && !(cause instanceof StackOverflowError);
-    if (fatal || StoreFailures.isStoreFailure(cause)) {
+    if (isFatal(cause) || StoreFailures.isStoreFailure(cause)) {
       return false;
     }
     stage = stage.onException();

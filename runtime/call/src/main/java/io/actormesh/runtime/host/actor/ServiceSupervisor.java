@@ -5,6 +5,7 @@ import io.actormesh.runtime.host.instance.Instance;
 import io.actormesh.runtime.host.instance.RunToken;
 import io.actormesh.runtime.host.instance.ServiceContext;
 import io.actormesh.runtime.host.refusal.RefusalMessages;
+import io.actormesh.runtime.host.refusal.StoreFailures;
 import io.actormesh.runtime.host.service.ServedService;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
@@ -215,7 +216,15 @@ final class ServiceSupervisor<C> {
       spawn(incarnation.instance());
       return Behaviors.same();
     }
-    incarnation.instance().lifecycle().onActorTerminated(refusal);
+    // The calls of a singleton have no other instance, and waiting would not fix an Error.
+    if (incarnation.instance().isLeased() && StoreFailures.isCausedByError(cause)) {
+      incarnation
+          .instance()
+          .lifecycle()
+          .onRecoveryFailed(refusal, RefusalMessages.stateUnavailable(service.name(), cause));
+    } else {
+      incarnation.instance().lifecycle().onActorTerminated(refusal);
+    }
     if (stopping || service.lifecycle().tryFailStartup(incarnation.instance().id(), cause)) {
       return onStop();
     }

@@ -227,7 +227,7 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable, Re
       return failUndecodable(
           "the message has a cycle or is nested too deeply (StackOverflowError); declare back"
               + " references transient");
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | LinkageError e) {
       return failUndecodable(RefusalMessages.describe(e));
     }
   }

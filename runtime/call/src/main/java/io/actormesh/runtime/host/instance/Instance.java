@@ -333,6 +333,10 @@ public final class Instance<C> {
     if (!isReady()) {
       return RefusalMessages.instanceUnavailable(service.name(), id);
     }
+    Refusal failedRecovery = lifecycle.rejection();
+    if (failedRecovery != null) {
+      return failedRecovery;
+    }
     Refusal suspension = service.suspension();
     return suspension == null ? actors.checkStuck() : suspension;
   }

@@ -38,6 +38,9 @@ public final class InstanceLifecycle<C> {
   /** The start of an immediate replacement, or null if none is in progress. */
   private volatile @Nullable Long replacingSinceNanos;
 
+  /** The rejection for calls between a failed recovery and the next actor, or null. */
+  private volatile @Nullable Refusal rejection;
+
   InstanceLifecycle(
       int id,
       ServiceContext service,
@@ -64,6 +67,7 @@ public final class InstanceLifecycle<C> {
   /** Records that the instance's actor has started and can receive run tokens. */
   public synchronized void onActorStarted(InstanceActor actor) {
     replacingSinceNanos = null;
+    rejection = null;
     actors.setOwn(actor);
     Lifecycle previous =
         state.getAndUpdate(current -> current == Lifecycle.STOPPED ? current : Lifecycle.READY);
@@ -96,13 +100,32 @@ public final class InstanceLifecycle<C> {
    * extra actors, and rejects the queued calls.
    */
   public void onActorTerminated(Refusal refusal) {
+    failStartedCalls(refusal);
+    onActorStopping();
+  }
+
+  /**
+   * Handles the termination of an actor that cannot recover, but keeps the instance registered.
+   * Until the next actor starts, callers receive the cause instead of waiting for their deadline.
+   */
+  public void onRecoveryFailed(Refusal refusal, Refusal forNewCalls) {
+    actors.setOwn(null);
+    rejection = forNewCalls;
+    failStartedCalls(refusal);
+    openCalls.rejectQueued(forNewCalls);
+  }
+
+  @Nullable Refusal rejection() {
+    return rejection;
+  }
+
+  private void failStartedCalls(Refusal refusal) {
     openCalls.forEach(
         call -> {
           if (!call.inExtraActor) {
             call.fail(refusal, Outcome.IGNORED);
           }
         });
-    onActorStopping();
   }
 
   /**

@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import scala.util.control.NonFatal;
 
 /** Describes failures of persistent actors to their callers. */
 public final class StoreFailures {
@@ -15,12 +16,22 @@ public final class StoreFailures {
 
   private StoreFailures() {}
 
-  /** Returns whether Pekko Persistence threw the exception or one of its causes. */
+  /** Returns whether an exception or one of its causes reports a failed recovery or write. */
   public static boolean isStoreFailure(Throwable failure) {
     // The classes are matched by name, because nodes without persistent actors do not have them on
     // the class path.
     return causes(failure).stream()
-        .anyMatch(cause -> cause.getClass().getName().startsWith("org.apache.pekko.persistence."));
+        .anyMatch(
+            cause ->
+                cause instanceof RecoveryFailedException
+                    || cause.getClass().getName().startsWith("org.apache.pekko.persistence."));
+  }
+
+  /** Returns whether an {@link Error} has failed a recovery or write, which is never an outage. */
+  public static boolean isCausedByError(Throwable failure) {
+    return isStoreFailure(failure)
+        && causes(failure).stream()
+            .anyMatch(cause -> cause instanceof Error || !NonFatal.apply(cause));
   }
 
   /** Returns an exception followed by its causes. */
@@ -66,11 +77,15 @@ public final class StoreFailures {
    */
   public static String describeFully(Throwable failure) {
     List<Throwable> causes = causes(failure);
-    String root = Objects.requireNonNullElse(causes.get(causes.size() - 1).getMessage(), "");
+    Throwable root = causes.get(causes.size() - 1);
     // Only the first line is used, because later lines may contain stored values.
-    String firstLine = root.lines().findFirst().orElse("");
+    String firstLine =
+        Objects.requireNonNullElse(root.getMessage(), "").lines().findFirst().orElse("");
     String described = RefusalMessages.describe(failure);
-    return described.contains(firstLine) ? described : described + ", due to: " + firstLine;
+    String text = described.contains(firstLine) ? described : described + ", due to: " + firstLine;
+    // The message of an error, such as the name of a missing class, means little without its type.
+    String type = root.getClass().getName();
+    return root instanceof Error && !text.contains(type) ? text + " (" + type + ")" : text;
   }
 
   private static String describeSqlState(String sqlState) {

@@ -97,7 +97,7 @@ public final class DeliveryEngine {
   }
 
   /**
-   * Stops immediately, and refuses the further calls of the deliveries in flight.
+   * Stops immediately, and fails any later call of a delivery in flight.
    *
    * @return a stage that completes when those deliveries have ended
    */
