@@ -185,7 +185,7 @@ final class FunctionEntity<S> extends EventSourcedBehavior<Object, Object, S> {
     }
     if (link != null) {
       link.onStaged(staged);
-      if (link.expectsMore() && !group.isFull() && !state.isOutdated()) {
+      if (link.expectsMore() && !group.isFull() && !state.isOutdated() && !state.wasExpensive()) {
         open = group;
         return Effect().none();
       }
@@ -205,8 +205,10 @@ final class FunctionEntity<S> extends EventSourcedBehavior<Object, Object, S> {
               before -> handler.decide(before, command, position),
               decided -> {
                 events.addAll(preparer.prepare(decided));
-                return map(events, event -> event.stored().get());
-              });
+                return map(events, Prepared::stored);
+              },
+              () -> snapshots != null && snapshots.isDue(),
+              key);
       checkReplay(state, events);
       Object reply = step.reply();
       sequenceNumber += events.size();
@@ -222,8 +224,8 @@ final class FunctionEntity<S> extends EventSourcedBehavior<Object, Object, S> {
     }
   }
 
-  private static List<Object> map(List<Prepared> events, Function<Prepared, Object> part) {
-    List<Object> parts = new ArrayList<>(events.size());
+  private static <T> List<T> map(List<Prepared> events, Function<Prepared, T> part) {
+    List<T> parts = new ArrayList<>(events.size());
     events.forEach(event -> parts.add(part.apply(event)));
     return parts;
   }
@@ -273,6 +275,6 @@ final class FunctionEntity<S> extends EventSourcedBehavior<Object, Object, S> {
   /** Pekko saves the snapshot after the last event of the write, whichever event requests it. */
   @Override
   public boolean shouldSnapshot(S state, Object event, long sequenceNumber) {
-    return snapshots != null && !requireNonNull(current).isOutdated() && snapshots.trySave(state);
+    return snapshots != null && snapshots.trySave(requireNonNull(current));
   }
 }

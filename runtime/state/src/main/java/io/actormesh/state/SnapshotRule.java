@@ -1,5 +1,6 @@
 package io.actormesh.state;
 
+import io.actormesh.runtime.state.CheckedState;
 import io.actormesh.runtime.state.EntityFunctions;
 import io.actormesh.runtime.state.StateComparison;
 import io.actormesh.runtime.state.StateComparison.Scope;
@@ -28,6 +29,7 @@ final class SnapshotRule {
   private final EventPreparer codec;
   private final SnapshotObstacles obstacles;
   private List<String> ignoredFields = List.of();
+  private boolean obstructed;
   private long unsavedEvents;
   private long nextSnapshotNanos = Timers.system().nowNanos();
 
@@ -50,20 +52,28 @@ final class SnapshotRule {
     unsavedEvents++;
   }
 
+  boolean isDue() {
+    return unsavedEvents >= MAX_UNSAVED_EVENTS
+        || (unsavedEvents >= SNAPSHOT_EVENTS
+            && Timers.system().nowNanos() - nextSnapshotNanos >= 0);
+  }
+
   /** Returns whether to save the state now. */
-  boolean trySave(Object state) {
-    if (unsavedEvents < SNAPSHOT_EVENTS) {
+  boolean trySave(CheckedState<?> state) {
+    if (state.isOutdated() || !isDue()) {
       return false;
     }
-    long now = Timers.system().nowNanos();
-    if (now - nextSnapshotNanos < 0 && unsavedEvents < MAX_UNSAVED_EVENTS) {
+    if (!state.isVerified() && !obstructed) {
+      // The first write after the recovery saves a state that only the events have determined.
+      state.invalidate();
       return false;
     }
     unsavedEvents = 0;
-    nextSnapshotNanos = now + PAUSE_NANOS;
-    Optional<Obstacle> obstacle = findObstacle(state);
+    nextSnapshotNanos = Timers.system().nowNanos() + PAUSE_NANOS;
+    Optional<Obstacle> obstacle = findObstacle(state.state());
     obstacle.ifPresent(obstacles::report);
-    return obstacle.isEmpty();
+    obstructed = obstacle.isPresent();
+    return !obstructed && state.isVerified();
   }
 
   private Optional<Obstacle> findObstacle(Object state) {
@@ -75,8 +85,8 @@ final class SnapshotRule {
                   + " in @JsonIgnoreProperties on its type"));
     }
     String fix =
-        "Keep only stored fields and standard collections in the state. Declare a sorted collection"
-            + " as SortedSet or SortedMap, and compute an index in the constructor";
+        "Declare a sorted or enum collection with its own type, such as SortedSet or EnumMap, and"
+            + " without a comparator. Compute a transient field in the constructor, or on demand";
     try {
       // Two references to one object become two objects, which matters if the fold modifies it.
       Scope scope = functions.foldsInPlace().get() ? Scope.REFERENCES : Scope.FIELDS;

@@ -4,8 +4,9 @@ import io.actormesh.runtime.state.EntityFunctions.Decided;
 import io.actormesh.runtime.state.EntityFunctions.Handler;
 import io.actormesh.runtime.state.EntityFunctions.Step;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,15 +27,16 @@ public final class CheckedState<S> {
   private final EntityFunctions<S> functions;
   private final int valuesPerCommand;
   private S state;
-  private @Nullable StateFingerprint fingerprint;
-  private int commandsUntilComplete;
+  private StateWatch watch;
   private boolean checkedCompletely;
+  private boolean large;
   private boolean outdated;
 
   public CheckedState(EntityFunctions<S> functions, S state, int valuesPerCommand) {
     this.functions = functions;
     this.state = state;
     this.valuesPerCommand = valuesPerCommand;
+    this.watch = new StateWatch(valuesPerCommand);
   }
 
   /** Returns the state after the last successful command. */
@@ -57,59 +59,120 @@ public final class CheckedState<S> {
     return checkedCompletely;
   }
 
+  /** Returns whether the last command has spent that time on a large state. */
+  public boolean wasExpensive() {
+    return checkedCompletely && large;
+  }
+
+  /**
+   * Returns whether no modification can have been missed, so that the state may become a snapshot.
+   */
+  public boolean isVerified() {
+    return watch.isVerified();
+  }
+
   /**
    * Decides a command and folds its events. An exception of a function is propagated.
    *
-   * @param store returns the events as a recovery would read them
+   * @param store returns a source of each event as a recovery would read it
+   * @param needsSnapshot whether a write should keep a large state {@linkplain #isVerified
+   *     verified}
+   * @param key the key, or null in a unit test
    * @throws IllegalStateException if a function other than the fold has modified the state
    */
   public Step<S> run(
-      Handler<S> handler, Function<S, Decided<S>> decide, UnaryOperator<List<?>> store) {
-    StateFingerprint before = fingerprintForCommand();
-    int limit = Math.max(before.limit(), valuesPerCommand);
+      Handler<S> handler,
+      Function<S, Decided<S>> decide,
+      Function<List<?>, List<Supplier<Object>>> store,
+      BooleanSupplier needsSnapshot,
+      @Nullable String key) {
+    StateFingerprint before = watch.before(handler, state);
+    onChecking(before);
     Decided<S> decided = callReadOnly(handler, "decision", decide, state, before);
     if (decided.events().isEmpty()) {
       return finish(handler, decided, state, before);
     }
-    List<?> stored = store.apply(decided.events());
+    StateFingerprint proof = checkedCompletely ? null : watch.proof();
+    if (proof != null && needsSnapshot.getAsBoolean()) {
+      onChecking(proof);
+      requireUnchanged(handler, "decision", state, proof, null);
+      before = proof;
+    }
+    return write(handler, decided, store.apply(decided.events()), before, key);
+  }
+
+  private void onChecking(StateFingerprint fingerprint) {
+    checkedCompletely = StateWatch.isComplete(fingerprint);
+    large = fingerprint.values() > valuesPerCommand;
+  }
+
+  private Step<S> write(
+      Handler<S> handler,
+      Decided<S> decided,
+      List<Supplier<Object>> events,
+      StateFingerprint before,
+      @Nullable String key) {
     S previous = state;
     try {
       S next = previous;
-      for (Object event : stored) {
-        next = functions.fold().apply(next, event);
+      probeFold(before, decided, events, key);
+      for (Supplier<Object> event : events) {
+        next = functions.fold().apply(next, event.get());
       }
       if (!functions.foldsInPlace().get() && before.hasChanged(previous)) {
         functions.foldsInPlace().set(true);
       }
-      return finish(handler, decided, next, StateFingerprint.of(next, limit));
+      StateFingerprint after =
+          StateFingerprint.of(next, Math.max(before.limit(), valuesPerCommand));
+      if (before.isImmutable()) {
+        probeFold(after, decided, events, key);
+      }
+      Step<S> step = finish(handler, decided, next, after);
+      watch.onWritten(before, after);
+      return step;
     } catch (Throwable failure) {
       outdated |= !before.isExact() || before.hasChanged(previous);
       throw failure;
     }
   }
 
+  /** Finds the constants that the fold puts into a mutable state. */
+  @SuppressWarnings("ReferenceEquality") // An event without a serializer has no copies.
+  private void probeFold(
+      StateFingerprint current,
+      Decided<S> decided,
+      List<Supplier<Object>> events,
+      @Nullable String key) {
+    if (key == null || current.isImmutable()) {
+      return;
+    }
+    for (int i = 0; i < events.size(); i++) {
+      Object event = decided.events().get(i);
+      Supplier<Object> copies = events.get(i);
+      functions
+          .emptyState()
+          .shared()
+          .probe(
+              "fold",
+              event instanceof Enum ? event : event.getClass(),
+              () -> {
+                S empty = functions.emptyState().apply(key);
+                Object copy = copies.get();
+                return copy == event && !StateLayout.of(copy.getClass()).immutable
+                    ? empty
+                    : functions.fold().apply(empty, copy);
+              });
+    }
+  }
+
   private Step<S> finish(Handler<S> handler, Decided<S> decided, S next, StateFingerprint after) {
     Object reply = callReadOnly(handler, "reply function", decided.reply(), next, after);
     Object message = handler.toMessage(after.isImmutable() ? reply : handler.copyReply(reply));
-    functions.emptyState().requireUnshared();
+    functions.emptyState().shared().requireUnchanged();
     // A stream reads the state later, so it keeps this instance.
     outdated |= handler.streamsReply() && !after.isImmutable();
     state = next;
-    fingerprint = after.isImmutable() || after.limit() == valuesPerCommand ? after : null;
     return new Step<>(decided.events(), next, message);
-  }
-
-  private StateFingerprint fingerprintForCommand() {
-    StateFingerprint known =
-        fingerprint == null ? StateFingerprint.of(state, valuesPerCommand) : fingerprint;
-    fingerprint = known;
-    checkedCompletely = !known.isTruncated() || --commandsUntilComplete < 0;
-    if (!known.isTruncated() || !checkedCompletely) {
-      return known;
-    }
-    StateFingerprint complete = StateFingerprint.of(state, MAX_VALUES);
-    commandsUntilComplete = complete.values() / valuesPerCommand;
-    return complete;
   }
 
   /** Calls a function that must not modify the state. */
@@ -142,7 +205,7 @@ public final class CheckedState<S> {
       S argument,
       StateFingerprint before,
       @Nullable Throwable cause) {
-    if (before.hasChanged(argument)) {
+    if (before.hasChangedExceptCaches(argument)) {
       outdated = true;
       throw new IllegalStateException(
           "The "
@@ -152,7 +215,8 @@ public final class CheckedState<S> {
               + " of service "
               + functions.service()
               + " has modified the state (expected: only the fold changes it). Return an event for"
-              + " the change, or work on a copy",
+              + " the change, or work on a copy"
+              + (large ? ". In a state of this size, the cause can also be an earlier read" : ""),
           cause);
     }
   }

@@ -25,9 +25,9 @@ public final class StateComparison {
   public enum Scope {
     /** The stored fields. */
     STORED,
-    /** All fields. */
+    /** All fields except caches. */
     FIELDS,
-    /** All fields, and whether two places refer to the same mutable object. */
+    /** The same fields, and whether two places refer to the same mutable object. */
     REFERENCES
   }
 
@@ -64,6 +64,9 @@ public final class StateComparison {
       return actual == null ? " is null" : " is not null";
     }
     StateLayout layout = StateLayout.of(expected.getClass());
+    if (layout.immutable && !layout.readable) {
+      return expected.equals(actual) ? null : " has another value";
+    }
     if (!layout.immutable && !layout.fixedCollection && !expected.getClass().isRecord()) {
       Object earlier = visited.put(expected, actual);
       if (earlier == actual) {
@@ -100,7 +103,7 @@ public final class StateComparison {
   private @Nullable String compareFields(Object expected, Object actual, StateLayout layout) {
     for (StateLayout.Slot slot : layout.slots) {
       String difference =
-          slot.stored() || scope != Scope.STORED
+          slot.stored() || (scope != Scope.STORED && !slot.cache().get())
               ? compare(slot.read(expected), slot.read(actual))
               : null;
       if (difference != null) {

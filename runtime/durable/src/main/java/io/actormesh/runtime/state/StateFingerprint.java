@@ -3,9 +3,12 @@ package io.actormesh.runtime.state;
 import java.lang.reflect.Array;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +30,15 @@ final class StateFingerprint {
   private int values;
   private boolean mutable;
   private boolean truncated;
-  private boolean hidden;
+
+  /** Whether the object contains a value whose modification the hash can miss. */
+  private boolean opaque;
+
+  /** The number of objects in which each transient field has a value, or null if there is none. */
+  private @Nullable IdentityHashMap<StateLayout.Slot, Integer> transientFields;
+
+  /** The receiver of the mutable objects, or null. */
+  private @Nullable Set<Object> mutableParts;
 
   private StateFingerprint(StateLayout root, int limit) {
     this.root = root;
@@ -54,6 +65,41 @@ final class StateFingerprint {
     return !isImmutable() && of(object, limit).hash != hash;
   }
 
+  /** Compares like {@link #hasChanged}, and marks the newly filled transient fields as caches. */
+  boolean hasChangedExceptCaches(Object object) {
+    if (isImmutable()) {
+      return false;
+    }
+    StateFingerprint now = of(object, limit);
+    if (now.hash == hash && now.transientFields != null && transientFields != null) {
+      IdentityHashMap<StateLayout.Slot, Integer> before = transientFields;
+      now.transientFields.forEach(
+          (slot, filled) -> {
+            if (filled > before.getOrDefault(slot, 0)) {
+              slot.cache().set(true);
+            }
+          });
+    }
+    return now.hash != hash;
+  }
+
+  /** Returns the objects within a state that can be modified, as an identity set. */
+  static Set<Object> mutablePartsOf(Object state) {
+    StateFingerprint walk =
+        new StateFingerprint(StateLayout.of(state.getClass()), CheckedState.VALUES_PER_COMMAND);
+    Set<Object> parts = Collections.newSetFromMap(new IdentityHashMap<>());
+    walk.mutableParts = parts;
+    walk.add(state, false, 0);
+    return parts;
+  }
+
+  private void onMutable(Object value) {
+    mutable = true;
+    if (mutableParts != null) {
+      mutableParts.add(value);
+    }
+  }
+
   boolean isImmutable() {
     return !mutable && !truncated;
   }
@@ -64,7 +110,10 @@ final class StateFingerprint {
 
   /** Returns whether every modification of the object changes its fingerprint. */
   boolean isExact() {
-    return !truncated && !hidden;
+    return !truncated
+        && !opaque
+        && (transientFields == null
+            || transientFields.keySet().stream().allMatch(slot -> slot.cache().get()));
   }
 
   int limit() {
@@ -77,7 +126,7 @@ final class StateFingerprint {
 
   private void add(@Nullable Object value, boolean fixedContent, int depth) {
     values++;
-    if (value == null || value instanceof String) {
+    if (value == null || value instanceof String || value instanceof Integer) {
       mix(Objects.hashCode(value));
       return;
     }
@@ -87,22 +136,22 @@ final class StateFingerprint {
     } else if (depth > MAX_DEPTH || values - limit > limit) {
       truncated = true;
     } else if (value instanceof Collection<?> items) {
-      mutable |= !layout.fixedCollection;
+      onCollection(value, layout);
       addAll(items, depth);
     } else if (value instanceof Map<?, ?> entries) {
-      mutable |= !layout.fixedCollection;
+      onCollection(value, layout);
       addAll(entries.keySet(), depth);
       addAll(entries.values(), depth);
     } else if (value instanceof Optional<?> optional) {
       add(optional.orElse(null), false, depth + 1);
     } else if (value.getClass().isArray()) {
-      mutable = true;
+      onMutable(value);
       addArray(value, depth);
     } else if (layout.isPartOf(root)) {
       addFields(value, layout, depth);
     } else {
-      mutable = true;
-      hidden = true;
+      onMutable(value);
+      opaque = true;
       mix(StateLayout.comparable(value).hashCode());
     }
   }
@@ -149,11 +198,27 @@ final class StateFingerprint {
       if (slot.isFinal() && isFixed(value, slot)) {
         continue;
       }
-      mutable |= !slot.isFinal() || !slot.stored();
-      hidden |= !slot.stored();
+      if (!slot.isFinal() || !slot.stored()) {
+        onMutable(owner);
+      }
       if (slot.stored()) {
         add(value, slot.fixedContent(), depth + 1);
+      } else {
+        transientFields = transientFields == null ? new IdentityHashMap<>(2) : transientFields;
+        transientFields.merge(slot, isDefault(value) ? 0 : 1, Integer::sum);
       }
+    }
+  }
+
+  private static boolean isDefault(@Nullable Object value) {
+    return value == null
+        || Boolean.FALSE.equals(value)
+        || (value instanceof Number number && number.doubleValue() == 0);
+  }
+
+  private void onCollection(Object collection, StateLayout layout) {
+    if (!layout.fixedCollection) {
+      onMutable(collection);
     }
   }
 

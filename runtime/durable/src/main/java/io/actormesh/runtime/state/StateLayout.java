@@ -35,8 +35,10 @@ final class StateLayout {
    * @param stored false if the field is transient, or if Jackson ignores it
    * @param fixedContent whether the declared type arguments are immutable, as in {@code
    *     List<String>}
+   * @param cache whether a function that may not modify the state has been seen to fill the field,
+   *     so that the class evidently computes it on demand
    */
-  record Slot(Field field, boolean stored, boolean fixedContent) {
+  record Slot(Field field, boolean stored, boolean fixedContent, AtomicBoolean cache) {
     @Nullable Object read(Object owner) {
       try {
         return field.get(owner);
@@ -156,7 +158,8 @@ final class StateLayout {
         !ignored && !Modifier.isTransient(field.getModifiers()),
         field.getGenericType() instanceof ParameterizedType generic
             && Stream.of(generic.getActualTypeArguments())
-                .allMatch(argument -> isClosedAndImmutable(argument, new HashSet<>())));
+                .allMatch(argument -> isClosedAndImmutable(argument, new HashSet<>())),
+        new AtomicBoolean());
   }
 
   private static boolean isImmutable(Class<?> type, Set<Class<?>> visited) {

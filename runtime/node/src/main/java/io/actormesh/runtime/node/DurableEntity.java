@@ -110,7 +110,9 @@ public final class DurableEntity<C, E, S> {
             .run(
                 handler,
                 current -> handler.decide(current, command, () -> context),
-                storedEvents::copy);
+                storedEvents::sources,
+                () -> false,
+                null);
     return new EntityResult<>(
         step.events().stream().map(eventType::cast).toList(), step.state(), step.reply());
   }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Passes the events of a unit test through their stored form, as a node does. Thread-safe. */
@@ -37,6 +38,10 @@ final class StoredEventCopies {
                     ? form.codec().decode(form.codec().encode(event))
                     : event)
         .toList();
+  }
+
+  List<Supplier<Object>> sources(List<?> events) {
+    return copy(events).stream().<Supplier<Object>>map(event -> () -> event).toList();
   }
 
   private Optional<Form> readForm(Class<?> type) {

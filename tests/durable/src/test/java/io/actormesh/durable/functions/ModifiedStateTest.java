@@ -133,8 +133,7 @@ class ModifiedStateTest {
 
   @Test
   void foldContinuesFromASnapshotThatContainsNoFailedCommand() {
-    String[] many = IntStream.range(0, 199).mapToObj(i -> "item" + i).toArray(String[]::new);
-    get(add(BAG, many));
+    get(add(BAG, items(199)));
     assertThat(Stages.succeeds(add(BAG, "rejected"))).isFalse();
     get(add(BAG, "last in the snapshot"));
 
@@ -151,6 +150,38 @@ class ModifiedStateTest {
     assertThatThrownBy(() -> get(add(BAG, "sorted")))
         .hasMessageContaining("reply function for Add of service bag");
     assertThat(read(BAG)).containsExactly("z").isEqualTo(recover(BAG));
+  }
+
+  private CompletableFuture<Bag> preview(int index) {
+    return mesh.client(BAG).ask(to -> new Bags.Preview(id, index, to));
+  }
+
+  private static String[] items(int count) {
+    return IntStream.range(0, count).mapToObj(i -> "item" + i).toArray(String[]::new);
+  }
+
+  @Test
+  void modificationDeepInALargeStateIsNamed() {
+    get(add(BAG, items(12_000)));
+
+    assertThatThrownBy(() -> get(preview(11_000))).hasMessageContaining("decision for Preview");
+    assertThat(read(BAG)).doesNotContain("preview");
+  }
+
+  @Test
+  void modificationThatThePartialChecksMissReachesNoSnapshot() {
+    get(add(BAG, "preview"));
+    get(add(BAG, items(40_000)));
+    for (int i = 0; i < 9; i++) {
+      get(add(BAG, "filler"));
+      get(preview(0));
+    }
+    var unused = Stages.succeeds(preview(39_000));
+    // So many events make a snapshot due regardless of the time.
+    get(add(BAG, items(5_000)));
+    get(add(BAG, "last"));
+
+    assertThat(recover(BAG)).containsOnlyOnce("preview").endsWith("last");
   }
 
   @Test
