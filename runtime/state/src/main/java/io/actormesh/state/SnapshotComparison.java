@@ -155,6 +155,6 @@ final class SnapshotComparison<S> implements StoredSnapshots.Comparison {
   }
 
   private static long cost(Value value) {
-    return 1 + value.bytes().length / 1024;
+    return 1L + value.bytes().length / 1024;
   }
 }

@@ -8,12 +8,15 @@ import io.actormesh.runtime.time.Timers;
 import io.actormesh.state.SnapshotObstacles.Obstacle;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Decides when a {@link FunctionEntity} saves a snapshot. It saves none that could differ from a
  * replay of the events. Only the entity's thread uses an instance.
  */
 final class SnapshotRule {
+  private static final Logger LOG = LoggerFactory.getLogger(SnapshotRule.class);
 
   /** The number of events after which a snapshot is due. */
   static final int SNAPSHOT_EVENTS = 200;
@@ -93,7 +96,10 @@ final class SnapshotRule {
       return StateComparison.difference(state, codec.copiesOf(state).get(), scope)
           .map(difference -> obstacle("in a restored state, " + difference, fix));
     } catch (Exception | StackOverflowError | LinkageError | AssertionError e) {
-      return Optional.of(obstacle("its state cannot be restored (" + e + ")", fix));
+      // The exception's message can contain application data.
+      LOG.debug("Failed to restore the state of entity {} of {}", key, functions.service(), e);
+      return Optional.of(
+          obstacle("serializing or restoring its state throws " + e.getClass().getName(), fix));
     }
   }
 

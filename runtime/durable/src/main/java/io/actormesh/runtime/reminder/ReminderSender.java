@@ -242,6 +242,7 @@ public final class ReminderSender<C> {
     }
   }
 
+  @SuppressWarnings("CollectionUndefinedEquality") // The futures are compared by identity.
   private void deliver(Lane lane, StoredReminder reminder, boolean firstDelivery) {
     try {
       ReminderMessages.Decoded<C> stored = messages.decode(reminder.type(), reminder.message());

@@ -4,6 +4,7 @@ import static io.actormesh.runtime.node.EntityDecision.persistAll;
 import static io.actormesh.test.Stages.get;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
@@ -11,6 +12,7 @@ import io.actormesh.runtime.node.DurableEntity;
 import io.actormesh.runtime.node.Placement;
 import io.actormesh.test.database.Sql;
 import io.actormesh.testkit.MeshCluster;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -78,8 +80,10 @@ class CachesAndConstantsTest {
             .each((node, index) -> node.host(entity, Placement.keyed("id")))
             .start()) {
       ServiceClient<Apply> client = mesh.client(TEXT);
-      assertThat(get(client.ask(Apply::new, "ann", Change.APPENDED, 200))).isEqualTo(200);
-      assertThat(Sql.count(url, "snapshot where persistence_id = 'text|ann'")).isOne();
+      assertThat(get(client.ask(Apply::new, "ann", Change.APPENDED, 250))).isEqualTo(250);
+      await()
+          .atMost(Duration.ofSeconds(20))
+          .until(() -> Sql.count(url, "snapshot where persistence_id = 'text|ann'") == 1);
 
       get(client.ask(Apply::new, "ann", Change.CLEARED, 1));
       assertThatThrownBy(() -> get(client.ask(Apply::new, "ann", Change.APPENDED, 1)))

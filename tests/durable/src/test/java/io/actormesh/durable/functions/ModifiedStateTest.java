@@ -135,10 +135,10 @@ class ModifiedStateTest {
   void foldContinuesFromASnapshotThatContainsNoFailedCommand() {
     get(add(BAG, items(199)));
     assertThat(Stages.succeeds(add(BAG, "rejected"))).isFalse();
-    get(add(BAG, "last in the snapshot"));
+    get(add(BAG, "almost last", "last in the snapshot"));
 
-    assertThat(recover(BAG)).hasSize(200).doesNotContain("rejected");
-    assertThat(get(add(BAG, "more")).items()).hasSize(201);
+    assertThat(recover(BAG)).hasSize(201).doesNotContain("rejected");
+    assertThat(get(add(BAG, "more")).items()).hasSize(202);
   }
 
   @Test
