@@ -1,6 +1,7 @@
 package io.actormesh.state;
 
 import io.actormesh.runtime.state.EventSource;
+import io.actormesh.runtime.state.PendingKey;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -150,10 +151,14 @@ final class Backfill {
               consumer.derivedTable().isPresent()));
     }
     Jdbc.batch(transaction, insert.text(), rows);
-    long complete =
-        pending.first(transaction, consumer, keys).values().stream()
-            .filter(key -> key.first() == 1)
-            .count();
+    long complete = 0;
+    for (PendingKey key : pending.first(transaction, consumer, keys).values()) {
+      // A deletion marker replaces all earlier events.
+      if (key.first() == 1
+          || Deletions.follows(transaction, journal, source.persistenceId(key.key()), 0)) {
+        complete++;
+      }
+    }
     return keys.size() - complete;
   }
 }

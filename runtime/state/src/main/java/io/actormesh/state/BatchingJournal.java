@@ -4,6 +4,7 @@ import static scala.jdk.javaapi.CollectionConverters.asJava;
 
 import com.typesafe.config.Config;
 import io.actormesh.runtime.state.ApplicationClock;
+import io.actormesh.runtime.state.DeletionMarker;
 import io.actormesh.runtime.state.EventOrigin;
 import io.actormesh.runtime.state.EventOrigins;
 import io.actormesh.runtime.state.StoringService;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.persistence.AtomicWrite;
 import org.apache.pekko.persistence.PersistentRepr;
@@ -61,6 +63,13 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
 
     Insert(JournalRow row, long expectedHighest) {
       this(row, expectedHighest, List.of());
+    }
+
+    Insert plus(List<ExtraRow> more) {
+      return new Insert(
+          row,
+          expectedHighest,
+          extraRows.isEmpty() ? more : Stream.concat(extraRows.stream(), more.stream()).toList());
     }
   }
 
@@ -154,7 +163,7 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
             keys.extraRows(context().sender()).toCompletableFuture())
         .flatMap(
             extraRows -> {
-              rows.set(0, new Insert(rows.get(0).row(), expected, extraRows));
+              rows.set(0, rows.get(0).plus(extraRows));
               return reportOutcome(extraRows, breaker.run(() -> write(id, rows, accepted)));
             },
             ExecutionContext.parasitic$.MODULE$);
@@ -176,17 +185,23 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
       AtomicWrite write, @Nullable EventOrigin origin, long expectedHighest, List<Insert> rows) {
     listeners.checkPrefix(context().sender().path(), write.persistenceId());
     long now = clock.millis();
-    rows.addAll(
+    List<PersistentRepr> events = asJava(write.payload());
+    List<JournalRow> stored =
         StoringService.runAs(
             context().sender().path(),
             () ->
-                asJava(write.payload()).stream()
-                    .map(
-                        event ->
-                            new Insert(
-                                JournalRow.of(event, now, serialization).with(origin),
-                                expectedHighest))
-                    .toList()));
+                events.stream()
+                    .map(event -> JournalRow.of(event, now, serialization).with(origin))
+                    .toList());
+    List<@Nullable FollowUp> followUps = new ArrayList<>();
+    events.forEach(
+        event ->
+            followUps.add(
+                event.payload() instanceof PreparedEvent prepared ? prepared.followUp() : null));
+    List<ExtraRow> reminders = FollowUp.rowsOf(stored, followUps);
+    for (int i = 0; i < stored.size(); i++) {
+      rows.add(new Insert(stored.get(i), expectedHighest, i == 0 ? reminders : List.of()));
+    }
     return BoxedUnit.UNIT;
   }
 
@@ -274,7 +289,9 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
     Function1<PersistentRepr, BoxedUnit> checked =
         event -> {
           long previousSequenceNr = previous.getAndSet(event.sequenceNr());
-          if (previousSequenceNr > 0 && event.sequenceNr() != previousSequenceNr + 1) {
+          if (previousSequenceNr > 0
+              && event.sequenceNr() != previousSequenceNr + 1
+              && event.payload() != DeletionMarker.DELETED) {
             LOG.error(
                 "Events {} to {} of {} are missing from the journal, so its recovered state may be"
                     + " incorrect. Restore the events from a backup, or repair or erase the"

@@ -6,6 +6,7 @@ import io.actormesh.runtime.state.StateDatabase.Handled;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -39,7 +40,10 @@ final class ConsumerErasure {
       List<RegisteredConsumer> consumers,
       boolean begun)
       throws SQLException {
-    for (RegisteredConsumer consumer : consumers) {
+    // The erasing consumer comes first. If it has later events, no other advice is safe.
+    List<RegisteredConsumer> ordered = new ArrayList<>(consumers);
+    ordered.sort(Comparator.comparing(consumer -> !consumer.name().equals(handled.consumer())));
+    for (RegisteredConsumer consumer : ordered) {
       String problem = "Cannot erase " + id + ": the consumer '" + consumer.name() + "' ";
       if (!consumer.active()) {
         return Optional.of(
@@ -52,8 +56,10 @@ final class ConsumerErasure {
         return Optional.of(
             problem
                 + (consumer.name().equals(handled.consumer())
-                    ? "can erase only after the key's last event, but later events exist. Skip"
-                        + " this event with 'meshctl consumers skip', and erase the key afterward"
+                    ? "can erase only after the key's last event, but later events exist, which an"
+                        + " erasure would destroy. Skip this event with 'meshctl consumers skip',"
+                        + " which keeps the key's data. To delete keys that can be used again,"
+                        + " replace the erasure with EntityDecision.deleteAfter"
                     : "has pending events of this key. Try again when they are delivered, or skip"
                         + " them with 'meshctl consumers skip <consumer> <key> all'"));
       }

@@ -59,9 +59,9 @@ final class EntityTables {
   private static final int PAGE_BYTES = 256 * 1024;
 
   final Tombstones tombstones;
+  final SqlTemplate journal;
 
   private final Database database;
-  private final SqlTemplate journal;
   private final SqlTemplate snapshots;
   private final @Nullable SqlTemplate states;
   private final List<String> rangeQueries = new ArrayList<>();
@@ -112,7 +112,19 @@ final class EntityTables {
     tombstones = new Tombstones(database, journal, states);
   }
 
+  /** Returns a page of IDs that omits deleted entities. Only the last page is empty. */
   List<String> ids(Connection connection, String prefix, String after, int limit)
+      throws SQLException {
+    List<String> page = storedIds(connection, prefix, after, limit);
+    List<String> alive = Deletions.alive(connection, journal, page);
+    while (alive.isEmpty() && !page.isEmpty()) {
+      page = storedIds(connection, prefix, page.get(page.size() - 1), RowRange.STEP);
+      alive = Deletions.alive(connection, journal, page);
+    }
+    return alive.subList(0, Math.min(limit, alive.size()));
+  }
+
+  private List<String> storedIds(Connection connection, String prefix, String after, int limit)
       throws SQLException {
     Optional<String> end = IdRanges.limit(prefix);
     if (end.isPresent()

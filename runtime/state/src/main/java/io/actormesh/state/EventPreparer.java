@@ -1,5 +1,6 @@
 package io.actormesh.state;
 
+import io.actormesh.runtime.state.EntityFunctions.Ending;
 import io.actormesh.runtime.state.EventOrigin;
 import io.actormesh.runtime.state.EventOrigins;
 import io.actormesh.runtime.state.StateSerializer;
@@ -62,6 +63,14 @@ final class EventPreparer {
       }
     }
     return prepared;
+  }
+
+  /** Returns a copy of an event that also schedules an expiry. */
+  PreparedEvent expiring(PreparedEvent event, Ending.Expiry expiry, String service, String key) {
+    return new PreparedEvent(
+        event.value(),
+        event.origin(),
+        new FollowUp(service, key, expiry.delay().toMillis(), serialize(expiry.event())));
   }
 
   /** Returns the copies of an event or a state, or the object itself if it has no serializer. */

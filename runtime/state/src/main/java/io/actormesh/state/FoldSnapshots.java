@@ -20,8 +20,8 @@ import scala.Option;
 
 /**
  * The snapshots of entities that are pure functions. Their metadata states the version of the fold.
- * They are only a cache, because such an entity deletes no events. Thread-safe; the methods with a
- * connection block.
+ * They are only a cache, because such an entity deletes only the events before a deletion marker.
+ * Thread-safe; the methods with a connection block.
  */
 final class FoldSnapshots {
 
@@ -41,6 +41,7 @@ final class FoldSnapshots {
           + JournalRow.BYTE_ARRAY_SERIALIZER;
 
   private final SnapshotTable table;
+  private final SqlTemplate journal;
   private final LazySql selectEvent;
   private final LazySql deleteEarlier;
   private final Serialization serialization;
@@ -54,8 +55,8 @@ final class FoldSnapshots {
       IncompleteSnapshots warnings) {
     this.warnings = warnings;
     this.table = table;
-    this.selectEvent =
-        new LazySql(new SqlTemplate(journalTables, List.of("event_journal")), SELECT_EVENT);
+    this.journal = new SqlTemplate(journalTables, List.of("event_journal"));
+    this.selectEvent = new LazySql(journal, SELECT_EVENT);
     this.deleteEarlier =
         new LazySql(new SqlTemplate(snapshotTables, List.of("snapshot")), DELETE_EARLIER);
     this.serialization = serialization;
@@ -142,7 +143,8 @@ final class FoldSnapshots {
       before = row.get().sequenceNumber();
     }
     long first = earlier.map(snapshot -> snapshot.metadata().sequenceNr()).orElse(0L) + 1;
-    if (Jdbc.exists(connection, selectEvent.on(connection), id, first, false)) {
+    if (Jdbc.exists(connection, selectEvent.on(connection), id, first, false)
+        || Deletions.follows(connection, journal.quotedFor(connection), id, first - 1)) {
       return earlier;
     }
     // As for any entity, a field that the events cannot supply starts from its default.

@@ -5,7 +5,9 @@ import static java.util.Objects.requireNonNull;
 import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.keyed.GroupCommit;
 import io.actormesh.runtime.state.CheckedState;
+import io.actormesh.runtime.state.DeletionMarker;
 import io.actormesh.runtime.state.EntityFunctions;
+import io.actormesh.runtime.state.EntityFunctions.Ending;
 import io.actormesh.runtime.state.EntityFunctions.Handler;
 import io.actormesh.runtime.state.EntityFunctions.Position;
 import io.actormesh.runtime.state.EntityFunctions.Responder;
@@ -61,6 +63,9 @@ final class FunctionEntity<S> extends EventSourcedBehavior<Object, Object, S> {
 
   /** The sequence number of the last staged event. */
   private long sequenceNumber;
+
+  /** Whether the last staged event is a deletion marker, at which no snapshot may be saved. */
+  private boolean deleted;
 
   /**
    * Creates the behavior.
@@ -121,6 +126,9 @@ final class FunctionEntity<S> extends EventSourcedBehavior<Object, Object, S> {
 
   private S replay(S state, Object event) {
     startRecovery(state);
+    if (event == DeletionMarker.DELETED) {
+      return restart();
+    }
     if (snapshots != null) {
       snapshots.onRecovered(event);
     }
@@ -128,6 +136,17 @@ final class FunctionEntity<S> extends EventSourcedBehavior<Object, Object, S> {
       replayed.add(preparer.copiesOf(event));
     }
     return functions.replay(state, event);
+  }
+
+  /** Returns the state after a deletion. */
+  private S restart() {
+    if (snapshots != null) {
+      snapshots.onDeleted();
+    }
+    if (replayed != null) {
+      replayed = new ReplayedState<>(functions, () -> functions.startReplay(key));
+    }
+    return functions.startReplay(key);
   }
 
   /** Records the state from which the recovery starts, before a fold can modify it. */
@@ -211,8 +230,13 @@ final class FunctionEntity<S> extends EventSourcedBehavior<Object, Object, S> {
               key);
       checkReplay(state, events);
       Object reply = step.reply();
-      sequenceNumber += events.size();
-      group.add(map(events, Prepared::written), inCurrentScope(() -> responder.complete(reply)));
+      List<Object> written = map(events, Prepared::written);
+      if (step.ending() != null) {
+        addEnding(step.ending(), written, state);
+      }
+      sequenceNumber += written.size();
+      deleted = written.isEmpty() ? deleted : step.ending() instanceof Ending.Deletion;
+      group.add(written, inCurrentScope(() -> responder.complete(reply)));
       return new GroupCommit.Staged(!events.isEmpty(), reply);
     } catch (Throwable failure) {
       if (failure instanceof VirtualMachineError fatal && !(fatal instanceof StackOverflowError)) {
@@ -221,6 +245,29 @@ final class FunctionEntity<S> extends EventSourcedBehavior<Object, Object, S> {
       // A rejection can depend on the staged events, so it waits for their commit too.
       group.add(List.of(), inCurrentScope(() -> responder.fail(failure)));
       return new GroupCommit.Staged(false, null);
+    }
+  }
+
+  /** Adds a deletion or an expiry to the events of a command, which the state already contains. */
+  private void addEnding(Ending ending, List<Object> written, CheckedState<S> state) {
+    try {
+      if (link == null) {
+        throw new IllegalStateException(
+            "An entity of service "
+                + functions.service()
+                + " cannot use deleteAfter or expireAfter here. Pass the DurableEntity itself to"
+                + " host(...), and use the Actormesh journal without event adapters");
+      }
+      if (ending instanceof Ending.Expiry expiry) {
+        PreparedEvent last = (PreparedEvent) written.remove(written.size() - 1);
+        written.add(preparer.expiring(last, expiry, functions.service(), key));
+      } else {
+        written.add(PreparedEvent.deletion(functions.service(), key));
+        state.reset(restart());
+      }
+    } catch (Throwable failure) {
+      state.invalidate();
+      throw failure;
     }
   }
 
@@ -275,6 +322,6 @@ final class FunctionEntity<S> extends EventSourcedBehavior<Object, Object, S> {
   /** Pekko saves the snapshot after the last event of the write, whichever event requests it. */
   @Override
   public boolean shouldSnapshot(S state, Object event, long sequenceNumber) {
-    return snapshots != null && snapshots.trySave(requireNonNull(current));
+    return snapshots != null && !deleted && snapshots.trySave(requireNonNull(current));
   }
 }

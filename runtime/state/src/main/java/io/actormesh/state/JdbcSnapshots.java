@@ -42,6 +42,7 @@ final class JdbcSnapshots implements StoredSnapshots {
   private final SnapshotObstacles obstacles;
   private final SqlTemplate names;
   private final SnapshotTable table;
+  private final SqlTemplate eventNames;
   private final EventPages events;
 
   JdbcSnapshots(ActorSystem system, JdbcStateDatabase database, UnaryOperator<String> quote) {
@@ -53,7 +54,8 @@ final class JdbcSnapshots implements StoredSnapshots {
     obstacles = SnapshotObstacles.of(system);
     names = new SqlTemplate(snapshots, List.of("snapshot"), quote);
     table = new SnapshotTable(snapshots, null);
-    events = new EventPages(new SqlTemplate(journal, List.of("event_journal"), quote));
+    eventNames = new SqlTemplate(journal, List.of("event_journal"), quote);
+    events = new EventPages(eventNames);
     folds =
         new FoldSnapshots(
             table,
@@ -91,7 +93,7 @@ final class JdbcSnapshots implements StoredSnapshots {
   @Override
   public int discard(Verdict verdict) {
     String id = verdict.persistenceId();
-    if (events(id, 1, 1, 1).isEmpty() && latest(id) > 0) {
+    if (events(id, 1, 1, 1).isEmpty() && !deletionFollows(id, 0) && latest(id) > 0) {
       throw new IllegalStateException("The entity's first event has been deleted");
     }
     int deleted = 0;
@@ -121,6 +123,11 @@ final class JdbcSnapshots implements StoredSnapshots {
 
   Optional<Row> snapshotAfter(String id, long sequenceNumber) {
     return database.run(connection -> table.next(connection, id, sequenceNumber));
+  }
+
+  boolean deletionFollows(String id, long sequenceNumber) {
+    return database.run(
+        connection -> Deletions.follows(connection, eventNames, id, sequenceNumber));
   }
 
   List<JournalRow> events(String id, long from, long to, int maxRows) {

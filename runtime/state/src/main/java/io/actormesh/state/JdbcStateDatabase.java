@@ -6,6 +6,7 @@ import com.zaxxer.hikari.HikariPoolMXBean;
 import io.actormesh.runtime.config.StateSettings;
 import io.actormesh.runtime.state.ConsumerStore;
 import io.actormesh.runtime.state.DatabaseClock;
+import io.actormesh.runtime.state.LifecycleStore;
 import io.actormesh.runtime.state.PrefixSample;
 import io.actormesh.runtime.state.StateDatabase;
 import io.actormesh.runtime.state.StoredSnapshots;
@@ -230,6 +231,11 @@ final class JdbcStateDatabase implements StateDatabase {
     } while (!complete && Timers.system().nowNanos() - start < maxTime.toNanos());
     listeners.onErased(erasure.persistenceId());
     return new Erased(steps.deleted(), complete);
+  }
+
+  @Override
+  public LifecycleStore lifecycle() {
+    return new JdbcLifecycleStore(system, this, database, entities.journal, entities);
   }
 
   @Override

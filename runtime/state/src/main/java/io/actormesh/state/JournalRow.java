@@ -3,6 +3,7 @@ package io.actormesh.state;
 import static java.util.Objects.requireNonNullElse;
 
 import io.actormesh.runtime.codec.Drift;
+import io.actormesh.runtime.state.DeletionMarker;
 import io.actormesh.runtime.state.EventOrigin;
 import io.actormesh.runtime.state.StateSerializer;
 import io.actormesh.runtime.state.StoredEvent;
@@ -64,6 +65,10 @@ record JournalRow(
           row.getInt(firstColumn),
           requireNonNullElse(row.getString(firstColumn + 1), ""),
           row.getBytes(firstColumn + 2));
+    }
+
+    boolean isDeletion() {
+      return serializer == StateSerializer.IDENTIFIER && manifest.equals(DeletionMarker.MANIFEST);
     }
 
     Object read(Serialization serialization) {
@@ -139,6 +144,15 @@ record JournalRow(
             metadata.isEmpty() ? null : Value.of(metadata.get(), serialization),
             tags);
     return payload instanceof PreparedEvent prepared ? row.with(prepared.origin()) : row;
+  }
+
+  /** Returns the index of the last deletion marker, or -1 if there is none. */
+  static int lastDeletion(List<JournalRow> rows) {
+    int index = rows.size() - 1;
+    while (index >= 0 && !rows.get(index).event().isDeletion()) {
+      index--;
+    }
+    return index;
   }
 
   /** Returns a copy with the origin as its metadata, unless the event has metadata of its own. */

@@ -73,6 +73,10 @@ public final class PortableJournal extends BatchingJournal {
         events.size() == 1
             && events.get(0).row().tags().isEmpty()
             && events.get(0).extraRows().isEmpty();
+    if (lockingReads && events.stream().anyMatch(event -> !event.extraRows().isEmpty())) {
+      // With gap locks, concurrent replacements of reminders would deadlock.
+      connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
+    }
     try {
       return singleStatement
           ? insertRows(connection, events)

@@ -1,11 +1,26 @@
 package io.actormesh.state;
 
+import io.actormesh.runtime.state.DeletionMarker;
 import io.actormesh.runtime.state.EventOrigin;
+import io.actormesh.runtime.state.StateSerializer;
 import io.actormesh.state.JournalRow.Value;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An event that its entity has serialized. One write can contain the events of several calls, so
  * each has its own origin.
+ *
+ * @param followUp the expiry or erasure that the event schedules, or null
  */
-record PreparedEvent(Value value, @Nullable EventOrigin origin) {}
+record PreparedEvent(Value value, @Nullable EventOrigin origin, @Nullable FollowUp followUp) {
+
+  PreparedEvent(Value value, @Nullable EventOrigin origin) {
+    this(value, origin, null);
+  }
+
+  /** Returns a deletion marker. It has no origin, because it outlasts the erasure. */
+  static PreparedEvent deletion(String service, String key) {
+    Value marker = new Value(StateSerializer.IDENTIFIER, DeletionMarker.MANIFEST, new byte[0]);
+    return new PreparedEvent(marker, EventOrigin.NONE, new FollowUp(service, key, 0, marker));
+  }
+}

@@ -101,6 +101,7 @@ final class RecentCommits implements Extension {
     return writer == null
         ? Jdbc.exists(connection, states.expand(STATE), id, write.number())
         : Jdbc.exists(connection, journal.expand(EVENT), id, write.number(), writer)
-            || Jdbc.exists(connection, journal.expand(LATER_EVENT), id, write.number());
+            || Jdbc.exists(connection, journal.expand(LATER_EVENT), id, write.number())
+            || Deletions.follows(connection, journal, id, write.number() - 1);
   }
 }

@@ -43,7 +43,10 @@ final class Replay {
   /** Sends a page of events, and returns whether more may follow. */
   boolean send(List<JournalRow> page, Serialization serialization) {
     started = true;
-    for (JournalRow row : page) {
+    // The events before a deletion cannot affect the state.
+    int first = Math.max(0, JournalRow.lastDeletion(page));
+    remaining -= first;
+    for (JournalRow row : page.subList(first, page.size())) {
       next = row.sequenceNumber() + 1;
       remaining--;
       // The receiver applies the journal's event adapters.

@@ -35,6 +35,12 @@ record RowRange(String table, List<String> key, List<Object> values, String posi
     return bound(connection, database, "", " DESC");
   }
 
+  /** Returns the bound of a step that starts before a position, and moves toward the start. */
+  Optional<Object> boundBefore(Connection connection, Database database, Object before)
+      throws SQLException {
+    return bound(connection, database, " AND " + position + " < ?", " DESC", before);
+  }
+
   private Optional<Object> bound(
       Connection connection, Database database, String condition, String direction, Object... more)
       throws SQLException {

@@ -92,6 +92,11 @@ final class SnapshotComparison<S> implements StoredSnapshots.Comparison {
   private long replayTo(SelectedSnapshot snapshot) {
     long target = snapshot.metadata().sequenceNr();
     List<JournalRow> page = store.events(id, folded + 1, target, PAGE_EVENTS);
+    if (page.isEmpty() && store.deletionFollows(id, folded)) {
+      // The snapshot precedes a deletion, and is about to be erased like its events.
+      pending = null;
+      return 0;
+    }
     try {
       obstacle = fold(page);
       if (obstacle == null && folded == target && state != null) {
@@ -109,8 +114,13 @@ final class SnapshotComparison<S> implements StoredSnapshots.Comparison {
 
   /** Folds a page, and returns the reason why the replay cannot continue, or null. */
   private @Nullable String fold(List<JournalRow> page) {
+    int deletion = JournalRow.lastDeletion(page);
+    if (deletion >= 0) {
+      state = null;
+      folded = page.get(deletion).sequenceNumber();
+    }
     S next = state == null ? functions.startReplay(key) : state;
-    for (JournalRow row : page) {
+    for (JournalRow row : page.subList(deletion + 1, page.size())) {
       if (row.sequenceNumber() != folded + 1) {
         return missingEvent();
       }

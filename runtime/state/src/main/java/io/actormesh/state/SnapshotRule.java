@@ -51,6 +51,12 @@ final class SnapshotRule {
     }
   }
 
+  /** Forgets the events before a deletion, which no longer affect the state. */
+  void onDeleted() {
+    ignoredFields = List.of();
+    unsavedEvents = 0;
+  }
+
   void onEvent() {
     unsavedEvents++;
   }

@@ -142,6 +142,7 @@ class ViewRedeliveryTest {
                 events.stream()
                     .map(it -> new Event<>(key, it.sequenceNumber(), it.time(), it.payload().get()))
                     .toList(),
+                0,
                 new CallContext("", "", "", Priority.SHEDDABLE, 0, 1, null, null, Baggage.EMPTY),
                 task -> new Thread(task).start(),
                 consumer,

@@ -4,6 +4,7 @@ import io.actormesh.runtime.access.StoredDataAccess;
 import io.actormesh.runtime.config.StateSettings;
 import io.actormesh.runtime.entity.Entities;
 import io.actormesh.runtime.entity.EntityServer;
+import io.actormesh.runtime.entity.LifecycleTasks;
 import io.actormesh.runtime.entity.LocalEntities;
 import io.actormesh.runtime.entity.RoutedEntities;
 import io.actormesh.runtime.entity.StoredEntities;
@@ -164,6 +165,12 @@ public final class NodePersistence {
     if (service.stores() && node.state().store().isPresent()) {
       server.watchErasures(service.name(), node.timers());
     }
+  }
+
+  /** Returns the handler of a service's expiries, and of the erasures after its deletions. */
+  public LifecycleTasks lifecycleTasks(RoutedEntities entities) {
+    return new LifecycleTasks(
+        entities, () -> health.database().orElseThrow().lifecycle(), reminders.writes());
   }
 
   /** Continues the erasures that a failure or a crash has interrupted. Does not block. */

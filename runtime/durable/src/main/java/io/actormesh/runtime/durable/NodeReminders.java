@@ -119,7 +119,10 @@ public final class NodeReminders {
    * partition 0 of the service, so that a single node sends the reminders.
    */
   public <C> void addSender(
-      ServiceClient<C> client, KeyedDefinition<C> service, PartitionOwnership ownership) {
+      ServiceClient<C> client,
+      KeyedDefinition<C> service,
+      PartitionOwnership ownership,
+      ReminderSender.Tasks tasks) {
     store
         .filter(reminderStore -> service.stores())
         .map(
@@ -132,6 +135,7 @@ public final class NodeReminders {
                     dueClock,
                     node.timers(),
                     () -> !suspended && ownership.holdsFirstPartition(),
+                    tasks,
                     FaultSetup.sourceOf(node.system())))
         .ifPresent(sender -> senders.put(client.contract().name(), sender));
   }

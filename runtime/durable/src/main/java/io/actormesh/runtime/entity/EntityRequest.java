@@ -33,7 +33,7 @@ public record EntityRequest(
     implements ControlMessage {
 
   /**
-   * The methods of {@link Entities}.
+   * The methods of {@link Entities}, and the expiry of an entity.
    *
    * @hidden
    */
@@ -45,7 +45,8 @@ public record EntityRequest(
     VERIFY,
     REMINDERS,
     CANCEL_REMINDER,
-    RELEASE_KEYS;
+    RELEASE_KEYS,
+    EXPIRE;
 
     /** Returns the name of the operation in access rules. */
     String operation() {

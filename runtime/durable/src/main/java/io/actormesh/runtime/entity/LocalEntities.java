@@ -48,6 +48,10 @@ public record LocalEntities(
       case RELEASE_KEYS ->
           whileStopped(key, () -> stored.get().releaseKeys(key).thenApply(Reply::ofCount));
       case VERIFY -> verification.page(key, request.name()).thenApply(Reply::ofVerification);
+      case EXPIRE ->
+          whileStopped(
+              key,
+              () -> stored.get().expire(key, request.name()).thenApply(done -> Reply.ofCount(0)));
       case REMINDERS -> stored.get().reminders(key, request.limit()).thenApply(Reply::ofReminders);
       case CANCEL_REMINDER ->
           stored

@@ -132,6 +132,10 @@ public final class RoutedEntities implements Entities {
     return send(Action.ERASE, key, consumer, sequenceNumber, 1).thenApply(Reply::count);
   }
 
+  CompletionStage<Reply> expire(String key, String reminderName) {
+    return send(Action.EXPIRE, key, reminderName, 0, 1);
+  }
+
   @Override
   public CompletionStage<Integer> releaseKeys(String key) {
     return send(Action.RELEASE_KEYS, key, "", 0, 1).thenApply(Reply::count);
@@ -230,7 +234,10 @@ public final class RoutedEntities implements Entities {
       return CompletableFuture.failedStage(new IllegalArgumentException(problem.get()));
     }
     boolean needsOwner =
-        action == Action.PASSIVATE || action == Action.ERASE || action == Action.RELEASE_KEYS;
+        action == Action.PASSIVATE
+            || action == Action.ERASE
+            || action == Action.RELEASE_KEYS
+            || action == Action.EXPIRE;
     if (lacksMajority.getAsBoolean() && (needsOwner || hostingInstances().isEmpty())) {
       return CompletableFuture.failedStage(new IllegalStateException(NO_MAJORITY));
     }

@@ -23,6 +23,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
+import org.apache.pekko.Done;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -192,6 +193,11 @@ public record StoredEntities(
         stored.failures(),
         stored.type(),
         deliverable.test(stored.type()));
+  }
+
+  CompletionStage<Done> expire(String key, String reminderName) {
+    return CompletableFuture.completedStage(database.lifecycle())
+        .thenComposeAsync(store -> store.expire(service, key, reminderName), blocking);
   }
 
   CompletionStage<Integer> releaseKeys(String key) {

@@ -16,6 +16,8 @@ import org.jetbrains.annotations.ApiStatus;
  * @param last the sequence number of the last stored event
  * @param events the events, in order. An event adapter may produce any number of events, including
  *     none, from a stored event
+ * @param deletion the sequence number of the last deletion marker, or 0 if there is none. Markers
+ *     are not among the events
  * @param context the parent context for calls that the processor makes. It has the source service
  *     as the caller, low priority, the delivery's trace, and the timeout as its deadline
  * @param executor runs a continuation on the consumer's own pool, with the context as the current
@@ -33,6 +35,7 @@ public record EventBatch(
     long first,
     long last,
     List<Event<Object>> events,
+    long deletion,
     CallContext context,
     Executor executor,
     RegisteredConsumer registration,

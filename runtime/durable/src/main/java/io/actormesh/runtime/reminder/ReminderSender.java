@@ -9,6 +9,7 @@ import io.actormesh.runtime.failure.Rejected;
 import io.actormesh.runtime.fault.FaultSource;
 import io.actormesh.runtime.fault.FaultSource.Point;
 import io.actormesh.runtime.reminder.SendWindow.Lane;
+import io.actormesh.runtime.state.LifecycleStore;
 import io.actormesh.runtime.state.ReminderStore;
 import io.actormesh.runtime.state.ReminderStore.StoredReminder;
 import io.actormesh.runtime.state.ScheduledTask;
@@ -21,12 +22,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -53,7 +56,14 @@ public final class ReminderSender<C> {
   private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(1);
   static final Duration MAX_BACKOFF = Duration.ofHours(1);
 
+  /** The handler of the reminders that the runtime schedules itself. */
+  public interface Tasks {
+    /** Runs a task, and returns the time until its next run, or empty at its end. May block. */
+    CompletionStage<Optional<Duration>> run(StoredReminder task);
+  }
+
   private final ServiceClient<C> client;
+  private final Tasks tasks;
   private final ReminderMessages<C> messages;
   private final boolean hasKeyField;
   private final ReminderStore store;
@@ -89,7 +99,9 @@ public final class ReminderSender<C> {
       InstantSource clock,
       Ticker ticker,
       BooleanSupplier isActiveSender,
+      Tasks tasks,
       @Nullable FaultSource faults) {
+    this.tasks = tasks;
     this.client = client;
     this.messages = new ReminderMessages<>(client.contract(), keyField);
     this.hasKeyField = !keyField.equals(HeldPartitions.NO_FIELD);
@@ -146,7 +158,7 @@ public final class ReminderSender<C> {
 
   /** Returns whether a reminder of this type can be delivered. */
   public boolean canDeliver(String type) {
-    return messages.supports(type);
+    return messages.supports(type) || LifecycleStore.handles(type);
   }
 
   /**
@@ -237,9 +249,33 @@ public final class ReminderSender<C> {
   }
 
   private void send(Lane lane, StoredReminder reminder) {
-    if (window.tryAcquire(lane, reminder.key(), reminder.name())) {
+    if (!window.tryAcquire(lane, reminder.key(), reminder.name())) {
+      return;
+    }
+    if (LifecycleStore.handles(reminder.type())) {
+      runTask(lane, reminder);
+    } else {
       deliver(lane, reminder, reminder.failures() == 0);
     }
+  }
+
+  private void runTask(Lane lane, StoredReminder task) {
+    var unused =
+        CompletableFuture.completedStage(task)
+            .thenCompose(tasks::run)
+            .whenCompleteAsync(
+                (pause, failure) ->
+                    onCompleted(
+                        lane,
+                        task,
+                        () ->
+                            failure != null
+                                ? reschedule(task, failure)
+                                : pause
+                                    .map(delay -> clock.millis() + delay.toMillis())
+                                    .map(due -> task.rescheduled(due, due, 0))
+                                    .orElse(null)),
+                blocking);
   }
 
   @SuppressWarnings("CollectionUndefinedEquality") // The futures are compared by identity.
@@ -294,11 +330,16 @@ public final class ReminderSender<C> {
 
   private void onDeliveryCompleted(
       Lane lane, StoredReminder reminder, @Nullable Throwable failure) {
+    onCompleted(lane, reminder, () -> reschedule(reminder, failure));
+  }
+
+  private void onCompleted(
+      Lane lane, StoredReminder reminder, Supplier<@Nullable StoredReminder> next) {
     attempts.incrementAndGet();
     writing.incrementAndGet();
     try {
       if (!window.isDiscarded(reminder.key(), reminder.name())) {
-        store.compareAndSet(reminder, reschedule(reminder, failure));
+        store.compareAndSet(reminder, next.get());
       }
     } catch (RuntimeException e) {
       LOG.debug("Failed to update reminder {}; it will be sent again", reminder.name(), e);

@@ -49,6 +49,12 @@ public final class CheckedState<S> {
     return outdated;
   }
 
+  /** Replaces the state after a deletion. */
+  public void reset(S empty) {
+    state = empty;
+    watch = new StateWatch(valuesPerCommand);
+  }
+
   /** Gives up the state, because it may differ from the events. */
   public void invalidate() {
     outdated = true;
@@ -172,7 +178,7 @@ public final class CheckedState<S> {
     // A stream reads the state later, so it keeps this instance.
     outdated |= handler.streamsReply() && !after.isImmutable();
     state = next;
-    return new Step<>(decided.events(), next, message);
+    return new Step<>(decided.events(), next, message, decided.ending());
   }
 
   /** Calls a function that must not modify the state. */

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.state;
 
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -98,7 +99,7 @@ public record EntityFunctions<S>(
    *
    * @param reply computes the reply from the state after the events
    */
-  public record Decided<S>(List<?> events, Function<S, Object> reply) {}
+  public record Decided<S>(List<?> events, Function<S, Object> reply, @Nullable Ending ending) {}
 
   /**
    * The result of a command.
@@ -106,7 +107,16 @@ public record EntityFunctions<S>(
    * @param state the state after the events
    * @param reply the message for the reply reference, or null if the command is one-way
    */
-  public record Step<S>(List<?> events, S state, @Nullable Object reply) {}
+  public record Step<S>(List<?> events, S state, @Nullable Object reply, @Nullable Ending ending) {}
+
+  /** The end of an entity that a command has decided on. */
+  public sealed interface Ending {
+    /** The deletion directly after the command's events. */
+    record Deletion() implements Ending {}
+
+    /** The deletion with an event after a delay, which is not negative. */
+    record Expiry(Duration delay, Object event) implements Ending {}
+  }
 
   /** The recipient of a command's outcome. Exactly one of its methods is called, at most once. */
   public interface Responder {

@@ -74,6 +74,9 @@ public interface StateDatabase {
   /** Continues an erasure. Leaves the entity alone if another run has completed the erasure. */
   Erased resumeErasure(Erasure erasure, Duration maxTime);
 
+  /** Returns the operations for expired and deleted entities, without accessing the database. */
+  LifecycleStore lifecycle();
+
   /** Returns keys of a service whose erasure is incomplete. */
   List<String> incompleteErasures(String service);
 

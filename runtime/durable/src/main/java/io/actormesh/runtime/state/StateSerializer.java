@@ -146,6 +146,9 @@ public final class StateSerializer extends SerializerWithStringManifest {
   /** Deserializes a value, and records how its writer's types differ from the current ones. */
   public Object fromBinary(byte[] bytes, String manifest, Drift drift)
       throws NotSerializableException {
+    if (manifest.equals(DeletionMarker.MANIFEST)) {
+      return DeletionMarker.DELETED;
+    }
     try {
       Object value = codec(manifest).decode(bytes, drift);
       if (drift.hasUnknownFields()) {
@@ -190,7 +193,9 @@ public final class StateSerializer extends SerializerWithStringManifest {
 
   /** Converts a stored value to JSON. */
   public String toJson(byte[] bytes, String manifest) throws NotSerializableException {
-    return codec(manifest).toJson(fromBinary(bytes, manifest));
+    return manifest.equals(DeletionMarker.MANIFEST)
+        ? "{}"
+        : codec(manifest).toJson(fromBinary(bytes, manifest));
   }
 
   private StoredCodec codec(String manifest) throws NotSerializableException {

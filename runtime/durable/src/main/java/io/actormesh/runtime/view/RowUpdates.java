@@ -185,7 +185,10 @@ record RowUpdates<R>(View<R> view, ViewState state) {
     List<ListEntries> before =
         stored == null && position > 0 ? null : ListEntries.of(view.mapping(), row);
     long applied = Math.max(delivery.from() - 1, position);
-    if (stored == null && applied > 0 && view.table().fromSnapshots()) {
+    if (delivery.batch().deletion() > applied) {
+      row = Optional.empty();
+      applied = delivery.batch().deletion();
+    } else if (stored == null && applied > 0 && view.table().fromSnapshots()) {
       Optional<ViewStore.Snapshot> snapshot =
           state.store().snapshotFor(delivery.batch().persistenceId(), applied);
       if (snapshot.isPresent()) {

@@ -114,7 +114,10 @@ public final class DurableEntity<C, E, S> {
                 () -> false,
                 null);
     return new EntityResult<>(
-        step.events().stream().map(eventType::cast).toList(), step.state(), step.reply());
+        step.events().stream().map(eventType::cast).toList(),
+        step.state(),
+        step.reply(),
+        step.ending());
   }
 
   /**

@@ -2,8 +2,11 @@ package io.actormesh.runtime.node;
 
 import static java.util.Objects.requireNonNull;
 
+import io.actormesh.runtime.state.EntityFunctions.Ending;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The events and the reply that a function of a {@link DurableEntity} has decided on. The reply is
@@ -15,11 +18,20 @@ import java.util.function.Function;
  */
 public final class EntityDecision<E, S, R> {
 
+  private static final Duration MAX_DELAY = Duration.ofDays(36_500);
+
   final List<E> events;
+  final @Nullable Ending ending;
   final Function<? super S, ? extends R> reply;
 
   private EntityDecision(List<E> events, Function<? super S, ? extends R> reply) {
+    this(events, reply, null);
+  }
+
+  private EntityDecision(
+      List<E> events, Function<? super S, ? extends R> reply, @Nullable Ending ending) {
     this.events = events;
+    this.ending = ending;
     this.reply = requireNonNull(reply, "reply");
   }
 
@@ -46,5 +58,50 @@ public final class EntityDecision<E, S, R> {
   public static <E, S, R> EntityDecision<E, S, R> persistAll(
       List<? extends E> events, Function<S, R> reply) {
     return new EntityDecision<>(List.<E>copyOf(events), reply);
+  }
+
+  /**
+   * Returns a decision that also deletes the entity, atomically with its events. The reply sees the
+   * state after those events, and the next command sees the empty state. The entity's events are
+   * erased when all consumers have handled them.
+   *
+   * @throws IllegalArgumentException if the decision has no event, or already deletes or expires
+   */
+  public static <E, S, R> EntityDecision<E, S, R> deleteAfter(EntityDecision<E, S, R> decision) {
+    return decision.with("deleteAfter", new Ending.Deletion());
+  }
+
+  /**
+   * Returns a decision that also schedules the entity's expiry, atomically with its events. When
+   * the delay has elapsed, the entity stores {@code expired} and is {@linkplain #deleteAfter
+   * deleted}. <b>Any later event cancels the expiry</b>, unless its decision schedules a new one.
+   *
+   * @param delay the time from the commit, at most 36,500 days. A negative one counts as zero
+   * @throws IllegalArgumentException if the decision has no event, or already deletes or expires
+   */
+  public static <E, S, R> EntityDecision<E, S, R> expireAfter(
+      EntityDecision<E, S, R> decision, Duration delay, E expired) {
+    if (requireNonNull(delay, "delay").compareTo(MAX_DELAY) > 0) {
+      throw new IllegalArgumentException(
+          "delay: " + delay + " (expected: at most " + MAX_DELAY.toDays() + " days)");
+    }
+    return decision.with(
+        "expireAfter",
+        new Ending.Expiry(
+            delay.isNegative() ? Duration.ZERO : delay, requireNonNull(expired, "expired")));
+  }
+
+  private EntityDecision<E, S, R> with(String method, Ending next) {
+    if (events.isEmpty()) {
+      throw new IllegalArgumentException(
+          method
+              + " received a decision without events (expected: at least one). Pass it persist(...)");
+    }
+    if (ending != null) {
+      throw new IllegalArgumentException(
+          method
+              + " received a decision that already deletes or expires the entity. Use only one of deleteAfter and expireAfter");
+    }
+    return new EntityDecision<>(events, reply, next);
   }
 }

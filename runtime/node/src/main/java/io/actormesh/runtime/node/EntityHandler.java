@@ -78,7 +78,8 @@ final class EntityHandler<E, S> implements Handler<S> {
         next ->
             requireNonNull(
                 decision.reply.apply(next),
-                "The reply is null (expected: a reply, or Done if there is no value)"));
+                "The reply is null (expected: a reply, or Done if there is no value)"),
+        decision.ending);
   }
 
   private @Nullable CallContext callOf(Object command) {

@@ -1,5 +1,8 @@
 package io.actormesh.durable.functions;
 
+import static io.actormesh.runtime.node.EntityDecision.deleteAfter;
+import static io.actormesh.runtime.node.EntityDecision.expireAfter;
+import static io.actormesh.runtime.node.EntityDecision.persist;
 import static io.actormesh.runtime.node.EntityDecision.reply;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -12,10 +15,12 @@ import io.actormesh.fixtures.Ledger.Overdrawn;
 import io.actormesh.fixtures.Ledger.Posted;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.DurableEntity;
+import io.actormesh.runtime.node.EntityDecision;
 import io.actormesh.runtime.node.EntityResult;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.Placement;
+import java.time.Duration;
 import java.util.List;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestInbox;
@@ -39,6 +44,37 @@ class DurableEntityTest {
     assertThat(result.reply()).contains(StatusReply.success(result.state()));
     assertThat(ledger.apply(empty, new Ledger.Note("ann", "note")).reply()).isEmpty();
     assertThatThrownBy(() -> ledger.apply(empty, post("debit", -1))).isInstanceOf(Overdrawn.class);
+  }
+
+  @Test
+  void resultShowsADeletionOrAnExpiry() {
+    var baskets = Baskets.entity(Baskets.CONTRACT);
+    Baskets.Count one = new Baskets.Count(1);
+    ActorRef<Baskets.Count> replyTo = TestInbox.<Baskets.Count>create().getRef();
+
+    var closed = baskets.apply(one, new Baskets.Close("a", replyTo));
+    var held = baskets.apply(one, new Baskets.Hold("a", Duration.ofSeconds(-1), replyTo));
+
+    assertThat(closed.deletes()).isTrue();
+    assertThat(closed.events()).containsExactly(Baskets.CLOSED);
+    assertThat(closed.reply()).contains(one);
+    assertThat(closed.expiresAfter()).isEmpty();
+    assertThat(held.deletes()).isFalse();
+    assertThat(held.expiresAfter()).contains(Duration.ZERO);
+    assertThat(held.expiryEvent()).contains(Baskets.EXPIRED);
+  }
+
+  @Test
+  void deletionAndExpiryNeedAnEventAndExcludeEachOther() {
+    EntityDecision<String, String, String> deletion = deleteAfter(persist("closed", next -> next));
+
+    assertThatThrownBy(() -> deleteAfter(reply("ok"))).hasMessageContaining("without events");
+    assertThatThrownBy(() -> expireAfter(reply("ok"), Duration.ZERO, "expired"))
+        .hasMessageContaining("without events");
+    assertThatThrownBy(() -> expireAfter(deletion, Duration.ZERO, "expired"))
+        .hasMessageContaining("already deletes or expires");
+    assertThatThrownBy(() -> expireAfter(deletion, Duration.ofSeconds(Long.MAX_VALUE), "expired"))
+        .hasMessageContaining("at most 36500 days");
   }
 
   private static Ledger.Post post(String name, long cents) {

@@ -30,6 +30,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.pekko.Done;
@@ -79,7 +80,16 @@ class ReminderClockTest {
               mesh.node(0).system().ignoreRef(),
               () -> {});
       sender =
-          new ReminderSender<>(client, "id", store, Runnable::run, clock, timers, () -> true, null);
+          new ReminderSender<>(
+              client,
+              "id",
+              store,
+              Runnable::run,
+              clock,
+              timers,
+              () -> true,
+              task -> new CompletableFuture<>(),
+              null);
     }
 
     void at(String name, Instant time) {

@@ -219,12 +219,17 @@ public final class KeyedServices {
     KeyedService service = new KeyedService(name, local, node.timers());
     services.put(name, service);
     publishers.add(publish);
-    persistence.reminders().addSender(clients.client(contract, name), definition, ownership);
+    RoutedEntities entities =
+        new RoutedEntities(node.system(), registry::snapshot, membership::lacksMajority, name);
+    persistence
+        .reminders()
+        .addSender(
+            clients.client(contract, name),
+            definition,
+            ownership,
+            persistence.lifecycleTasks(entities));
     persistence.serveEntities(
-        definition,
-        ownership,
-        new RoutedEntities(node.system(), registry::snapshot, membership::lacksMajority, name),
-        () -> LocalPartitions.nodeName(registry.snapshot()));
+        definition, ownership, entities, () -> LocalPartitions.nodeName(registry.snapshot()));
     labels.accept(() -> NodeDeduplication.withLabel(contract, labels(name, local)));
     // Only the mesh's journal is known to reject a former owner, and it does not see consumers.
     boolean journaled = definition.stores() && node.state().store().isPresent();

@@ -3,6 +3,7 @@ package io.actormesh.runtime.events.consumer;
 import io.actormesh.runtime.SuppressForbidden;
 import io.actormesh.runtime.host.actor.PersistenceSetup;
 import io.actormesh.runtime.host.actor.PersistenceSetup.Adapter;
+import io.actormesh.runtime.state.DeletionMarker;
 import io.actormesh.runtime.state.StateDatabase;
 import io.actormesh.runtime.state.StoredEvent;
 import io.actormesh.runtime.time.Timers;
@@ -69,7 +70,11 @@ final class EventDecoder {
 
   /** Returns the events that a stored event represents. Blocks if the adapter is not cached. */
   List<Object> decode(StoredEvent event) {
-    List<Object> stored = database.fromJournal(event.payload().get(), event.adapterManifest());
+    Object payload = event.payload().get();
+    if (payload == DeletionMarker.DELETED) {
+      return List.of(payload);
+    }
+    List<Object> stored = database.fromJournal(payload, event.adapterManifest());
     Optional<Adapter> adapter = shared ? sample : adapterOf(event.key());
     if (adapter.isEmpty()) {
       return stored;

@@ -44,6 +44,7 @@ record RepeatingProcessor(EventProcessor delegate, String service, FaultSource f
         batch.first(),
         batch.last(),
         batch.events(),
+        batch.deletion(),
         batch.context(),
         batch.executor(),
         batch.registration(),

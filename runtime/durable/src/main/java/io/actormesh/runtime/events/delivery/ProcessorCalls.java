@@ -12,6 +12,7 @@ import io.actormesh.runtime.events.EventProcessor;
 import io.actormesh.runtime.replay.DeliveryAttempt;
 import io.actormesh.runtime.replay.DeliveryScope;
 import io.actormesh.runtime.state.ConsumerStore.Acknowledgement;
+import io.actormesh.runtime.state.DeletionMarker;
 import io.actormesh.runtime.state.DeliveryFailure;
 import io.actormesh.runtime.state.EventOrigin;
 import io.actormesh.runtime.state.RegisteredConsumer;
@@ -169,9 +170,14 @@ final class ProcessorCalls {
 
   private EventBatch batch(Task.Deliver task, Scope scope) {
     List<Event<Object>> events = new ArrayList<>(task.events().size());
+    long deletion = 0;
     for (StoredEvent stored : task.events()) {
       int part = 0;
       for (Object value : source.decoder().apply(stored)) {
+        if (value == DeletionMarker.DELETED) {
+          deletion = stored.sequenceNumber();
+          continue;
+        }
         String id =
             Event.idOf(
                 registration.source().idPrefix(),
@@ -198,6 +204,7 @@ final class ProcessorCalls {
         first,
         last.sequenceNumber(),
         events,
+        deletion,
         scope.context,
         scope,
         registration,

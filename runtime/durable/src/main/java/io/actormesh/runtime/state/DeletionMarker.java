@@ -1,0 +1,15 @@
+package io.actormesh.runtime.state;
+
+/**
+ * The journal entry that ends an entity's history. The state after it is the empty state, and the
+ * earlier events are eventually erased. It has no data.
+ */
+public enum DeletionMarker {
+  DELETED;
+
+  /**
+   * The manifest in format 1, with the ID of {@link StateSerializer}. Earlier releases cannot read
+   * it, so their recoveries and deliveries fail instead of missing the deletion.
+   */
+  public static final String MANIFEST = "1/$deleted";
+}

@@ -1,0 +1,82 @@
+package io.actormesh.state;
+
+import static java.util.Objects.requireNonNull;
+
+import io.actormesh.runtime.state.LifecycleStore;
+import io.actormesh.state.JournalRow.Value;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The expiry or erasure that an event schedules. It commits with the event, as a row of the
+ * reminder table.
+ *
+ * @param event the event of an expiry, or the deletion marker for an erasure
+ */
+record FollowUp(String service, String key, long delayMillis, Value event) {
+
+  private static final String INSERT =
+      ("INSERT INTO " + ReminderTable.NAME)
+          + " (service, actor_key, name, due, next_try, message_type, message, every, failures)";
+
+  private static final ExtraRow.Statement ADD =
+      new ExtraRow.Statement(
+          INSERT
+              + " SELECT *, 0, 0 FROM unnest([varchar], [varchar], [varchar], [bigint], [bigint],"
+              + " [varchar], [bytea])",
+          INSERT + " VALUES (?, ?, ?, ?, ?, ?, ?, 0, 0)");
+
+  private static final String NO_ERASURE = " AND message_type <> '" + LifecycleStore.ERASURE + "'";
+
+  /**
+   * The statement that removes a key's reminders of some types. {@code OFFSET 0} makes PostgreSQL
+   * use the primary key for each key, even if it planned the statement while the table was empty.
+   */
+  private static final ExtraRow.Statement REMOVE =
+      new ExtraRow.Statement(
+          ("DELETE FROM " + ReminderTable.NAME + " WHERE ctid = ANY (ARRAY(SELECT r.ctid")
+              + " FROM unnest([varchar], [varchar], [varchar]) AS e(owner, id, types)"
+              + (" CROSS JOIN LATERAL (SELECT ctid FROM " + ReminderTable.NAME)
+              + " WHERE service = e.owner AND actor_key = e.id AND message_type LIKE e.types"
+              + (NO_ERASURE + " OFFSET 0 FOR UPDATE) r))"),
+          ("DELETE FROM " + ReminderTable.NAME)
+              + (" WHERE service = ? AND actor_key = ? AND message_type LIKE ?" + NO_ERASURE));
+
+  /**
+   * Returns the changes of reminders that commit with a write. Its last deletion replaces all of
+   * the key's reminders, and an expiry replaces the previous one if no event follows it.
+   */
+  static List<ExtraRow> rowsOf(List<JournalRow> events, List<@Nullable FollowUp> followUps) {
+    List<ExtraRow> rows = new ArrayList<>();
+    int last = events.size() - 1;
+    int deletion = JournalRow.lastDeletion(events);
+    if (deletion >= 0) {
+      FollowUp erasure = requireNonNull(followUps.get(deletion));
+      rows.add(erasure.remove("%"));
+      rows.add(erasure.add(LifecycleStore.ERASURE, events.get(deletion)));
+    }
+    FollowUp expiry = deletion == last ? null : followUps.get(last);
+    if (expiry != null) {
+      if (deletion < 0) {
+        rows.add(expiry.remove(LifecycleStore.EXPIRY));
+      }
+      rows.add(expiry.add(LifecycleStore.EXPIRY, events.get(last)));
+    }
+    return rows;
+  }
+
+  private ExtraRow remove(String types) {
+    return new ExtraRow(REMOVE, List.of(service, key, types), committed -> {});
+  }
+
+  /** The name contains the sequence number, so the outcome of one task never affects another. */
+  private ExtraRow add(String type, JournalRow cause) {
+    String name = type.substring(type.indexOf('$')) + "-" + cause.sequenceNumber();
+    long due = cause.timestamp() + delayMillis;
+    LifecycleTask task =
+        new LifecycleTask(cause.persistenceId(), cause.sequenceNumber(), cause.timestamp(), event);
+    return new ExtraRow(
+        ADD, List.of(service, key, name, due, due, type, task.toBytes()), committed -> {});
+  }
+}
