@@ -48,6 +48,7 @@ class NestedFunctionsTest {
 
   enum Mode {
     JOIN,
+    BRANCHING,
     STAGE,
     DETACHED,
     WITHOUT_DEADLINE
@@ -88,6 +89,7 @@ class NestedFunctionsTest {
   @CsvSource({
     "a b, 2, JOIN, 300, 200",
     "a, 6, JOIN, 300, 200",
+    "a b, 9, BRANCHING, 2, 2",
     "a remote, 4, JOIN, 300, 200",
     "a actor, 2, JOIN, 300, 200",
     "a entity, 2, JOIN, 300, 200",
@@ -120,6 +122,7 @@ class NestedFunctionsTest {
   @ParameterizedTest
   @CsvSource({
     "a remote, JOIN, 100 calls, a/hop -> remote/hop -> a/hop",
+    "a b, BRANCHING, 100 calls, a/hop -> b/hop -> a/hop",
     "a entity, STAGE, 100 calls, a/hop -> entity/hop -> a/hop",
     "actor, STAGE, 100 calls, actor/hop -> actor/hop",
     "a, DETACHED, 200 waiting functions of a, a/hop -> a/hop"
@@ -174,6 +177,9 @@ class NestedFunctionsTest {
                 started.await();
               }
               CompletableFuture<Integer> result = next(hop, bound).toCompletableFuture();
+              if (hop.mode() == Mode.BRANCHING) {
+                CompletableFuture.allOf(result, next(hop, bound).toCompletableFuture()).join();
+              }
               return hop.mode() == Mode.STAGE ? result : completedFuture(result.join());
             })
         .on(

@@ -10,12 +10,13 @@ import org.jetbrains.annotations.ApiStatus;
  *     because it has inherited their deadline
  * @param path their operations as {@code service/operation}, each preceded by a space. An operation
  *     appears once, at the position of its latest call, so a cycle does not lengthen the path
+ * @param root the number that the calls on behalf of one first call share
  * @hidden
  */
 @ApiStatus.Internal
-public record CallChain(long depth, long awaited, String path) {
+public record CallChain(long depth, long awaited, String path, long root) {
 
-  public static final CallChain NONE = new CallChain(0, 0, "");
+  public static final CallChain NONE = new CallChain(0, 0, "", 0);
 
   /** The length beyond which a path loses its oldest operations. */
   private static final int MAX_PATH_LENGTH = 1024;
@@ -29,7 +30,12 @@ public record CallChain(long depth, long awaited, String path) {
 
   /** Returns the chain that consists of one call to the given operation. */
   public static CallChain of(String service, String operation) {
-    return new CallChain(1, 1, " " + service + "/" + operation);
+    return new CallChain(1, 1, " " + service + "/" + operation, 0);
+  }
+
+  /** Returns this chain as the start of a tree of calls. */
+  public CallChain withRoot(long number) {
+    return new CallChain(depth, awaited, path, number);
   }
 
   public boolean isEmpty() {
@@ -46,7 +52,7 @@ public record CallChain(long depth, long awaited, String path) {
         earlier < 0
             ? path
             : path.substring(0, earlier) + path.substring(earlier + call.path.length());
-    return new CallChain(depth + 1, awaited + 1, others + call.path);
+    return new CallChain(depth + 1, awaited + 1, others + call.path, root);
   }
 
   private int indexOf(CallChain call) {
@@ -61,7 +67,7 @@ public record CallChain(long depth, long awaited, String path) {
    * Returns the chain of a call with its own deadline, for which the parent may or may not wait.
    */
   public CallChain detached() {
-    return awaited == 0 ? this : new CallChain(depth, 0, path);
+    return awaited == 0 ? this : new CallChain(depth, 0, path, root);
   }
 
   /** Returns whether a call to the given service is known to wait for the nested call. */

@@ -34,7 +34,7 @@ class CallChainTest {
   void detachedCallKeepsItsDepthButIsNotAwaited() {
     CallChain chain = GET.followedBy(FIND).detached().followedBy(GET);
 
-    assertThat(chain).isEqualTo(new CallChain(3, 1, " catalog/find carts/get"));
+    assertThat(chain).isEqualTo(new CallChain(3, 1, " catalog/find carts/get", 0));
     assertThat(chain.isAwaitedBy("catalog")).isFalse();
   }
 

@@ -527,7 +527,13 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable, Re
         span == null ? inbound.trace() : span.trace(),
         inbound.identity(),
         inbound.values().baggage(),
-        inbound.values().inherited().withChain(chain().followedBy(binding.chain(service))),
+        inbound
+            .values()
+            .inherited()
+            .withChain(
+                chain().isEmpty()
+                    ? binding.newChain(service, arrivedNanos())
+                    : chain().followedBy(binding.chain(service))),
         new NestedCalls(delivery == null ? null : DeliveryScope.within(delivery)));
   }
 

@@ -282,6 +282,7 @@ public final class Instance<C> {
   Refusal tooDeep(HostedCall<C> call, String limit) {
     Refusal refusal =
         RefusalMessages.tooDeep(limit, call.chain().describe(call.binding.chain(service.name())));
+    reserved.onTooDeep(call, refusal);
     if (depthWarnings.isDue(nowNanos())) {
       LOG.warn("Rejected a call to {}: {}", service.name(), refusal.detail());
     }

@@ -42,6 +42,8 @@ public final class OperationBinding<C> {
   /** An immutable value that is created on first use, possibly by several threads. */
   private @Nullable CallChain chain;
 
+  private int roots;
+
   /** The time for which a call occupies its actor. */
   final TypicalDuration runTime = new TypicalDuration();
 
@@ -84,6 +86,12 @@ public final class OperationBinding<C> {
       chain = known;
     }
     return known;
+  }
+
+  /** Returns the chain of a call that no other call has caused. */
+  CallChain newChain(String service, long arrivedNanos) {
+    // A lost update is harmless, because the time also tells the calls apart.
+    return chain(service).withRoot((arrivedNanos * 1021 + roots++) & Long.MAX_VALUE);
   }
 
   public String name() {

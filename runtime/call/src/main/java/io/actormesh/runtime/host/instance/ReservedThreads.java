@@ -10,7 +10,9 @@ import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
 import io.actormesh.throttle.Limiter;
 import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.Executor;
@@ -25,10 +27,25 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReservedThreads<C> implements Handler {
 
+  /**
+   * The number of threads beyond which the calls of one tree run one at a time at each depth. A
+   * cycle that branches would otherwise take all spare threads.
+   */
+  private static final int THREADS_PER_TREE = 32;
+
+  private static final int MAX_FAILED_TREES = 256;
+
+  /** The calls of one tree at one depth. */
+  private final class Branch {
+    final Queue<HostedCall<C>> deferred = new ArrayDeque<>(0);
+    int running;
+  }
+
   /** The calls of one depth. */
   private final class Level {
     final Executor threads = instance.context().host().dispatchers().newNestedLane();
-    final Queue<HostedCall<C>> waiting = new ArrayDeque<>();
+    final Deque<HostedCall<C>> waiting = new ArrayDeque<>();
+    final Map<Long, Branch> branches = new HashMap<>();
 
     /** The calls that have left the queue, and whose function has not returned. */
     int running;
@@ -42,6 +59,11 @@ final class ReservedThreads<C> implements Handler {
 
   // This object's lock guards the following fields and the levels.
   private final Map<Long, Level> levels = new HashMap<>();
+  private final Map<Long, Integer> threadsByTree = new HashMap<>();
+
+  /** The rejections that have ended the latest endless cycles, by root. */
+  private final Map<Long, Refusal> failedTrees = new LinkedHashMap<>();
+
   private int runningLevels;
 
   ReservedThreads(Instance<C> instance, InstanceLoad load) {
@@ -68,6 +90,10 @@ final class ReservedThreads<C> implements Handler {
    * @param waitingLevels the number of different depths at which functions wait
    */
   synchronized @Nullable Refusal check(HostedCall<C> call, int waitingLevels) {
+    Refusal failed = failedTrees.get(call.chain().root());
+    if (failed != null) {
+      return failed;
+    }
     // This bounds the threads of a cycle without max-call-depth, and of one without a deadline.
     int maxLevels = Math.max(InstanceActors.MAX_ACTORS, instance.actors().maxThreads());
     if (waitingLevels >= maxLevels && Math.abs(levelOf(call)) >= maxLevels) {
@@ -78,6 +104,16 @@ final class ReservedThreads<C> implements Handler {
     return level != null && level.waiting.size() >= Math.max(1, max)
         ? RefusalMessages.queueFull(RefusalReason.QUEUE_FULL, max, "", load.retryAfterMillis())
         : null;
+  }
+
+  /** Fails the further calls of a tree, whose other branches would be endless too. */
+  synchronized void onTooDeep(HostedCall<C> call, Refusal refusal) {
+    if (!call.chain().isEmpty()) {
+      failedTrees.put(call.chain().root(), refusal);
+    }
+    if (failedTrees.size() > MAX_FAILED_TREES) {
+      failedTrees.remove(failedTrees.keySet().iterator().next());
+    }
   }
 
   /** Runs a queued call as soon as its depth has room, unless it has left the queue by then. */
@@ -97,11 +133,20 @@ final class ReservedThreads<C> implements Handler {
     runningLevels -= Integer.signum(level.running);
     level.running += running;
     level.open += open;
+    if (running < 0) {
+      count(level, changed, running);
+    }
     long permits = load.permits().limit();
     long threads = Math.min(permits, instance.actors().maxThreads());
     while (level.running < threads && level.open < permits && !level.waiting.isEmpty()) {
       HostedCall<C> call = level.waiting.remove();
-      if (call.state() == CallState.QUEUED) {
+      Branch branch = level.branches.get(call.chain().root());
+      if (call.state() != CallState.QUEUED) {
+        count(level, call, 0);
+      } else if (branch != null && branch.running > 0 && hasAllThreads(call)) {
+        branch.deferred.add(call);
+      } else {
+        count(level, call, 1);
         level.running++;
         level.open++;
         level.threads.execute(() -> run(call));
@@ -113,7 +158,35 @@ final class ReservedThreads<C> implements Handler {
     }
   }
 
+  private boolean hasAllThreads(HostedCall<C> call) {
+    return !call.chain().isEmpty()
+        && threadsByTree.getOrDefault(call.chain().root(), 0) >= THREADS_PER_TREE;
+  }
+
+  /** Changes the threads of a call's tree. A call that takes no thread passes its turn on. */
+  private void count(Level level, HostedCall<C> call, int threads) {
+    long root = call.chain().root();
+    Branch branch = level.branches.computeIfAbsent(root, any -> new Branch());
+    branch.running += threads;
+    if (threadsByTree.merge(root, threads, Integer::sum) == 0) {
+      threadsByTree.remove(root);
+    }
+    if (threads <= 0 && !branch.deferred.isEmpty()) {
+      level.waiting.addFirst(branch.deferred.remove());
+    } else if (branch.running == 0) {
+      level.branches.remove(root);
+    }
+  }
+
+  private synchronized @Nullable Refusal failureOfTree(HostedCall<C> call) {
+    return failedTrees.get(call.chain().root());
+  }
+
   private void run(HostedCall<C> call) {
+    Refusal failed = failureOfTree(call);
+    if (failed != null) {
+      call.rejectIfQueued(CallState.REJECTED, failed);
+    }
     if (!instance.scheduler().claimReserved(call)) {
       update(call, -1, -1);
       return;

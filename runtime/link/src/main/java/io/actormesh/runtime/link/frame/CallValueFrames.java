@@ -62,6 +62,7 @@ public final class CallValueFrames {
       FrameFields.writeVarint(out, chain.depth());
       FrameFields.writeVarint(out, chain.awaited());
       FrameFields.writeText(out, chain.path());
+      FrameFields.writeVarint(out, chain.root());
       writer.end(out, start);
     }
     MessageOrder order = values.order();
@@ -99,7 +100,10 @@ public final class CallValueFrames {
 
   private static CallChain readChain(ByteBuf body) {
     return new CallChain(
-        FrameFields.readVarint(body), FrameFields.readVarint(body), FrameFields.readText(body));
+        FrameFields.readVarint(body),
+        FrameFields.readVarint(body),
+        FrameFields.readText(body),
+        FrameFields.readVarint(body));
   }
 
   private static Authorities readAuthorities(ByteBuf body) {
