@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import com.typesafe.config.Config;
+import io.actormesh.runtime.state.DeletionMarker;
 import io.actormesh.runtime.state.PrefixSample;
 import io.actormesh.runtime.state.StateDatabase.Row;
 import io.actormesh.state.JournalRow.Value;
@@ -46,6 +47,8 @@ final class EntityTables {
 
   private static final String NEXT_ID =
       "SELECT {persistenceId}, {%s} FROM {%s} WHERE {persistenceId} > ? AND {persistenceId} > ? ORDER BY %s";
+
+  private static final int MAX_SKIPPED_MARKERS = 10_000;
 
   /** The suffix with which a prefix sorts after its keys. */
   private static final String AFTER_KEYS = Character.toString(Character.MAX_CODE_POINT);
@@ -165,12 +168,30 @@ final class EntityTables {
         if (next.isEmpty()) {
           break;
         }
-        samples.add(next.get());
+        samples.add(
+            next.get().manifest().equals(DeletionMarker.MANIFEST)
+                ? withEvent(connection, next.get())
+                : next.get());
         id = next.get().persistenceId();
         endOfPrefix = next.get().prefix() + AFTER_KEYS;
       }
     }
     return samples;
+  }
+
+  /** Replaces a deleted entity, whose marker names no service, with a live one of its prefix. */
+  private PrefixSample withEvent(Connection connection, PrefixSample deleted) throws SQLException {
+    return Jdbc.query(
+            connection,
+            nextIdQueries.get(0) + database.limit(0, MAX_SKIPPED_MARKERS),
+            row -> new PrefixSample(row.getString(1), requireNonNullElse(row.getString(2), "")),
+            deleted.prefix(),
+            deleted.prefix())
+        .stream()
+        .filter(row -> row.prefix().equals(deleted.prefix()))
+        .filter(row -> !row.manifest().equals(DeletionMarker.MANIFEST))
+        .findFirst()
+        .orElse(deleted);
   }
 
   List<Row> read(Connection connection, String id, long from, int limit) throws SQLException {

@@ -150,8 +150,8 @@ final class RenameCheck {
       health.addStartWarning(
           String.format(
               Locale.ROOT,
-              "The reminders of %1$s, a former name of %2$s, are not sent. Annotate their messages"
-                  + " with @FormerName(\"%1$s/<message>\"), stop the nodes, and run: UPDATE"
+              "The reminders of %1$s, a former name of %2$s, are not sent, and its entities do not expire. Annotate any"
+                  + " reminder messages with @FormerName(\"%1$s/<message>\"), stop the nodes, and run: UPDATE"
                   + " actormesh_reminder SET service = '%2$s' WHERE service = '%1$s';",
               former,
               service.name()));
@@ -175,12 +175,17 @@ final class RenameCheck {
   }
 
   private CompletionStage<Void> check(StateDatabase database, PrefixSample sample, String prefix) {
-    if (sample.persistenceId().startsWith(prefix)) {
+    // Without its separator, the prefix of the same text would make that separator part of each
+    // key.
+    boolean lacksSeparator = sample.prefix().equals(prefix + "|");
+    if (sample.persistenceId().startsWith(prefix) && !lacksSeparator) {
       checkSecondWriter(sample.service());
       return CompletableFuture.allOf();
     }
-    if (database.samplePrefixes(prefix, 1).stream()
-        .anyMatch(next -> next.persistenceId().startsWith(prefix))) {
+    if (database.samplePrefixes(prefix, 2).stream()
+        .anyMatch(
+            next ->
+                next.persistenceId().startsWith(prefix) && !next.prefix().equals(prefix + "|"))) {
       if (formerNames.contains(sample.service())) {
         LOG.warn(
             "{} has entities under the persistence ID prefix '{}', and does not read those that {} stored under '{}'.",

@@ -83,7 +83,11 @@ public final class EntityDecision<E, S, R> {
       EntityDecision<E, S, R> decision, Duration delay, E expired) {
     if (requireNonNull(delay, "delay").compareTo(MAX_DELAY) > 0) {
       throw new IllegalArgumentException(
-          "delay: " + delay + " (expected: at most " + MAX_DELAY.toDays() + " days)");
+          "The delay of expireAfter is "
+              + delay.toDays()
+              + " days (expected: at most "
+              + MAX_DELAY.toDays()
+              + " days)");
     }
     return decision.with(
         "expireAfter",

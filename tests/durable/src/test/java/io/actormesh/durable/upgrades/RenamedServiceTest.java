@@ -28,6 +28,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.state.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.state.javadsl.DurableStateBehavior;
 import org.junit.jupiter.api.Tag;
@@ -181,6 +182,25 @@ class RenamedServiceTest {
           .ignoreExceptions()
           .untilAsserted(() -> assertThat(get(mesh.view(view).get("ann"))).contains(new Row(n)));
     }
+  }
+
+  @Test
+  void prefixWithoutItsSeparatorIsRejected() {
+    assertThat(add(BASKET, STRICT, host(Annotated.named(BASKET)))).isOne();
+
+    assertRejected(RENAMES, host(Annotated.named(CART), "basket"), "basket|");
+  }
+
+  @Test
+  void deletedKeyDoesNotHideARename() throws SQLException {
+    assertThat(add(BASKET, STRICT, host(Plain.named(BASKET)))).isOne();
+    Sql.execute(
+        url,
+        "INSERT INTO event_journal (persistence_id, sequence_number, writer, write_timestamp, adapter_manifest, event_ser_id, event_ser_manifest, event_payload) VALUES ('basket|aaa', 2, 'w', 1, '', 7355026, '1/$deleted', X'')");
+
+    assertThat(add(CART, STRICT, host(Plain.named(CART)))).isOne();
+
+    assertThat(warnings()).singleElement().asString().contains("persistenceIdPrefix(\"basket|\")");
   }
 
   @Test
