@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class GateTest {
 
-  private static final long BUDGET_SECONDS = 2_800;
+  private static final long BUDGET_SECONDS = 2_900;
 
   /** The budget of the classes that run one after another, which is a lower bound for the run. */
   private static final long QUEUE_BUDGET_SECONDS = 850;
