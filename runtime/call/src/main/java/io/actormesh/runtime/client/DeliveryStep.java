@@ -43,10 +43,14 @@ public record DeliveryStep(
 
   /** Returns the delivery to which a call on this thread would belong, or null. */
   public static @Nullable DeliveryScope scopeOf(ServiceClient<?> client) {
-    RequestBinding binding =
+    return scopeOf(
         client instanceof RoutedClient<?> routed
             ? routed.defaults().binding()
-            : RequestBinding.INTERNAL;
+            : RequestBinding.INTERNAL);
+  }
+
+  /** Returns the delivery to which a call with the binding on this thread would belong, or null. */
+  public static @Nullable DeliveryScope scopeOf(RequestBinding binding) {
     return binding.isNone()
         ? null
         : DeliveryScope.forCallFrom(

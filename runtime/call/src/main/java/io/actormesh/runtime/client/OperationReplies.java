@@ -26,7 +26,7 @@ final class OperationReplies implements StepReplies {
   }
 
   @Override
-  public Outcome classify(Call<?> call, Outcome outcome, Instant now) {
+  public Outcome outcomeOf(Outcome outcome) {
     MeshFailure failure = outcome.failure();
     return failure != null
             && failure.code() == FailureCode.REPLY_LOST
@@ -34,6 +34,21 @@ final class OperationReplies implements StepReplies {
             && operation.reply().orElse(null) instanceof Shape.Nothing nothing
         ? Outcome.replied(nothing.instance())
         : outcome;
+  }
+
+  @Override
+  public @Nullable ErrorStatus errorOf(Object reply, Instant now) {
+    return null;
+  }
+
+  @Override
+  public boolean isIdempotent(Call<?> call) {
+    return call.policy.idempotent();
+  }
+
+  @Override
+  public boolean isUnsafeRequest() {
+    return false;
   }
 
   @Override

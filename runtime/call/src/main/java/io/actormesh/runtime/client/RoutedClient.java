@@ -289,8 +289,7 @@ final class RoutedClient<C> implements ServiceClient<C>, ConfiguredDeadlines {
     C checked = callFactory.validation.withCheckedElements(operation, message);
     Call<C> call = prepare(operation, checked, CallOptions.DEFAULT, listener);
     if (isStoredStep(call)) {
-      callFactory.steps.warn(
-          contract().name(), "it uses an actor reference. Use the client's ask or tell");
+      callFactory.steps.warn(call, "it uses an actor reference. Use the client's ask or tell");
     }
     new RefMessage<>(call, checked, defaults, listener).submit(buffer);
     return future;

@@ -6,7 +6,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import io.actormesh.runtime.codec.CodecException;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.MeshFailure;
-import io.actormesh.runtime.failure.Rejected;
 import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.failure.Started;
 import io.actormesh.runtime.grpc.DeclaredErrors;
@@ -14,6 +13,7 @@ import io.actormesh.runtime.policy.OperationPolicy;
 import io.actormesh.runtime.replay.DeliveryAttempt;
 import io.actormesh.runtime.replay.DeliveryScope;
 import io.actormesh.runtime.replay.DeliveryTag;
+import io.actormesh.runtime.replay.EarlierAttempts;
 import io.actormesh.runtime.replay.StepRecord;
 import io.actormesh.runtime.replay.StepRecord.State;
 import io.actormesh.runtime.replay.StepRow;
@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One call of a step whose outcome the calling node stores. The handler learns a final outcome only
- * after it has been stored. With a limit, an attempt is stored as possibly started before it is
- * sent, so a crash can make the outcome unknown, but never wrong.
+ * after it has been stored. A call with a limit, and an unsafe external request, is stored as
+ * possibly started before it is sent, so that the next attempt can detect a crash.
  *
  * @param call the handler's call, of which only a copy is sent
  */
@@ -92,12 +92,43 @@ record StoredStep<C>(
       return completedFuture(postpone(stored, wait));
     }
     CompletionStage<?> announced =
-        step.limit() == null
-            ? completedFuture(true)
-            : row.write(stored.afterAttempt(true, "The delivery ended before the call."));
+        isAnnounced() ? row.write(counted(stored).beforeCall()) : completedFuture(true);
     return announced
         .thenComposeAsync(done -> send(), executor)
-        .thenComposeAsync(sent -> store(stored, sent), executor);
+        .thenComposeAsync(
+            sent ->
+                store(
+                    found.isEmpty() && ranWithoutRecord()
+                        ? stored.with(EarlierAttempts.UNRECORDED)
+                        : stored,
+                    sent),
+            executor);
+  }
+
+  private boolean isAnnounced() {
+    return step.limit() != null || replies.isUnsafeRequest();
+  }
+
+  private boolean isInWorkflow() {
+    return delivery().scope().workflowStep() != null;
+  }
+
+  /** Counts a call only under a limit, so that a limit that is added later starts from zero. */
+  private StepRecord counted(StepRecord stored) {
+    return step.limit() == null ? stored : stored.counted();
+  }
+
+  /**
+   * Returns whether a step without a record has run on a release that stored no failed attempts.
+   */
+  private boolean ranWithoutRecord() {
+    return replies.isUnsafeRequest() && failedLastDelivery();
+  }
+
+  /** Returns whether the last delivery's error names this call, which must have been sent. */
+  private boolean failedLastDelivery() {
+    Integer id = delivery().scoped().id();
+    return id != null && delivery().scope().attempt().failedAt(id);
   }
 
   /** Fails the call without an attempt, because its target has asked for a delay. */
@@ -190,43 +221,86 @@ record StoredStep<C>(
   }
 
   private CompletionStage<Outcome> store(StepRecord before, Call<C> sent) {
-    Outcome outcome =
-        replies.classify(sent, requireNonNull(sent.outcome()), steps.node.clock().instant());
-    MeshFailure failure = outcome.failure();
-    if (failure == null) {
-      return storeReply(before, outcome);
-    }
-    if (failure instanceof Rejected) {
-      boolean deduplicated = call.idempotency != null && call.target.operation().deduplicated();
-      boolean repeated =
-          before.mayHaveRun()
-              || sent.history.failed().stream()
-                  .anyMatch(
-                      each -> each.started() != Started.NO && each.code() != FailureCode.REJECTED);
-      // The target may have rejected this call because an earlier one has taken effect.
-      return step.limit() != null && repeated && !deduplicated
-          ? abandon(before.afterAttempt(true, describe(failure)))
-          : row.write(
-                  answer(before, State.REJECTED, ByteString.fromString(failure.detail().message())))
-              .thenApply(done -> outcome);
-    }
-    Duration delay = failure.detail().retryAfter().orElse(null);
-    if (step.limit() == null && before.state() == State.OPEN && delay == null) {
-      return completedFuture(outcome);
-    }
-    // A service also passes this conflict on after it has started.
-    boolean conflict = failure.code() == FailureCode.IDEMPOTENCY_KEY_REUSED;
-    StepRecord next =
-        before.afterAttempt(conflict || failure.started() != Started.NO, describe(failure));
-    if (isExhausted(next)) {
+    // The operator has seen the rejection, and declares that no earlier attempt has taken effect.
+    boolean accepted =
+        before.inDoubt()
+            && step.limit() == null
+            && delivery().scope().attempt().forced()
+            && failedLastDelivery();
+    StepRecord known = accepted ? before.with(EarlierAttempts.NONE) : before;
+    var rules =
+        new StepResult.Rules(
+            known.earlier(), step.limit() != null, isInWorkflow() || steps.retriesUnauthenticated);
+    StepResult result = StepResult.of(sent, replies, rules, steps.node.clock().instant());
+    return switch (result.kind()) {
+      case SUCCEEDED -> storeReply(before, result.outcome());
+      case REJECTED ->
+          row.write(
+                  answer(
+                      known,
+                      State.REJECTED,
+                      ByteString.fromString(result.failure().detail().message())))
+              .thenApply(done -> result.outcome());
+      case UNKNOWN, CONFLICT -> storeDoubt(before, sent, result);
+      case FAILED -> storeFailure(before, result.failure());
+    };
+  }
+
+  private CompletionStage<Outcome> storeDoubt(StepRecord before, Call<C> sent, StepResult result) {
+    MeshFailure response = result.failure();
+    StepRecord next = counted(before).afterDoubtfulRejection(describe(response));
+    boolean rejected = result.kind() == StepResult.Kind.UNKNOWN;
+    if (rejected && step.limit() != null) {
       return abandon(next);
     }
+    boolean reevaluable =
+        step.limit() == null && !isInWorkflow() && !delivery().scope().attempt().isRequest();
+    String message =
+        "The outcome of the step '"
+            + step.name()
+            + "' is unknown, because an earlier attempt may have taken effect and caused this rejection. "
+            + (reevaluable
+                ? "If the target shows that none has, accept the rejection with 'meshctl consumers reevaluate'. "
+                : "")
+            + "The response was: "
+            + DeclaredErrors.messageOf(response.detail().message());
+    FailureCode code =
+        !rejected
+            ? response.code()
+            : isInWorkflow() ? FailureCode.STEP_ABANDONED : FailureCode.SERVICE_FAILED;
+    return retryLater(
+        next,
+        MeshFailure.of(
+            sent.detail(code, Started.MAYBE, message, response.retryAfter().orElse(null))));
+  }
+
+  private CompletionStage<Outcome> storeFailure(StepRecord before, MeshFailure failure) {
+    // A service also passes this conflict on after it has started.
+    boolean started =
+        failure.started() != Started.NO || failure.code() == FailureCode.IDEMPOTENCY_KEY_REUSED;
+    StepRecord next = counted(before).afterFailure(started, describe(failure));
+    boolean unchanged =
+        !isAnnounced()
+            && before.state() == State.OPEN
+            && next.earlier() == before.earlier()
+            && !before.inDoubt()
+            && failure.retryAfter().isEmpty();
+    return unchanged ? completedFuture(Outcome.failed(failure)) : retryLater(next, failure);
+  }
+
+  /** Stores a failed attempt, or abandons the step if that attempt was its last. */
+  private CompletionStage<Outcome> retryLater(StepRecord failed, MeshFailure failure) {
+    if (isExhausted(failed)) {
+      return abandon(failed);
+    }
+    StepRecord next = failed;
+    Duration delay = failure.retryAfter().orElse(null);
     if (delay != null) {
       Duration wait = delay.compareTo(MAX_DELAY) < 0 ? delay : MAX_DELAY;
       delayRedelivery(wait);
       next = next.waitingUntil(steps.node.clock().instant().plus(wait));
     }
-    return row.write(next).thenApply(done -> outcome);
+    return row.write(next).thenApply(done -> Outcome.failed(failure));
   }
 
   private CompletionStage<Outcome> storeReply(StepRecord before, Outcome outcome) {
@@ -244,7 +318,7 @@ record StoredStep<C>(
         : stored.exceptionally(
             failure -> {
               steps.warn(
-                  call.target.key().service(),
+                  call,
                   "writing the reply failed with "
                       + StageFailures.unwrap(failure).getClass().getName());
               return outcome;

@@ -10,6 +10,7 @@ import io.actormesh.runtime.replay.DeliveryScope;
 import io.actormesh.runtime.replay.DerivedIds;
 import io.actormesh.runtime.replay.ReusedNames;
 import io.actormesh.runtime.replay.StepRow;
+import io.actormesh.runtime.replay.WorkflowStepScope;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -34,6 +35,9 @@ final class StoredSteps {
    */
   volatile @Nullable BiFunction<String, String, StepRow> rows;
 
+  /** Whether 401 and 407 are failures of a named step, as they always are in a workflow. */
+  volatile boolean retriesUnauthenticated;
+
   StoredSteps(ClientEnvironment.Node node) {
     this.node = node;
   }
@@ -47,8 +51,12 @@ final class StoredSteps {
   <C> void start(
       Call<C> call, DeliveryStep step, @Nullable StepReplies replies, Executor executor) {
     DeliveryCall delivery = call.delivery;
-    var table = rows;
-    if (replies == null) {
+    WorkflowStepScope workflow = workflowStepOf(call);
+    BiFunction<String, String, StepRow> table =
+        workflow == null ? rows : (source, id) -> workflow.row(id);
+    if (workflow != null && step.limit() != null) {
+      startUnstored(call, step, "it is part of a workflow. Use giveUpAfter on the workflow's step");
+    } else if (replies == null) {
       startUnstored(
           call, step, "it has a stream or an actor reference. Use a call that has neither");
     } else if (delivery == null) {
@@ -104,7 +112,7 @@ final class StoredSteps {
   /** Runs a step as an ordinary call, unless that would ignore a limit. */
   void startUnstored(Call<?> call, DeliveryStep step, String reason) {
     if (step.limit() == null) {
-      warn(call.target.key().service(), reason);
+      warn(call, reason);
       call.start();
     } else {
       call.fail(
@@ -115,8 +123,19 @@ final class StoredSteps {
     }
   }
 
-  void warn(String service, String reason) {
-    if (warned.add(service + reason)) {
+  /** Returns the workflow step that makes a call, or null. */
+  static @Nullable WorkflowStepScope workflowStepOf(Call<?> call) {
+    DeliveryScope scope =
+        call.delivery == null
+            ? DeliveryScope.forCallFrom(call.parentContext)
+            : call.delivery.scope();
+    return scope == null ? null : scope.workflowStep();
+  }
+
+  /** Warns that a step's outcome is not stored, unless a workflow stores it. */
+  void warn(Call<?> call, String reason) {
+    String service = call.target.key().service();
+    if (workflowStepOf(call) == null && warned.add(service + reason)) {
       LOG.warn(
           "The outcome of a step that calls {} is not stored, so a redelivery repeats the call: {}.",
           service,

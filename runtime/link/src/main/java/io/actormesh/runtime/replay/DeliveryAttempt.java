@@ -44,6 +44,11 @@ public record DeliveryAttempt(
     return " [after call " + HexFormat.of().toHexDigits(call) + "]";
   }
 
+  /** Returns whether the given call has caused or directly preceded the last attempt's failure. */
+  public boolean failedAt(int call) {
+    return lastError.contains(causedBy(call)) || lastError.contains(after(call));
+  }
+
   /**
    * Returns whether a rejection has failed the last attempt.
    *
@@ -53,7 +58,7 @@ public record DeliveryAttempt(
    */
   public boolean failedBecauseOf(int call, String text) {
     if (forced) {
-      return lastError.contains(causedBy(call)) || lastError.contains(after(call));
+      return failedAt(call);
     }
     String start = text.substring(0, Math.min(text.length(), MAX_COMPARED_CHARS));
     return lastError.contains(causedBy(call))

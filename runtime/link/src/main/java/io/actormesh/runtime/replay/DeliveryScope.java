@@ -45,6 +45,7 @@ public final class DeliveryScope implements DeliveryContext {
   private final Map<String, ScopedCall> steps = new HashMap<>();
   private final Map<String, CompletionStage<Boolean>> stepEnds = new HashMap<>();
   private volatile @Nullable String source;
+  private volatile @Nullable WorkflowStepScope workflowStep;
   private volatile boolean alwaysLimited;
   private volatile BooleanSupplier abandoned = () -> false;
   private Duration retryDelay = Duration.ZERO;
@@ -158,6 +159,23 @@ public final class DeliveryScope implements DeliveryContext {
     return abandoned.getAsBoolean();
   }
 
+  /**
+   * Makes this delivery an attempt of a workflow's step, whose named calls have no database rows.
+   * Must precede the first call.
+   *
+   * @param idempotencyKey the key of the external requests that have the step's name. The keys for
+   *     other names are derived from it
+   * @param name the name of the workflow's step
+   */
+  public void runWorkflowStep(EarlierAttempts earlier, String idempotencyKey, String name) {
+    workflowStep = new WorkflowStepScope(earlier, idempotencyKey, name);
+  }
+
+  /** Returns the workflow step that this delivery runs, or null. */
+  public @Nullable WorkflowStepScope workflowStep() {
+    return workflowStep;
+  }
+
   /** Returns the persistence ID under which the steps are stored. */
   public String source() {
     return Objects.requireNonNullElse(source, "$step|" + id());
@@ -206,7 +224,7 @@ public final class DeliveryScope implements DeliveryContext {
   }
 
   /** Returns the time until the first waiting step may run again, or zero if none is waiting. */
-  synchronized Duration retryDelay() {
+  public synchronized Duration retryDelay() {
     return retryDelay;
   }
 

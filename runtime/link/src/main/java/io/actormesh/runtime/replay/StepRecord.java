@@ -8,8 +8,9 @@ import org.apache.pekko.util.ByteString;
 /**
  * The progress of a named step over all deliveries of its event. The binary form is stored.
  *
- * @param attempts the number of calls that were allowed to start
- * @param mayHaveRun whether a call without a reply may have taken effect
+ * @param attempts the number of calls that count toward a limit
+ * @param earlier whether a call without a reply may have taken effect
+ * @param inDoubt whether the last call received a rejection that an earlier call may have caused
  * @param complete whether no delivery can have made the call without this record
  * @param call the hash that identifies the answered call in the error of a delivery
  * @param failures the number of failed deliveries before the answer. In an open record, these two
@@ -19,13 +20,19 @@ import org.apache.pekko.util.ByteString;
 public record StepRecord(
     State state,
     int attempts,
-    boolean mayHaveRun,
+    EarlierAttempts earlier,
+    boolean inDoubt,
     boolean complete,
     int call,
     int failures,
     ByteString payload) {
   private static final byte FORMAT = 1;
   private static final int HEADER_BYTES = 16;
+
+  // The flags share one byte. Older releases read any value other than 0 as "may have run".
+  private static final int STARTED = 1;
+  private static final int UNRECORDED = 2;
+  private static final int IN_DOUBT = 4;
 
   /** The states in the order of their stored codes. */
   private static final List<State> STATES =
@@ -41,26 +48,53 @@ public record StepRecord(
 
   /** Returns the record of a step without attempts. */
   public static StepRecord initial(boolean complete) {
-    return new StepRecord(State.OPEN, 0, false, complete, 0, 0, ByteString.emptyByteString());
+    return new StepRecord(
+        State.OPEN, 0, EarlierAttempts.NONE, false, complete, 0, 0, ByteString.emptyByteString());
   }
 
-  /** Returns the record after one more call that has no reply. */
-  public StepRecord afterAttempt(boolean mayHaveStarted, String failure) {
+  /** Returns whether a call without a reply may have taken effect. */
+  public boolean mayHaveRun() {
+    return earlier != EarlierAttempts.NONE;
+  }
+
+  /** Returns a copy with other knowledge about the earlier attempts. */
+  public StepRecord with(EarlierAttempts known) {
+    return new StepRecord(state, attempts, known, false, complete, call, failures, payload);
+  }
+
+  /** Returns a copy in which one more call counts toward the limit. */
+  public StepRecord counted() {
+    return new StepRecord(state, attempts + 1, earlier, inDoubt, complete, call, failures, payload);
+  }
+
+  /** Returns the record to store before a call, which remains if the node crashes during it. */
+  public StepRecord beforeCall() {
+    return open(
+        mayHaveRun() ? earlier : EarlierAttempts.UNRECORDED,
+        false,
+        "The delivery ended before the call.");
+  }
+
+  /** Returns the record after a call that has no reply. */
+  public StepRecord afterFailure(boolean mayHaveStarted, String failure) {
+    return open(mayHaveStarted ? EarlierAttempts.STARTED : earlier, false, failure);
+  }
+
+  /** Returns the record after a rejection that an earlier call may have caused. */
+  public StepRecord afterDoubtfulRejection(String rejection) {
+    return open(EarlierAttempts.STARTED, true, rejection);
+  }
+
+  private StepRecord open(EarlierAttempts known, boolean doubt, String text) {
     return new StepRecord(
-        State.OPEN,
-        attempts + 1,
-        mayHaveRun || mayHaveStarted,
-        complete,
-        0,
-        0,
-        ByteString.fromString(failure));
+        State.OPEN, attempts, known, doubt, complete, 0, 0, ByteString.fromString(text));
   }
 
   /** Returns the record after one more call that has a reply or a rejection. */
   public StepRecord afterAnswer(
       State answer, int answeredCall, int failedDeliveries, ByteString content) {
     return new StepRecord(
-        answer, attempts + 1, mayHaveRun, complete, answeredCall, failedDeliveries, content);
+        answer, attempts + 1, earlier, false, complete, answeredCall, failedDeliveries, content);
   }
 
   /** Returns a copy of an open record whose next attempt must not start before the given time. */
@@ -69,7 +103,8 @@ public record StepRecord(
     return new StepRecord(
         State.OPEN,
         attempts,
-        mayHaveRun,
+        earlier,
+        inDoubt,
         complete,
         (int) (millis >>> Integer.SIZE),
         (int) millis,
@@ -84,8 +119,8 @@ public record StepRecord(
   }
 
   public StepRecord abandoned() {
-    return new StepRecord(
-        State.ABANDONED, attempts, mayHaveRun || !complete, complete, 0, 0, payload);
+    EarlierAttempts known = mayHaveRun() || complete ? earlier : EarlierAttempts.UNRECORDED;
+    return new StepRecord(State.ABANDONED, attempts, known, false, complete, 0, 0, payload);
   }
 
   public ByteString toBytes() {
@@ -94,7 +129,13 @@ public record StepRecord(
             .put(FORMAT)
             .put((byte) STATES.indexOf(state))
             .putInt(attempts);
-    out.put((byte) (mayHaveRun ? 1 : 0))
+    int flags =
+        switch (earlier) {
+          case NONE -> 0;
+          case UNRECORDED -> UNRECORDED;
+          case STARTED -> STARTED;
+        };
+    out.put((byte) (inDoubt ? flags | IN_DOUBT : flags))
         .put((byte) (complete ? 1 : 0))
         .putInt(call)
         .putInt(failures);
@@ -110,10 +151,16 @@ public record StepRecord(
               + FORMAT
               + "). Upgrade this node");
     }
+    State state = STATES.get(in.get());
+    int attempts = in.getInt();
+    int flags = in.get();
     return new StepRecord(
-        STATES.get(in.get()),
-        in.getInt(),
-        in.get() != 0,
+        state,
+        attempts,
+        flags == 0
+            ? EarlierAttempts.NONE
+            : flags == UNRECORDED ? EarlierAttempts.UNRECORDED : EarlierAttempts.STARTED,
+        (flags & IN_DOUBT) != 0,
         in.get() != 0,
         in.getInt(),
         in.getInt(),

@@ -18,7 +18,12 @@ class StepRecordTest {
     StepRecord record = StepRecord.read(OPEN);
 
     assertThat(record)
-        .isEqualTo(StepRecord.initial(true).afterAttempt(true, "").afterAttempt(false, "x"));
+        .isEqualTo(
+            StepRecord.initial(true)
+                .counted()
+                .afterFailure(true, "")
+                .counted()
+                .afterFailure(false, "x"));
     assertThat(record.notBefore()).isEqualTo(Instant.EPOCH);
   }
 
@@ -30,7 +35,7 @@ class StepRecordTest {
     assertThat(waiting.take(8)).isEqualTo(OPEN.take(8));
     assertThat(waiting.drop(16)).isEqualTo(OPEN.drop(16));
     assertThat(StepRecord.read(waiting).notBefore()).isEqualTo(time);
-    assertThat(StepRecord.read(waiting).afterAttempt(true, "").notBefore())
+    assertThat(StepRecord.read(waiting).counted().afterFailure(true, "").notBefore())
         .isEqualTo(Instant.EPOCH);
   }
 }

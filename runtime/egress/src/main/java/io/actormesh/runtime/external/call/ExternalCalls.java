@@ -12,6 +12,8 @@ import io.actormesh.runtime.client.StepReplies;
 import io.actormesh.runtime.client.TargetProtocol;
 import io.actormesh.runtime.external.http.UpstreamRequest;
 import io.actormesh.runtime.external.http.UpstreamResponse;
+import io.actormesh.runtime.replay.DeliveryScope;
+import io.actormesh.runtime.replay.WorkflowStepScope;
 import org.jspecify.annotations.Nullable;
 
 /** Sends HTTP requests to one external service. Thread-safe. */
@@ -42,7 +44,7 @@ public final class ExternalCalls extends DestinationCalls<ExternalExchange, Upst
       @Nullable String owner,
       RequestBinding binding,
       DeliveryStep step) {
-    ExternalRequest sent = step.name() == null ? request : StepRequests.withHashedBody(request);
+    ExternalRequest sent = step.name() == null ? request : asStep(request, step.name(), binding);
     return start(
         new ExternalExchange(sent, false),
         request.operation(),
@@ -51,6 +53,16 @@ public final class ExternalCalls extends DestinationCalls<ExternalExchange, Upst
         owner,
         binding,
         step.name() == null ? step : step.comparing(null, StepRequests.of(sent)));
+  }
+
+  private static ExternalRequest asStep(
+      ExternalRequest request, String name, RequestBinding binding) {
+    DeliveryScope scope = DeliveryStep.scopeOf(binding);
+    WorkflowStepScope workflow = scope == null ? null : scope.workflowStep();
+    return StepRequests.withHashedBody(
+        workflow == null
+            ? request
+            : StepRequests.withIdempotencyKey(request, workflow.idempotencyKey(name)));
   }
 
   @Override

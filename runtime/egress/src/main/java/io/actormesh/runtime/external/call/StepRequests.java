@@ -5,6 +5,7 @@ import io.actormesh.runtime.replay.StepRequest;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -25,6 +26,8 @@ final class StepRequests {
               // Timestamps
               "(x-(amz-|ms-)?)?date|(.*-)?(timestamp|request-time)"));
 
+  private static final String IDEMPOTENCY_KEY = "idempotency-key";
+
   private StepRequests() {}
 
   static StepRequest of(ExternalRequest request) {
@@ -41,6 +44,24 @@ final class StepRequests {
     return new StepRequest(
         String.join("\n", http.method(), http.target(), body, headers),
         http.stream() instanceof StepBody stream ? stream::hash : null);
+  }
+
+  /** Returns the request with the given {@code Idempotency-Key}, unless it already has one. */
+  static ExternalRequest withIdempotencyKey(ExternalRequest request, String key) {
+    Supplier<UpstreamRequest> recreate = request.recreate();
+    return new ExternalRequest(
+        request.operation(),
+        withIdempotencyKey(request.http(), key),
+        request.proxied(),
+        request.grpcTimeout(),
+        recreate == null ? null : () -> withIdempotencyKey(recreate.get(), key),
+        request.attemptTimeout());
+  }
+
+  private static UpstreamRequest withIdempotencyKey(UpstreamRequest http, String key) {
+    return http.headers().contains(IDEMPOTENCY_KEY)
+        ? http
+        : http.withHeaders(http.headers().copy().set(IDEMPOTENCY_KEY, key));
   }
 
   /** Returns the request with a body whose hash is known after it has been sent. */

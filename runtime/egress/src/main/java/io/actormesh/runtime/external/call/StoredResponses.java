@@ -4,8 +4,6 @@ import io.actormesh.runtime.client.Call;
 import io.actormesh.runtime.client.Outcome;
 import io.actormesh.runtime.client.StepReplies;
 import io.actormesh.runtime.external.http.UpstreamResponse;
-import io.actormesh.runtime.failure.FailureCode;
-import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.grpc.GrpcHeaders;
 import io.actormesh.runtime.grpc.GrpcStatus;
 import io.netty.buffer.ByteBuf;
@@ -20,14 +18,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.pekko.util.ByteString;
+import org.jspecify.annotations.Nullable;
 
 /** The outcome and the stored form of the response to an HTTP or gRPC step. */
 record StoredResponses(ExternalExchange exchange) implements StepReplies {
-  /**
-   * The statuses with which a service asks for a later attempt, without having processed the
-   * request.
-   */
-  private static final Set<Integer> RETRY_LATER = Set.of(408, 425, 429);
+  private static final Set<String> SAFE_METHODS = Set.of("GET", "HEAD");
 
   /** The statuses that gRPC also reports for calls that have started. */
   private static final Set<GrpcStatus> INCONCLUSIVE =
@@ -36,12 +31,14 @@ record StoredResponses(ExternalExchange exchange) implements StepReplies {
   private static final int MAX_QUOTED_BYTES = 1000;
 
   @Override
-  public Outcome classify(Call<?> call, Outcome outcome, Instant now) {
-    UpstreamResponse response =
-        outcome.reply() == null ? exchange.takeErrorResponse() : (UpstreamResponse) outcome.reply();
-    if (response == null) {
-      return outcome;
-    }
+  public Outcome outcomeOf(Outcome completed) {
+    UpstreamResponse error = completed.reply() == null ? exchange.takeErrorResponse() : null;
+    return error == null ? completed : new Outcome(error, null);
+  }
+
+  @Override
+  public @Nullable ErrorStatus errorOf(Object reply, Instant now) {
+    UpstreamResponse response = (UpstreamResponse) reply;
     int status = response.status();
     String text = "HTTP " + status + ": " + response.body().take(MAX_QUOTED_BYTES).utf8String();
     Duration delay = RetryAfter.of(response.headers(), now);
@@ -55,14 +52,23 @@ record StoredResponses(ExternalExchange exchange) implements StepReplies {
       delay = delay == null ? RetryAfter.ofGrpc(end) : delay;
       text = grpc + ": " + end.get(GrpcHeaders.MESSAGE, "");
     }
-    if (status < 300 || status == 303 || status == 304) {
-      return new Outcome(response, null);
-    }
-    FailureCode code =
-        RETRY_LATER.contains(status) || (status / 100 == 4 && delay != null)
-            ? FailureCode.OVERLOADED
-            : status / 100 == 4 ? FailureCode.REJECTED : FailureCode.SERVICE_FAILED;
-    return new Outcome(null, MeshFailure.of(call.detail(code, code.started(), text, delay)));
+    return status < 300 || status == 303 || status == 304
+        ? null
+        : new ErrorStatus(status, text, delay);
+  }
+
+  @Override
+  public boolean isIdempotent(Call<?> call) {
+    // PUT and DELETE have an idempotent effect, but a repeated DELETE receives 404.
+    ExternalRequest request = exchange.request();
+    return !isUnsafeRequest()
+        || (request.isGrpc() && request.http().idempotent())
+        || call.service.operation(request.operation()).idempotent();
+  }
+
+  @Override
+  public boolean isUnsafeRequest() {
+    return !SAFE_METHODS.contains(exchange.request().http().method());
   }
 
   @Override

@@ -1,0 +1,46 @@
+package io.actormesh.runtime.replay;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The named calls of one attempt of a workflow's step. Their records exist only in memory, because
+ * the workflow stores the outcome of the whole step. Thread-safe.
+ */
+public final class WorkflowStepScope {
+  private final StepRecord initial;
+  private final String idempotencyKey;
+  private final String name;
+  private final Map<String, StepRecord> records = new ConcurrentHashMap<>();
+
+  WorkflowStepScope(EarlierAttempts earlier, String idempotencyKey, String name) {
+    this.initial = StepRecord.initial(false).with(earlier);
+    this.idempotencyKey = idempotencyKey;
+    this.name = name;
+  }
+
+  /** Returns the {@code Idempotency-Key} of the external requests with the given step name. */
+  public String idempotencyKey(String step) {
+    return step.equals(name) ? idempotencyKey : DerivedIds.of(idempotencyKey, step).toString();
+  }
+
+  /** Returns the row of a named call. The calls that share a row must run one after another. */
+  public StepRow row(String stepId) {
+    return new StepRow() {
+      @Override
+      public CompletionStage<Optional<StepRecord>> read() {
+        return completedFuture(Optional.of(records.getOrDefault(stepId, initial)));
+      }
+
+      @Override
+      public CompletionStage<?> write(StepRecord next) {
+        records.put(stepId, next);
+        return completedFuture(true);
+      }
+    };
+  }
+}
