@@ -2,10 +2,12 @@ package io.actormesh.testkit;
 
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.contract.StoredType;
+import io.actormesh.runtime.node.Workflow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Compares the types that a service stores with those of an earlier release. It finds the changes
@@ -20,9 +22,15 @@ import java.util.List;
 public final class StoredSchema {
 
   private final List<StoredType> types;
+  private final List<String> steps;
 
   private StoredSchema(List<StoredType> types) {
+    this(types, List.of());
+  }
+
+  private StoredSchema(List<StoredType> types, List<String> steps) {
     this.types = types;
+    this.steps = steps;
   }
 
   /** Creates the schema of the types that a service passes to {@code storing(...)}. */
@@ -35,9 +43,15 @@ public final class StoredSchema {
     return new StoredSchema(StoredType.of(service.name(), List.of(types), service.conversions()));
   }
 
+  /** Creates the schema of a workflow: its state, its signals, and the names of its steps. */
+  public static StoredSchema of(Workflow<?> workflow) {
+    return new StoredSchema(workflow.plan().storedTypes(), workflow.plan().storedSteps());
+  }
+
   /** Writes the schema as text, with one line for each type, field and enum constant. */
   public void writeTo(Path file) throws IOException {
-    Files.write(file, SchemaLines.current(types).all());
+    Files.write(
+        file, Stream.concat(SchemaLines.current(types).all().stream(), steps.stream()).toList());
   }
 
   /**
@@ -48,13 +62,18 @@ public final class StoredSchema {
    */
   public void assertCanRead(Path file) throws IOException {
     List<String> stored =
-        Files.readAllLines(file).stream().filter(line -> !line.isBlank()).toList();
+        Files.readAllLines(file).stream()
+            .filter(line -> !line.isBlank() && !steps.contains(line))
+            .toList();
     List<String> lost = SchemaLines.readable(types).findProblems(stored);
     if (!lost.isEmpty()) {
       throw new AssertionError(
           "Stored data with the following schema entries can no longer be read:\n  "
               + String.join("\n  ", lost)
               + "\n"
+              + (steps.isEmpty()
+                  ? ""
+                  : "Keep the steps that running instances may need, with formerName(...) or retired(). ")
               + "Annotate renamed elements with @FormerName, and restore any changed types. Keep"
               + " listing a record that has become a subtype of another stored type. If you"
               + " removed an element on purpose, or know that all of its stored values fit the new"

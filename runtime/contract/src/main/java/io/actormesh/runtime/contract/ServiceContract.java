@@ -128,7 +128,9 @@ public final class ServiceContract<C> {
    *     because it is an internal message
    */
   public Operation<C> operationOf(C message) {
-    return byMessage.get(requireNonNull(message));
+    return message instanceof OperationVariant variant
+        ? requireNonNull(byName.get(variant.operationName()))
+        : byMessage.get(requireNonNull(message));
   }
 
   /**
@@ -188,6 +190,19 @@ public final class ServiceContract<C> {
   @ApiStatus.Internal
   public ServiceContract<C> withProtoService(Object descriptor) {
     return new ServiceContract<>(name, protocol, operations, internal, conversions, descriptor);
+  }
+
+  /**
+   * Returns a copy with the operation of a contract whose message is an {@link OperationVariant}.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  @SuppressWarnings("unchecked") // The operation accepts only a subtype, which its name selects.
+  public ServiceContract<C> withVariant(ServiceContract<? extends C> variant) {
+    List<Operation<C>> all = new ArrayList<>(operations);
+    variant.operations.forEach(operation -> all.add((Operation<C>) operation));
+    return new ServiceContract<>(name, protocol, all, internal, conversions, protoService);
   }
 
   @Override

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Declares the HTTP routes of a service. A path template consists of literal segments and {@code
@@ -153,6 +154,22 @@ public final class RouteBuilder<C> {
   public RouteBuilder<C> withoutDefaultRoutes() {
     defaultRoutes = false;
     return this;
+  }
+
+  /**
+   * Adds a route for an operation whose message has several variants.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public void postVariant(
+      String template, Operation<C> operation, Consumer<RouteOptions> configurer) {
+    findings.setLocation(RouteMethod.POST + " " + template);
+    RouteOptions options = new RouteOptions(findings);
+    configurer.accept(options);
+    new RouteBinding<>(contract, findings)
+        .bindVariant(RouteMethod.POST, template, operation, options.declaration())
+        .ifPresent(routes::add);
   }
 
   boolean hasDefaultRoutes() {

@@ -59,6 +59,8 @@ final class HandledOperations<C> {
           subject
               + " (expected: a message without a handler). It already has a handler, so remove one of the two");
     }
+    // The variants of a message share its handler.
+    contract.operations().stream().filter(each -> each.messageType() == type).forEach(handled::add);
     return operation;
   }
 }

@@ -10,18 +10,26 @@ import io.actormesh.runtime.replay.DeliveryScope;
 import io.actormesh.runtime.replay.HandlerOutcome;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
 import org.apache.pekko.Done;
 
 /** The processor that passes events to an application's {@link EventHandler}. */
 final class HandlerProcessor<E> implements EventProcessor {
   private static final CompletionStage<?> DONE = CompletableFuture.completedFuture(Done.done());
 
+  /** A handler that also receives the context of its calls, and the executor of its delivery. */
+  interface Handler<E> {
+    CompletionStage<?> handle(
+        Event<E> event, ServiceClients clients, CallContext context, Executor executor)
+        throws Exception;
+  }
+
   private final EventConsumer<E> consumer;
-  private final EventHandler<E> handler;
+  private final Handler<E> handler;
   private final NodeClients clients;
 
-  private HandlerProcessor(
-      EventConsumer<E> consumer, EventHandler<E> handler, NodeClients clients) {
+  private HandlerProcessor(EventConsumer<E> consumer, Handler<E> handler, NodeClients clients) {
     this.consumer = consumer;
     this.handler = handler;
     this.clients = clients;
@@ -29,10 +37,17 @@ final class HandlerProcessor<E> implements EventProcessor {
 
   /** Returns the declaration of a consumer with a handler. */
   static <E> DeclaredConsumer declare(EventConsumer<E> consumer, EventHandler<E> handler) {
+    return declareWith(
+        consumer, node -> (event, clients, context, executor) -> handler.handle(event, clients));
+  }
+
+  /** Returns the declaration of a consumer whose handler is created when the node is assembled. */
+  static <E> DeclaredConsumer declareWith(
+      EventConsumer<E> consumer, Function<NodeClients, Handler<E>> handler) {
     return new DeclaredConsumer(
         consumer.settings(),
         consumer.type(),
-        clients -> new HandlerProcessor<>(consumer, handler, clients));
+        clients -> new HandlerProcessor<>(consumer, handler.apply(clients), clients));
   }
 
   @Override
@@ -73,6 +88,9 @@ final class HandlerProcessor<E> implements EventProcessor {
         context,
         () ->
             handler.handle(
-                event.as(consumer.type()), clients.forDelivery(context, erasure::intercept)));
+                event.as(consumer.type()),
+                clients.forDelivery(context, erasure::intercept),
+                context,
+                batch.executor()));
   }
 }

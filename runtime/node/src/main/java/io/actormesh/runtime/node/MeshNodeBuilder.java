@@ -20,6 +20,7 @@ import io.actormesh.runtime.ingress.openapi.MappedErrors;
 import io.actormesh.runtime.time.Timers;
 import io.actormesh.runtime.view.View;
 import io.actormesh.runtime.warmup.ClassPreloader;
+import io.actormesh.runtime.workflow.WorkflowPlan;
 import io.opentelemetry.api.OpenTelemetry;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,6 +45,7 @@ public final class MeshNodeBuilder {
 
   private final List<Hosting<?>> hostings = new ArrayList<>();
   private final List<DurableEntity<?, ?, ?>> entities = new ArrayList<>();
+  private final List<WorkflowPlan> workflows = new ArrayList<>();
   private final List<ExposedService<?>> exposed = new ArrayList<>();
   private final List<HttpRoutes> httpRoutes = new ArrayList<>();
   private final Map<String, Map<String, HealthCheck>> checks = new TreeMap<>();
@@ -176,6 +178,27 @@ public final class MeshNodeBuilder {
     entities.forEach(entity::requireDistinctIds);
     entities.add(entity);
     return host(entity.contract(), entity.storedIn(placement), key -> entity.behavior(key, true));
+  }
+
+  /**
+   * Hosts a workflow as a keyed service with the workflow's name, unless {@code MESH_SERVICES}
+   * excludes it. Callers do not need this method.
+   */
+  @CanIgnoreReturnValue
+  public MeshNodeBuilder host(Workflow<?> workflow) {
+    HostedWorkflow hosted = new HostedWorkflow(Objects.requireNonNull(workflow, "workflow"));
+    workflows.add(workflow.plan());
+    consumers.add(hosted.consumer());
+    return host(hosted.entity(), Placement.keyed("id"));
+  }
+
+  /**
+   * Exposes a workflow under {@code /<name>/{id}}, with routes that start, signal, cancel, query
+   * and await an instance. Any node of the mesh may host the workflow.
+   */
+  @CanIgnoreReturnValue
+  public MeshNodeBuilder expose(Workflow<?> workflow) {
+    return expose(workflow.contract(), new WorkflowRoutes(workflow));
   }
 
   /**

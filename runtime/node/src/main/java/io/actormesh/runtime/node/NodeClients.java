@@ -9,10 +9,12 @@ import io.actormesh.runtime.durable.NodeReminders;
 import io.actormesh.runtime.entity.Entities;
 import io.actormesh.runtime.entity.RoutedEntities;
 import io.actormesh.runtime.external.Externals;
+import io.actormesh.runtime.tracing.Tracing;
 import io.actormesh.runtime.view.LocalViews;
 import java.time.InstantSource;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** The clients that are available to the services hosted on a node. */
 record NodeClients(
@@ -24,7 +26,8 @@ record NodeClients(
     StoredDataAccess access,
     InstantSource clock,
     StreamThrottles throttles,
-    RequestBinding unbound) {
+    RequestBinding unbound,
+    @Nullable Tracing tracing) {
 
   /**
    * Returns the clients for use by the given service. Calls made through these clients identify

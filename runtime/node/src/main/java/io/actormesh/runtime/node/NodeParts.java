@@ -135,7 +135,8 @@ final class NodeParts {
             new StoredDataAccess(network.accessGate, plan.policies()),
             node.applicationClock,
             new StreamThrottles(name(), quotas, timers()),
-            node.unbound);
+            node.unbound,
+            node.telemetry.tracing());
     var threads = new HealthThreads(durable.node.blocking(), node.timers, random());
     this.health =
         started.add(

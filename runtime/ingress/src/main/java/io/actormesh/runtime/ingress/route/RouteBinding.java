@@ -35,6 +35,14 @@ public final class RouteBinding<C> {
     return findings.count() == initialCount ? route : Optional.empty();
   }
 
+  /** Binds an operation that its message's class does not identify. */
+  public Optional<Route<C>> bindVariant(
+      RouteMethod method, String text, Operation<C> operation, RouteDeclaration declared) {
+    int initialCount = findings.count();
+    Route<C> route = bind(method, RouteTemplate.parse(text, findings), operation, declared);
+    return findings.count() == initialCount ? Optional.of(route) : Optional.empty();
+  }
+
   private Route<C> bind(
       RouteMethod method,
       RouteTemplate template,

@@ -1,0 +1,175 @@
+package io.actormesh.runtime.node;
+
+import static io.actormesh.runtime.node.EntityDecision.expireAfter;
+import static io.actormesh.runtime.node.EntityDecision.persistAll;
+import static java.util.Objects.requireNonNull;
+
+import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.call.TraceContext;
+import io.actormesh.runtime.client.MeshRequest;
+import io.actormesh.runtime.client.ServiceClient;
+import io.actormesh.runtime.events.EventConsumer;
+import io.actormesh.runtime.workflow.InstanceViews;
+import io.actormesh.runtime.workflow.PlannedStep;
+import io.actormesh.runtime.workflow.Transitions;
+import io.actormesh.runtime.workflow.WorkflowEvent;
+import io.actormesh.runtime.workflow.WorkflowInstance;
+import io.actormesh.runtime.workflow.WorkflowInstance.Origin;
+import io.actormesh.runtime.workflow.WorkflowPlan;
+import io.actormesh.runtime.workflow.WorkflowProtocol;
+import io.actormesh.runtime.workflow.WorkflowProtocol.AwaitResult;
+import io.actormesh.runtime.workflow.WorkflowProtocol.Cancel;
+import io.actormesh.runtime.workflow.WorkflowProtocol.Command;
+import io.actormesh.runtime.workflow.WorkflowProtocol.Due;
+import io.actormesh.runtime.workflow.WorkflowProtocol.GetStatus;
+import io.actormesh.runtime.workflow.WorkflowProtocol.Inspect;
+import io.actormesh.runtime.workflow.WorkflowProtocol.InstanceStatus;
+import io.actormesh.runtime.workflow.WorkflowProtocol.Load;
+import io.actormesh.runtime.workflow.WorkflowProtocol.Report;
+import io.actormesh.runtime.workflow.WorkflowProtocol.Resolve;
+import io.actormesh.runtime.workflow.WorkflowProtocol.SendSignal;
+import io.actormesh.runtime.workflow.WorkflowProtocol.Start;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import org.apache.pekko.Done;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.pattern.StatusReply;
+import org.apache.pekko.stream.javadsl.Source;
+import org.jspecify.annotations.Nullable;
+
+/** The entity and the consumer with which one node runs a workflow. */
+final class HostedWorkflow {
+
+  private final Workflow<?> workflow;
+  private final WorkflowPlan plan;
+  private final InstanceViews views;
+  private final long process = UUID.randomUUID().getLeastSignificantBits();
+
+  /** The clients of the workflow's service, or null until the node is assembled. */
+  private volatile @Nullable ServiceClients clients;
+
+  HostedWorkflow(Workflow<?> workflow) {
+    this.workflow = workflow;
+    this.plan = workflow.plan();
+    this.views = new InstanceViews(plan);
+  }
+
+  DeclaredConsumer consumer() {
+    // A start must not be missed while the registration waits for the database.
+    EventConsumer<WorkflowEvent.Moved> consumer =
+        EventConsumer.fromBeginning(
+                WorkflowProtocol.consumerOf(plan.name()),
+                workflow.contract(),
+                WorkflowEvent.Moved.class)
+            .withTimeout(workflow.stepTimeout());
+    return HandlerProcessor.declareWith(
+        consumer,
+        node -> {
+          clients = node.forService(plan.name()).asService();
+          return new WorkflowRunner(workflow, node, process);
+        });
+  }
+
+  DurableEntity<Command, WorkflowEvent, WorkflowInstance> entity() {
+    DurableEntityBuilder<Command, WorkflowEvent, WorkflowInstance> entity =
+        DurableEntity.builder(workflow.contract(), WorkflowEvent.class, WorkflowInstance.class)
+            .emptyState(id -> WorkflowInstance.NONE)
+            .fold(WorkflowInstance::after)
+            .onStatus(
+                Start.class,
+                Start::replyTo,
+                (instance, start, context) ->
+                    store(
+                        at(instance, context).start(originOf(start, context)),
+                        next -> views.status(start.id(), next).orElseThrow()))
+            .on(
+                Cancel.class,
+                Cancel::replyTo,
+                (instance, cancel, context) ->
+                    store(
+                        at(instance, context).cancel(cancel.reason().orElse("no reason was given")),
+                        next -> views.status(cancel.id(), next)))
+            .on(
+                Report.class,
+                Report::replyTo,
+                (instance, report, context) ->
+                    store(at(instance, context).report(report), next -> Done.done()))
+            .on(
+                Due.class,
+                Due::replyTo,
+                (instance, due, context) ->
+                    store(at(instance, context).due(due.turn()), next -> Done.done()))
+            .onStatus(
+                Resolve.class,
+                Resolve::replyTo,
+                (instance, resolve, context) ->
+                    store(at(instance, context).resolve(resolve), next -> Done.done()))
+            .on(
+                GetStatus.class,
+                GetStatus::replyTo,
+                (instance, get) -> EntityDecision.reply(views.status(get.id(), instance)))
+            .on(
+                Inspect.class,
+                Inspect::replyTo,
+                (instance, inspect) -> EntityDecision.reply(views.inspect(instance)))
+            .on(Load.class, Load::replyTo, (instance, load) -> EntityDecision.reply(instance))
+            .onStatus(AwaitResult.class, AwaitResult::replyTo, this::awaitResult);
+    if (plan.steps().stream().anyMatch(step -> step.work() instanceof PlannedStep.Wait)) {
+      entity.on(
+          SendSignal.class,
+          SendSignal::replyTo,
+          (instance, signal, context) -> {
+            Transitions.Signaled result = at(instance, context).signal(signal.value());
+            return store(result.event(), next -> result.reply());
+          });
+    }
+    return entity.build();
+  }
+
+  private Transitions at(WorkflowInstance instance, DecisionContext context) {
+    return new Transitions(plan, instance, context.now(), context.sequenceNumber() + 1, process);
+  }
+
+  private static Origin originOf(Start start, DecisionContext context) {
+    Optional<String> trace =
+        MeshRequest.of(start.replyTo())
+            .context()
+            .map(CallContext::trace)
+            .map(TraceContext::traceparent);
+    return new Origin(start.state(), context.identity(), trace);
+  }
+
+  private <R> EntityDecision<WorkflowEvent, WorkflowInstance, R> store(
+      Optional<WorkflowEvent> event, Function<WorkflowInstance, R> reply) {
+    EntityDecision<WorkflowEvent, WorkflowInstance, R> decision =
+        persistAll(event.stream().toList(), reply);
+    return event.orElse(null) instanceof WorkflowEvent.Moved moved
+            && moved.position().task().isEmpty()
+        ? expireAfter(decision, plan.retention(), new WorkflowEvent.Expired())
+        : decision;
+  }
+
+  private EntityDecision<WorkflowEvent, WorkflowInstance, Source<InstanceStatus, NotUsed>>
+      awaitResult(WorkflowInstance instance, AwaitResult request) {
+    if (!instance.exists()) {
+      throw new StatusReply.ErrorMessage(
+          "No instance of "
+              + plan.name()
+              + " has this ID. It has not been started, or has expired");
+    }
+    ServiceClient<Command> self = requireNonNull(clients).client(workflow.contract());
+    return EntityDecision.reply(
+        Source.lazySource(
+                () -> {
+                  var result =
+                      ResultPoll.start(self, request.id(), ChronoUnit.FOREVER.getDuration());
+                  return Source.completionStage(result)
+                      .watchTermination(
+                          (none, ended) ->
+                              ended.whenComplete((done, failure) -> result.cancel(false)));
+                })
+            .mapMaterializedValue(ended -> NotUsed.getInstance()));
+  }
+}

@@ -1,0 +1,109 @@
+package io.actormesh.runtime.node;
+
+import io.actormesh.runtime.client.ServiceClient;
+import io.actormesh.runtime.failure.MeshFailure;
+import io.actormesh.runtime.failure.StageFailures;
+import io.actormesh.runtime.time.Timers;
+import io.actormesh.runtime.workflow.WorkflowProtocol.Command;
+import io.actormesh.runtime.workflow.WorkflowProtocol.GetStatus;
+import io.actormesh.runtime.workflow.WorkflowProtocol.InstanceStatus;
+import java.time.Duration;
+import java.util.NoSuchElementException;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Queries a workflow instance until it has finished. A call that stayed open instead would delay
+ * drains, and would count as the service's latency. The result completes in the callback of a
+ * query, so the application's code never runs on the timer's thread.
+ */
+final class ResultPoll {
+
+  private static final long FIRST_DELAY_NANOS = 4_000_000;
+  private static final long MAX_DELAY_NANOS = 500_000_000;
+  private static final Duration MAX_TIMEOUT = Duration.ofDays(36_500);
+
+  /** The statuses of the failures that an outage, a move or an overload causes. */
+  private static final Set<Integer> TEMPORARY = Set.of(429, 502, 503, 504);
+
+  private final ServiceClient<Command> client;
+  private final String id;
+  private final Duration timeout;
+  private final Timers timers = Timers.system();
+  private final long endNanos;
+  private final CompletableFuture<InstanceStatus> result = new CompletableFuture<>();
+
+  private ResultPoll(ServiceClient<Command> client, String id, Duration timeout) {
+    this.client = client;
+    this.id = id;
+    this.timeout = timeout;
+    this.endNanos =
+        timers.nowNanos() + (timeout.compareTo(MAX_TIMEOUT) < 0 ? timeout : MAX_TIMEOUT).toNanos();
+  }
+
+  /** Returns the final status. Canceling the future ends the queries. */
+  static CompletableFuture<InstanceStatus> start(
+      ServiceClient<Command> client, String id, Duration timeout) {
+    ResultPoll poll = new ResultPoll(client, id, timeout);
+    poll.query(FIRST_DELAY_NANOS);
+    return poll.result;
+  }
+
+  private void query(long delayNanos) {
+    if (result.isDone()) {
+      return;
+    }
+    // A query may outlast a short timeout by a second, so that a finished instance is always found.
+    long leftNanos = Math.max(endNanos - timers.nowNanos(), 2 * MAX_DELAY_NANOS);
+    ServiceClient<Command> bounded =
+        client.withDeadline(Duration.ofNanos(Math.min(leftNanos, 20 * MAX_DELAY_NANOS)));
+    var unused =
+        bounded
+            .ask(GetStatus::new, id)
+            .whenComplete(
+                (status, failure) -> {
+                  if (failure != null) {
+                    onFailure(StageFailures.unwrap(failure), delayNanos);
+                  } else if (status.isEmpty()) {
+                    result.completeExceptionally(
+                        new NoSuchElementException(
+                            "No instance of "
+                                + client.contract().name()
+                                + " has this ID. It has not been started, or has expired"));
+                  } else if (status.get().finished()) {
+                    result.complete(status.get());
+                  } else {
+                    repeat(delayNanos, null);
+                  }
+                });
+  }
+
+  private void onFailure(Throwable failure, long delayNanos) {
+    if (failure instanceof MeshFailure mesh && TEMPORARY.contains(mesh.code().httpStatus())) {
+      repeat(delayNanos, failure);
+    } else {
+      result.completeExceptionally(failure);
+    }
+  }
+
+  private void repeat(long delayNanos, @Nullable Throwable cause) {
+    long leftNanos = endNanos - timers.nowNanos();
+    if (leftNanos <= 0) {
+      String message =
+          "The instance of " + client.contract().name() + " has not finished within " + timeout;
+      result.completeExceptionally(new TimeoutException(message).initCause(cause));
+      return;
+    }
+    timers.schedule(
+        Duration.ofNanos(Math.min(delayNanos, leftNanos)),
+        () -> {
+          try {
+            query(Math.min(delayNanos * 3 / 2, MAX_DELAY_NANOS));
+          } catch (RuntimeException e) {
+            result.completeExceptionally(e);
+          }
+        });
+  }
+}

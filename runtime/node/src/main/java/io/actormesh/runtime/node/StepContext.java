@@ -1,0 +1,91 @@
+package io.actormesh.runtime.node;
+
+import io.actormesh.runtime.client.MeshRequest;
+import io.actormesh.runtime.client.ServiceClient;
+import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.entity.Entities;
+import io.actormesh.runtime.events.Publisher;
+import io.actormesh.runtime.events.Topic;
+import io.actormesh.runtime.external.ExternalClient;
+import io.actormesh.runtime.view.View;
+import io.actormesh.runtime.view.ViewClient;
+import io.actormesh.throttle.Rate;
+import java.time.InstantSource;
+import java.util.function.ToLongFunction;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.stream.javadsl.Flow;
+
+/**
+ * The clients of one action of a workflow instance. Their calls have the workflow as their caller,
+ * and the identity that started the instance. A deduplicated operation takes effect once for all
+ * attempts, and an external request has the header {@code Idempotency-Key}. Thread-safe.
+ */
+public final class StepContext implements ServiceClients {
+
+  private final ServiceClients clients;
+  private final String id;
+  private final String step;
+  private final String idempotencyKey;
+
+  StepContext(ServiceClients clients, String id, String step, String idempotencyKey) {
+    this.clients = clients;
+    this.id = id;
+    this.step = step;
+    this.idempotencyKey = idempotencyKey;
+  }
+
+  /** Returns the ID of the instance. */
+  public String id() {
+    return id;
+  }
+
+  /** Returns a key that is the same in all attempts of this action, and differs for any other. */
+  public String idempotencyKey() {
+    return idempotencyKey;
+  }
+
+  @Override
+  public <C> ServiceClient<C> client(ServiceContract<C> contract) {
+    return clients.client(contract).step(step);
+  }
+
+  @Override
+  public ExternalClient external(String service) {
+    return clients.external(service).step(step);
+  }
+
+  @Override
+  public <T> Publisher<T> publisher(Topic<T> topic) {
+    return clients.publisher(topic).step(step);
+  }
+
+  @Override
+  public ServiceClients forRequest(MeshRequest request) {
+    return clients.forRequest(request);
+  }
+
+  @Override
+  public <T> Flow<T, T, NotUsed> throttle(String name, Rate rate, ToLongFunction<T> cost) {
+    return clients.throttle(name, rate, cost);
+  }
+
+  @Override
+  public InstantSource clock() {
+    return clients.clock();
+  }
+
+  @Override
+  public <R> ViewClient<R> view(View<R> view) {
+    return clients.view(view);
+  }
+
+  @Override
+  public Entities entities(String service) {
+    return clients.entities(service);
+  }
+
+  /** Returns the clients whose calls are not part of the action's effect. */
+  ServiceClients unnamed() {
+    return clients;
+  }
+}

@@ -1,0 +1,130 @@
+package io.actormesh.runtime.node;
+
+import static java.util.Objects.requireNonNull;
+
+import io.actormesh.runtime.client.ServiceClient;
+import io.actormesh.runtime.workflow.PlannedStep;
+import io.actormesh.runtime.workflow.StateValue;
+import io.actormesh.runtime.workflow.WorkflowProtocol.Cancel;
+import io.actormesh.runtime.workflow.WorkflowProtocol.Command;
+import io.actormesh.runtime.workflow.WorkflowProtocol.GetStatus;
+import io.actormesh.runtime.workflow.WorkflowProtocol.InstanceStatus;
+import io.actormesh.runtime.workflow.WorkflowProtocol.SendSignal;
+import io.actormesh.runtime.workflow.WorkflowProtocol.SignalReply;
+import io.actormesh.runtime.workflow.WorkflowProtocol.SignalValue;
+import io.actormesh.runtime.workflow.WorkflowProtocol.Start;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * A client of a {@link Workflow}, on any node of the mesh. Every method is safe to repeat.
+ * Thread-safe.
+ *
+ * @param <S> the type of the state
+ */
+public final class WorkflowClient<S> {
+
+  private final Workflow<S> workflow;
+  private final ServiceClient<Command> client;
+
+  WorkflowClient(Workflow<S> workflow, ServiceClients clients) {
+    this.workflow = workflow;
+    // The name of a step would admit only one message to each instance.
+    this.client =
+        (clients instanceof StepContext step ? step.unnamed() : clients)
+            .client(workflow.contract());
+  }
+
+  /**
+   * Starts an instance, unless the ID already has one. The future completes when the start is
+   * stored. It fails with {@link io.actormesh.runtime.failure.Rejected} if the existing instance
+   * has started with another state.
+   */
+  public CompletableFuture<WorkflowStatus<S>> start(String id, S state) {
+    StateValue value = new StateValue(workflow.stateType().cast(requireNonNull(state, "state")));
+    return client
+        .<InstanceStatus>askWithStatus(replyTo -> new Start(id, value, replyTo))
+        .thenApply(this::typed);
+  }
+
+  /**
+   * Sends the signal of a step that the builder has added with {@code await}.
+   *
+   * @throws IllegalArgumentException if the workflow has no such step, or the value has another
+   *     type
+   */
+  public CompletableFuture<SignalOutcome> signal(String id, String name, Object value) {
+    SignalValue signal = new SignalValue(stepOf(name, requireNonNull(value, "value")), value);
+    return client
+        .<SignalReply>ask(replyTo -> new SendSignal(id, signal, replyTo))
+        .thenApply(WorkflowClient::outcomeOf);
+  }
+
+  private String stepOf(String name, Object value) {
+    List<String> signals = new ArrayList<>();
+    for (PlannedStep step : workflow.plan().steps()) {
+      if (step.work() instanceof PlannedStep.Wait wait) {
+        if ((step.name().equals(name) || step.id().equals(name)) && wait.type().isInstance(value)) {
+          return step.id();
+        }
+        signals.add(step.name() + " with " + wait.type().getName());
+      }
+    }
+    throw new IllegalArgumentException(
+        "signal: "
+            + name
+            + " with "
+            + value.getClass().getName()
+            + " (expected: one of "
+            + signals
+            + ")");
+  }
+
+  private static SignalOutcome outcomeOf(SignalReply reply) {
+    if (reply instanceof SignalReply.Accepted) {
+      return SignalOutcome.ACCEPTED;
+    }
+    if (reply instanceof SignalReply.NotStarted) {
+      return SignalOutcome.NOT_STARTED;
+    }
+    return reply instanceof SignalReply.Conflict ? SignalOutcome.CONFLICT : SignalOutcome.TOO_LATE;
+  }
+
+  /**
+   * Cancels an instance, which then compensates its finished steps. A running step has its outcome
+   * first, and an instance whose last step succeeds still completes.
+   *
+   * @return the status after the request, or empty if no instance has the ID
+   */
+  public CompletableFuture<Optional<WorkflowStatus<S>>> cancel(String id, String reason) {
+    return client
+        .ask(Cancel::new, id, Optional.of(reason))
+        .thenApply(status -> status.map(this::typed));
+  }
+
+  /** Returns the status, or empty if the instance has not been started or has expired. */
+  public CompletableFuture<Optional<WorkflowStatus<S>>> status(String id) {
+    return client.ask(GetStatus::new, id).thenApply(status -> status.map(this::typed));
+  }
+
+  /**
+   * Waits until an instance is completed or compensated, without a thread and through failovers.
+   * The future fails with {@link java.util.concurrent.TimeoutException} after the timeout, which
+   * does not affect the instance, and with {@link java.util.NoSuchElementException} if no instance
+   * has the ID.
+   */
+  public CompletableFuture<WorkflowStatus<S>> result(String id, Duration timeout) {
+    CompletableFuture<InstanceStatus> finished =
+        ResultPoll.start(client, id, requireNonNull(timeout, "timeout"));
+    CompletableFuture<WorkflowStatus<S>> result = finished.thenApply(this::typed);
+    var unused = result.whenComplete((status, failure) -> finished.cancel(false));
+    return result;
+  }
+
+  private WorkflowStatus<S> typed(InstanceStatus status) {
+    return new WorkflowStatus<>(status, workflow.stateType());
+  }
+}
