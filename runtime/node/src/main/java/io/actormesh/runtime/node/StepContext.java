@@ -11,6 +11,7 @@ import io.actormesh.runtime.view.View;
 import io.actormesh.runtime.view.ViewClient;
 import io.actormesh.throttle.Rate;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.function.ToLongFunction;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.stream.javadsl.Flow;
@@ -26,12 +27,15 @@ public final class StepContext implements ServiceClients {
   private final String id;
   private final String step;
   private final String idempotencyKey;
+  private final String reason;
 
-  StepContext(ServiceClients clients, String id, String step, String idempotencyKey) {
+  StepContext(
+      ServiceClients clients, String id, String step, String idempotencyKey, String reason) {
     this.clients = clients;
     this.id = id;
     this.step = step;
     this.idempotencyKey = idempotencyKey;
+    this.reason = reason;
   }
 
   /** Returns the ID of the instance. */
@@ -42,6 +46,13 @@ public final class StepContext implements ServiceClients {
   /** Returns a key that is the same in all attempts of this action, and differs for any other. */
   public String idempotencyKey() {
     return idempotencyKey;
+  }
+
+  /**
+   * Returns the {@linkplain WorkflowStatus#reason reason} in a compensation, or empty in a step.
+   */
+  public Optional<String> reason() {
+    return Optional.of(reason).filter(text -> !text.isEmpty());
   }
 
   @Override

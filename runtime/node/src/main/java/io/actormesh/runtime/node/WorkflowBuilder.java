@@ -202,7 +202,10 @@ public final class WorkflowBuilder<S> {
 
   private Function2<Object, Object, @Nullable Object> untyped(WorkflowStep<S> action) {
     requireNonNull(action, "action");
-    return (state, context) -> action.run(stateType.cast(state), (StepContext) context);
+    return (state, context) ->
+        requireNonNull(
+            action.run(stateType.cast(state), (StepContext) context),
+            "The action returned null (expected: a stage, such as completedFuture(state))");
   }
 
   private WorkflowBuilder<S> add(String stepName, PlannedStep.Work work) {

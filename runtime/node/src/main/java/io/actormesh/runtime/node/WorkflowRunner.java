@@ -222,7 +222,8 @@ record WorkflowRunner(Workflow<?> workflow, NodeClients node, long process)
                 + ". Declare it again, with retired() or formerName(...) if necessary, or run 'meshctl workflows resolve'");
       }
       scope.runWorkflowStep(attempt.earlier(), event.id(), task.step());
-      StepContext run = new StepContext(clients, id, task.step(), event.id());
+      StepContext run =
+          new StepContext(clients, id, task.step(), event.id(), instance.position().reason());
       var outer = AmbientContext.swap(new AmbientContext.Frame(context, null, context));
       CompletionStage<@Nullable Object> result = StepResults.of(() -> action.apply(state(), run));
       var unused = AmbientContext.swap(outer);

@@ -1,6 +1,6 @@
 package io.actormesh.runtime.node;
 
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.CompletionStage;
 
 /**
  * An action of a {@link Workflow}: a step or a compensation. It runs at least once, may block, and
@@ -18,7 +18,7 @@ public interface WorkflowStep<S> {
    * Runs the action.
    *
    * @param state a copy of the instance's state
-   * @return a value, a stage of a value, or null. A value of the state's type becomes the new state
+   * @return the stage of the action's result. A result of the state's type becomes the new state
    */
-  @Nullable Object run(S state, StepContext run) throws Exception;
+  CompletionStage<?> run(S state, StepContext run) throws Exception;
 }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
@@ -51,7 +52,8 @@ final class OrderProcess {
     return (order, run) -> {
       var unused = before.getOrDefault(run.id() + " " + name, () -> name).call();
       effectsOf(run.id()).add(name);
-      return name.equals("charge") ? order.with("charged") : null;
+      return CompletableFuture.completedFuture(
+          name.equals("charge") ? order.with("charged") : "ignored");
     };
   }
 

@@ -31,6 +31,7 @@ import org.apache.pekko.pattern.StatusReply;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -48,7 +49,12 @@ class WorkflowTest {
   private static MeshCluster mesh;
 
   private final String id = UUID.randomUUID().toString();
-  private final WorkflowClient<Order> orders = ORDERS.client(mesh);
+  private WorkflowClient<Order> orders;
+
+  @BeforeEach
+  void createClient() {
+    orders = ORDERS.client(mesh);
+  }
 
   @BeforeAll
   @Timeout(value = 3, unit = TimeUnit.MINUTES)
