@@ -124,8 +124,15 @@ public final class Clients implements AutoCloseable {
             .withValues(CallValues.NONE.withInherited(new InheritedValues(null, authorities))));
   }
 
-  /** Sets the function that returns the row for a persistence ID and the ID of a step. */
-  public void storeStepsIn(BiFunction<String, String, StepRow> rows) {
+  /**
+   * Enables stored steps.
+   *
+   * @param rows returns the row for a persistence ID and the ID of a step
+   * @param retriesUnauthenticated whether 401 and 407 are failures instead of rejections
+   */
+  public void storeStepsIn(
+      BiFunction<String, String, StepRow> rows, boolean retriesUnauthenticated) {
+    steps.retriesUnauthenticated = retriesUnauthenticated;
     steps.rows = rows;
   }
 

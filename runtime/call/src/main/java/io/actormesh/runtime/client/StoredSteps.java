@@ -105,8 +105,7 @@ final class StoredSteps {
       return new Claim(
           id + delivery.scoped().content().hashText(), completedFuture(Optional.empty()));
     }
-    return new Claim(
-        id, ReusedNames.check(delivery.scope().attempt(), id, delivery.scoped(), claimed));
+    return new Claim(id, ReusedNames.check(delivery.scope(), id, delivery.scoped(), claimed));
   }
 
   /** Runs a step as an ordinary call, unless that would ignore a limit. */

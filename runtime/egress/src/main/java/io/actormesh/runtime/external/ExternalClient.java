@@ -108,9 +108,11 @@ public final class ExternalClient {
 
   /**
    * Returns a client whose request is the named step of an event handler. A redelivery receives the
-   * stored response. Only a 2xx, 303 or 304 response completes the future normally. A 4xx response
-   * other than 408, 425 and 429 fails it with {@link io.actormesh.runtime.failure.Rejected}, and
-   * after any other response a redelivery sends the request again.
+   * stored response. Only a 2xx, 303 or 304 response completes the future normally.
+   *
+   * <p>Most 4xx responses fail the future with {@link io.actormesh.runtime.failure.Rejected}. After
+   * any other failure, a redelivery sends the request again. That includes 408, 425 and 429, a 4xx
+   * response that an earlier attempt may have caused, and, in edition 2027.1, 401 and 407.
    *
    * @see io.actormesh.runtime.client.ServiceClient#step(String)
    */

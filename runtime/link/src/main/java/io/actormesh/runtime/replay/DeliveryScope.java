@@ -253,7 +253,7 @@ public final class DeliveryScope implements DeliveryContext {
           .identify(each);
     }
     unidentified.remove(call.operation);
-    return ReusedNames.check(attempt, call).orElse(conflict == null ? null : AFTER_CONFLICT);
+    return ReusedNames.check(this, call).orElse(conflict == null ? null : AFTER_CONFLICT);
   }
 
   /**

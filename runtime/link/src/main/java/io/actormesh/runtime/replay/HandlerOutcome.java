@@ -15,6 +15,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.pattern.StatusReply;
@@ -26,8 +27,13 @@ import org.jspecify.annotations.Nullable;
 public final class HandlerOutcome {
   private static final int MAX_CAUSES = 16;
 
-  /** The length of a description that leaves room for the note in the stored error. */
+  /**
+   * The length of a description that leaves room for the note and the marks in the stored error.
+   */
   private static final int MAX_DESCRIPTION_LENGTH = 650;
+
+  /** The number of marks of reused names that fit into the stored error. */
+  private static final int MAX_MARKS = 5;
 
   /** A failure whose text names the call that caused or preceded it. */
   private static final class AttributedFailure extends RuntimeException {
@@ -64,7 +70,9 @@ public final class HandlerOutcome {
               // A handler that returns the future of a call does not need the value of its reply.
               if (conflict != null || (thrown != null && !scope.isApplied(result))) {
                 throw new CompletionException(
-                    conflict != null ? conflict : attribute(scope, thrown));
+                    conflict != null
+                        ? annotate(scope, conflict, "", Duration.ZERO)
+                        : attribute(scope, thrown));
               }
               return Done.getInstance();
             });
@@ -109,15 +117,37 @@ public final class HandlerOutcome {
     if (thrown instanceof CompletionException && thrown.getCause() != null) {
       return attribute(scope, thrown.getCause());
     }
-    String note = note(scope, thrown);
-    if (note.isEmpty() && scope.retryDelay().isZero()) {
+    return annotate(scope, thrown, note(scope, thrown), scope.retryDelay());
+  }
+
+  /**
+   * Returns a failure whose stored text has the note and the marks, however long its message is.
+   */
+  private static Throwable annotate(
+      DeliveryScope scope, Throwable thrown, String note, Duration retryDelay) {
+    List<String> marks = marksOf(scope);
+    if (note.isEmpty() && marks.isEmpty() && retryDelay.isZero()) {
       return thrown;
     }
     String text = thrown.toString();
-    return new AttributedFailure(
-        text.substring(0, Math.min(text.length(), MAX_DESCRIPTION_LENGTH)) + note,
-        thrown,
-        scope.retryDelay());
+    String start = text.substring(0, Math.min(text.length(), MAX_DESCRIPTION_LENGTH));
+    String missing =
+        marks.stream().filter(mark -> !start.contains(mark)).collect(Collectors.joining());
+    return new AttributedFailure(start + missing + note, thrown, retryDelay);
+  }
+
+  /**
+   * Returns the marks of the requests that this attempt has refused, and then those of the last
+   * error, because this attempt may have failed before it reached their step.
+   */
+  private static List<String> marksOf(DeliveryScope scope) {
+    return Stream.concat(
+            scope.failed().stream().map(call -> String.valueOf(call.error)),
+            Stream.of(scope.attempt().lastError()))
+        .flatMap(ReuseMark::tokensIn)
+        .distinct()
+        .limit(MAX_MARKS)
+        .toList();
   }
 
   private static String note(DeliveryScope scope, Throwable thrown) {

@@ -6,14 +6,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Describes the reuse of a step's name for different content. The text marks the refused request,
- * and is stored as the delivery's error. A redelivery therefore refuses that request even if it
- * omits the first one, whose outcome the request would otherwise receive.
+ * Detects the reuse of a step's name for different content. The delivery's error gets the {@link
+ * ReuseMark} of the refused request. A redelivery therefore refuses that request even if it omits
+ * the first one, whose outcome the request would otherwise receive.
  */
 public final class ReusedNames {
-  private static final String ALREADY_USED =
-      " was already used for a different message in this delivery. Use a different one for each call.";
-
   private ReusedNames() {}
 
   /**
@@ -23,57 +20,57 @@ public final class ReusedNames {
    * @param claimed the result of {@link DeliveryScope#tryClaimStep}
    */
   public static CompletionStage<Optional<String>> check(
-      DeliveryAttempt attempt, String stepId, ScopedCall call, boolean claimed) {
+      DeliveryScope scope, String stepId, ScopedCall call, boolean claimed) {
     ScopedCall earlier = call.earlier;
-    if (earlier == null && !attempt.lastError().contains(describe(call))) {
+    ReuseMark mark = markOf(scope, stepId, call);
+    String lastError = scope.attempt().lastError();
+    if (earlier == null && !mark.isIn(lastError)) {
       return completedFuture(Optional.empty());
     }
     CompletionStage<String> own = hashOf(call);
     return own.thenCombine(
         earlier == null ? own : hashOf(earlier),
-        (hash, earlierHash) ->
-            check(attempt, call, mark(stepId, hash), !hash.equals(earlierHash), !claimed));
+        (hash, earlierHash) -> check(lastError, mark, hash, !hash.equals(earlierHash), !claimed));
   }
 
   /** Returns the reason why a call that has just been identified must not be sent, if any. */
-  static Optional<String> check(DeliveryAttempt attempt, ScopedCall call) {
+  static Optional<String> check(DeliveryScope scope, ScopedCall call) {
     if (call.step == null && call.explicitKey == null) {
       return Optional.empty();
     }
     ScopedCall first = call.firstWithName;
-    boolean differs = first != null && !first.content.hash().equals(call.content.hash());
-    return first == null && !attempt.lastError().contains(describe(call))
+    ReuseMark mark = markOf(scope, call.target + " " + call.key, call);
+    String lastError = scope.attempt().lastError();
+    return first == null && !mark.isIn(lastError)
         ? Optional.empty()
         : check(
-            attempt,
-            call,
-            mark(call.target + " " + call.key, call.content.hashText()),
-            differs,
+            lastError,
+            mark,
+            call.content.hashText(),
+            first != null && !first.content.hash().equals(call.content.hash()),
             first != null && !TargetCalls.isSame(call, first));
   }
 
   private static Optional<String> check(
-      DeliveryAttempt attempt, ScopedCall call, String mark, boolean differs, boolean refused) {
-    String text = describe(call);
-    if (differs || attempt.lastError().contains(mark)) {
-      return Optional.of(text + mark);
+      String lastError, ReuseMark mark, String content, boolean differs, boolean refused) {
+    // After a rollback, Preview 7 recognizes a mark only beside this wording.
+    String text =
+        (mark.name() == null ? "The idempotency key" : "The step '" + mark.name() + "'")
+            + " was already used for a different message in this delivery. Use a different one for each call.";
+    if (differs || mark.isIn(lastError, content)) {
+      return Optional.of(text + mark.format(content));
     }
     // With the mark of an equal request, a redelivery would refuse the first call too.
     return refused ? Optional.of(text) : Optional.empty();
   }
 
-  private static String describe(ScopedCall call) {
-    return (call.explicitKey == null ? "The step '" + call.step + "'" : "The idempotency key")
-        + ALREADY_USED;
+  private static ReuseMark markOf(DeliveryScope scope, String step, ScopedCall call) {
+    return new ReuseMark(scope.id(), step, call.explicitKey == null ? call.step : null);
   }
 
   private static CompletionStage<String> hashOf(ScopedCall call) {
     var body = call.streamedBody;
     String hash = call.content.hashText();
     return body == null ? completedFuture(hash) : body.get().thenApply(hash::concat);
-  }
-
-  private static String mark(String step, String content) {
-    return " [request " + DerivedIds.of(step, content).toString().substring(0, 8) + "]";
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
 import java.util.HexFormat;
+import java.util.List;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.Test;
 
@@ -25,6 +26,23 @@ class StepRecordTest {
                 .counted()
                 .afterFailure(false, "x"));
     assertThat(record.notBefore()).isEqualTo(Instant.EPOCH);
+  }
+
+  @Test
+  void knowledgeOfAttemptsIsInTheByteThatPreview7ReadsAsMayHaveRun() {
+    StepRecord initial = StepRecord.initial(false);
+    List<StepRecord> records =
+        List.of(
+            initial,
+            initial.afterFailure(true, ""),
+            initial.beforeCall(),
+            initial.afterDoubtfulRejection(""));
+
+    assertThat(records)
+        .extracting(each -> (int) each.toBytes().apply(6))
+        .containsExactly(0, 1, 2, 5);
+    assertThat(records)
+        .allSatisfy(each -> assertThat(StepRecord.read(each.toBytes())).isEqualTo(each));
   }
 
   @Test

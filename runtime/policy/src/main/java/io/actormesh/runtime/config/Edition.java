@@ -48,6 +48,8 @@ public final class Edition {
                   "10 s",
                   "actormesh.node.max-call-depth",
                   "100",
+                  "actormesh.node.retry-unauthenticated-steps",
+                  "on",
                   "actormesh.state.prefix-check",
                   "strict")));
 

@@ -9,6 +9,7 @@ import org.jetbrains.annotations.ApiStatus;
  * the request context.
  *
  * @param exemptStoredData whether entity management and views are exempt from access.default
+ * @param retryUnauthenticatedSteps whether 401 and 407 are failures of a step instead of rejections
  * @param hasEdition whether the node selects an edition, which need not be the latest
  * @param editionChanges the defaults that the latest edition would replace on this node
  * @hidden
@@ -20,6 +21,7 @@ public record FeatureSettings(
     List<RemoteClusterSettings> remoteClusters,
     ContextModes contexts,
     boolean exemptStoredData,
+    boolean retryUnauthenticatedSteps,
     boolean hasEdition,
     List<String> editionChanges) {
 
@@ -32,6 +34,7 @@ public record FeatureSettings(
         RemoteClusterReader.read(root.section("remote-clusters")),
         ContextModes.read(root),
         root.section("node").flag("exempt-stored-data"),
+        root.section("node").flag("retry-unauthenticated-steps"),
         Edition.read(root),
         Edition.changes(config, Edition.TABLES));
   }
