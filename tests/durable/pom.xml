@@ -23,6 +23,11 @@
   <dependencies>
     <dependency>
       <groupId>io.actormesh</groupId>
+      <artifactId>actormesh-cli</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.actormesh</groupId>
       <artifactId>actormesh-state</artifactId>
       <scope>test</scope>
     </dependency>

@@ -245,7 +245,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The consumer {{ $labels.consumer }} keeps failing to handle the events of {{ $value }} keys."
-          description: Run meshctl consumers show to see the keys and their errors.
+          description: Run meshctl consumers show to see the keys and their errors, or meshctl workflows list for the consumer of a workflow.
 
       - alert: ActormeshConsumerBehind
         expr: max by (namespace, job, consumer) (mesh_consumer_oldest_pending_seconds) > 300

@@ -4,12 +4,9 @@ import io.actormesh.runtime.state.ConsumerBacklog;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Counts the pending events of consumers. A counter would be a contended row in every write, so
@@ -18,10 +15,6 @@ import java.util.concurrent.ConcurrentHashMap;
 final class Backlogs {
 
   private static final int MAX_ROWS = 2_000_000;
-  private static final int MAX_UNCACHED_ROWS = 10_000;
-
-  /** The lifetime of a cached result as a multiple of its query time, which limits load to 2%. */
-  private static final int CACHE_FACTOR = 50;
 
   private static final String AGGREGATES =
       "count(*) AS row_count, sum(last_number - first_number + 1) AS events, min(since) AS oldest,"
@@ -51,39 +44,31 @@ final class Backlogs {
     }
   }
 
-  private record Cached(ConsumerBacklog backlog, Instant expiry) {}
-
   private final Database database;
-  private final InstantSource clock;
-  private final Map<Integer, Cached> cache = new ConcurrentHashMap<>();
+  private final ScanCache<ConsumerBacklog> cache;
 
   Backlogs(Database database, InstantSource clock) {
     this.database = database;
-    this.clock = clock;
+    this.cache = new ScanCache<>(clock);
   }
 
   /** Returns the backlog of a consumer. Blocks. */
   ConsumerBacklog get(Connection connection, int consumerId) throws SQLException {
-    Instant start = clock.instant();
-    cache.values().removeIf(cached -> !cached.expiry().isAfter(start));
-    Cached cached = cache.get(consumerId);
-    if (cached != null) {
-      return cached.backlog();
-    }
+    return cache.get(consumerId, () -> scan(connection, consumerId));
+  }
+
+  private ScanCache.Scan<ConsumerBacklog> scan(Connection connection, int consumerId)
+      throws SQLException {
     Count count = Count.NONE;
     PendingPages pages = new PendingPages(database, consumerId, AGGREGATES);
     while (pages.hasNext() && count.rows() < MAX_ROWS) {
       count = count.plus(pages.next(connection, Count::from));
     }
-    if (count.rows() > MAX_UNCACHED_ROWS) {
-      Duration lifetime = Duration.between(start, clock.instant()).multipliedBy(CACHE_FACTOR);
-      cache.put(consumerId, new Cached(count.backlog(), start.plus(lifetime)));
-    }
-    return count.backlog();
+    return new ScanCache.Scan<>(count.backlog(), count.rows());
   }
 
   /** Discards a cached result after an operator has changed the backlog. */
   void invalidate(int consumerId) {
-    cache.remove(consumerId);
+    cache.invalidate(consumerId);
   }
 }

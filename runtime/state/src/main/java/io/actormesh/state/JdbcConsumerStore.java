@@ -14,6 +14,7 @@ import io.actormesh.runtime.state.PendingKey;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.StoreUnavailableException;
 import io.actormesh.runtime.state.StoredEvent;
+import io.actormesh.runtime.state.WorkflowIndex;
 import io.actormesh.state.PooledStatements.Work;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -42,6 +43,7 @@ final class JdbcConsumerStore implements ConsumerStore {
   private final PendingEvents events;
   private final Acknowledgements acknowledgements;
   private final Backlogs backlogs;
+  private final WorkflowIndex workflows;
   private final ConsumerCleanUp cleanUp;
   private final CommitListeners listeners;
   private final Database database;
@@ -67,6 +69,7 @@ final class JdbcConsumerStore implements ConsumerStore {
     this.warnings = PostgresWarnings.of(system);
     this.positions = positions;
     this.backlogs = new Backlogs(database, clock);
+    this.workflows = new JdbcWorkflowIndex(database, clock, this::run);
     this.cleanUp = new ConsumerCleanUp(database, journal, writers, clock);
     this.listeners = CommitListeners.of(system);
   }
@@ -234,6 +237,11 @@ final class JdbcConsumerStore implements ConsumerStore {
     return run(
         connection ->
             DeliveryFailures.hasProgressingEvents(connection, database, consumer.id(), before));
+  }
+
+  @Override
+  public WorkflowIndex workflows() {
+    return workflows;
   }
 
   @Override

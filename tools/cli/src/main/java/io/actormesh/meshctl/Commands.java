@@ -14,6 +14,7 @@ final class Commands {
         .addSubcommand(new KeysCommand(context))
         .addSubcommand(new EntitiesCommand(context))
         .addSubcommand(new ConsumersCommand(context))
+        .addSubcommand(new WorkflowsCommand(context))
         .addSubcommand(new GraphCommand(context))
         .addSubcommand(new TopCommand(context))
         .addSubcommand(new TapCommand(context))

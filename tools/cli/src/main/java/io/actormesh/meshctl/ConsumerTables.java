@@ -23,7 +23,12 @@ final class ConsumerTables {
     } else if (missing.isEmpty()) {
       context.println("No consumers are registered.");
     }
-    for (var node : missing.properties()) {
+    printMissing(response);
+  }
+
+  /** Prints the nodes that failed to read their database. */
+  void printMissing(JsonNode response) {
+    for (var node : response.path("missing").properties()) {
       context.println(
           "! Results are incomplete: "
               + node.getKey()
@@ -63,12 +68,16 @@ final class ConsumerTables {
           Long.toString(pending),
           pending == 0 ? "-" : TextFormats.duration(consumer.path("oldestPendingMs").asLong()),
           consumer.path("failingKeys").asText(),
-          nodes(consumer) + (consumer.path("paused").asBoolean() ? " (paused)" : ""));
+          nodes(consumer));
     }
     context.println(table);
   }
 
-  private static String nodes(JsonNode consumer) {
+  static String nodes(JsonNode consumer) {
+    return hosts(consumer) + (consumer.path("paused").asBoolean() ? " (paused)" : "");
+  }
+
+  private static String hosts(JsonNode consumer) {
     int running = consumer.path("runningOn").size();
     List<String> missing = TextFormats.list(consumer.path("missingOn"));
     if (running == 0) {

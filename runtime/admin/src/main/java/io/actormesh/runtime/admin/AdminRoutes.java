@@ -26,7 +26,7 @@ final class AdminRoutes {
 
   /** The parts of the API in which an unknown path is not found, regardless of the method. */
   private static final Pattern WRITABLE =
-      Pattern.compile("mesh/v1/(entities|consumers|policies)(/|$)");
+      Pattern.compile("mesh/v1/(entities|consumers|workflows|policies)(/|$)");
 
   private final List<AdminRoute> routes;
   private final List<String> paths;

@@ -233,6 +233,7 @@ public final class AdminServer {
                 new EntityRoutes(sources.mesh(), sources.entities(), executor).routes(),
                 new ConsumerRoutes(sources.consumers(), sources.mesh()::applicationTime, executor)
                     .routes(),
+                new WorkflowRoutes(sources.consumers(), executor).routes(),
                 new TapRoute(sources.calls()).routes(),
                 new PolicyRoutes(sources.mesh(), sources.policies(), executor).routes())
             .flatMap(List::stream)

@@ -106,7 +106,8 @@ final class ConsumerRoutes {
             .findFirst()
             .orElse(null);
     if (consumer == null) {
-      return CompletableFuture.completedStage(unknown(name, listing, path));
+      List<String> known = listing.consumers().stream().map(each -> each.status().name()).toList();
+      return CompletableFuture.completedStage(unknown("consumer", name, known, listing, path));
     }
     return switch (route) {
       case RETRY -> retry(consumer, query);
@@ -168,7 +169,11 @@ final class ConsumerRoutes {
               + status.name()
               + " is still running on "
               + String.join(", ", status.runningOn())
-              + ". Deploy a release without it, and then retire it.";
+              + (status.instances() == null
+                  ? ". Deploy a release without it, and then retire it."
+                  : ". It runs the steps of a workflow. To end an instance, run 'meshctl workflows cancel "
+                      + status.service()
+                      + " <id>'. To remove the workflow, let its instances finish, deploy a release without it, and then retire the consumer.");
       return CompletableFuture.completedStage(conflict(detail, path));
     }
     return consumers
@@ -176,18 +181,16 @@ final class ConsumerRoutes {
         .thenApply(done -> ok(Map.of("discardedEvents", status.pendingEvents())));
   }
 
-  private static HttpResponse unknown(String name, Listing listing, String path) {
+  /** Returns the response for a name that is not among the known consumers or workflows. */
+  static HttpResponse unknown(
+      String noun, String name, List<String> known, Listing listing, String path) {
     if (!listing.missing().isEmpty()) {
-      String detail = "Failed to look up consumer '" + name + "': " + listing.missing() + ".";
+      String detail = "Failed to look up " + noun + " '" + name + "': " + listing.missing() + ".";
       return JsonResponses.problem(FailureCode.STATE_UNAVAILABLE, 503, detail, path);
     }
-    List<String> known = listing.consumers().stream().map(each -> each.status().name()).toList();
     String detail =
-        "Unknown consumer '"
-            + name
-            + "'"
-            + NameSuggestion.hint(name, known)
-            + "; /mesh/v1/consumers lists the registered consumers.";
+        ("Unknown " + noun + " '" + name + "'" + NameSuggestion.hint(name, known))
+            + ("; /mesh/v1/" + noun + "s lists the registered " + noun + "s.");
     return JsonResponses.problem(FailureCode.NOT_FOUND, 404, detail, path);
   }
 

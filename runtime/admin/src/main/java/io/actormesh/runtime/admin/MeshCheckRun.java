@@ -5,13 +5,16 @@ import io.actormesh.runtime.check.MeshFinding;
 import io.actormesh.runtime.check.MeshSnapshot;
 import io.actormesh.runtime.check.ServiceSnapshot;
 import io.actormesh.runtime.events.admin.ConsumerAdmin;
-import io.actormesh.runtime.events.admin.ConsumerAdmin.Listing;
+import io.actormesh.runtime.events.admin.WorkflowReport;
+import io.actormesh.runtime.events.admin.WorkflowRequest;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
@@ -35,6 +38,11 @@ final class MeshCheckRun {
    * percent.
    */
   private static final int MIN_SAMPLE_SIZE = 100;
+
+  /** The maximum number of instances that the finding of a workflow names. */
+  private static final int MAX_STUCK_INSTANCES = 5;
+
+  private static final Duration STUCK_TIMEOUT = Duration.ofSeconds(3);
 
   private final MeshView mesh;
   private final MeshHistory history;
@@ -75,10 +83,31 @@ final class MeshCheckRun {
             before ->
                 scheduleRound(before, 1)
                     .thenCompose(this::addExternalFailures)
-                    .thenCombineAsync(
-                        consumers.list(),
-                        (snapshot, listing) -> result(snapshot, listing, before, detailed),
-                        executor));
+                    .thenCombine(consumers.list(), MeshSnapshot::withConsumers)
+                    .thenCompose(this::addStuckInstances)
+                    .thenApplyAsync(snapshot -> result(snapshot, before, detailed), executor));
+  }
+
+  /**
+   * Adds examples of stuck instances. If that fails or is slow, the finding has only their number.
+   */
+  private CompletionStage<MeshSnapshot> addStuckInstances(MeshSnapshot snapshot) {
+    Map<String, List<WorkflowReport>> stuck = new ConcurrentHashMap<>();
+    CompletableFuture<?>[] requests =
+        snapshot.consumers().workflows().stream()
+            .filter(workflow -> workflow.status().parkedKeys() > 0)
+            .map(
+                workflow ->
+                    consumers
+                        .workflow(workflow, WorkflowRequest.list(true, "", MAX_STUCK_INSTANCES))
+                        .thenAccept(
+                            reply -> stuck.put(workflow.status().service(), reply.instances()))
+                        .toCompletableFuture())
+            .toArray(CompletableFuture<?>[]::new);
+    return Timers.system()
+        .completeOnTimeout(
+            CompletableFuture.allOf(requests).handle((done, failure) -> true), false, STUCK_TIMEOUT)
+        .thenApply(unused -> snapshot.withStuck(stuck));
   }
 
   private CompletionStage<MeshSnapshot> addExternalFailures(MeshSnapshot snapshot) {
@@ -99,9 +128,8 @@ final class MeshCheckRun {
             executor);
   }
 
-  private Result result(MeshSnapshot snapshot, Listing listing, MeshStats stats, boolean detailed) {
-    List<MeshFinding> findings =
-        MeshCheck.of(snapshot.withConsumers(listing).withLost(history.lostNodes()), detailed);
+  private Result result(MeshSnapshot snapshot, MeshStats stats, boolean detailed) {
+    List<MeshFinding> findings = MeshCheck.of(snapshot.withLost(history.lostNodes()), detailed);
     return new Result(
         snapshot.nodes().size(), snapshot.services().size(), findings, EditionChanges.of(stats));
   }

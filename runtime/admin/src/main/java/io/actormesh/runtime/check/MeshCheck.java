@@ -43,6 +43,7 @@ public final class MeshCheck {
         Stream.of(
                 MissingMajority.of(snapshot),
                 CHECKS.stream().flatMap(check -> check.apply(snapshot)).map(Symptom::of),
+                StuckWorkflows.of(snapshot, detailed).map(Symptom::of),
                 LostNodes.of(snapshot),
                 SlowNodes.of(snapshot),
                 NodeWarnings.of(snapshot, detailed))

@@ -2,6 +2,7 @@ package io.actormesh.runtime.check;
 
 import io.actormesh.runtime.events.ConsumerStatus;
 import io.actormesh.runtime.events.admin.ConsumerAdmin.Registered;
+import io.actormesh.runtime.state.WorkflowIndex;
 import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -54,10 +55,12 @@ final class StalledConsumers {
     }
     boolean old = age.compareTo(MAX_AGE) > 0;
     Stream.Builder<MeshFinding> findings = Stream.builder();
-    if (consumer.parkedKeys() > 0) {
+    // StuckWorkflows reports the failing steps of a workflow, which also explain an old backlog.
+    boolean failingSteps = consumer.instances() != null && consumer.parkedKeys() > 0;
+    if (consumer.parkedKeys() > 0 && !failingSteps) {
       findings.add(failingKeys(consumer));
     }
-    if (old) {
+    if (old && !failingSteps) {
       findings.add(oldBacklog(consumer, age));
     }
     if (!consumer.missingOn().isEmpty()) {
@@ -68,6 +71,18 @@ final class StalledConsumers {
   }
 
   private static MeshFinding notRunning(ConsumerStatus consumer) {
+    WorkflowIndex.Counts instances = consumer.instances();
+    if (instances != null) {
+      return new MeshFinding(
+          FindingCode.CONSUMER_STOPPED,
+          Severity.WARNING,
+          "workflow " + consumer.service(),
+          "No node hosts the workflow, which has "
+              + count(instances.running(), "unfinished instance")
+              + ".",
+          "Deploy a release that hosts the workflow. To abandon its instances without compensation, run: meshctl consumers retire "
+              + consumer.name());
+    }
     return new MeshFinding(
         FindingCode.CONSUMER_STOPPED,
         Severity.WARNING,
@@ -128,7 +143,7 @@ final class StalledConsumers {
     return "consumer " + consumer.name();
   }
 
-  private static String count(long number, String noun) {
+  static String count(long number, String noun) {
     return number + " " + noun + (number == 1 ? "" : "s");
   }
 }

@@ -601,6 +601,136 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
       security:
       - token: []
+  /mesh/v1/workflows:
+    get:
+      summary: List the workflows with their numbers of running and stuck instances
+      responses:
+        '200':
+          description: The workflows.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Workflows'}
+        default: {$ref: '#/components/responses/Problem'}
+  /mesh/v1/workflows/{name}:
+    get:
+      summary: List the running instances of a workflow
+      parameters:
+      - {$ref: '#/components/parameters/Workflow'}
+      - name: stuck
+        in: query
+        description: Set to true to list only the stuck instances.
+        schema: {type: boolean}
+      - name: after
+        in: query
+        description: The value of next in the previous page.
+        schema: {type: string}
+      - name: limit
+        in: query
+        description: The maximum number of instances, from 1 to 500. The default is 100.
+        schema: {type: integer}
+      responses:
+        '200':
+          description: One page of instances, ordered by ID.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/WorkflowInstances'}
+        default: {$ref: '#/components/responses/Problem'}
+      security:
+      - token: []
+  /mesh/v1/workflows/{name}/instance:
+    get:
+      summary: Show a running or finished instance with its history and state
+      parameters:
+      - {$ref: '#/components/parameters/Workflow'}
+      - name: id
+        in: query
+        description: The instance's ID.
+        schema: {type: string}
+        required: true
+      responses:
+        '200':
+          description: The instance. The status is 404 instead if it does not exist.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/WorkflowInstanceDetails'}
+        default: {$ref: '#/components/responses/Problem'}
+      security:
+      - token: []
+  /mesh/v1/workflows/{name}/retry:
+    post:
+      summary: Retry the failing step of an instance immediately
+      parameters:
+      - {$ref: '#/components/parameters/Workflow'}
+      - name: id
+        in: query
+        description: The instance's ID.
+        schema: {type: string}
+        required: true
+      responses:
+        '200':
+          description: The step is due. The status is 409 instead if it is not failing.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/WorkflowChange'}
+        default: {$ref: '#/components/responses/Problem'}
+      security:
+      - token: []
+  /mesh/v1/workflows/{name}/cancel:
+    post:
+      summary: Cancel an instance, so that its successful steps are compensated
+      parameters:
+      - {$ref: '#/components/parameters/Workflow'}
+      - name: id
+        in: query
+        description: The instance's ID.
+        schema: {type: string}
+        required: true
+      - name: reason
+        in: query
+        description: The reason, which the instance stores.
+        schema: {type: string}
+      responses:
+        '200':
+          description: The cancellation is stored. The status is 409 instead if the instance has completed.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/WorkflowChange'}
+        default: {$ref: '#/components/responses/Problem'}
+      security:
+      - token: []
+  /mesh/v1/workflows/{name}/resolve:
+    post:
+      summary: Declare the outcome of the current step of an instance
+      parameters:
+      - {$ref: '#/components/parameters/Workflow'}
+      - name: id
+        in: query
+        description: The instance's ID.
+        schema: {type: string}
+        required: true
+      - name: step
+        in: query
+        description: The name of the current step. The prefix `undo:` names its compensation, and is required if that directly follows the step.
+        schema: {type: string}
+        required: true
+      - name: outcome
+        in: query
+        description: The outcome. A compensation can only be declared succeeded.
+        schema: {type: string, enum: [succeeded, rejected]}
+        required: true
+      - name: reason
+        in: query
+        description: The reason, which the instance stores.
+        schema: {type: string}
+      responses:
+        '200':
+          description: The outcome is stored. The status is 409 instead if the instance is not at this step.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/WorkflowChange'}
+        default: {$ref: '#/components/responses/Problem'}
+      security:
+      - token: []
   /mesh/v1/graph:
     get:
       summary: Get the call graph with call rates and failures
@@ -970,6 +1100,12 @@ components:
       in: path
       required: true
       description: The consumer's name.
+      schema: {type: string}
+    Workflow:
+      name: name
+      in: path
+      required: true
+      description: The workflow's name.
       schema: {type: string}
     Policy:
       name: name
@@ -1421,6 +1557,89 @@ components:
       properties:
         discardedEvents: {type: integer, description: The number of events that were pending when the request arrived.}
       required: [discardedEvents]
+    Workflows:
+      type: object
+      properties:
+        workflows:
+          type: array
+          items: {$ref: '#/components/schemas/Workflow'}
+          description: The workflows, ordered by name.
+        missing:
+          type: object
+          additionalProperties: {type: string}
+          description: The nodes that failed to list the workflows in their database, each with the reason.
+      required: [workflows, missing]
+    Workflow:
+      type: object
+      properties:
+        name: {type: string, description: The workflow's name.}
+        running: {type: integer, description: 'The number of unfinished instances, including those that wait, compensate or are stuck.'}
+        failing: {type: integer, description: The number of instances whose current step has failed and is being retried.}
+        stuck: {type: integer, description: The number of failing instances whose step is missing or is still failing after 1 minute.}
+        runningOn:
+          type: array
+          items: {type: string}
+          description: The nodes that run the workflow's steps.
+        paused: {type: boolean, description: Whether an operator has paused the consumer that runs the steps.}
+      required: [name, running, failing, stuck, runningOn, paused]
+    WorkflowInstances:
+      type: object
+      properties:
+        instances:
+          type: array
+          items: {$ref: '#/components/schemas/WorkflowInstance'}
+          description: One page of instances. It can be shorter than the limit, or empty, although more instances follow.
+        next: {type: string, description: 'The value of after for the next page, or an empty string on the last page.'}
+      required: [instances, next]
+    WorkflowInstance:
+      type: object
+      properties:
+        id: {type: string, description: The instance's ID.}
+        phase: {type: string, enum: [RUNNING, COMPENSATING, COMPLETED, COMPENSATED, UNKNOWN], description: 'The phase, or UNKNOWN in a list if the instance did not reply.'}
+        step: {type: string, description: 'The current step, wait or delay, or the step that is being compensated. It is empty if the instance has finished.'}
+        since: {type: string, format: date-time, description: 'The time at which the instance reached this step, or finished.'}
+        attempts: {type: integer, description: The number of failed attempts of the current step.}
+        error: {type: string, description: 'The error of the last attempt, or an empty string.'}
+        nextAttempt: {type: string, format: date-time, description: The time of the next attempt. It is absent unless the step is failing.}
+        due: {type: string, format: date-time, description: The time at which the current wait or delay ends. It is absent for other steps.}
+        stuck: {type: boolean, description: Whether the step is missing or is still failing after 1 minute.}
+      required: [id, phase, step, attempts, error, stuck]
+    WorkflowInstanceDetails:
+      allOf:
+      - {$ref: '#/components/schemas/WorkflowInstance'}
+      - type: object
+        properties:
+          reason: {type: string, description: 'The reason for the compensation or for a pending cancellation, or an empty string.'}
+          history:
+            type: array
+            items: {$ref: '#/components/schemas/WorkflowHistoryEntry'}
+            description: 'The timeline, oldest entry first.'
+          remaining:
+            type: array
+            items: {type: string}
+            description: 'The current and the later steps in order, with the prefix `undo:` for compensations.'
+          state: {description: 'The state as a JSON value, or a notice if it has more than 40,000 characters.'}
+        required: [reason, history, remaining, state]
+    WorkflowHistoryEntry:
+      type: object
+      properties:
+        since: {type: string, format: date-time, description: The time at which the step began.}
+        time: {type: string, format: date-time, description: 'The time at which the step ended, or the signal or cancellation arrived.'}
+        step: {type: string, description: 'The step, with the prefix `undo:` for its compensation.'}
+        kind: {type: string, enum: [STEP, UNDO, SETTLE], description: 'The step itself, its compensation, or the action of giveUpAfter.'}
+        outcome:
+          type: string
+          enum: [SUCCEEDED, REJECTED, UNKNOWN, NOT_STARTED, TIMED_OUT, CANCELED, RECEIVED]
+          description: The outcome. UNKNOWN means that the step has given up, and RECEIVED that a signal has arrived early.
+        detail: {type: string, description: 'The reason or another explanation, or an empty string.'}
+      required: [since, time, step, kind, outcome, detail]
+    WorkflowChange:
+      type: object
+      properties:
+        id: {type: string, description: The instance's ID.}
+        phase: {type: string, enum: [RUNNING, COMPENSATING, COMPLETED, COMPENSATED], description: The phase after the change.}
+        step: {type: string, description: 'The current step after the change, or an empty string if the instance has finished.'}
+      required: [id, phase, step]
     Mirrored:
       type: object
       properties:

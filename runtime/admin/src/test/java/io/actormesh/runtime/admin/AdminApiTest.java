@@ -171,7 +171,10 @@ class AdminApiTest {
 
   private static HttpResponse<String> send(String method, String path) throws Exception {
     String name = path.contains("/nodes/") ? "n1" : "stock";
-    URI uri = URI.create("http://127.0.0.1:" + server.port() + path.replaceAll("\\{\\w+\\}", name));
+    String query = path.endsWith("/instance") ? "?id=ann" : "";
+    URI uri =
+        URI.create(
+            "http://127.0.0.1:" + server.port() + path.replaceAll("\\{\\w+\\}", name) + query);
     HttpRequest request =
         HttpRequest.newBuilder(uri)
             .method(method.toUpperCase(Locale.ROOT), HttpRequest.BodyPublishers.ofString(""))

@@ -6,20 +6,40 @@ import io.actormesh.runtime.events.ConsumerChange;
 import io.actormesh.runtime.events.ConsumerStatus;
 import io.actormesh.runtime.events.ParkedKey;
 import io.actormesh.runtime.events.admin.ConsumerAdmin;
+import io.actormesh.runtime.events.admin.WorkflowReport;
+import io.actormesh.runtime.events.admin.WorkflowRequest;
+import io.actormesh.runtime.state.WorkflowIndex;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 
-/** A mesh with one consumer named {@code stock}, whose key {@code ann} is failing at event 7. */
+/**
+ * A mesh with one consumer named {@code stock}, whose key {@code ann} is failing at event 7, and a
+ * workflow of the same name, whose instance {@code ann} is stuck.
+ */
 record FakeConsumers(Map<String, String> missing) implements ConsumerAdmin {
 
   @Override
   public CompletionStage<Listing> list() {
     var status =
-        new ConsumerStatus("stock", "cart", 3, Instant.EPOCH, 1, List.of("n1"), List.of(), false);
-    return completedStage(new Listing(List.of(new Registered(status, "n1:7355")), missing));
+        new ConsumerStatus(
+            "stock", "cart", 3, Instant.EPOCH, 1, List.of("n1"), List.of(), false, null);
+    var steps =
+        new ConsumerStatus(
+            "stock.workflow-steps",
+            "stock",
+            1,
+            Instant.EPOCH,
+            1,
+            List.of("n1"),
+            List.of(),
+            false,
+            new WorkflowIndex.Counts(2, 1));
+    return completedStage(
+        new Listing(
+            List.of(new Registered(status, "n1:7355"), new Registered(steps, "n1:7355")), missing));
   }
 
   @Override
@@ -46,5 +66,22 @@ record FakeConsumers(Map<String, String> missing) implements ConsumerAdmin {
   public CompletionStage<Integer> change(
       Registered consumer, ConsumerChange change, String key, long sequenceNumber) {
     return completedStage(1);
+  }
+
+  @Override
+  public CompletionStage<WorkflowRequest.Reply> workflow(
+      Registered consumer, WorkflowRequest request) {
+    var details =
+        new WorkflowReport.Details(
+            "",
+            List.of(
+                new WorkflowReport.Entry(
+                    Instant.EPOCH, Instant.EPOCH, "count", "STEP", "SUCCEEDED", "")),
+            List.of("order"),
+            "{}");
+    var instance =
+        new WorkflowReport(
+            "ann", "RUNNING", "order", Instant.EPOCH, 2, "no", Instant.EPOCH, null, true, details);
+    return completedStage(new WorkflowRequest.Reply(List.of(instance), "", ""));
   }
 }

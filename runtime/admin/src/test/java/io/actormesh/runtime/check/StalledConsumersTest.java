@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.actormesh.runtime.events.ConsumerStatus;
 import io.actormesh.runtime.events.admin.ConsumerAdmin.Listing;
 import io.actormesh.runtime.events.admin.ConsumerAdmin.Registered;
+import io.actormesh.runtime.events.admin.WorkflowReport;
+import io.actormesh.runtime.state.WorkflowIndex;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +61,59 @@ class StalledConsumersTest {
         .contains("WARNING", "node b", "Statement timeout");
   }
 
+  @Test
+  void stuckInstancesAreNamedOnlyInADetailedCheck() {
+    var instance =
+        new WorkflowReport("o-17", "COMPENSATING", "charge", NOW, 9, "Down", NOW, null, true, null);
+    MeshSnapshot snapshot = workflow(3, A).withStuck(Map.of("orders", List.of(instance)));
+
+    assertThat(MeshCheck.of(snapshot, true))
+        .singleElement()
+        .asString()
+        .contains(
+            "WARNING",
+            "3 instances are stuck",
+            "including o-17 at 'undo:charge'",
+            "meshctl workflows resolve orders")
+        .doesNotContain("skip");
+    assertThat(MeshCheck.of(snapshot, false))
+        .singleElement()
+        .asString()
+        .contains("'undo:charge'")
+        .doesNotContain("o-17");
+  }
+
+  @Test
+  void recentlyFailedStepIsNoWarning() {
+    assertThat(MeshCheck.of(workflow(0, A)))
+        .extracting(MeshFinding::severity)
+        .containsExactly(Severity.INFO);
+  }
+
+  @Test
+  void workflowThatNoNodeHostsHasOneFinding() {
+    assertThat(MeshCheck.of(workflow(3, NONE)))
+        .singleElement()
+        .asString()
+        .contains("CONSUMER_STOPPED", "7 unfinished instances", "without compensation");
+  }
+
+  private static MeshSnapshot workflow(int stuck, List<String> runningOn) {
+    var steps =
+        new ConsumerStatus(
+            "orders.workflow-steps",
+            "orders",
+            4,
+            NOW.minusSeconds(stuck == 0 ? 1 : 600),
+            4,
+            runningOn,
+            NONE,
+            false,
+            new WorkflowIndex.Counts(7, stuck));
+    return new MeshSnapshot("a", NOW, List.of(), List.of(), List.of())
+        .withConsumers(new Listing(List.of(new Registered(steps, "a:7355")), Map.of()));
+  }
+
   private static List<MeshFinding> check(
       int ageSeconds, int failingKeys, List<String> runningOn, List<String> missingOn) {
     var consumer =
@@ -70,7 +125,8 @@ class StalledConsumersTest {
             failingKeys,
             runningOn,
             missingOn,
-            false);
+            false,
+            null);
     return check(new Listing(List.of(new Registered(consumer, "a:7355")), Map.of()));
   }
 

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.events;
 
+import io.actormesh.runtime.state.WorkflowIndex;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -15,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param runningOn the nodes that run the consumer. If there are none, the backlog only grows
  * @param missingOn the nodes that host the source service but do not run the consumer. The events
  *     of their partitions stay pending
+ * @param instances the numbers of instances if the consumer runs the steps of a workflow, and
+ *     otherwise null
  * @hidden
  */
 @ApiStatus.Internal
@@ -26,7 +29,8 @@ public record ConsumerStatus(
     long parkedKeys,
     List<String> runningOn,
     List<String> missingOn,
-    boolean paused) {
+    boolean paused,
+    WorkflowIndex.@Nullable Counts instances) {
 
   /** Returns the age of the oldest pending event, or zero if there is none. */
   public Duration oldestPendingAge(Instant now) {

@@ -1,7 +1,10 @@
 package io.actormesh.runtime.events;
 
+import io.actormesh.runtime.state.ConsumerStore;
+import io.actormesh.runtime.state.RegisteredConsumer;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import org.apache.pekko.Done;
 import org.jetbrains.annotations.ApiStatus;
@@ -97,4 +100,8 @@ public interface Consumers {
   /** Applies a change. The stage has the number of affected events or keys. */
   CompletionStage<Integer> change(
       String consumer, ConsumerChange change, String key, long sequenceNumber);
+
+  /** Runs a blocking query of the database for a consumer, on the blocking executor. */
+  <T> CompletionStage<T> query(
+      String consumer, BiFunction<ConsumerStore, RegisteredConsumer, T> query);
 }

@@ -215,4 +215,7 @@ public interface ConsumerStore {
    * Returns whether an event from before the given time is pending for a key that is not parked.
    */
   boolean hasProgressingEvents(RegisteredConsumer consumer, Instant before);
+
+  /** Returns the index of the workflows whose steps the consumers of this store run. */
+  WorkflowIndex workflows();
 }

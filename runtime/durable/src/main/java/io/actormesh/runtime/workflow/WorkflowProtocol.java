@@ -28,6 +28,9 @@ public final class WorkflowProtocol {
   /** The name of the reminder that ends a wait or a delay. */
   public static final String REMINDER = "due";
 
+  /** The phrase by which the stored error of a missing step is recognized. */
+  public static final String MISSING_STEP = "This release has no ";
+
   private static final String CONSUMER_SUFFIX = ".workflow-steps";
 
   public sealed interface Command {}

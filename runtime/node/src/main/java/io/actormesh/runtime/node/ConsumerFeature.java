@@ -3,16 +3,21 @@ package io.actormesh.runtime.node;
 import io.actormesh.membership.Registry;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.Findings;
+import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.durable.DurableNode;
 import io.actormesh.runtime.events.EventProcessor;
 import io.actormesh.runtime.events.admin.ConsumerMetrics;
 import io.actormesh.runtime.events.admin.ConsumerServer;
+import io.actormesh.runtime.events.admin.WorkflowOperations;
 import io.actormesh.runtime.events.consumer.NodeConsumers;
 import io.actormesh.runtime.node.StartedParts.StopPhase;
 import io.actormesh.runtime.state.ApplicationClock;
+import io.actormesh.runtime.workflow.WorkflowProtocol;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -65,7 +70,7 @@ record ConsumerFeature(
     hooks.onLeave(
         time -> consumers.stopAll(time.dividedBy(2)), () -> consumers.stopAll(Duration.ZERO));
     if (plan.state().store().isPresent()) {
-      ConsumerServer.start(system, consumers);
+      ConsumerServer.start(system, consumers, workflows());
       var metrics =
           new ConsumerMetrics(
               consumers,
@@ -76,6 +81,25 @@ record ConsumerFeature(
       hooks.metrics(metrics::writeMetrics);
       metrics.schedule();
     }
+  }
+
+  /** Returns the operations on the workflows of this node, by the names of their consumers. */
+  @SuppressWarnings("unchecked") // The contract's protocol has been compared.
+  private Map<String, WorkflowOperations> workflows() {
+    Map<String, WorkflowOperations> workflows = new HashMap<>();
+    for (Hosting<?> hosting : plan.hostings()) {
+      if (hosting.contract().protocol() == WorkflowProtocol.Command.class) {
+        var contract = (ServiceContract<WorkflowProtocol.Command>) hosting.contract();
+        String consumer = WorkflowProtocol.consumerOf(contract.name());
+        // The admin port has checked the operator's role, so the workflow calls itself.
+        ServiceClients clients = nodeClients.forService(contract.name()).asService();
+        workflows.put(
+            consumer,
+            new WorkflowOperations(
+                consumer, consumers, () -> clients.client(contract), durable.timers()));
+      }
+    }
+    return workflows;
   }
 
   private static Optional<Finding> checkSource(

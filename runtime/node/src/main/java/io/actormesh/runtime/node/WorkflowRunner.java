@@ -217,7 +217,7 @@ record WorkflowRunner(Workflow<?> workflow, NodeClients node, long process)
         @Nullable Function2<Object, Object, @Nullable Object> action) {
       if (action == null) {
         throw new IllegalStateException(
-            "This release has no "
+            WorkflowProtocol.MISSING_STEP
                 + describe(task)
                 + ". Declare it again, with retired() or formerName(...) if necessary, or run 'meshctl workflows resolve'");
       }

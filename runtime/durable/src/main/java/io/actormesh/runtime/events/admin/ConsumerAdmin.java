@@ -39,6 +39,13 @@ public interface ConsumerAdmin {
 
     /** The listing of a mesh without consumers. */
     public static final Listing EMPTY = new Listing(List.of(), Map.of());
+
+    /**
+     * Returns the consumers that run the steps of a workflow, whose name is that of the service.
+     */
+    public List<Registered> workflows() {
+      return consumers.stream().filter(each -> each.status().instances() != null).toList();
+    }
   }
 
   /**
@@ -78,4 +85,7 @@ public interface ConsumerAdmin {
   /** Applies a change, and returns the number of affected events or keys. */
   CompletionStage<Integer> change(
       Registered consumer, ConsumerChange change, String key, long sequenceNumber);
+
+  /** Lists, shows or changes instances of the workflow whose steps the consumer runs. */
+  CompletionStage<WorkflowRequest.Reply> workflow(Registered consumer, WorkflowRequest request);
 }

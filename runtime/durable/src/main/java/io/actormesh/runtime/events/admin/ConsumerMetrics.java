@@ -4,6 +4,7 @@ import io.actormesh.membership.NodeEntry;
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.runtime.events.ConsumerStatus;
 import io.actormesh.runtime.events.Consumers;
+import io.actormesh.runtime.state.WorkflowIndex;
 import io.actormesh.runtime.telemetry.Metered;
 import io.actormesh.runtime.telemetry.MetricWriter;
 import io.actormesh.runtime.time.Timers;
@@ -128,6 +129,18 @@ public final class ConsumerMetrics {
           "mesh_consumer_nodes",
           "Number of nodes that run the consumer.",
           status.runningOn().size());
+      WorkflowIndex.Counts instances = status.instances();
+      if (instances != null) {
+        MetricWriter workflow = node.with("workflow", status.service());
+        workflow.gauge(
+            "mesh_workflow_running_instances",
+            "Number of unfinished instances in the whole mesh.",
+            instances.running());
+        workflow.gauge(
+            "mesh_workflow_stuck_instances",
+            "Number of instances in the whole mesh whose step is missing or keeps failing.",
+            instances.stuck());
+      }
     };
   }
 }

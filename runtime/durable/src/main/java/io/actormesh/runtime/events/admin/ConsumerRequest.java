@@ -5,6 +5,7 @@ import io.actormesh.runtime.events.ConsumerStatus;
 import io.actormesh.runtime.events.ParkedKey;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A request to perform a {@link ConsumerAdmin} operation on a node that has a database. The class
@@ -12,9 +13,15 @@ import org.apache.pekko.actor.typed.ActorRef;
  *
  * @param key the entity's key; for {@link Action#PARKED}, the last key of the previous page
  * @param number the page size, or the sequence number of the event to skip
+ * @param workflow the request of {@link Action#WORKFLOW}
  */
 public record ConsumerRequest(
-    Action action, String consumer, String key, long number, ActorRef<Reply> replyTo)
+    Action action,
+    String consumer,
+    String key,
+    long number,
+    @Nullable WorkflowRequest workflow,
+    ActorRef<Reply> replyTo)
     implements ControlMessage {
 
   /** The methods of {@link ConsumerAdmin}. */
@@ -27,7 +34,8 @@ public record ConsumerRequest(
     PAUSE,
     RESUME,
     REDELIVER,
-    REEVALUATE
+    REEVALUATE,
+    WORKFLOW
   }
 
   /** The outcome of a request. */
@@ -52,23 +60,28 @@ public record ConsumerRequest(
       List<ConsumerStatus> consumers,
       List<ParkedKey> keys,
       String next,
-      int count)
+      int count,
+      WorkflowRequest.@Nullable Reply workflow)
       implements ControlMessage {
 
     static Reply failure(Status status, String problem) {
-      return new Reply(status, problem, List.of(), List.of(), "", 0);
+      return new Reply(status, problem, List.of(), List.of(), "", 0, null);
     }
 
     static Reply ofConsumers(List<ConsumerStatus> consumers) {
-      return new Reply(Status.OK, "", consumers, List.of(), "", 0);
+      return new Reply(Status.OK, "", consumers, List.of(), "", 0, null);
     }
 
     static Reply ofKeys(List<ParkedKey> keys, String next) {
-      return new Reply(Status.OK, "", List.of(), keys, next, 0);
+      return new Reply(Status.OK, "", List.of(), keys, next, 0, null);
     }
 
     static Reply ofCount(int count) {
-      return new Reply(Status.OK, "", List.of(), List.of(), "", count);
+      return new Reply(Status.OK, "", List.of(), List.of(), "", count, null);
+    }
+
+    static Reply ofWorkflow(WorkflowRequest.Reply workflow) {
+      return new Reply(Status.OK, "", List.of(), List.of(), "", 0, workflow);
     }
   }
 }

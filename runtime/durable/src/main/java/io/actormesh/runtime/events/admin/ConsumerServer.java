@@ -8,6 +8,8 @@ import io.actormesh.runtime.events.admin.ConsumerRequest.Reply;
 import io.actormesh.runtime.events.admin.ConsumerRequest.Status;
 import io.actormesh.runtime.failure.StageFailures;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -23,20 +25,27 @@ public final class ConsumerServer {
    * The maximum total length of the keys and errors of a page. At three bytes per character, a
    * reply stays well below Artery's frame size of 256 KiB.
    */
-  private static final int MAX_PAGE_CHARS = 50_000;
+  static final int MAX_PAGE_CHARS = 50_000;
 
   private final Consumers consumers;
+  private final Map<String, WorkflowOperations> workflows;
 
   /** The latest query for the list of consumers. Only the actor accesses this field. */
   private @Nullable CompletableFuture<Reply> listing;
 
-  private ConsumerServer(Consumers consumers) {
+  private ConsumerServer(Consumers consumers, Map<String, WorkflowOperations> workflows) {
+    this.workflows = workflows;
     this.consumers = consumers;
   }
 
-  /** Starts the server. An actor system can have only one. */
-  public static void start(ActorSystem<?> system, Consumers consumers) {
-    ConsumerServer server = new ConsumerServer(consumers);
+  /**
+   * Starts the server. An actor system can have only one.
+   *
+   * @param workflows the workflows of this node, by the names of their consumers
+   */
+  public static void start(
+      ActorSystem<?> system, Consumers consumers, Map<String, WorkflowOperations> workflows) {
+    ConsumerServer server = new ConsumerServer(consumers, workflows);
     var unused = PeerActors.serve(system, NAME, server::onRequest);
   }
 
@@ -68,6 +77,18 @@ public final class ConsumerServer {
               .change(name, ConsumerChange.valueOf(request.action().name()), key, request.number())
               .thenApply(Reply::ofCount);
       case RETIRE -> consumers.remove(name).thenApply(done -> Reply.ofCount(0));
+      case WORKFLOW -> {
+        WorkflowOperations workflow = workflows.get(name);
+        if (workflow == null) {
+          throw new IllegalStateException(
+              "No node hosts the workflow of the consumer '"
+                  + name
+                  + "'. Deploy a release that hosts it");
+        }
+        yield workflow
+            .serve(Objects.requireNonNull(request.workflow()))
+            .thenApply(Reply::ofWorkflow);
+      }
     };
   }
 

@@ -1,5 +1,7 @@
 package io.actormesh.runtime.events.admin;
 
+import static java.util.Objects.requireNonNull;
+
 import io.actormesh.membership.NodeEntry;
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.membership.registry.PeerActors;
@@ -22,6 +24,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends each operation to a node that has the consumer's database. Services can use different
@@ -50,7 +53,7 @@ public final class RoutedConsumerAdmin implements ConsumerAdmin {
       var unused =
           replies.computeIfAbsent(
               reporter,
-              node -> ask(node.id().address(), Action.LIST, "", "", 0).toCompletableFuture());
+              node -> ask(node.id().address(), Action.LIST, "", "", 0, null).toCompletableFuture());
     }
     return CompletableFuture.allOf(replies.values().toArray(CompletableFuture[]::new))
         .thenApply(all -> merge(replies));
@@ -82,11 +85,7 @@ public final class RoutedConsumerAdmin implements ConsumerAdmin {
 
   @Override
   public CompletionStage<Page> parked(Registered consumer, String after, int limit) {
-    Optional<String> problem =
-        limit < 1 || limit > MAX_LIMIT
-            ? Optional.of("limit: " + limit + " (expected: 1 to " + MAX_LIMIT + ")")
-            : validateUnlessEmpty("after", after);
-    return send(problem, consumer, Action.PARKED, after, limit)
+    return send(validatePage(after, limit), consumer, Action.PARKED, after, limit)
         .thenApply(reply -> new Page(reply.keys(), reply.next()));
   }
 
@@ -121,6 +120,22 @@ public final class RoutedConsumerAdmin implements ConsumerAdmin {
         .thenApply(Reply::count);
   }
 
+  @Override
+  public CompletionStage<WorkflowRequest.Reply> workflow(
+      Registered consumer, WorkflowRequest request) {
+    Optional<String> problem = request.validate();
+    return problem.isPresent()
+        ? CompletableFuture.failedStage(new IllegalArgumentException(problem.get()))
+        : ask(consumer.address(), Action.WORKFLOW, consumer.status().name(), "", 0, request)
+            .thenApply(reply -> requireNonNull(orThrow(reply).workflow()));
+  }
+
+  static Optional<String> validatePage(String after, int limit) {
+    return limit < 1 || limit > MAX_LIMIT
+        ? Optional.of("limit: " + limit + " (expected: 1 to " + MAX_LIMIT + ")")
+        : validateUnlessEmpty("after", after);
+  }
+
   private static Optional<String> validateUnlessEmpty(String name, String key) {
     return key.isEmpty() ? Optional.empty() : HeldPartitions.validateKey(name, key);
   }
@@ -129,18 +144,25 @@ public final class RoutedConsumerAdmin implements ConsumerAdmin {
       Optional<String> problem, Registered consumer, Action action, String key, long number) {
     return problem.isPresent()
         ? CompletableFuture.failedStage(new IllegalArgumentException(problem.get()))
-        : ask(consumer.address(), action, consumer.status().name(), key, number)
+        : ask(consumer.address(), action, consumer.status().name(), key, number, null)
             .thenApply(RoutedConsumerAdmin::orThrow);
   }
 
   private CompletionStage<Reply> ask(
-      String address, Action action, String consumer, String key, long number) {
+      String address,
+      Action action,
+      String consumer,
+      String key,
+      long number,
+      @Nullable WorkflowRequest workflow) {
     Duration timeout = action == Action.LIST ? LIST_TIMEOUT : TIMEOUT;
     String noReply =
         "The node at " + address + " did not reply within " + timeout.toSeconds() + " s";
     return servers
         .at(address)
-        .<Reply>ask(replyTo -> new ConsumerRequest(action, consumer, key, number, replyTo), timeout)
+        .<Reply>ask(
+            replyTo -> new ConsumerRequest(action, consumer, key, number, workflow, replyTo),
+            timeout)
         .exceptionally(failure -> Reply.failure(Status.FAILED, noReply));
   }
 

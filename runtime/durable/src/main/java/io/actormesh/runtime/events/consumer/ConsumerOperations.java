@@ -9,11 +9,14 @@ import io.actormesh.runtime.state.ConsumerStore;
 import io.actormesh.runtime.state.DeliveryFailure;
 import io.actormesh.runtime.state.PendingKey;
 import io.actormesh.runtime.state.RegisteredConsumer;
+import io.actormesh.runtime.workflow.WorkflowProtocol;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +46,8 @@ record ConsumerOperations(
         backlog.failingKeys(),
         hosts.runningOn(),
         hosts.missingOn(),
-        store().paused().contains(consumer.id()));
+        store().paused().contains(consumer.id()),
+        isWorkflow(consumer) ? store().workflows().count(consumer) : null);
   }
 
   /**
@@ -91,6 +95,7 @@ record ConsumerOperations(
 
   boolean skip(String name, String key, long sequenceNumber) {
     RegisteredConsumer consumer = require(name);
+    refuseWorkflow(consumer, "Skipping an event would leave its instance unfinished forever");
     if (sequenceNumber == Long.MAX_VALUE) {
       return store().skip(consumer, key, sequenceNumber) > 0;
     }
@@ -122,6 +127,7 @@ record ConsumerOperations(
   }
 
   private int redeliver(RegisteredConsumer consumer, String key, long from) {
+    refuseWorkflow(consumer, "Its events cannot be delivered again");
     // A running delivery could overtake the added events, or acknowledge them.
     if (!consumer.active() || !store().paused().contains(consumer.id())) {
       throw new IllegalArgumentException(
@@ -144,6 +150,27 @@ record ConsumerOperations(
               + ". Remove its declaration from these nodes first");
     }
     var unusedRetired = store().retire(name);
+  }
+
+  <T> T query(String name, BiFunction<ConsumerStore, RegisteredConsumer, T> query) {
+    RegisteredConsumer consumer = require(name);
+    return query.apply(store(), consumer);
+  }
+
+  private static boolean isWorkflow(RegisteredConsumer consumer) {
+    return consumer.name().equals(WorkflowProtocol.consumerOf(consumer.source().service()));
+  }
+
+  private static void refuseWorkflow(RegisteredConsumer consumer, String reason) {
+    if (isWorkflow(consumer)) {
+      throw new IllegalArgumentException(
+          String.format(
+              Locale.ROOT,
+              "The consumer '%s' runs the steps of a workflow. %s. Run 'meshctl workflows retry %3$s <id>', or declare the outcome of the step with 'meshctl workflows resolve %3$s <id> <step> succeeded|rejected'",
+              consumer.name(),
+              reason,
+              consumer.source().service()));
+    }
   }
 
   private ConsumerHosts hosts(RegisteredConsumer consumer) {

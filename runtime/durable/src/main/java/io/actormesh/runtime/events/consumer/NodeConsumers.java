@@ -19,6 +19,7 @@ import io.actormesh.runtime.fault.FaultSource;
 import io.actormesh.runtime.keyed.KeyedDefinition;
 import io.actormesh.runtime.keyed.PartitionOwnership;
 import io.actormesh.runtime.state.ConsumerStore;
+import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.ScheduledTask;
 import io.actormesh.runtime.state.StateDatabase;
 import java.time.Duration;
@@ -33,6 +34,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.apache.pekko.Done;
@@ -337,5 +339,11 @@ public final class NodeConsumers implements Consumers {
         change == ConsumerChange.PAUSE ? ConsumerWatch.INTERVAL.plusSeconds(1) : Duration.ZERO;
     return supplyAsync(() -> operations.change(consumer, change, key, sequenceNumber), blocking)
         .thenApplyAsync(count -> count, environment.timers().delayedExecutor(delay, blocking));
+  }
+
+  @Override
+  public <T> CompletionStage<T> query(
+      String name, BiFunction<ConsumerStore, RegisteredConsumer, T> query) {
+    return supplyAsync(() -> operations.query(name, query), blocking);
   }
 }

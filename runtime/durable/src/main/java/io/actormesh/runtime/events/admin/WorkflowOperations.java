@@ -1,0 +1,199 @@
+package io.actormesh.runtime.events.admin;
+
+import static java.util.concurrent.CompletableFuture.completedStage;
+
+import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.client.ServiceClient;
+import io.actormesh.runtime.events.ConsumerChange;
+import io.actormesh.runtime.events.Consumers;
+import io.actormesh.runtime.events.admin.WorkflowRequest.Action;
+import io.actormesh.runtime.events.admin.WorkflowRequest.Reply;
+import io.actormesh.runtime.failure.Rejected;
+import io.actormesh.runtime.failure.StageFailures;
+import io.actormesh.runtime.state.WorkflowIndex;
+import io.actormesh.runtime.workflow.WorkflowInstance.Phase;
+import io.actormesh.runtime.workflow.WorkflowProtocol;
+import io.actormesh.runtime.workflow.WorkflowProtocol.Cancel;
+import io.actormesh.runtime.workflow.WorkflowProtocol.Command;
+import io.actormesh.runtime.workflow.WorkflowProtocol.Inspect;
+import io.actormesh.runtime.workflow.WorkflowProtocol.Inspection;
+import io.actormesh.runtime.workflow.WorkflowProtocol.Resolve;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.apache.pekko.Done;
+
+/**
+ * Serves the {@link WorkflowRequest}s for a workflow on a node that hosts it. Thread-safe.
+ *
+ * @param consumer the name of the consumer that runs the steps
+ */
+public record WorkflowOperations(
+    String consumer, Consumers consumers, Supplier<ServiceClient<Command>> clients, Ticker ticker) {
+
+  private static final Duration CALL_DEADLINE = Duration.ofSeconds(4);
+
+  /**
+   * The time after which a page of a list ends, so that it arrives before the request times out.
+   */
+  private static final Duration PAGE_TIME = Duration.ofSeconds(3);
+
+  /** The number of instances that a list inspects concurrently. */
+  private static final int BATCH_SIZE = 16;
+
+  private static final Reply NOT_FOUND = new Reply(List.of(), "", "");
+
+  CompletionStage<Reply> serve(WorkflowRequest request) {
+    String id = request.id();
+    if (request.isList()) {
+      long deadline = ticker.nowNanos() + PAGE_TIME.toNanos();
+      boolean onlyStuck = request.action() == Action.LIST_STUCK;
+      // The additional ID reveals whether there is a next page.
+      return consumers
+          .query(
+              consumer,
+              (store, it) -> store.workflows().ids(it, onlyStuck, id, request.limit() + 1))
+          .thenCompose(ids -> page(request, ids, new ArrayList<>(), deadline));
+    }
+    return inspect(id)
+        .thenCompose(
+            found -> found.map(it -> serve(request, it)).orElse(completedStage(NOT_FOUND)));
+  }
+
+  private CompletionStage<Reply> serve(WorkflowRequest request, Inspection instance) {
+    String id = request.id();
+    return switch (request.action()) {
+      case SHOW, LIST, LIST_STUCK ->
+          report(id, instance, true).thenApply(WorkflowOperations::replyWith);
+      case RETRY ->
+          consumers
+              .change(consumer, ConsumerChange.REEVALUATE, id, 0)
+              .thenCompose(
+                  count ->
+                      count == 0
+                          ? refuse(
+                              "Nothing was retried, because no step of the instance is failing")
+                          : report(id, instance, false).thenApply(WorkflowOperations::replyWith));
+      case CANCEL -> {
+        Optional<String> reason =
+            Optional.of(request.reason().isEmpty() ? "by an operator" : request.reason());
+        yield client()
+            .<Optional<WorkflowProtocol.InstanceStatus>>ask(
+                replyTo -> new Cancel(id, reason, replyTo))
+            .thenCompose(
+                status ->
+                    status.filter(it -> it.phase() == Phase.COMPLETED).isPresent()
+                        ? refuse("The instance has completed, so it cannot be canceled")
+                        : resume(id));
+      }
+      case RESOLVE_SUCCEEDED, RESOLVE_REJECTED ->
+          WorkflowReports.mismatch(instance, request.step())
+              .map(WorkflowOperations::refuse)
+              .orElseGet(() -> resolve(request, instance.turn()));
+    };
+  }
+
+  private CompletionStage<Reply> resolve(WorkflowRequest request, long turn) {
+    boolean succeeded = request.action() == Action.RESOLVE_SUCCEEDED;
+    return client()
+        .<Done>askWithStatus(
+            replyTo -> new Resolve(request.id(), turn, succeeded, request.reason(), replyTo))
+        .thenCompose(done -> resume(request.id()))
+        .exceptionallyCompose(
+            failure ->
+                StageFailures.unwrap(failure) instanceof Rejected rejected
+                    ? refuse(rejected.detail().message())
+                    : CompletableFuture.failedStage(failure));
+  }
+
+  /** Ends the backoff after a change, which the instance would otherwise wait for. */
+  private CompletionStage<Reply> resume(String id) {
+    return consumers
+        .retry(consumer, id)
+        .thenCompose(count -> inspect(id))
+        .thenCompose(
+            found ->
+                found
+                    .map(it -> report(id, it, false).thenApply(WorkflowOperations::replyWith))
+                    .orElse(completedStage(NOT_FOUND)));
+  }
+
+  /**
+   * Adds batches to {@code read}, which has an element for each inspected ID, until the page is
+   * full.
+   */
+  private CompletionStage<Reply> page(
+      WorkflowRequest request,
+      List<String> ids,
+      List<Optional<WorkflowReport>> read,
+      long deadline) {
+    int end = Math.min(Math.min(ids.size(), request.limit()), read.size() + BATCH_SIZE);
+    List<CompletableFuture<Optional<WorkflowReport>>> batch =
+        ids.subList(read.size(), end).stream()
+            .map(id -> summary(id).toCompletableFuture())
+            .toList();
+    return CompletableFuture.allOf(batch.toArray(CompletableFuture<?>[]::new))
+        .thenCompose(
+            all -> {
+              batch.forEach(each -> read.add(each.getNow(Optional.empty())));
+              List<WorkflowReport> reports =
+                  read.stream()
+                      .flatMap(Optional::stream)
+                      .filter(it -> it.stuck() || request.action() == Action.LIST)
+                      .toList();
+              boolean full =
+                  end == request.limit()
+                      || ticker.nowNanos() - deadline > 0
+                      || reports.stream().mapToInt(WorkflowReports::length).sum()
+                          > ConsumerServer.MAX_PAGE_CHARS;
+              return full || end == ids.size()
+                  ? completedStage(new Reply(reports, end < ids.size() ? ids.get(end - 1) : "", ""))
+                  : page(request, ids, read, deadline);
+            });
+  }
+
+  /** Returns the row of an instance in a list, or empty if it has finished in the meantime. */
+  private CompletionStage<Optional<WorkflowReport>> summary(String id) {
+    return progress(id)
+        .thenCompose(
+            progress ->
+                inspect(id)
+                    .handle(
+                        (found, failure) ->
+                            failure == null
+                                ? found
+                                    .filter(it -> !it.todo().isEmpty())
+                                    .map(it -> WorkflowReports.of(id, it, progress, false))
+                                : Optional.of(
+                                    WorkflowReports.unavailable(
+                                        id, progress, StageFailures.unwrap(failure)))));
+  }
+
+  private CompletionStage<WorkflowReport> report(String id, Inspection instance, boolean detailed) {
+    return progress(id).thenApply(progress -> WorkflowReports.of(id, instance, progress, detailed));
+  }
+
+  private CompletionStage<WorkflowIndex.Progress> progress(String id) {
+    return consumers.query(consumer, (store, it) -> store.workflows().progress(it, id));
+  }
+
+  private CompletionStage<Optional<Inspection>> inspect(String id) {
+    return client().ask(Inspect::new, id);
+  }
+
+  private ServiceClient<Command> client() {
+    return clients.get().withDeadline(CALL_DEADLINE);
+  }
+
+  private static Reply replyWith(WorkflowReport instance) {
+    return new Reply(List.of(instance), "", "");
+  }
+
+  private static CompletionStage<Reply> refuse(String reason) {
+    return completedStage(new Reply(List.of(), "", reason));
+  }
+}

@@ -1,0 +1,124 @@
+package io.actormesh.runtime.events.admin;
+
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.actormesh.runtime.state.DeliveryFailure;
+import io.actormesh.runtime.state.WorkflowIndex.Progress;
+import io.actormesh.runtime.workflow.WorkflowInstance.HistoryEntry;
+import io.actormesh.runtime.workflow.WorkflowInstance.Task;
+import io.actormesh.runtime.workflow.WorkflowProtocol;
+import io.actormesh.runtime.workflow.WorkflowProtocol.Inspection;
+import java.util.List;
+import java.util.Optional;
+
+/** Describes workflow instances for an operator. The methods have no side effects. */
+final class WorkflowReports {
+
+  /** The prefix that distinguishes the compensation of a step from the step. */
+  private static final String UNDO = "undo:";
+
+  /** The maximum length of a state, which keeps a reply below Artery's frame size. */
+  private static final int MAX_STATE_CHARS = 40_000;
+
+  private static final int MAX_ERROR_CHARS = 1_000;
+
+  private WorkflowReports() {}
+
+  static WorkflowReport of(String id, Inspection instance, Progress progress, boolean detailed) {
+    // The failure of a resolved step stays in the database until the next delivery.
+    Optional<DeliveryFailure> failure =
+        progress.failure().filter(it -> it.sequenceNumber() >= instance.turn());
+    String step = instance.todo().stream().findFirst().map(Task::step).orElse("");
+    String missing = instance.missing() ? WorkflowProtocol.MISSING_STEP + "step " + step : "";
+    return new WorkflowReport(
+        id,
+        instance.phase().name(),
+        step,
+        instance.since(),
+        failure.map(DeliveryFailure::attempts).orElse(0),
+        failure.map(DeliveryFailure::error).orElse(missing),
+        failure.map(DeliveryFailure::nextAttempt).orElse(null),
+        progress.due().filter(due -> instance.waiting()).orElse(null),
+        failure.isPresent() && progress.stuck(),
+        detailed ? details(instance) : null);
+  }
+
+  /** Describes an instance that has not replied, with its stored error if it has one. */
+  static WorkflowReport unavailable(String id, Progress progress, Throwable cause) {
+    Optional<DeliveryFailure> failure = progress.failure();
+    String error = failure.map(DeliveryFailure::error).orElse(String.valueOf(cause.getMessage()));
+    return new WorkflowReport(
+        id,
+        "UNKNOWN",
+        "",
+        null,
+        failure.map(DeliveryFailure::attempts).orElse(0),
+        error.substring(0, Math.min(error.length(), MAX_ERROR_CHARS)),
+        failure.map(DeliveryFailure::nextAttempt).orElse(null),
+        progress.due().orElse(null),
+        progress.stuck(),
+        null);
+  }
+
+  private static WorkflowReport.Details details(Inspection instance) {
+    String state = instance.state();
+    return new WorkflowReport.Details(
+        instance.reason().orElse(""),
+        instance.history().stream()
+            .map(
+                it ->
+                    new WorkflowReport.Entry(
+                        it.from(),
+                        it.to(),
+                        nameOf(it.task()),
+                        it.task().kind().name(),
+                        it.outcome().name(),
+                        it.detail()))
+            .toList(),
+        instance.todo().stream().map(WorkflowReports::nameOf).toList(),
+        state.length() <= MAX_STATE_CHARS
+            ? state
+            : TextNode.valueOf(
+                    "The state has "
+                        + state.length()
+                        + " characters (maximum: "
+                        + MAX_STATE_CHARS
+                        + "). Request the instance's status to read it.")
+                .toString());
+  }
+
+  private static String nameOf(Task task) {
+    return (task.kind() == Task.Kind.STEP ? "" : UNDO) + task.step();
+  }
+
+  /** Returns the approximate length of a serialized report without details. */
+  static int length(WorkflowReport report) {
+    return 100 + report.id().length() + report.step().length() + report.error().length();
+  }
+
+  /** Returns the reason why a name does not identify the current task of an instance, if any. */
+  static Optional<String> mismatch(Inspection instance, String name) {
+    if (instance.todo().isEmpty()) {
+      return Optional.of("Nothing was resolved, because the instance has finished");
+    }
+    Task current = instance.todo().get(0);
+    // If a compensation directly follows its step, a late or repeated command may mean the step.
+    List<HistoryEntry> history = instance.history();
+    boolean ambiguous =
+        !history.isEmpty() && history.get(history.size() - 1).task().step().equals(current.step());
+    if (name.equals(nameOf(current)) || (name.equals(current.step()) && !ambiguous)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        name.equals(current.step())
+            ? "Nothing was resolved, because the step '"
+                + name
+                + "' has ended and is being compensated. To resolve the compensation, name the step '"
+                + nameOf(current)
+                + "'"
+            : "Nothing was resolved, because the instance is at '"
+                + nameOf(current)
+                + "', not at '"
+                + name
+                + "'");
+  }
+}

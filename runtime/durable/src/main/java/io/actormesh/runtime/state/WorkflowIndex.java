@@ -1,0 +1,47 @@
+package io.actormesh.runtime.state;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The unfinished instances of workflows. Each has a pending event of the workflow's consumer, or
+ * the reminder of a wait or a delay. All methods block, are thread-safe, and throw {@link
+ * StoreUnavailableException} if the database fails.
+ */
+public interface WorkflowIndex {
+
+  /** The time after which an instance whose step keeps failing is stuck. */
+  Duration STUCK_AFTER = Duration.ofMinutes(1);
+
+  /** The numbers of a workflow's unfinished instances, and of the stuck ones among them. */
+  record Counts(long running, long stuck) {
+    public static final Counts NONE = new Counts(0, 0);
+  }
+
+  /**
+   * The progress of an instance.
+   *
+   * @param failure the last failure of the current step
+   * @param stuck whether the step is missing, or is failing after {@link #STUCK_AFTER}
+   * @param due the end of the current wait or delay
+   */
+  record Progress(Optional<DeliveryFailure> failure, boolean stuck, Optional<Instant> due) {}
+
+  /**
+   * Counts the instances. The result for more than 10,000 rows is cached for 50 times the duration
+   * of its queries, so this method can be polled.
+   */
+  Counts count(RegisteredConsumer consumer);
+
+  /**
+   * Returns the IDs of unfinished instances in the database's sort order.
+   *
+   * @param after the last ID of the previous page, or an empty string for the first page
+   */
+  List<String> ids(RegisteredConsumer consumer, boolean onlyStuck, String after, int limit);
+
+  /** Returns the progress of an instance, which is empty if the instance has finished. */
+  Progress progress(RegisteredConsumer consumer, String id);
+}

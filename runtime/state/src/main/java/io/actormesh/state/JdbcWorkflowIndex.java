@@ -1,0 +1,160 @@
+package io.actormesh.state;
+
+import io.actormesh.runtime.state.DeliveryFailure;
+import io.actormesh.runtime.state.PendingKey;
+import io.actormesh.runtime.state.RegisteredConsumer;
+import io.actormesh.runtime.state.WorkflowIndex;
+import io.actormesh.runtime.workflow.WorkflowProtocol;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+
+/** The {@link WorkflowIndex} over the tables of pending events and of reminders. */
+final class JdbcWorkflowIndex implements WorkflowIndex {
+
+  /** The source of connections. */
+  interface Runner {
+    <T> T run(PooledStatements.Work<T> work);
+  }
+
+  private static final String IS_DUE = "name = '" + WorkflowProtocol.REMINDER + "'";
+
+  private static final String COUNT_REMINDERS =
+      ("SELECT count(*), max(actor_key), count(CASE WHEN " + IS_DUE + " THEN 1 END)")
+          + " FROM (SELECT actor_key, name FROM actormesh_reminder"
+          + " WHERE service = ? AND actor_key > ? ORDER BY service, actor_key, name"
+          + (" LIMIT " + PendingPages.ROWS + ") r");
+
+  private static final String DUE =
+      "SELECT due FROM actormesh_reminder WHERE service = ? AND actor_key = ? AND " + IS_DUE;
+
+  private record Count(long rows, long running, long stuck) {
+    Count plus(Count other) {
+      return new Count(rows + other.rows, running + other.running, stuck + other.stuck);
+    }
+  }
+
+  private record ReminderPage(Count count, String lastKey) {}
+
+  private final Database database;
+  private final InstantSource clock;
+  private final Runner runner;
+  private final ScanCache<Counts> counts;
+
+  /** The key of a pending row, in the collation of the reminder table. */
+  private final String pendingKey;
+
+  JdbcWorkflowIndex(Database database, InstantSource clock, Runner runner) {
+    this.database = database;
+    this.clock = clock;
+    this.runner = runner;
+    this.counts = new ScanCache<>(clock);
+    this.pendingKey =
+        "entity_key" + (database == Database.POSTGRESQL ? " COLLATE \"default\"" : "");
+  }
+
+  @Override
+  public Counts count(RegisteredConsumer consumer) {
+    return runner.run(
+        connection ->
+            counts.get(
+                consumer.id(),
+                () -> {
+                  Count all =
+                      countPending(connection, consumer).plus(countWaiting(connection, consumer));
+                  return new ScanCache.Scan<>(new Counts(all.running(), all.stuck()), all.rows());
+                }));
+  }
+
+  /** Counts the instances with pending events, except those that {@link #countWaiting} counts. */
+  private Count countPending(Connection connection, RegisteredConsumer consumer)
+      throws SQLException {
+    String aggregates =
+        "count(*) AS row_count, count(DISTINCT CASE WHEN NOT EXISTS (SELECT 1"
+            + " FROM actormesh_reminder r WHERE r.service ="
+            + (" (SELECT service FROM actormesh_consumer WHERE id = ?1) AND r." + IS_DUE)
+            + (" AND r.actor_key = p." + pendingKey + ") THEN entity_key END) AS running,")
+            + (" count(DISTINCT CASE WHEN " + isStuck() + " THEN entity_key END) AS stuck");
+    Count count = new Count(0, 0, 0);
+    for (var pages = new PendingPages(database, consumer.id(), aggregates); pages.hasNext(); ) {
+      count =
+          count.plus(
+              pages.next(
+                  connection, row -> new Count(row.getLong(4), row.getLong(5), row.getLong(6))));
+    }
+    return count;
+  }
+
+  /** Reads the reminders in pages, because every retained instance has one for its expiry. */
+  private static Count countWaiting(Connection connection, RegisteredConsumer consumer)
+      throws SQLException {
+    Count count = new Count(0, 0, 0);
+    for (String after = ""; ; ) {
+      ReminderPage page =
+          Jdbc.query(
+                  connection,
+                  COUNT_REMINDERS,
+                  row ->
+                      new ReminderPage(
+                          new Count(row.getLong(1), row.getLong(3), 0), row.getString(2)),
+                  consumer.source().service(),
+                  after)
+              .get(0);
+      count = count.plus(page.count());
+      if (page.count().rows() < PendingPages.ROWS) {
+        return count;
+      }
+      after = page.lastKey();
+    }
+  }
+
+  @Override
+  public List<String> ids(RegisteredConsumer consumer, boolean onlyStuck, String after, int limit) {
+    if (onlyStuck) {
+      String sql =
+          "SELECT DISTINCT entity_key FROM actormesh_pending WHERE consumer_id = ? AND "
+              + isStuck()
+              + " AND entity_key > ? ORDER BY entity_key LIMIT ?";
+      return runner.run(connection -> Jdbc.strings(connection, sql, consumer.id(), after, limit));
+    }
+    var sql =
+        new NumberedSql(
+            ("SELECT id FROM ((SELECT DISTINCT " + pendingKey + " AS id FROM actormesh_pending")
+                + (" WHERE consumer_id = ?1 AND " + pendingKey + " > ?3 ORDER BY id LIMIT ?4)")
+                + (" UNION (SELECT actor_key FROM actormesh_reminder WHERE service = ?2 AND "
+                    + IS_DUE)
+                + " AND actor_key > ?3 ORDER BY service, actor_key LIMIT ?4)) k ORDER BY id LIMIT ?4");
+    Object[] arguments = sql.arguments(consumer.id(), consumer.source().service(), after, limit);
+    return runner.run(connection -> Jdbc.strings(connection, sql.text(), arguments));
+  }
+
+  @Override
+  public Progress progress(RegisteredConsumer consumer, String id) {
+    String stuck = "SELECT 1 FROM actormesh_pending WHERE " + PendingKeys.KEY + " AND " + isStuck();
+    return runner.run(
+        connection -> {
+          Optional<DeliveryFailure> failure =
+              PendingKeys.first(connection, consumer, id).flatMap(PendingKey::failure);
+          return new Progress(
+              failure,
+              failure.isPresent()
+                  && Jdbc.exists(
+                      connection, stuck, consumer.id(), consumer.source().partitionOf(id), id),
+              Jdbc.first(
+                  connection,
+                  DUE,
+                  row -> Instant.ofEpochMilli(row.getLong(1)),
+                  consumer.source().service(),
+                  id));
+        });
+  }
+
+  /** Returns the condition that selects the pending row of a stuck instance. */
+  private String isStuck() {
+    return ("failed_number > 0 AND (since <= " + clock.instant().minus(STUCK_AFTER).toEpochMilli())
+        + (" OR last_error LIKE '%" + WorkflowProtocol.MISSING_STEP + "%')");
+  }
+}

@@ -1,0 +1,109 @@
+package io.actormesh.meshctl;
+
+import static io.actormesh.meshctl.TextFormats.printable;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Locale;
+
+/** The text output of {@link WorkflowsCommand}. */
+final class WorkflowTables {
+
+  private final CommandContext context;
+
+  WorkflowTables(CommandContext context) {
+    this.context = context;
+  }
+
+  void printWorkflows(JsonNode response) {
+    Table table = Table.of("WORKFLOW", ">RUNNING", ">FAILING", ">STUCK", "NODES");
+    for (JsonNode workflow : response.path("workflows")) {
+      table.row(
+          cell(workflow, "name"),
+          cell(workflow, "running"),
+          cell(workflow, "failing"),
+          cell(workflow, "stuck"),
+          ConsumerTables.nodes(workflow));
+    }
+    if (!table.isEmpty()) {
+      context.println(table);
+    } else if (response.path("missing").isEmpty()) {
+      context.println("No workflows are registered.");
+    }
+    new ConsumerTables(context).printMissing(response);
+  }
+
+  void printInstances(JsonNode page, boolean stuck) {
+    Table table = Table.of("ID", "PHASE", "STEP", ">SINCE", ">ATTEMPTS", "ERROR");
+    for (JsonNode instance : page.path("instances")) {
+      table.row(
+          cell(instance, "id"),
+          cell(instance, "phase"),
+          cell(instance, "step"),
+          TextFormats.age(instance, "since", context.now()),
+          cell(instance, "attempts"),
+          cell(instance, "error"));
+    }
+    String next = page.path("next").asText();
+    if (!table.isEmpty()) {
+      context.println(table);
+    } else if (next.isEmpty()) {
+      context.println(stuck ? "No instances are stuck." : "No instances are running.");
+    }
+    if (!next.isEmpty()) {
+      context.println("To list more instances, pass --after " + printable(next));
+    }
+  }
+
+  void printInstance(JsonNode instance) {
+    context.println(
+        cell(instance, "id")
+            + " is "
+            + position(instance)
+            + (instance.path("stuck").asBoolean() ? ", and is stuck." : "."));
+    printField("Since", instance.path("since").asText());
+    printField("Until", instance.path("due").asText());
+    printField("Reason", instance.path("reason").asText());
+    if (instance.has("nextAttempt")) {
+      Instant next = Instant.parse(instance.path("nextAttempt").asText());
+      printField(
+          "Attempts",
+          instance.path("attempts").asText()
+              + ", the next in "
+              + TextFormats.duration(Duration.between(context.now(), next).toMillis()));
+    }
+    printField("Error", instance.path("error").asText());
+    printField("Remaining", String.join(", ", TextFormats.list(instance.path("remaining"))));
+    printField("State", instance.path("state").toString());
+    Table table = Table.of("TIME", "STEP", "OUTCOME", "DETAIL");
+    for (JsonNode entry : instance.path("history")) {
+      table.row(
+          cell(entry, "time"), cell(entry, "step"), cell(entry, "outcome"), cell(entry, "detail"));
+    }
+    context.println("");
+    context.println(table);
+  }
+
+  /** Formats the phase and the step, such as {@code compensating step charge}. */
+  static String position(JsonNode instance) {
+    String phase = instance.path("phase").asText().toLowerCase(Locale.ROOT);
+    return instance.path("step").asText().isEmpty()
+        ? phase
+        : (phase.equals("running") ? "at" : phase) + " step " + cell(instance, "step");
+  }
+
+  private void printField(String label, String value) {
+    if (!value.isEmpty()) {
+      context.println(String.format(Locale.ROOT, "%-10s %s", label + ":", singleLine(value)));
+    }
+  }
+
+  private static String cell(JsonNode row, String field) {
+    return singleLine(TextFormats.text(row, field));
+  }
+
+  private static String singleLine(String text) {
+    return printable(text.replaceAll("\\s*\\R\\s*", " "));
+  }
+}
