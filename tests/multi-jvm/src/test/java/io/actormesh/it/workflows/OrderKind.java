@@ -1,0 +1,57 @@
+package io.actormesh.it.workflows;
+
+import java.util.List;
+
+/** The kinds of orders. Each selects a behavior of the customer or of the {@link Partner}. */
+enum OrderKind {
+  /** The customer approves the order after the charge. */
+  SHIPPED,
+  /** The charge takes effect, but its first two attempts get 503. */
+  FLAKY,
+  /** The shipment takes effect but gets 504, and its first retry gets 409. */
+  IN_PROGRESS,
+  /** The first attempt of the charge gets 401. */
+  UNAUTHORIZED_ONCE,
+  /** The partner does not handle the charge until the approval has been accepted. */
+  APPROVED_EARLY,
+  /** The charge gets 402. */
+  DECLINED,
+  /** The shipment gets 422. */
+  NOT_SHIPPABLE,
+  /** The charge takes effect, but every attempt gets 503. */
+  DOWN,
+  /** The customer never approves the order. */
+  NOT_APPROVED,
+  /** The customer cancels the order after the reservation. */
+  CANCELED;
+
+  private static final List<String> DELIVERED = List.of("reserve", "charge", "ship");
+  private static final List<String> RELEASED = List.of("reserve", "release");
+  private static final List<String> REFUNDED = List.of("reserve", "charge", "refund", "release");
+  private static final List<String> VOIDED = List.of("reserve", "refund", "release");
+
+  static OrderKind of(String id) {
+    return valueOf(id.substring(0, id.indexOf('-')));
+  }
+
+  /** Returns the workflow. Only orders that must time out have short limits. */
+  String workflow() {
+    return this == DOWN || this == NOT_APPROVED ? OrderNode.URGENT_ORDERS : OrderNode.ORDERS;
+  }
+
+  String finalPhase() {
+    return validEffects().contains(DELIVERED) ? "COMPLETED" : "COMPENSATED";
+  }
+
+  /** Returns the sequences of effects that the partner may have recorded for a finished order. */
+  List<List<String>> validEffects() {
+    return switch (this) {
+      case SHIPPED, FLAKY, IN_PROGRESS, UNAUTHORIZED_ONCE, APPROVED_EARLY -> List.of(DELIVERED);
+      case DECLINED -> List.of(RELEASED);
+      case NOT_SHIPPABLE -> List.of(REFUNDED);
+      // The limit of the charge can expire before its first attempt reaches the partner.
+      case DOWN, NOT_APPROVED -> List.of(REFUNDED, VOIDED);
+      case CANCELED -> List.of(RELEASED, REFUNDED);
+    };
+  }
+}
