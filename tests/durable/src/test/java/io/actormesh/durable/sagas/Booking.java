@@ -1,13 +1,13 @@
 package io.actormesh.durable.sagas;
 
 import io.actormesh.runtime.contract.ServiceContract;
+import java.util.Map;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
-import org.jspecify.annotations.Nullable;
 
 /** The entity of docs/how-to/sagas.md. */
 final class Booking
@@ -18,18 +18,26 @@ final class Booking
           .build();
 
   enum Stage {
-    NEW(null),
-    PLACED(NEW),
-    DECLINED(PLACED),
-    PAID(PLACED),
-    CONFIRMED(PAID),
-    EXPIRED(PAID),
-    REFUNDED(EXPIRED);
+    NEW,
+    PLACED,
+    CONFIRMED_UNPAID,
+    DECLINED,
+    PAID,
+    CONFIRMED,
+    EXPIRED,
+    REFUNDED;
 
-    final @Nullable Stage previous;
-
-    Stage(@Nullable Stage previous) {
-      this.previous = previous;
+    Stage after(Stage input) {
+      Map<Stage, Stage> transitions =
+          switch (this) {
+            case NEW -> Map.of(PLACED, PLACED);
+            case PLACED -> Map.of(PAID, PAID, DECLINED, DECLINED, CONFIRMED, CONFIRMED_UNPAID);
+            case CONFIRMED_UNPAID -> Map.of(PAID, CONFIRMED, DECLINED, DECLINED);
+            case PAID -> Map.of(CONFIRMED, CONFIRMED, EXPIRED, EXPIRED);
+            case EXPIRED -> Map.of(REFUNDED, REFUNDED);
+            case DECLINED, CONFIRMED, REFUNDED -> Map.of();
+          };
+      return transitions.getOrDefault(input, this);
     }
   }
 
@@ -71,10 +79,13 @@ final class Booking
         .build();
   }
 
-  private Effect<Changed, Changed> change(Changed state, Changed next, ActorRef<Stage> replyTo) {
-    return next.stage().previous == state.stage()
-        ? Effect().persist(next).thenReply(replyTo, Changed::stage)
-        : Effect().reply(replyTo, state.stage());
+  private Effect<Changed, Changed> change(Changed state, Changed input, ActorRef<Stage> replyTo) {
+    Stage next = state.stage().after(input.stage());
+    return next == state.stage()
+        ? Effect().reply(replyTo, next)
+        : Effect()
+            .persist(new Changed(next, input.wallet(), input.cents()))
+            .thenReply(replyTo, Changed::stage);
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.actormesh.durable.sagas;
 import static io.actormesh.durable.sagas.BookingSaga.WALLETS;
 import static io.actormesh.fixtures.Wallet.book;
 import static io.actormesh.test.Stages.get;
+import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -23,9 +24,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import org.apache.pekko.Done;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -38,14 +42,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SagaGuideTest {
   private static final Set<String> DELIVERED = ConcurrentHashMap.newKeySet();
 
+  /** The stages that the handler awaits before it handles the events of a booking, by ID. */
+  private static final Map<String, CompletableFuture<Done>> GATES = new ConcurrentHashMap<>();
+
   private long startNanos;
 
   @EachNode
   static void describe(MeshNodeBuilder node) {
     EventHandler<Changed> saga =
         (event, clients) ->
-            new BookingSaga(event.key().equals("late") ? Duration.ZERO : Duration.ofDays(7))
-                .handle(event, clients)
+            GATES
+                .getOrDefault(event.key(), completedFuture(Done.done()))
+                .thenCompose(open -> sagaOf(event.key()).handle(event, clients))
                 .thenRun(
                     () -> {
                       if (DELIVERED.add(event.id())) {
@@ -55,6 +63,10 @@ class SagaGuideTest {
     node.host(WALLETS, Wallet.placement(), id -> new Wallet(WALLETS, id, () -> {}));
     node.host(Booking.CONTRACT, Placement.keyed("id").storing(Changed.class), Booking::new)
         .consume(EventConsumer.fromNow("booking-saga", Booking.CONTRACT, Changed.class), saga);
+  }
+
+  private static BookingSaga sagaOf(String id) {
+    return new BookingSaga(id.equals("late") ? Duration.ZERO : Duration.ofDays(7));
   }
 
   @BeforeEach
@@ -81,6 +93,24 @@ class SagaGuideTest {
 
     assertThat(get(BookingSaga.advance(mesh, id, Stage.CONFIRMED))).isEqualTo(end);
     assertThat(get(book(mesh.client(WALLETS), id, "", 0))).isEqualTo(balance);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"early, 30, CONFIRMED, 70", "early-costly, 300, DECLINED, 100"})
+  void confirmationThatPrecedesThePaymentIsStored(
+      String id, long cents, Stage end, long balance, MeshCluster mesh) {
+    CompletableFuture<Done> gate = new CompletableFuture<>();
+    GATES.put(id, gate);
+    get(book(mesh.client(WALLETS), id, "top-up", 100));
+    get(mesh.client(Booking.CONTRACT).ask(Place::new, id, id, cents));
+
+    Stage reply = get(BookingSaga.advance(mesh, id, Stage.CONFIRMED));
+    gate.complete(Done.done());
+    mesh.advance(Duration.ofDays(8));
+
+    assertThat(balance(mesh, id)).isEqualTo(balance);
+    assertThat(reply).isEqualTo(Stage.CONFIRMED_UNPAID);
+    assertThat(get(BookingSaga.advance(mesh, id, Stage.NEW))).isEqualTo(end);
   }
 
   @Test
