@@ -57,6 +57,12 @@ final class ReminderTable implements ReminderStore {
           + " (due, every, next_try, failures, message_type, message, service, actor_key, name)"
           + " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)";
 
+  private static final String POSTGRESQL_UPSERT =
+      INSERT
+          + " ON CONFLICT (service, actor_key, name) DO UPDATE SET due = excluded.due,"
+          + " every = excluded.every, next_try = excluded.next_try, failures = excluded.failures,"
+          + " message_type = excluded.message_type, message = excluded.message";
+
   private static final int MAX_CONNECTIONS = 4;
 
   private final String storeId;
@@ -89,8 +95,8 @@ final class ReminderTable implements ReminderStore {
   }
 
   /**
-   * Inserts or replaces a reminder. This takes an update followed by an insert, because the
-   * supported databases have no common upsert syntax.
+   * Inserts or replaces a reminder. Except on PostgreSQL, this takes an update followed by an
+   * insert, because the supported databases have no common upsert syntax.
    */
   @Override
   public void put(StoredReminder reminder) {
@@ -108,6 +114,9 @@ final class ReminderTable implements ReminderStore {
     var unused =
         run(
             connection -> {
+              if (database == Database.POSTGRESQL) {
+                return Jdbc.update(connection, POSTGRESQL_UPSERT, values) > 0;
+              }
               try {
                 return Jdbc.update(connection, REPLACE, values) > 0
                     || Jdbc.update(connection, INSERT, values) > 0;

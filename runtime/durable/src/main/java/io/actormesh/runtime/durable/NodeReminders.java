@@ -31,6 +31,9 @@ import java.util.stream.Stream;
 /** The reminders of the keyed services on this node. This class is thread-safe. */
 public final class NodeReminders {
 
+  /** The reminders of a contract, which are reused because they build a codec per operation. */
+  private record Cached(ServiceContract<?> contract, StoredReminders<?> reminders) {}
+
   private final DurableNode node;
   private final DatabaseClock clock;
 
@@ -43,6 +46,7 @@ public final class NodeReminders {
   private final MeshMarkers markers;
   private final CompletionStage<Void> closed;
   private final Map<String, ReminderSender<?>> senders = new ConcurrentHashMap<>();
+  private final Map<String, Cached> byService = new ConcurrentHashMap<>();
   private volatile boolean suspended;
 
   public NodeReminders(DurableNode node, InstantSource nodeClock) {
@@ -78,6 +82,17 @@ public final class NodeReminders {
    * @param beforeChange runs on the calling thread, and throws to refuse a change
    */
   public <C> Reminders<C> of(ServiceContract<C> contract, Runnable beforeChange) {
+    Cached cached = byService.get(contract.name());
+    if (cached == null || !cached.contract().equals(contract)) {
+      cached = new Cached(contract, create(contract));
+      byService.put(contract.name(), cached);
+    }
+    @SuppressWarnings("unchecked") // The reminders were created for this contract.
+    StoredReminders<C> reminders = (StoredReminders<C>) cached.reminders();
+    return reminders.checkedBy(beforeChange);
+  }
+
+  private <C> StoredReminders<C> create(ServiceContract<C> contract) {
     return new StoredReminders<>(
         contract,
         keyed(contract).field(),
@@ -85,7 +100,7 @@ public final class NodeReminders {
         writes,
         dueClock,
         node.system().ignoreRef(),
-        beforeChange);
+        () -> {});
   }
 
   ReminderStore store(String service) {

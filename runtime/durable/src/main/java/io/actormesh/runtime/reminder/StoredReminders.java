@@ -65,20 +65,26 @@ public final class StoredReminders<C> implements Reminders<C> {
     this.entityKey = null;
   }
 
-  private StoredReminders(StoredReminders<C> source, String entityKey) {
+  private StoredReminders(
+      StoredReminders<C> source, Runnable beforeChange, @Nullable String entityKey) {
     this.service = source.service;
     this.messages = source.messages;
     this.store = source.store;
     this.writes = source.writes;
     this.clock = source.clock;
     this.placeholderReplyTo = source.placeholderReplyTo;
-    this.beforeChange = source.beforeChange;
+    this.beforeChange = beforeChange;
     this.entityKey = entityKey;
   }
 
   @Override
   public Reminders<C> forKey(String key) {
-    return new StoredReminders<>(this, Objects.requireNonNull(key, "key"));
+    return new StoredReminders<>(this, beforeChange, Objects.requireNonNull(key, "key"));
+  }
+
+  /** Returns a copy with another {@code beforeChange}, which shares the codecs of this instance. */
+  public Reminders<C> checkedBy(Runnable check) {
+    return new StoredReminders<>(this, check, entityKey);
   }
 
   @Override
