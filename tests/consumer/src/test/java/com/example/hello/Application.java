@@ -18,6 +18,8 @@ public final class Application {
         .hostWith(Reception.CONTRACT, Reception::create)
         .hostWith(Invitations.CONTRACT, Invitations::create)
         .expose(Invitations.CONTRACT)
+        .host(Bookings.WORKFLOW)
+        .expose(Bookings.WORKFLOW)
         .expose(
             Reception.CONTRACT,
             http ->

@@ -21,6 +21,7 @@ class GettingStartedTest {
           "getting-started/calls.md",
           "getting-started/http.md",
           "getting-started/streams.md",
+          "getting-started/workflows.md",
           "getting-started/testing.md",
           "getting-started/failures.md",
           "getting-started/production.md");
@@ -45,7 +46,8 @@ class GettingStartedTest {
     Map<String, String> files = generatedFiles();
     PAGES.forEach(page -> Page.of(page).applyTo(files));
 
-    for (String name : List.of("Application", "Greeter", "Guest", "Reception", "Invitations")) {
+    for (String name :
+        List.of("Application", "Greeter", "Guest", "Reception", "Invitations", "Bookings")) {
       assertThat(files.get(MAIN + name + ".java")).isEqualTo(source(name));
     }
     // Only this repository's test runner needs the tag.

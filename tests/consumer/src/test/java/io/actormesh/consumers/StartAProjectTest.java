@@ -56,7 +56,7 @@ class StartAProjectTest {
           pom,
           Files.readString(pom).replace("\n  </dependencies>", dependencies + "</dependencies>"));
       Map<String, String> files = GettingStartedTest.generatedFiles();
-      for (String name : List.of("services", "calls", "http", "streams", "testing")) {
+      for (String name : List.of("services", "calls", "http", "streams", "workflows", "testing")) {
         Page step = Page.of("getting-started/" + name + ".md");
         step.applyTo(files);
         for (var file : files.entrySet()) {
