@@ -41,8 +41,11 @@ export function allowTokenPrompt(): void {
   promptDismissed = false;
 }
 
-export function get<T>(path: string, signal?: AbortSignal): Promise<T> {
-  return send<T>(path, null, signal);
+/** The second argument of `JSON.parse`. Only recent browsers pass the source text of a value. */
+export type Reviver = (key: string, value: unknown, context?: { source?: string }) => unknown;
+
+export function get<T>(path: string, signal?: AbortSignal, reviver?: Reviver): Promise<T> {
+  return send<T>(path, null, signal, reviver);
 }
 
 export function change<T>(path: string, request: Change): Promise<T> {
@@ -50,11 +53,14 @@ export function change<T>(path: string, request: Change): Promise<T> {
   return send<T>(path, request);
 }
 
-async function send<T>(path: string, request: Change | null, signal?: AbortSignal): Promise<T> {
+async function send<T>(path: string, request: Change | null, signal?: AbortSignal, reviver?: Reviver): Promise<T> {
   for (;;) {
     const token = sessionStorage.getItem(TOKEN_KEY);
     const response = await fetchWithTimeout(path, request, token, signal);
-    const body: any = await response.json().catch(() => null);
+    const body: any = await response
+      .text()
+      .then((text) => JSON.parse(text, reviver))
+      .catch(() => null);
     if (response.ok) {
       if (!request && body === null) {
         // The body can be truncated, for example if the user navigates away. Do not treat it as a valid response.

@@ -1,8 +1,10 @@
-import { useEffect, useState } from "preact/hooks";
-import { allowTokenPrompt, change, get, type Problem } from "./api";
+import { useState } from "preact/hooks";
+import { change, type Problem } from "./api";
+import { Confirmation } from "./confirmation";
 import { ConsumerTable, Incomplete, useConsumers } from "./consumers";
 import { clock, count, plural } from "./format";
-import { Dialog, Empty, Loaded, Panel, Table } from "./parts";
+import { useOnDemand } from "./live";
+import { Empty, ErrorNotice, Loaded, Panel, Table } from "./parts";
 import type { Consumer as ConsumerStatus, ConsumerDetails, FailingKey } from "./types";
 
 /** One consumer with its failing keys and the operator's actions. */
@@ -59,38 +61,30 @@ function Details({ consumer }: { consumer: ConsumerStatus }) {
 
 /** A page of failing keys. It is loaded on demand and not polled, because each request is written to the audit log. */
 function FailingKeys({ path }: { path: string }) {
-  // Setting a new object reloads the page, even if the cursor is unchanged.
-  const [request, setRequest] = useState({ after: "" });
-  const [page, setPage] = useState<ConsumerDetails>();
+  const [after, setAfter] = useState("");
+  const { data: page, failure, reload } = useOnDemand<ConsumerDetails>(`${path}?after=${encodeURIComponent(after)}`);
   const [notice, setNotice] = useState({ text: "", tone: "" });
   const [skipping, setSkipping] = useState<FailingKey>();
-  const fail = (failure: Problem) => setNotice({ text: failure.message, tone: "bad" });
-  const load = (after: string, text = "") => {
-    allowTokenPrompt();
+  const fail = (problem: Problem) => setNotice({ text: problem.message, tone: "bad" });
+  const load = (cursor: string, text = "") => {
     setNotice({ text, tone: "" });
-    setRequest({ after });
+    setAfter(cursor);
+    reload();
   };
-  useEffect(() => {
-    const controller = new AbortController();
-    get<ConsumerDetails>(`${path}?after=${encodeURIComponent(request.after)}`, controller.signal).then(
-      setPage,
-      (failure) => controller.signal.aborted || fail(failure),
-    );
-    return () => controller.abort();
-  }, [path, request]);
   const retry = (query: string) =>
     change<{ retriedKeys: number }>(`${path}/retry?${query}`, { method: "POST" }).then(
-      ({ retriedKeys }) => load(request.after, `Retrying ${plural(retriedKeys, "key")}.`),
+      ({ retriedKeys }) => load(after, `Retrying ${plural(retriedKeys, "key")}.`),
       fail,
     );
   return (
     <Panel title="Failing keys" note="the later events of these keys wait">
       <div class="tools">
-        <button onClick={() => load(request.after)}>Refresh</button>
+        <button onClick={() => load(after)}>Refresh</button>
         <button onClick={() => retry("all=true")}>Retry all</button>
-        {request.after && <button onClick={() => load("")}>First page</button>}
+        {after && <button onClick={() => load("")}>First page</button>}
         {page?.next && <button onClick={() => load(page.next)}>Next page</button>}
       </div>
+      <ErrorNotice failure={failure} />
       {notice.text && (
         <p class={`notice ${notice.tone}`} role="status">
           {notice.text}
@@ -129,56 +123,10 @@ function FailingKeys({ path }: { path: string }) {
           text="The consumer will never receive this event. It continues with the next event of the key."
           action="Skip event"
           path={`${path}/skip?key=${encodeURIComponent(skipping.key)}&sequenceNumber=${skipping.sequenceNumber}`}
-          onDone={() => load(request.after, `Skipped event ${skipping.sequenceNumber} of ${skipping.key}.`)}
+          onDone={() => load(after, `Skipped event ${skipping.sequenceNumber} of ${skipping.key}.`)}
           onClose={() => setSkipping(undefined)}
         />
       )}
     </Panel>
-  );
-}
-
-interface ConfirmationProps {
-  title: string;
-  text: string;
-  action: string;
-  /** The path of the POST request, relative to /mesh/v1/. */
-  path: string;
-  onDone: () => void;
-  onClose: () => void;
-}
-
-/** A dialog that asks for confirmation before it sends a request that cannot be undone. */
-function Confirmation({ title, text, action, path, onDone, onClose }: ConfirmationProps) {
-  const [problem, setProblem] = useState("");
-  const [busy, setBusy] = useState(false);
-  const submit = async () => {
-    if (busy) {
-      return;
-    }
-    setBusy(true);
-    try {
-      await change(path, { method: "POST" });
-      onClose();
-      onDone();
-    } catch (failure) {
-      setProblem((failure as Problem).message);
-      setBusy(false);
-    }
-  };
-  return (
-    <Dialog title={title} onClose={onClose}>
-      <p>{text}</p>
-      {problem && (
-        <p class="notice bad" role="alert">
-          {problem}
-        </p>
-      )}
-      <div class="buttons">
-        <button onClick={onClose}>Cancel</button>
-        <button class="danger" aria-disabled={busy} onClick={submit}>
-          {action}
-        </button>
-      </div>
-    </Dialog>
   );
 }

@@ -87,6 +87,13 @@ export function clock(at: string | number): string {
   return new Date(at).toLocaleTimeString("en-GB");
 }
 
+/** Formats a timestamp as a time of day, preceded by the date unless that is today. */
+export function moment(at: string): string {
+  const date = new Date(at);
+  const today = date.toDateString() === new Date().toDateString();
+  return today ? clock(at) : `${date.toLocaleDateString("en-GB", { day: "numeric", month: "short" })}, ${clock(at)}`;
+}
+
 /** Formats the value of a policy setting. */
 export function setting(value: unknown): string {
   if (value === "" || value === null || value === undefined) {

@@ -1,5 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
-import { get, Problem } from "./api";
+import { allowTokenPrompt, get, Problem, type Reviver } from "./api";
 
 /** The state of a polled API resource. */
 export interface Live<T> {
@@ -23,6 +23,27 @@ export function useLive<T>(path: string, delayMillis = 1000): Live<T> {
   const [, redraw] = useState(0);
   useEffect(() => watch(path, delayMillis, () => redraw((count) => count + 1)), [path, delayMillis]);
   return (latest.get(path) ?? { at: 0 }) as Live<T>;
+}
+
+/**
+ * Loads a resource when its path changes or `reload` is called. Use it instead of polling for routes that require a token,
+ * because each such request is written to the audit log.
+ *
+ * @param path the path relative to /mesh/v1/
+ */
+export function useOnDemand<T>(path: string, reviver?: Reviver): Live<T> & { reload: () => void } {
+  const [live, setLive] = useState<Live<T>>({ at: 0 });
+  const [reloads, setReloads] = useState(0);
+  useEffect(() => {
+    const controller = new AbortController();
+    allowTokenPrompt();
+    get<T>(path, controller.signal, reviver).then(
+      (data) => setLive({ data, at: Date.now() }),
+      (failure) => controller.signal.aborted || setLive((previous) => ({ ...previous, failure })),
+    );
+    return () => controller.abort();
+  }, [path, reloads]);
+  return { ...live, reload: () => setReloads((count) => count + 1) };
 }
 
 function watch(path: string, delayMillis: number, onUpdate: () => void): () => void {

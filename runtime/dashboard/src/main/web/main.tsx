@@ -15,12 +15,16 @@ import { Service } from "./service";
 import { nodeStatuses, withNodeNames } from "./status";
 import { TokenDialog } from "./token";
 import type { NodeEvent, Nodes as NodesPage } from "./types";
+import { Workflow } from "./workflow";
+import { WorkflowInstance } from "./workflow-instance";
+import { Workflows } from "./workflows";
 
 const PAGES = [
   { path: "", name: "Overview" },
   { path: "nodes", name: "Nodes" },
   { path: "failures", name: "Failures" },
   { path: "consumers", name: "Consumers" },
+  { path: "workflows", name: "Workflows" },
   { path: "check", name: "Check" },
 ];
 
@@ -42,7 +46,7 @@ function App() {
   const events = withNodeNames(timeline.data?.events ?? []);
   const main = useRef<HTMLElement>(null);
   const mounted = useRef(false);
-  const title = route[1] ?? PAGES.find((page) => page.path === route[0])?.name ?? "";
+  const title = route[2] ?? route[1] ?? PAGES.find((page) => page.path === route[0])?.name ?? "";
   useEffect(() => {
     document.title = `${title} · Actormesh`;
     if (mounted.current) {
@@ -89,7 +93,7 @@ function isCurrentPage(route: string[], path: string): boolean {
 }
 
 function Page(props: { route: string[]; nodes: ReturnType<typeof nodeStatuses>; events: NodeEvent[] }) {
-  const [page, name] = props.route;
+  const [page, name, id] = props.route;
   if (page === "services" && name) {
     return <Service key={name} name={name} />;
   }
@@ -102,6 +106,11 @@ function Page(props: { route: string[]; nodes: ReturnType<typeof nodeStatuses>; 
       return <Failures />;
     case "consumers":
       return name ? <Consumer key={name} name={name} /> : <Consumers />;
+    case "workflows":
+      if (name && id) {
+        return <WorkflowInstance key={`${name}/${id}`} name={name} id={id} />;
+      }
+      return name ? <Workflow key={name} name={name} /> : <Workflows />;
     case "check":
       return <Check />;
     default:

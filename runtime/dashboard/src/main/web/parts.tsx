@@ -1,6 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
-import { allowTokenPrompt } from "./api";
+import { allowTokenPrompt, type Problem } from "./api";
 import type { Live } from "./live";
 import { count, duration, failureRate, rate, share } from "./format";
 import type { Calls } from "./types";
@@ -89,6 +89,23 @@ export function Empty({ title, children }: { title: string; children?: Component
   );
 }
 
+export function Loading() {
+  return (
+    <div class="loading" role="status">
+      <span class="hidden">Loading</span>
+    </div>
+  );
+}
+
+/** The message of a failed request, if there is one. */
+export function ErrorNotice({ failure }: { failure?: Problem }) {
+  return failure ? (
+    <p class="notice bad" role="alert">
+      {failure.message}
+    </p>
+  ) : null;
+}
+
 interface LoadedProps<T> {
   live: Live<T>;
   children: (data: T) => ComponentChildren;
@@ -109,9 +126,7 @@ export function Loaded<T>({ live, children }: LoadedProps<T>) {
         )}
       </div>
     ) : (
-      <div class="loading" role="status">
-        <span class="hidden">Loading</span>
-      </div>
+      <Loading />
     );
   }
   return (

@@ -49,6 +49,7 @@ class DashboardTest {
           "#/nodes", "Nodes",
           "#/failures", "Failures",
           "#/consumers", "Consumers",
+          "#/workflows", "Workflows",
           "#/check", "Check");
 
   private static final String NAME = "dashboard-test-" + ProcessHandle.current().pid();
