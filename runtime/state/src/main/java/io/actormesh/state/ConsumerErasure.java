@@ -3,6 +3,7 @@ package io.actormesh.state;
 import io.actormesh.runtime.state.ConsumerRegistration.DerivedTable;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.StateDatabase.Handled;
+import io.actormesh.runtime.workflow.WorkflowProtocol;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -53,18 +54,23 @@ final class ConsumerErasure {
           && consumer.derivedTable().isEmpty()
           && !endsWith(connection, consumer, id, handled)
           && PendingKeys.first(connection, consumer, consumer.source().keyOf(id)).isPresent()) {
-        return Optional.of(
-            problem
-                + (consumer.name().equals(handled.consumer())
-                    ? "can erase only after the key's last event, but later events exist, which an"
-                        + " erasure would destroy. Skip this event with 'meshctl consumers skip',"
-                        + " which keeps the key's data. To delete keys that can be used again,"
-                        + " replace the erasure with EntityDecision.deleteAfter"
-                    : "has pending events of this key. Try again when they are delivered, or skip"
-                        + " them with 'meshctl consumers skip <consumer> <key> all'"));
+        return Optional.of(problem + describePending(consumer, handled));
       }
     }
     return Optional.empty();
+  }
+
+  private static String describePending(RegisteredConsumer consumer, Handled handled) {
+    if (consumer.name().equals(handled.consumer())) {
+      return "can erase only after the key's last event, but later events exist, which an"
+          + " erasure would destroy. Skip this event with 'meshctl consumers skip',"
+          + " which keeps the key's data. To delete keys that can be used again,"
+          + " replace the erasure with EntityDecision.deleteAfter";
+    }
+    return WorkflowProtocol.workflowOf(consumer.name()).isPresent()
+        ? "is running a step of this instance. End the instance with 'meshctl workflows cancel' and 'meshctl workflows resolve', and try again"
+        : "has pending events of this key. Try again when they are delivered, or skip"
+            + " them with 'meshctl consumers skip <consumer> <key> all'";
   }
 
   /**

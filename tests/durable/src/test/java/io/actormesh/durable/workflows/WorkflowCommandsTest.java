@@ -150,6 +150,9 @@ class WorkflowCommandsTest {
     assertThat(run("consumers", "skip", CONSUMER, "a", "all"))
         .contains("meshctl workflows resolve orders")
         .doesNotStartWith("0");
+    assertThat(run("entities", "erase", "orders", "a"))
+        .contains("meshctl workflows resolve")
+        .doesNotContain("skip");
     assertThat(run("consumers", "retire", CONSUMER))
         .contains("meshctl workflows cancel orders")
         .doesNotStartWith("0");
