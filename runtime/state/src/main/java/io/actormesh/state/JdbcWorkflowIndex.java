@@ -22,11 +22,14 @@ final class JdbcWorkflowIndex implements WorkflowIndex {
 
   private static final String IS_DUE = "name = '" + WorkflowProtocol.REMINDER + "'";
 
+  /** The maximum number of reminders that a count reads. Every retained instance has one. */
+  private static final int MAX_REMINDERS = 5_000_000;
+
+  /** The query has no order, so that no plan sorts the rows, even with outdated statistics. */
   private static final String COUNT_REMINDERS =
-      ("SELECT count(*), max(actor_key), count(CASE WHEN " + IS_DUE + " THEN 1 END)")
-          + " FROM (SELECT actor_key, name FROM actormesh_reminder"
-          + " WHERE service = ? AND actor_key > ? ORDER BY service, actor_key, name"
-          + (" LIMIT " + PendingPages.ROWS + ") r");
+      ("SELECT count(*), count(CASE WHEN " + IS_DUE + " THEN 1 END)")
+          + " FROM (SELECT name FROM actormesh_reminder WHERE service = ?"
+          + (" LIMIT " + MAX_REMINDERS + ") r");
 
   private static final String DUE =
       "SELECT due FROM actormesh_reminder WHERE service = ? AND actor_key = ? AND " + IS_DUE;
@@ -36,8 +39,6 @@ final class JdbcWorkflowIndex implements WorkflowIndex {
       return new Count(rows + other.rows, running + other.running, stuck + other.stuck);
     }
   }
-
-  private record ReminderPage(Count count, String lastKey) {}
 
   private final Database database;
   private final InstantSource clock;
@@ -88,27 +89,14 @@ final class JdbcWorkflowIndex implements WorkflowIndex {
     return count;
   }
 
-  /** Reads the reminders in pages, because every retained instance has one for its expiry. */
   private static Count countWaiting(Connection connection, RegisteredConsumer consumer)
       throws SQLException {
-    Count count = new Count(0, 0, 0);
-    for (String after = ""; ; ) {
-      ReminderPage page =
-          Jdbc.query(
-                  connection,
-                  COUNT_REMINDERS,
-                  row ->
-                      new ReminderPage(
-                          new Count(row.getLong(1), row.getLong(3), 0), row.getString(2)),
-                  consumer.source().service(),
-                  after)
-              .get(0);
-      count = count.plus(page.count());
-      if (page.count().rows() < PendingPages.ROWS) {
-        return count;
-      }
-      after = page.lastKey();
-    }
+    return Jdbc.query(
+            connection,
+            COUNT_REMINDERS,
+            row -> new Count(row.getLong(1), row.getLong(2), 0),
+            consumer.source().service())
+        .get(0);
   }
 
   @Override
