@@ -32,8 +32,8 @@ final class AuditScenario implements Scenario {
     List<Outcome> orders =
         mesh.outcomes().from(position).filter(outcome -> outcome.order() != null).outcomes();
     position = mesh.outcomes().position();
-    // The check is retried until it passes, because the items of a rejected order are restocked
-    // asynchronously, after the response has been sent.
+    // The check is retried until it passes, because the workflow of an order continues after its
+    // request has failed.
     mesh.await(
         () -> {
           mismatches = findMismatches(mesh, orders);

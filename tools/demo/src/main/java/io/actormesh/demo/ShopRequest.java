@@ -28,11 +28,11 @@ record ShopRequest(
   static final Duration TIMEOUT = DEADLINE.multipliedBy(3);
 
   /** The number of services of the shop. */
-  static final int SERVICES = 9;
+  static final int SERVICES = 10;
 
   private static final List<String> SKUS = List.of("mug", "lamp", "chair", "rug");
-  private static final int READ_PERCENT = 75;
-  private static final int ONE_PIANO_IN = 20;
+  private static final int READ_PERCENT = 95;
+  private static final int ONE_PIANO_IN = 10;
 
   /**
    * An order.
@@ -44,7 +44,8 @@ record ShopRequest(
   record Order(String id, int units, boolean tooLarge) {}
 
   /**
-   * Creates a random request. One in four requests places an order, and the others are read-only.
+   * Creates a random request. One in 20 requests places an order, and the others are read-only.
+   * Each order stores eight events, so a larger share would saturate a machine with two cores.
    */
   static ShopRequest random(RandomGenerator random, String orderId) {
     return select(random.nextInt(100), random, orderId);
@@ -57,13 +58,13 @@ record ShopRequest(
 
   private static ShopRequest select(int dice, RandomGenerator random, String orderId) {
     String sku = SKUS.get(random.nextInt(SKUS.size()));
-    if (dice < 35) {
+    if (dice < 45) {
       return new ShopRequest("catalog/find", "GET", "/catalog/" + sku, null, null);
     }
-    if (dice < 45) {
+    if (dice < 55) {
       return new ShopRequest("catalog/browse", "GET", "/catalog", null, null);
     }
-    if (dice < 60) {
+    if (dice < 75) {
       return new ShopRequest("inventory/level", "GET", "/stock/" + sku, null, null);
     }
     int quantity = 1 + random.nextInt(3);

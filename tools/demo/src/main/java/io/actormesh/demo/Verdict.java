@@ -48,7 +48,8 @@ record Verdict(Kind kind, String code, String started, String detail) {
 
   /**
    * Classifies a {@code MESH-REJECTED} response. The rejection counts as a mesh failure if its
-   * detail message contains an error code, which checkout adds when a downstream call fails.
+   * detail message contains an error code, which checkout adds when it finds no warehouse or gives
+   * up on pricing.
    */
   private static Verdict rejected(String detail, @Nullable Order order) {
     Matcher inner = CODE.matcher(detail);

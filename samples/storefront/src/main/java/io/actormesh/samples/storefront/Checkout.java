@@ -1,37 +1,35 @@
 package io.actormesh.samples.storefront;
 
+import io.actormesh.runtime.client.MeshRequest;
+import io.actormesh.runtime.contract.OperationBuilder;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.ServiceClients;
-import io.actormesh.samples.storefront.Orders.Step;
+import io.actormesh.runtime.node.WorkflowClient;
+import io.actormesh.runtime.node.WorkflowStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.pattern.StatusReply;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * The checkout service. It reserves the items of an order, calculates the total price, and cancels
- * the reservation if pricing fails. Each step is recorded in {@link Orders}, which streams the
- * order's progress to clients.
- *
- * @param order the order that is being placed
- * @param clients the clients that are bound to the order's request
+ * The checkout service. It starts an {@link OrderPlacement} for each order, and replies with its
+ * result. The workflow continues if the request times out or its node crashes.
  */
-public record Checkout(PlaceOrder order, ServiceClients clients) {
+public final class Checkout {
 
   public static final ServiceContract<Command> CONTRACT =
-      ServiceContract.of("checkout", Command.class);
+      ServiceContract.builder("checkout", Command.class)
+          .operation(PlaceOrder.class, OperationBuilder::idempotent)
+          .build();
 
   public sealed interface Command {}
 
   /**
-   * Places an order.
+   * Places an order. A repeated request receives the result of the first, and a different order
+   * with the same ID is rejected.
    *
    * @param orderId the order ID, which must be unique and must never be reused
    * @param customer the customer, or empty for a guest, who earns no loyalty points
@@ -44,6 +42,10 @@ public record Checkout(PlaceOrder order, ServiceClients clients) {
       implements Command {
 
     public PlaceOrder {
+      if (orderId.isEmpty() || orderId.length() > MAX_ID_LENGTH) {
+        throw new IllegalArgumentException(
+            "orderId: " + orderId.length() + " characters (expected: 1 to " + MAX_ID_LENGTH + ")");
+      }
       customer.ifPresent(Customers::checkName);
     }
   }
@@ -56,67 +58,36 @@ public record Checkout(PlaceOrder order, ServiceClients clients) {
    */
   public record Receipt(String orderId, String warehouse, long cents) {}
 
-  private static final Duration PUT_BACK_DEADLINE = Duration.ofSeconds(10);
-  private static final Logger LOG = LoggerFactory.getLogger(Checkout.class);
+  /** The longest deadline that the ingress accepts, so the request's deadline expires first. */
+  private static final Duration MAX_WAIT = Duration.ofSeconds(30);
+
+  private static final int MAX_ID_LENGTH = 200;
+
+  private Checkout() {}
 
   public static Behavior<Command> create(ServiceClients clients) {
     return clients
         .handlers(CONTRACT)
-        .onStatusAsync(
-            PlaceOrder.class,
-            PlaceOrder::replyTo,
-            (order, bound) -> new Checkout(order, bound).start())
+        .onStatusAsync(PlaceOrder.class, PlaceOrder::replyTo, Checkout::place)
         .build();
   }
 
-  /** Replies after the final step is recorded, so that the client finds it in the history. */
-  private CompletionStage<Receipt> start() {
-    return clients
-        .client(Inventory.CONTRACT)
-        .askWithStatus(Inventory.Reserve::new, order.orderId(), order.lines())
-        .exceptionallyCompose(failure -> reject("Failed to reserve the items", failure))
-        .thenCompose(reserved -> place(reserved.warehouse()));
+  private static CompletionStage<Receipt> place(PlaceOrder order, ServiceClients clients) {
+    Optional<String> region =
+        MeshRequest.of(order.replyTo())
+            .context()
+            .map(context -> context.baggage().get(Inventory.REGION_HEADER));
+    WorkflowClient<Purchase> placements = OrderPlacement.WORKFLOW.client(clients);
+    return placements
+        .start(order.orderId(), Purchase.of(order.lines(), order.customer(), region))
+        .thenCompose(started -> placements.result(order.orderId(), MAX_WAIT))
+        .thenApply(result -> toReceipt(order.orderId(), result));
   }
 
-  private CompletionStage<Receipt> place(String warehouse) {
-    CompletionStage<Done> written = write(Step.RESERVED, warehouse);
-    return clients
-        .client(Pricing.CONTRACT)
-        .askWithStatus(Pricing.Quote::new, order.lines())
-        .thenCombine(
-            written, (price, done) -> new Receipt(order.orderId(), warehouse, price.cents()))
-        .exceptionallyCompose(this::cancel)
-        .thenCompose(
-            receipt -> write(Step.PLACED, receipt.cents() + " cents").thenApply(done -> receipt));
-  }
-
-  private CompletionStage<Receipt> cancel(Throwable failure) {
-    // The call is detached, because the deadline of the request may have expired. It is not
-    // retried, because it may have succeeded and would restock items twice.
-    var unused =
-        clients
-            .client(Inventory.CONTRACT)
-            .detached(PUT_BACK_DEADLINE)
-            .tell(new Inventory.PutBack(order.orderId(), order.lines()))
-            .exceptionally(this::warn);
-    return reject("Failed to calculate the price", failure);
-  }
-
-  private <T> CompletionStage<T> reject(String problem, Throwable failure) {
-    String reason = problem + ": " + Reasons.of(failure);
-    return write(Step.REFUSED, reason)
-        .thenCompose(done -> CompletableFuture.failedStage(new StatusReply.ErrorMessage(reason)));
-  }
-
-  private CompletionStage<Done> write(Step step, String note) {
-    return new RemoteHistory(clients.client(Orders.CONTRACT)).write(order, step, note);
-  }
-
-  private Done warn(Throwable failure) {
-    LOG.warn(
-        "Failed to confirm that the items of order {} were returned to stock: {}",
-        order.orderId(),
-        Reasons.of(failure));
-    return Done.getInstance();
+  private static Receipt toReceipt(String orderId, WorkflowStatus<Purchase> result) {
+    if (result.phase() != WorkflowStatus.Phase.COMPLETED) {
+      throw new StatusReply.ErrorMessage(Reasons.forCustomer(result.reason().orElseThrow()));
+    }
+    return new Receipt(orderId, result.state().warehouse(), result.state().cents());
   }
 }

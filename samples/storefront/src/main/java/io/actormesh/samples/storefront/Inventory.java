@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
@@ -20,17 +21,27 @@ import org.slf4j.Logger;
  *
  * <p>A warehouse deduplicates {@link Reserve} and {@link PutBack} by order ID, but a retry could
  * reach another warehouse and be applied a second time. These operations are therefore not declared
- * idempotent, so the mesh does not retry them once they may have started.
+ * idempotent, so the mesh does not retry them once they may have started. A caller that repeats
+ * them first binds a session to one warehouse with {@link Select}. A session leaves a warehouse
+ * that is overloaded or unreachable, so a repeat at that time can still reserve the items twice. A
+ * real inventory would be a persistent entity with deduplicated operations, like {@link Loyalty}.
  */
 public final class Inventory {
 
   public static final ServiceContract<Command> CONTRACT =
       ServiceContract.builder("inventory", Command.class)
+          .operation(Select.class, op -> op.internal().idempotent())
           .operation(Level.class, OperationBuilder::idempotent)
           .operation(Audit.class, OperationBuilder::idempotent)
           .build();
 
+  /** The header by which the routing rules in {@code application.conf} select warehouses. */
+  static final String REGION_HEADER = "x-warehouse";
+
   public sealed interface Command {}
+
+  /** Binds the caller's session to the warehouse that receives the call. It has no other effect. */
+  public record Select(ActorRef<Done> replyTo) implements Command {}
 
   /**
    * Reserves the items of an order and removes them from stock. The call is rejected if the stock
@@ -94,12 +105,18 @@ public final class Inventory {
 
   private Behavior<Command> behavior() {
     return Behaviors.receive(Command.class)
+        .onMessage(Select.class, this::onSelect)
         .onMessage(Reserve.class, this::onReserve)
         .onMessage(PutBack.class, this::onPutBack)
         .onMessage(Level.class, this::onLevel)
         .onMessage(Audit.class, this::onAudit)
         .onSignal(PostStop.class, stopped -> onStop())
         .build();
+  }
+
+  private Behavior<Command> onSelect(Select select) {
+    select.replyTo().tell(Done.getInstance());
+    return Behaviors.same();
   }
 
   private Behavior<Command> onReserve(Reserve reserve) {

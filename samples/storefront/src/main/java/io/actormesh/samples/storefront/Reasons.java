@@ -1,28 +1,18 @@
 package io.actormesh.samples.storefront;
 
-import io.actormesh.runtime.failure.MeshFailure;
-import io.actormesh.runtime.failure.Rejected;
-import java.util.concurrent.CompletionException;
-
-/** Describes why a call to another service failed, for use in the caller's own error reply. */
+/** Words the reason why an {@link OrderPlacement} has refused an order. */
 final class Reasons {
 
   private Reasons() {}
 
   /**
-   * Returns the error message if the other service rejected the call, or the error code and message
-   * if the call failed in the mesh.
+   * Returns the message for the customer.
+   *
+   * @param reason the workflow's reason, which starts with the name of the step that has failed
    */
-  static String of(Throwable failure) {
-    Throwable cause =
-        failure instanceof CompletionException wrapped && wrapped.getCause() != null
-            ? wrapped.getCause()
-            : failure;
-    if (cause instanceof Rejected rejected) {
-      return rejected.detail().message();
-    }
-    return cause instanceof MeshFailure failed
-        ? failed.code().code() + ": " + failed.detail().message()
-        : String.valueOf(cause.getMessage());
+  static String forCustomer(String reason) {
+    return reason
+        .replaceFirst("^(select-warehouse|reserve): ", "Failed to reserve the items: ")
+        .replaceFirst("^price: ", "Failed to calculate the price: ");
   }
 }

@@ -9,9 +9,9 @@ import java.util.UUID;
 import org.apache.pekko.actor.typed.Behavior;
 
 /**
- * A node of the shop. It hosts all nine services, or only those listed in {@code MESH_SERVICES},
- * and exposes them over HTTP. To run more than one node, set {@code MESH_STATE_URL} to a shared
- * database for carts, orders and loyalty points.
+ * A node of the shop. It hosts all ten services, or only those listed in {@code MESH_SERVICES}, and
+ * exposes them over HTTP. To run more than one node, set {@code MESH_STATE_URL} to a shared
+ * database for carts, orders, workflows and loyalty points.
  */
 public final class StorefrontApp {
 
@@ -37,6 +37,7 @@ public final class StorefrontApp {
                 Carts.create(customer, clients.reminders(Carts.CONTRACT), clients.clock()))
         .hostWith(Pricing.CONTRACT, StorefrontApp::pricing)
         .hostWith(Checkout.CONTRACT, Checkout::create)
+        .host(OrderPlacement.WORKFLOW)
         .host(
             Loyalty.CONTRACT,
             Placement.keyed("customer").storing(Loyalty.Booked.class),
@@ -89,7 +90,7 @@ public final class StorefrontApp {
     return Inventory.create("warehouse-" + UUID.randomUUID());
   }
 
-  private static Behavior<Pricing.Command> pricing(ServiceClients clients) {
+  static Behavior<Pricing.Command> pricing(ServiceClients clients) {
     return Pricing.create(
         clients,
         NextRelease.of(System.getenv())

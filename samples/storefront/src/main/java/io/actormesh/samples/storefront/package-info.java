@@ -1,8 +1,9 @@
 /**
- * A sample shop with nine services:
+ * A sample shop with ten services:
  *
  * <ul>
- *   <li>{@link io.actormesh.samples.storefront.Checkout} places orders.
+ *   <li>{@link io.actormesh.samples.storefront.Checkout} accepts orders.
+ *   <li>{@link io.actormesh.samples.storefront.OrderPlacement} is the workflow that places them.
  *   <li>{@link io.actormesh.samples.storefront.Inventory} reserves the items of an order.
  *   <li>{@link io.actormesh.samples.storefront.Pricing} calculates the total price.
  *   <li>{@link io.actormesh.samples.storefront.Catalog} lists the products and their unit prices.
@@ -14,8 +15,8 @@
  *   <li>{@link io.actormesh.samples.storefront.Wrapping} wraps gifts and is easy to overload.
  * </ul>
  *
- * <p>Each service is a plain typed actor. {@link io.actormesh.samples.storefront.StorefrontApp}
- * hosts them on a node.
+ * <p>Except for the workflow, each service is a plain typed actor. {@link
+ * io.actormesh.samples.storefront.StorefrontApp} hosts them on a node.
  */
 @NullMarked
 package io.actormesh.samples.storefront;

@@ -1,108 +1,89 @@
 package io.actormesh.samples.storefront;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.actormesh.runtime.host.MeshReplies;
-import io.actormesh.runtime.node.ServiceClients;
+import io.actormesh.runtime.failure.Rejected;
+import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.samples.storefront.Checkout.PlaceOrder;
 import io.actormesh.samples.storefront.Checkout.Receipt;
-import io.actormesh.samples.storefront.Inventory.Reserved;
-import io.actormesh.samples.storefront.Pricing.Price;
-import io.actormesh.testkit.MeshStubs;
+import io.actormesh.testkit.EachNode;
+import io.actormesh.testkit.MeshCluster;
+import io.actormesh.testkit.MeshTest;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CopyOnWriteArrayList;
-import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
-import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
-import org.apache.pekko.pattern.StatusReply;
-import org.junit.jupiter.api.AfterAll;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 
+/** Denies the calls to the workflow that its access rules do not list, as the prod profile does. */
+@MeshTest(config = "actormesh.services.order-placement.access.default = deny")
 class CheckoutTest {
 
-  private static final ActorTestKit KIT = ActorTestKit.create();
-  private static final List<Line> MUGS = List.of(new Line("mug", 2));
+  private static final Line TWO_MUGS = new Line("mug", 2);
 
-  private final TestProbe<StatusReply<Receipt>> customer = KIT.createTestProbe();
-  private final List<String> stockCalls = new CopyOnWriteArrayList<>();
-  private final List<String> history = new CopyOnWriteArrayList<>();
-
-  @AfterAll
-  static void shutDown() {
-    KIT.shutdownTestKit();
+  @EachNode
+  static void node(MeshNodeBuilder node) {
+    TestShop.hostServices(node, Inventory.create("north"));
+    TestShop.hostCheckout(node);
   }
 
   @Test
-  void repliesWithWarehouseAndPrice() {
-    StatusReply<Receipt> reply =
-        order(CompletableFuture.completedStage(new Price(1_800)), reserved());
+  void repliesWithWarehouseAndPrice(MeshCluster mesh) throws Exception {
+    assertThat(TestShop.order(mesh, "placed", TWO_MUGS).get())
+        .isEqualTo(new Receipt("placed", "north", 1_800));
 
-    assertThat(reply.getValue()).isEqualTo(new Receipt("order-1", "north", 1_800));
-    assertThat(stockCalls).containsExactly("reserve order-1");
-    assertThat(history).containsExactly("order-1 RESERVED north", "order-1 PLACED 1800 cents");
+    assertThat(TestShop.ledger(mesh).taken()).containsEntry("placed", 2);
+    assertThat(TestShop.history(mesh, "placed", 2))
+        .containsExactly("RESERVED north", "PLACED 1800 cents");
   }
 
   @Test
-  void returnsItemsToStockWhenPricingFails() {
-    StatusReply<Receipt> reply = order(failed("Price not available"), reserved());
+  void returnsItemsToStockWhenPricingRejectsTheOrder(MeshCluster mesh) throws Exception {
+    String reason = "Failed to calculate the price: Order total exceeds the limit of 1000000 cents";
 
-    assertThat(reply.getError()).hasMessage("Failed to calculate the price: Price not available");
-    await()
-        .untilAsserted(
-            () -> assertThat(stockCalls).containsExactly("reserve order-1", "restock order-1"));
-    assertThat(history)
-        .containsExactly(
-            "order-1 RESERVED north",
-            "order-1 REFUSED Failed to calculate the price: Price not available");
+    assertRejected(TestShop.order(mesh, "costly", new Line("piano", 1)), reason);
+
+    assertThat(TestShop.ledger(mesh).putBack()).containsEntry("costly", 1);
+    assertThat(TestShop.history(mesh, "costly", 2))
+        .containsExactly("RESERVED north", "REFUSED " + reason);
   }
 
   @Test
-  void returnsNothingToStockWhenReservationFails() {
-    StatusReply<Receipt> reply = order(failed("never called"), failed("Insufficient stock"));
+  void returnsNothingToStockWhenTheReservationIsRejected(MeshCluster mesh) throws Exception {
+    String reason =
+        "Failed to reserve the items: Insufficient stock of harp: 1 requested, 0 available";
 
-    assertThat(reply.getError()).hasMessage("Failed to reserve the items: Insufficient stock");
-    assertThat(stockCalls).containsExactly("reserve order-1");
-    assertThat(history)
-        .containsExactly("order-1 REFUSED Failed to reserve the items: Insufficient stock");
+    assertRejected(TestShop.order(mesh, "sold-out", new Line("harp", 1)), reason);
+
+    assertThat(TestShop.ledger(mesh).putBack()).doesNotContainKey("sold-out");
+    assertThat(TestShop.history(mesh, "sold-out", 1)).containsExactly("REFUSED " + reason);
   }
 
-  private StatusReply<Receipt> order(
-      CompletionStage<Price> price, CompletionStage<Reserved> reservation) {
-    ServiceClients clients =
-        MeshStubs.clients(
-            MeshStubs.client(Inventory.CONTRACT, command -> onStockCall(command, reservation)),
-            MeshStubs.client(
-                Pricing.CONTRACT,
-                quote -> MeshReplies.replyWithStatus(((Pricing.Quote) quote).replyTo(), price)),
-            MeshStubs.client(Orders.CONTRACT, report -> onReport((Orders.Report) report)));
-    KIT.spawn(Checkout.create(clients))
-        .tell(new PlaceOrder("order-1", MUGS, Optional.empty(), customer.getRef()));
-    return customer.receiveMessage();
+  @Test
+  void repeatedRequestReceivesTheFirstReceipt(MeshCluster mesh) throws Exception {
+    Receipt first = TestShop.order(mesh, "repeated", TWO_MUGS).get();
+
+    assertThat(TestShop.order(mesh, "repeated", TWO_MUGS).get()).isEqualTo(first);
+    assertRejected(
+        TestShop.order(mesh, "repeated", new Line("lamp", 1)), "This ID already belongs to");
   }
 
-  private void onStockCall(Inventory.Command command, CompletionStage<Reserved> reservation) {
-    if (command instanceof Inventory.Reserve reserve) {
-      stockCalls.add("reserve " + reserve.orderId());
-      MeshReplies.replyWithStatus(reserve.replyTo(), reservation);
-    } else {
-      stockCalls.add("restock " + ((Inventory.PutBack) command).orderId());
-    }
+  @Test
+  void rejectsAnOrderForARegionWithoutAWarehouse(MeshCluster mesh) throws Exception {
+    assertRejected(
+        mesh.client(Checkout.CONTRACT)
+            .withHeader(Inventory.REGION_HEADER, "south")
+            .withDeadline(TestShop.TIMEOUT)
+            .askWithStatus(PlaceOrder::new, "south", List.of(TWO_MUGS), Optional.<String>empty()),
+        "Failed to reserve the items: MESH-NO-ROUTE");
+
+    assertThat(TestShop.history(mesh, "south", 1)).singleElement().asString().startsWith("REFUSED");
   }
 
-  /** Fails each report, which must not affect the order. */
-  private void onReport(Orders.Report report) {
-    history.add(report.id() + " " + report.step() + " " + report.note());
-    report.replyTo().tell(StatusReply.error("The history is unavailable"));
-  }
-
-  private static CompletionStage<Reserved> reserved() {
-    return CompletableFuture.completedStage(new Reserved("north"));
-  }
-
-  private static <T> CompletionStage<T> failed(String reason) {
-    return CompletableFuture.failedStage(new StatusReply.ErrorMessage(reason));
+  private static void assertRejected(Future<Receipt> reply, String reason) {
+    assertThatThrownBy(reply::get)
+        .cause()
+        .isInstanceOfSatisfying(
+            Rejected.class, rejected -> assertThat(rejected.detail().message()).startsWith(reason));
   }
 }

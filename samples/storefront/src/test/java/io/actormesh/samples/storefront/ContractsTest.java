@@ -18,6 +18,8 @@ class ContractsTest {
             "catalog/find",
             "catalog/browse",
             "catalog/installment",
+            "checkout/place-order",
+            "inventory/select",
             "inventory/level",
             "inventory/audit",
             "pricing/quote",
@@ -29,7 +31,6 @@ class ContractsTest {
         .containsExactlyInAnyOrder(
             "inventory/reserve",
             "inventory/put-back",
-            "checkout/place-order",
             "wrapping/wrap",
             "loyalty/credit",
             "loyalty/redeem",

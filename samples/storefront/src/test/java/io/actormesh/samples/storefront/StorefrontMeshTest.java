@@ -44,7 +44,7 @@ class StorefrontMeshTest {
   @BeforeAll
   static void open() throws IOException {
     tap = new WireTap();
-    front = node("front", "catalog,inventory,checkout", "", ConfigFactory.empty());
+    front = node("front", "catalog,inventory,checkout,order-placement", "", ConfigFactory.empty());
     pricing = node("pricing", "pricing,orders", "127.0.0.1:" + front.clusterPort(), throughTap());
     tap.forwardTo(pricing.linkPort());
   }
@@ -57,7 +57,7 @@ class StorefrontMeshTest {
   }
 
   @Test
-  void orderPassesThroughAllFourServices() throws Exception {
+  void orderPassesThroughServicesOnBothNodes() throws Exception {
     HttpResponse<String> reply = order("order-1", "mug", 2);
 
     assertThat(reply.statusCode()).isEqualTo(200);
