@@ -152,6 +152,10 @@ final class Move {
     } catch (StatusReply.ErrorMessage rejection) {
       end(Outcome.REJECTED, String.valueOf(rejection.getMessage()), Optional.empty());
     } catch (RuntimeException | LinkageError | AssertionError failure) {
+      if (signal.filter(it -> it.step().equals(step)).isPresent()) {
+        // The sender can still correct the value.
+        throw failure;
+      }
       // The previous outcome must be stored. The consumer repeats the merge, and reports its
       // failure.
       return false;

@@ -1,7 +1,12 @@
 package io.actormesh.runtime.workflow;
 
+import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.replay.DeliveryAttempt;
 import io.actormesh.runtime.replay.EarlierAttempts;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The knowledge of one attempt about the earlier attempts of its task. The consumer stores the
@@ -14,6 +19,10 @@ public final class StepAttempt {
    * error, such as the consumer's timeout, counts as an attempt that has started.
    */
   private static final String UNSTARTED = "[unstarted/1] ";
+
+  /** The mark that may follow, with the time in epoch milliseconds that a partner has asked for. */
+  private static final Pattern MARKS =
+      Pattern.compile("(\\[unstarted/1] )?(?:\\[not-before/1 (\\d{1,18})] )?");
 
   private static final int MAX_QUOTED_LENGTH = 300;
 
@@ -34,7 +43,18 @@ public final class StepAttempt {
 
   private final DeliveryAttempt delivery;
   private final EarlierAttempts earlier;
+  private final String lastError;
   private volatile boolean started;
+  private volatile Instant notBefore;
+
+  /** The failure of an attempt that has only repeated the last error. */
+  private static final class Paused extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    Paused() {
+      super("The partner's Retry-After has not elapsed", null, false, false);
+    }
+  }
 
   /**
    * Creates the knowledge for a delivery.
@@ -44,7 +64,13 @@ public final class StepAttempt {
    */
   public StepAttempt(DeliveryAttempt delivery, boolean sameProcess) {
     this.delivery = delivery;
-    started = delivery.failures() != 0 && !delivery.lastError().startsWith(UNSTARTED);
+    Matcher marks = MARKS.matcher(delivery.lastError());
+    lastError = marks.lookingAt() ? delivery.lastError().substring(marks.end()) : "";
+    started = delivery.failures() != 0 && marks.group(1) == null;
+    notBefore =
+        marks.group(2) == null || delivery.forced()
+            ? Instant.EPOCH
+            : Instant.ofEpochMilli(Long.parseLong(marks.group(2)));
     earlier =
         started
             ? EarlierAttempts.STARTED
@@ -65,16 +91,46 @@ public final class StepAttempt {
     started = true;
   }
 
+  public void pauseUntil(Instant time) {
+    notBefore = time;
+  }
+
+  /** Returns the time for which the action must not run yet, or zero. */
+  public Duration pauseAt(Instant now) {
+    if (!now.isBefore(notBefore)) {
+      notBefore = Instant.EPOCH;
+      return Duration.ZERO;
+    }
+    return Duration.between(now, notBefore);
+  }
+
+  public RuntimeException stillPaused() {
+    return new Paused();
+  }
+
   /** Returns a sentence with the previous attempt's error, or an empty string. */
   public String lastFailure() {
-    String error = delivery.lastError().replace(UNSTARTED, "");
-    return error.isEmpty()
+    return lastError.isEmpty()
         ? ""
-        : ". " + error.substring(0, Math.min(error.length(), MAX_QUOTED_LENGTH));
+        : ". " + lastError.substring(0, Math.min(lastError.length(), MAX_QUOTED_LENGTH));
   }
 
   /** Returns the exception that parks the instance. */
   public RuntimeException failure(String task, Throwable cause) {
-    return new Failure((started ? "" : UNSTARTED) + "The " + task + " has failed: " + cause, cause);
+    String marks =
+        (started ? "" : UNSTARTED)
+            + (notBefore.equals(Instant.EPOCH)
+                ? ""
+                : "[not-before/1 " + notBefore.toEpochMilli() + "] ");
+    String advice =
+        cause instanceof MeshFailure && StepResults.isInDoubt(cause, earlier)
+            ? " Look up the outcome at the target, and pass it to 'meshctl workflows resolve'."
+            : "";
+    return new Failure(
+        marks
+            + (cause instanceof Paused
+                ? lastError
+                : "The " + task + " has failed: " + StepResults.describe(cause) + advice),
+        cause);
   }
 }

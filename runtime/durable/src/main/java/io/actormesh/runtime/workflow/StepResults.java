@@ -1,6 +1,7 @@
 package io.actormesh.runtime.workflow;
 
 import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.failure.FailureDetail;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.Rejected;
 import io.actormesh.runtime.failure.Started;
@@ -50,9 +51,8 @@ public final class StepResults {
   }
 
   private static Throwable asRejection(Throwable error) {
-    return error instanceof StatusReply.ErrorMessage
-        ? error
-        : new StatusReply.ErrorMessage(String.valueOf(error.getMessage()));
+    return MeshFailure.of(
+        FailureDetail.of(FailureCode.REJECTED, "", "", String.valueOf(error.getMessage())));
   }
 
   /** Returns the text of a failure that is a final answer. An invalid message counts as one. */
@@ -74,10 +74,25 @@ public final class StepResults {
   }
 
   /**
-   * Returns whether the target has rejected a repeat, possibly because an earlier attempt took
-   * effect.
+   * Returns whether a rejection may result from an earlier attempt that took effect. The mesh knows
+   * that for its own calls, but not for a rejection that the action throws.
    */
-  public static boolean isUnknown(Throwable failure) {
-    return failure instanceof MeshFailure mesh && mesh.code() == FailureCode.STEP_ABANDONED;
+  public static boolean isInDoubt(Throwable failure, EarlierAttempts earlier) {
+    return failure instanceof MeshFailure mesh
+        ? mesh.code() == FailureCode.STEP_ABANDONED
+        : failure instanceof StatusReply.ErrorMessage && earlier != EarlierAttempts.NONE;
+  }
+
+  /** Describes a failure without the advice of its code, which is meant for a caller. */
+  public static String describe(Throwable failure) {
+    if (failure instanceof MeshFailure mesh) {
+      String code = mesh.code() == FailureCode.STEP_ABANDONED ? "" : mesh.code().code() + ": ";
+      return code
+          + (mesh.service().isEmpty() ? "" : mesh.service() + ": ")
+          + mesh.detail().message();
+    }
+    return failure instanceof StatusReply.ErrorMessage
+        ? String.valueOf(failure.getMessage())
+        : failure.toString();
   }
 }

@@ -80,7 +80,8 @@ public record Transitions(
     String name = "The signal " + plan.nameOf(step);
     if (!instance.exists()) {
       return unchanged(
-          new SignalReply.NotStarted(name + " has no instance with this ID. Start it first"));
+          new SignalReply.NotStarted(
+              "No instance of " + plan.name() + " has this ID. Start it before you send a signal"));
     }
     Received received = new Received(step, plan.encodeSignal(step, signal.value()));
     ByteString earlier = instance.signals().get(step);

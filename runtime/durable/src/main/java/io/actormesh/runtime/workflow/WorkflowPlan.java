@@ -99,6 +99,16 @@ public final class WorkflowPlan {
     return step == null ? id : step.name();
   }
 
+  /** Returns the name of a task for messages, such as {@code compensation of step charge}. */
+  public String describe(Task task) {
+    String step = "step " + nameOf(task.step());
+    return switch (task.kind()) {
+      case STEP -> step;
+      case UNDO -> "compensation of " + step;
+      case SETTLE -> "giveUpAfter action of " + step;
+    };
+  }
+
   /** Returns the tasks of a new instance. */
   List<Task> tasks() {
     return steps.values().stream()

@@ -101,7 +101,7 @@ public final class WorkflowClient<S> {
    */
   public CompletableFuture<Optional<WorkflowStatus<S>>> cancel(String id, String reason) {
     return client
-        .ask(Cancel::new, id, Optional.of(reason))
+        .ask(Cancel::new, id, Optional.of(requireNonNull(reason, "reason")))
         .thenApply(status -> status.map(this::typed));
   }
 

@@ -33,6 +33,9 @@ final class OrderProcess {
       if (approval.by().equals("nobody")) {
         throw new StatusReply.ErrorMessage("not approved");
       }
+      if (approval.by().isEmpty()) {
+        throw new IllegalArgumentException("the name is empty");
+      }
       return with("approved by " + approval.by());
     }
   }

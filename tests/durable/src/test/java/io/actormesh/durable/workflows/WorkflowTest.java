@@ -27,6 +27,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.pattern.StatusReply;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -162,6 +163,15 @@ class WorkflowTest {
   }
 
   @Test
+  void signalThatCannotBeMergedFailsItsSenderAndCanBeCorrected() {
+    startAndAwaitApproval();
+
+    assertThatThrownBy(() -> get(orders.signal(id, "approval", new Approval(""))))
+        .hasMessageContaining("the name is empty");
+    assertThat(get(orders.signal(id, "approval", ANN))).isEqualTo(SignalOutcome.ACCEPTED);
+  }
+
+  @Test
   void timeoutCompensatesInReverseOrder() {
     startAndAwaitApproval();
     mesh.advance(ofDays(3).plusMinutes(1));
@@ -204,6 +214,21 @@ class WorkflowTest {
     mesh.advanceThroughOutage(ofMinutes(3));
     assertEnds(COMPENSATED, "reserve", "void", "release");
     assertThat(status().reason().orElseThrow()).contains("gave up after PT10M", "connection reset");
+  }
+
+  @Test
+  void rejectionThatAnActionThrowsAfterAFailedAttemptIsSettled() {
+    AtomicInteger attempts = new AtomicInteger();
+    PROCESS.before.put(
+        id + " charge",
+        () -> {
+          throw attempts.incrementAndGet() == 1
+              ? new IllegalStateException("read timed out")
+              : new StatusReply.ErrorMessage("duplicate payment");
+        });
+    get(orders.start(id, Order.of("tea")));
+
+    assertEnds(COMPENSATED, "reserve", "void", "release");
   }
 
   @Test

@@ -1,0 +1,240 @@
+package io.actormesh.runtime.node;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.actormesh.runtime.call.AmbientContext;
+import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.call.Priority;
+import io.actormesh.runtime.call.TraceContext;
+import io.actormesh.runtime.events.Event;
+import io.actormesh.runtime.failure.StageFailures;
+import io.actormesh.runtime.replay.DeliveryScope;
+import io.actormesh.runtime.replay.EarlierAttempts;
+import io.actormesh.runtime.tracing.MeshSpan;
+import io.actormesh.runtime.tracing.Tracing;
+import io.actormesh.runtime.workflow.PlannedStep;
+import io.actormesh.runtime.workflow.PlannedStep.Call;
+import io.actormesh.runtime.workflow.PlannedStep.Delay;
+import io.actormesh.runtime.workflow.PlannedStep.Wait;
+import io.actormesh.runtime.workflow.StateValue;
+import io.actormesh.runtime.workflow.StepAttempt;
+import io.actormesh.runtime.workflow.StepResults;
+import io.actormesh.runtime.workflow.WorkflowEvent.Moved;
+import io.actormesh.runtime.workflow.WorkflowInstance;
+import io.actormesh.runtime.workflow.WorkflowInstance.Origin;
+import io.actormesh.runtime.workflow.WorkflowInstance.Outcome;
+import io.actormesh.runtime.workflow.WorkflowInstance.Task;
+import io.actormesh.runtime.workflow.WorkflowProtocol;
+import io.actormesh.runtime.workflow.WorkflowProtocol.Due;
+import io.actormesh.runtime.workflow.WorkflowProtocol.Report;
+import io.opentelemetry.api.common.AttributeKey;
+import io.opentelemetry.api.trace.SpanKind;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.UnaryOperator;
+import org.apache.pekko.Done;
+import org.apache.pekko.japi.function.Function2;
+import org.apache.pekko.util.ByteString;
+import org.jspecify.annotations.Nullable;
+
+/** One attempt of a workflow instance's current task. */
+final class TaskRun {
+
+  private static final CompletionStage<Done> DONE = completedFuture(Done.done());
+  private static final AttributeKey<String> INSTANCE =
+      AttributeKey.stringKey("mesh.workflow.instance");
+
+  /** The longest time for which a partner's {@code Retry-After} hides a limit or a cancellation. */
+  private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
+
+  private final Workflow<?> workflow;
+  private final String id;
+  private final Event<Moved> event;
+  private final WorkflowInstance instance;
+  private final Task task;
+  private final StepAttempt attempt;
+  private final DeliveryScope scope;
+  private final @Nullable MeshSpan span;
+  private final CallContext context;
+  private final ServiceClients clients;
+
+  TaskRun(
+      WorkflowRunner runner,
+      Event<Moved> event,
+      WorkflowInstance instance,
+      Task task,
+      StepAttempt attempt,
+      CallContext delivery,
+      DeliveryScope scope) {
+    NodeClients node = runner.node();
+    this.workflow = runner.workflow();
+    this.id = event.key();
+    this.event = event;
+    this.instance = instance;
+    this.task = task;
+    this.attempt = attempt;
+    this.scope = scope;
+    // A signal or a reminder has its own trace and identity, but the steps continue those of the
+    // start.
+    Origin origin = instance.origin().orElseThrow();
+    TraceContext trace =
+        origin.traceparent().flatMap(text -> TraceContext.parse(text, "")).orElse(delivery.trace());
+    Tracing tracing = node.tracing();
+    span =
+        tracing == null
+            ? null
+            : tracing.start(
+                workflow.plan().name() + " " + workflow.plan().describe(task),
+                SpanKind.INTERNAL,
+                trace);
+    context =
+        new CallContext(
+            delivery.service(),
+            delivery.operation(),
+            delivery.caller(),
+            delivery.priority(),
+            delivery.deadlineNanos(),
+            delivery.attempt(),
+            span == null ? trace : span.set(INSTANCE, id).trace(),
+            origin.identity().orElse(null),
+            delivery.baggage(),
+            scope,
+            delivery.inherited());
+    clients = node.forDelivery(context, UnaryOperator.identity());
+  }
+
+  CompletionStage<Done> start() {
+    MeshSpan started = span;
+    if (started == null) {
+      return run();
+    }
+    return DONE.thenCompose(done -> started.runInScope(this::run))
+        .whenComplete(
+            (done, failure) -> {
+              if (failure != null) {
+                started.fail("step-failed", StageFailures.unwrap(failure).getClass().getName());
+              }
+              started.end();
+            });
+  }
+
+  private CompletionStage<Done> run() {
+    PlannedStep.Work work = workflow.plan().workOf(task.step());
+    if (task.kind() != Task.Kind.STEP) {
+      return perform(
+          !(work instanceof Call call)
+              ? null
+              : task.kind() == Task.Kind.UNDO ? call.undo() : call.settle());
+    }
+    Instant since = instance.position().since();
+    Duration limit = work instanceof Call call ? call.limit() : null;
+    boolean canceled = instance.cancellation().isPresent();
+    if (canceled
+        && (work instanceof Wait
+            || work instanceof Delay
+            || (limit == null && attempt.earlier() == EarlierAttempts.NONE))) {
+      return report(Outcome.NOT_STARTED, "canceled", null);
+    }
+    if (limit != null && (canceled || !clients.clock().instant().isBefore(since.plus(limit)))) {
+      return giveUp(canceled ? "canceled" : "gave up after " + limit);
+    }
+    if (work instanceof Delay delay) {
+      Instant end = delay.end().apply(state(), since);
+      return remindAt(end.isBefore(since) ? since : end);
+    }
+    if (work instanceof Wait wait) {
+      ByteString signal = instance.signals().get(task.step());
+      return signal == null
+          ? remindAt(since.plus(wait.timeout()))
+          : perform(
+              (state, run) ->
+                  wait.merge().apply(state, workflow.plan().decodeSignal(task.step(), signal)));
+    }
+    return perform(work instanceof Call call ? call.action() : null);
+  }
+
+  private Object state() {
+    return instance.state().orElseThrow().value();
+  }
+
+  private CompletionStage<Done> giveUp(String cause) {
+    return report(
+        attempt.isFirst() ? Outcome.NOT_STARTED : Outcome.UNKNOWN,
+        cause + attempt.lastFailure(),
+        null);
+  }
+
+  private CompletionStage<Done> remindAt(Instant time) {
+    long turn = instance.position().turn();
+    return clients
+        .reminders(workflow.contract())
+        .<Done>at(WorkflowProtocol.REMINDER, time, replyTo -> new Due(id, turn, replyTo));
+  }
+
+  private CompletionStage<Done> perform(
+      @Nullable Function2<Object, Object, @Nullable Object> action) {
+    if (action == null) {
+      throw new IllegalStateException(
+          WorkflowProtocol.MISSING_STEP
+              + workflow.plan().describe(task)
+              + ". Declare it again, with retired() or formerName(...) if necessary, or run 'meshctl workflows resolve'");
+    }
+    Duration pause = attempt.pauseAt(clients.clock().instant());
+    if (!pause.isZero()) {
+      scope.delayRedelivery(pause);
+      scope.delayRedelivery(MAX_PAUSE);
+      return CompletableFuture.failedFuture(attempt.stillPaused());
+    }
+    scope.runWorkflowStep(attempt.earlier(), event.id(), task.step());
+    StepContext run =
+        new StepContext(clients, id, task.step(), event.id(), instance.position().reason());
+    var outer = AmbientContext.swap(new AmbientContext.Frame(context, null, context));
+    CompletionStage<@Nullable Object> result = StepResults.of(() -> action.apply(state(), run));
+    var unused = AmbientContext.swap(outer);
+    return result
+        .handle(
+            (value, failure) ->
+                failure == null ? onSuccess(value) : onFailure(StageFailures.unwrap(failure)))
+        .thenCompose(stage -> stage);
+  }
+
+  private CompletionStage<Done> onSuccess(@Nullable Object value) {
+    attempt.onStarted();
+    return report(Outcome.SUCCEEDED, "", workflow.stateType().isInstance(value) ? value : null);
+  }
+
+  private CompletionStage<Done> onFailure(Throwable failure) {
+    Optional<String> rejection = StepResults.rejectionOf(failure, attempt.earlier());
+    if (task.kind() == Task.Kind.STEP) {
+      if (workflow.plan().workOf(task.step()) instanceof Call call
+          && call.limit() != null
+          && StepResults.isInDoubt(failure, attempt.earlier())) {
+        return report(Outcome.UNKNOWN, StepResults.describe(failure), null);
+      }
+      if (rejection.isPresent()) {
+        return report(Outcome.REJECTED, rejection.get(), null);
+      }
+    }
+    if (!StepResults.hasNotStarted(failure)) {
+      attempt.onStarted();
+    }
+    if (!scope.retryDelay().isZero()) {
+      attempt.pauseUntil(clients.clock().instant().plus(scope.retryDelay()));
+      scope.delayRedelivery(MAX_PAUSE);
+    }
+    return CompletableFuture.failedFuture(failure);
+  }
+
+  private CompletionStage<Done> report(Outcome outcome, String detail, @Nullable Object state) {
+    long turn = instance.position().turn();
+    Optional<StateValue> next = Optional.ofNullable(state).map(StateValue::new);
+    return clients
+        .client(workflow.contract())
+        // Shedding the outcome would repeat the work.
+        .withPriority(Priority.NORMAL)
+        .ask(replyTo -> new Report(id, turn, outcome, detail, next, replyTo));
+  }
+}
