@@ -11,6 +11,7 @@ import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.events.EventConsumer;
 import io.actormesh.runtime.workflow.InstanceViews;
 import io.actormesh.runtime.workflow.PlannedStep;
+import io.actormesh.runtime.workflow.RecentMoves;
 import io.actormesh.runtime.workflow.Transitions;
 import io.actormesh.runtime.workflow.WorkflowEvent;
 import io.actormesh.runtime.workflow.WorkflowInstance;
@@ -45,6 +46,7 @@ final class HostedWorkflow {
   private final Workflow<?> workflow;
   private final WorkflowPlan plan;
   private final InstanceViews views;
+  private final RecentMoves recent;
   private final long process = UUID.randomUUID().getLeastSignificantBits();
 
   /** The clients of the workflow's service, or null until the node is assembled. */
@@ -53,6 +55,7 @@ final class HostedWorkflow {
   HostedWorkflow(Workflow<?> workflow) {
     this.workflow = workflow;
     this.plan = workflow.plan();
+    this.recent = new RecentMoves(plan);
     this.views = new InstanceViews(plan);
   }
 
@@ -68,7 +71,7 @@ final class HostedWorkflow {
         consumer,
         node -> {
           clients = node.forService(plan.name()).asService();
-          return new WorkflowRunner(workflow, node, process);
+          return new WorkflowRunner(workflow, node, process, recent);
         });
   }
 
@@ -82,6 +85,7 @@ final class HostedWorkflow {
                 Start::replyTo,
                 (instance, start, context) ->
                     store(
+                        context,
                         at(instance, context).start(originOf(start, context)),
                         next -> views.status(start.id(), next).orElseThrow()))
             .on(
@@ -89,23 +93,24 @@ final class HostedWorkflow {
                 Cancel::replyTo,
                 (instance, cancel, context) ->
                     store(
+                        context,
                         at(instance, context).cancel(cancel.reason().orElse("no reason was given")),
                         next -> views.status(cancel.id(), next)))
             .on(
                 Report.class,
                 Report::replyTo,
                 (instance, report, context) ->
-                    store(at(instance, context).report(report), next -> Done.done()))
+                    store(context, at(instance, context).report(report), next -> Done.done()))
             .on(
                 Due.class,
                 Due::replyTo,
                 (instance, due, context) ->
-                    store(at(instance, context).due(due.turn()), next -> Done.done()))
+                    store(context, at(instance, context).due(due.turn()), next -> Done.done()))
             .onStatus(
                 Resolve.class,
                 Resolve::replyTo,
                 (instance, resolve, context) ->
-                    store(at(instance, context).resolve(resolve), next -> Done.done()))
+                    store(context, at(instance, context).resolve(resolve), next -> Done.done()))
             .on(
                 GetStatus.class,
                 GetStatus::replyTo,
@@ -122,7 +127,7 @@ final class HostedWorkflow {
           SendSignal::replyTo,
           (instance, signal, context) -> {
             Transitions.Signaled result = at(instance, context).signal(signal.value());
-            return store(result.event(), next -> result.reply());
+            return store(context, result.event(), next -> result.reply());
           });
     }
     return entity.build();
@@ -142,9 +147,14 @@ final class HostedWorkflow {
   }
 
   private <R> EntityDecision<WorkflowEvent, WorkflowInstance, R> store(
-      Optional<WorkflowEvent> event, Function<WorkflowInstance, R> reply) {
+      DecisionContext context, Optional<WorkflowEvent> event, Function<WorkflowInstance, R> reply) {
     EntityDecision<WorkflowEvent, WorkflowInstance, R> decision =
-        persistAll(event.stream().toList(), reply);
+        persistAll(
+            event.stream().toList(),
+            next -> {
+              event.ifPresent(decided -> recent.onDecided(context.key(), decided, next));
+              return reply.apply(next);
+            });
     return event.orElse(null) instanceof WorkflowEvent.Moved moved
             && moved.position().task().isEmpty()
         ? expireAfter(decision, plan.retention(), new WorkflowEvent.Expired())
