@@ -710,7 +710,7 @@ paths:
         required: true
       - name: step
         in: query
-        description: The name of the current step. The prefix `undo:` names its compensation, and is required if that directly follows the step.
+        description: The name of the current step. The prefix `undo:` names its compensation.
         schema: {type: string}
         required: true
       - name: outcome

@@ -218,7 +218,7 @@ final class TaskRun {
         return report(Outcome.REJECTED, rejection.get(), null);
       }
     }
-    if (!StepResults.hasNotStarted(failure)) {
+    if (rejection.isEmpty() && !StepResults.hasNotStarted(failure)) {
       attempt.onStarted();
     }
     if (!scope.retryDelay().isZero()) {

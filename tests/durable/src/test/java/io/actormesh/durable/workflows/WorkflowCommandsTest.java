@@ -156,7 +156,7 @@ class WorkflowCommandsTest {
     assertThat(run("consumers", "retire", CONSUMER))
         .contains("meshctl workflows cancel orders")
         .doesNotStartWith("0");
-    assertThat(run("workflows", "resolve", "orders", "a", "charge", "rejected"))
+    assertThat(run("workflows", "resolve", "orders", "a", "undo:charge", "rejected"))
         .contains("A compensation cannot be rejected");
 
     assertThat(
@@ -165,13 +165,13 @@ class WorkflowCommandsTest {
                 "resolve",
                 "orders",
                 "a",
-                "charge",
+                "undo:charge",
                 "succeeded",
                 "--reason",
                 "By hand"))
         .startsWith("0 Resolved");
 
-    assertThat(run("workflows", "resolve", "orders", "a", "charge", "succeeded"))
+    assertThat(run("workflows", "resolve", "orders", "a", "undo:charge", "succeeded"))
         .contains("Nothing was resolved");
     awaitPhase("a", Phase.COMPENSATED);
     assertThat(performed).contains("release a").doesNotContain("refund a");

@@ -3,11 +3,9 @@ package io.actormesh.runtime.events.admin;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.actormesh.runtime.state.DeliveryFailure;
 import io.actormesh.runtime.state.WorkflowIndex.Progress;
-import io.actormesh.runtime.workflow.WorkflowInstance.HistoryEntry;
 import io.actormesh.runtime.workflow.WorkflowInstance.Task;
 import io.actormesh.runtime.workflow.WorkflowProtocol;
 import io.actormesh.runtime.workflow.WorkflowProtocol.Inspection;
-import java.util.List;
 import java.util.Optional;
 
 /** Describes workflow instances for an operator. The methods have no side effects. */
@@ -101,11 +99,8 @@ final class WorkflowReports {
       return Optional.of("Nothing was resolved, because the instance has finished");
     }
     Task current = instance.todo().get(0);
-    // If a compensation directly follows its step, a late or repeated command may mean the step.
-    List<HistoryEntry> history = instance.history();
-    boolean ambiguous =
-        !history.isEmpty() && history.get(history.size() - 1).task().step().equals(current.step());
-    if (name.equals(nameOf(current)) || (name.equals(current.step()) && !ambiguous)) {
+    // A late or repeated command for a step must never resolve that step's compensation.
+    if (name.equals(nameOf(current))) {
       return Optional.empty();
     }
     return Optional.of(
