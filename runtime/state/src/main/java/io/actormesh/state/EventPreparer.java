@@ -22,7 +22,7 @@ import scala.util.Try;
 
 /**
  * Serializes the events of one command, so that an invalid event fails only that command, and so
- * that the fold receives what a recovery will read.
+ * that the fold receives the same values as in a recovery.
  */
 final class EventPreparer {
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The state of one entity, which only the fold of a successful command may change. The fold can
- * modify it in place, so this class detects what it cannot undo. Not thread-safe.
+ * modify it in place, so this class detects the changes that require a recovery. Not thread-safe.
  */
 public final class CheckedState<S> {
 
@@ -60,12 +60,12 @@ public final class CheckedState<S> {
     outdated = true;
   }
 
-  /** Returns whether the last command was one of those that may spend time on the whole state. */
+  /** Returns whether the last command has checked the whole state. */
   public boolean wasCheckedCompletely() {
     return checkedCompletely;
   }
 
-  /** Returns whether the last command has spent that time on a large state. */
+  /** Returns whether the last command has checked the whole of a large state. */
   public boolean wasExpensive() {
     return checkedCompletely && large;
   }

@@ -46,7 +46,7 @@ final class StateWatch {
     if (!first && --commandsUntilComplete >= 0) {
       return known;
     }
-    // An earlier fingerprint also reveals what the partially checked reads have modified since.
+    // An earlier fingerprint also reveals the modifications of partially checked reads.
     StateFingerprint whole =
         complete == null ? StateFingerprint.of(state, CheckedState.MAX_VALUES) : complete;
     complete = whole;

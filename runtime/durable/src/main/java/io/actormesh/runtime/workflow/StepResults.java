@@ -15,7 +15,7 @@ import java.util.concurrent.CompletionStage;
 import org.apache.pekko.pattern.StatusReply;
 import org.jspecify.annotations.Nullable;
 
-/** Interprets what an action of a workflow returns or throws. */
+/** Classifies the results and exceptions of workflow actions. */
 public final class StepResults {
 
   private StepResults() {}
@@ -55,7 +55,10 @@ public final class StepResults {
         FailureDetail.of(FailureCode.REJECTED, "", "", String.valueOf(error.getMessage())));
   }
 
-  /** Returns the text of a failure that is a final answer. An invalid message counts as one. */
+  /**
+   * Returns the text of a rejection, or empty for another failure. An invalid message is a
+   * rejection.
+   */
   public static Optional<String> rejectionOf(Throwable failure, EarlierAttempts earlier) {
     if (failure instanceof StatusReply.ErrorMessage) {
       return Optional.of(String.valueOf(failure.getMessage()));

@@ -57,7 +57,7 @@ public record Transitions(
         : Optional.empty();
   }
 
-  /** Ends a wait or a delay. If this release has neither, the consumer looks at the step again. */
+  /** Ends a wait or a delay. If this release has neither, the consumer runs the step again. */
   public Optional<WorkflowEvent> due(long dueTurn) {
     if (!isCurrent(dueTurn)) {
       return Optional.empty();

@@ -145,7 +145,7 @@ public final class WorkflowPlan {
     return stateCopier.apply(state);
   }
 
-  /** Returns a state without what its stored form omits. */
+  /** Returns a state as a recovery would read it, without its transient fields. */
   Object asStored(Object state) {
     return stateCodec.decode(stateCodec.encode(state));
   }
