@@ -56,7 +56,11 @@ public final class ReminderSender<C> {
   private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(1);
   static final Duration MAX_BACKOFF = Duration.ofHours(1);
 
-  /** The handler of the reminders that the runtime schedules itself. */
+  /**
+   * The handler of the reminders that the runtime schedules itself.
+   *
+   * @hidden
+   */
   public interface Tasks {
     /** Runs a task, and returns the time until its next run, or empty at its end. May block. */
     CompletionStage<Optional<Duration>> run(StoredReminder task);

@@ -198,7 +198,8 @@ public final class MeshNodeBuilder {
    */
   @CanIgnoreReturnValue
   public MeshNodeBuilder expose(Workflow<?> workflow) {
-    return expose(workflow.contract(), new WorkflowRoutes(workflow));
+    exposed.add(WorkflowRoutes.of(workflow));
+    return this;
   }
 
   /**

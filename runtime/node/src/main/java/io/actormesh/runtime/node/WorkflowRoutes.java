@@ -1,5 +1,6 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.runtime.ingress.ExposedService;
 import io.actormesh.runtime.ingress.IngressRoutes;
 import io.actormesh.runtime.ingress.RouteBuilder;
 import io.actormesh.runtime.ingress.RouteOptions;
@@ -16,6 +17,11 @@ import java.util.List;
 
 /** The HTTP routes of a workflow. */
 record WorkflowRoutes(Workflow<?> workflow) implements IngressRoutes<Command> {
+
+  /** Creates the routes here, so that the builder also loads without the ingress module. */
+  static ExposedService<Command> of(Workflow<?> workflow) {
+    return ExposedService.of(workflow.contract(), new WorkflowRoutes(workflow));
+  }
 
   @Override
   public void declare(RouteBuilder<Command> http) {
