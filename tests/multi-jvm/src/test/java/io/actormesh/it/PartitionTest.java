@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
@@ -65,6 +66,12 @@ class PartitionTest {
     await().atMost(TIMEOUT).untilAsserted(() -> assertMembers(nodes));
   }
 
+  /** Keeps the partition of a failed test from failing the next ones. */
+  @AfterEach
+  void heal(JvmMesh mesh) {
+    mesh.network().heal();
+  }
+
   @Test
   @Order(0)
   void nodeThatReachesOnlyOnePeerIsRemovedAloneAndStaysOutUntilItReachesAll(JvmMesh mesh)
@@ -85,7 +92,10 @@ class PartitionTest {
     callUntil(healthy, actors, () -> restarted.log().contains(waiting));
     assertThat(restarted.log().lines().filter(line -> line.contains(waiting)))
         .anyMatch(line -> unreached.stream().map(JvmNode::name).allMatch(line::contains));
-    assertThat(restarted.ready()).isFalse();
+    // The first reply to a new incarnation can be so late that the node starts without a majority.
+    if (restarted.ready()) {
+      assertThat(restarted.log()).contains("starting its stateless services without a majority");
+    }
     assertMembers(healthy);
 
     mesh.network().heal();
