@@ -12,6 +12,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class EntityVerifier {
 
-  /** The maximum number of times that an entity is stopped after a deletion of snapshots. */
+  /** The maximum number of times that the snapshots of one entity are discarded. */
   private static final int MAX_DISCARDS = 10;
 
   /** The receiver of the results, in the order of the keys. */
@@ -40,6 +41,11 @@ final class EntityVerifier {
   private final boolean allKeys;
   private String after;
   private @Nullable Comparison comparison;
+
+  /** The verdict whose snapshots the current key has lost, or null before a discard. */
+  private @Nullable Verdict discarded;
+
+  private int discards;
 
   /** Creates a verifier of a key, or of all keys after {@code after} if the key is empty. */
   EntityVerifier(
@@ -93,6 +99,12 @@ final class EntityVerifier {
   }
 
   private CompletionStage<?> conclude(String key, Verdict verdict) {
+    if (discarded != null
+        && verdict.outcome() != Outcome.DIFFERENT
+        && verdict.outcome() != Outcome.UNVERIFIABLE) {
+      complete(key, Outcome.DIFFERENT, describe(key, discarded, null));
+      return completedStage(true);
+    }
     if (verdict.outcome() != Outcome.DIFFERENT) {
       findings.record(key, verdict);
       boolean unverifiable = verdict.outcome() == Outcome.UNVERIFIABLE;
@@ -102,34 +114,36 @@ final class EntityVerifier {
           unverifiable ? new Result(key, Result.UNVERIFIABLE, verdict.detail()) : null);
       return completedStage(true);
     }
-    return discard(key, verdict, 0)
-        .handle((done, failure) -> describe(key, verdict, failure))
-        .thenAccept(result -> complete(key, Outcome.DIFFERENT, result));
+    return discard(key, verdict)
+        .handle(
+            (done, failure) -> {
+              if (failure == null) {
+                discarded = discarded == null ? verdict : discarded;
+                comparison = null;
+              } else {
+                complete(key, Outcome.DIFFERENT, describe(key, verdict, failure));
+              }
+              return true;
+            });
   }
 
   /**
-   * Stops the entity and deletes the snapshots, until none is left after a stop. Between the two,
-   * the entity can recover from a wrong snapshot, or save one. Passivation follows a handoff and
-   * works on the nodes of every release.
+   * Deletes the snapshots between two stops of the entity. It can meanwhile recover from a wrong
+   * snapshot and save another, so a further comparison must follow. Passivation follows a handoff
+   * and works on the nodes of every release.
    */
-  private CompletionStage<Boolean> discard(String key, Verdict verdict, int deletions) {
+  private CompletionStage<?> discard(String key, Verdict verdict) {
+    if (++discards > MAX_DISCARDS) {
+      return CompletableFuture.failedStage(
+          new IllegalStateException("The entity keeps saving wrong snapshots"));
+    }
     return service
         .passivate()
         .apply(key)
         .thenCompose(
             stopped ->
                 supplyAsync(() -> service.snapshots().get().discard(verdict), service.blocking()))
-        .thenCompose(
-            deleted -> {
-              // Without an earlier deletion, another verification may not have stopped it yet.
-              if (deleted == 0 && deletions > 0) {
-                return completedStage(true);
-              }
-              if (deletions == MAX_DISCARDS) {
-                throw new IllegalStateException("The entity keeps saving snapshots");
-              }
-              return discard(key, verdict, deletions + 1);
-            });
+        .thenCompose(deleted -> service.passivate().apply(key));
   }
 
   private Result describe(String key, Verdict verdict, @Nullable Throwable failure) {
@@ -149,6 +163,8 @@ final class EntityVerifier {
   private void complete(String key, Outcome outcome, @Nullable Result result) {
     keys.remove();
     comparison = null;
+    discarded = null;
+    discards = 0;
     after = key;
     progress.onKey(key, outcome, result);
   }
