@@ -1,6 +1,5 @@
 package io.actormesh.runtime.workflow;
 
-import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.replay.DeliveryAttempt;
 import io.actormesh.runtime.replay.EarlierAttempts;
 import java.time.Duration;
@@ -123,7 +122,7 @@ public final class StepAttempt {
                 ? ""
                 : "[not-before/1 " + notBefore.toEpochMilli() + "] ");
     String advice =
-        cause instanceof MeshFailure && StepResults.isInDoubt(cause, earlier)
+        earlier == EarlierAttempts.STARTED && StepResults.isInDoubt(cause, earlier)
             ? " Look up the outcome at the target, and pass it to 'meshctl workflows resolve'."
             : "";
     return new Failure(

@@ -61,7 +61,8 @@ public final class StepResults {
    */
   public static Optional<String> rejectionOf(Throwable failure, EarlierAttempts earlier) {
     if (failure instanceof StatusReply.ErrorMessage) {
-      return Optional.of(String.valueOf(failure.getMessage()));
+      return Optional.of(String.valueOf(failure.getMessage()))
+          .filter(text -> earlier != EarlierAttempts.STARTED);
     }
     return failure instanceof MeshFailure mesh
             && (mesh instanceof Rejected

@@ -53,7 +53,8 @@ public final class ReusedNames {
 
   private static Optional<String> check(
       String lastError, ReuseMark mark, String content, boolean differs, boolean refused) {
-    // After a rollback, Preview 7 recognizes a mark only beside this wording.
+    // After a rollback, Preview 7 recognizes a mark only if the error also contains this exact
+    // text.
     String text =
         (mark.name() == null ? "The idempotency key" : "The step '" + mark.name() + "'")
             + " was already used for a different message in this delivery. Use a different one for each call.";

@@ -28,6 +28,8 @@ final class OrderPlacement {
       Workflow.builder("order-placement", Purchase.class)
           .step("select-warehouse", OrderPlacement::selectWarehouse)
           .undo((p, run) -> refuse(p, run, run.reason().orElseThrow()))
+          .giveUpAfter(
+              Duration.ofMinutes(1), (p, run) -> refuse(p, run, run.reason().orElseThrow()))
           .step("reserve", OrderPlacement::reserve)
           .undo(OrderPlacement::restock)
           .step("record-reservation", (p, run) -> record(p, run, Step.RESERVED, p.warehouse()))

@@ -232,6 +232,24 @@ class WorkflowTest {
   }
 
   @Test
+  void suchARejectionDoesNotCompensateAStepWithoutALimit() {
+    AtomicInteger attempts = new AtomicInteger();
+    PROCESS.before.put(
+        id + " reserve",
+        () -> {
+          throw attempts.incrementAndGet() == 1
+              ? new IllegalStateException("read timed out")
+              : new StatusReply.ErrorMessage("already reserved");
+        });
+    get(orders.start(id, Order.of("tea")));
+
+    await().atMost(TIMEOUT).until(() -> attempts.get() > 2);
+    assertThat(status().step()).contains("reserve");
+    repair();
+    awaitStep("approval");
+  }
+
+  @Test
   void cancellationEndsAWaitImmediately() {
     startAndAwaitApproval();
     get(orders.cancel(id, "changed my mind"));
