@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.apache.pekko.cluster.ClusterEvent;
 import org.apache.pekko.cluster.ClusterEvent.ClusterDomainEvent;
 import org.apache.pekko.cluster.ClusterEvent.MemberEvent;
 import org.apache.pekko.cluster.ClusterEvent.MemberRemoved;
@@ -23,6 +24,11 @@ final class ClusterEvents {
 
   /** Returns the view after the event. It has the same version if the event is irrelevant. */
   static MembershipView apply(MembershipView view, ClusterDomainEvent event, Instant now) {
+    if (event.equals(ClusterEvent.getClusterShuttingDownInstance())) {
+      // Pekko then reports the removal of every member, in the order of their addresses. Removing
+      // this node first keeps it from concluding that it has outlived the others.
+      return view.without(view.self());
+    }
     if (event instanceof MemberRemoved removed) {
       return view.without(MemberConverter.id(removed.member()));
     }

@@ -126,8 +126,7 @@ final class LeaseActor implements Executor, Timers {
     // When this node's cluster extension shuts down, it reports the removal of every member. The
     // protocol must not revoke them.
     shutDown = event.equals(ClusterEvent.getClusterShuttingDownInstance());
-    MembershipView next =
-        shutDown ? view.without(view.self()) : ClusterEvents.apply(view, event, Instant.EPOCH);
+    MembershipView next = ClusterEvents.apply(view, event, Instant.EPOCH);
     if (next.version() > view.version()) {
       view = next;
       protocol.onView(next);

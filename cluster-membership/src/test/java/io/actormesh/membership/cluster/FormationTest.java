@@ -27,6 +27,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -179,21 +180,27 @@ class FormationTest {
     assertThat(TestNode.join(after).member(second.id())).isPresent();
   }
 
-  @Test
-  void nodeThatLeavesRightAfterItsDrainDoesNotRememberACrash(@TempDir Path folder) {
-    TestNode first = node("first");
+  /** A node that shuts down sees all members removed in the order of their addresses. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void nodeThatLeavesRightAfterItsDrainRemembersOnlyTheOtherMember(int rank, @TempDir Path folder) {
+    List<TestNode> sorted = new ArrayList<>(List.of(node("one"), node("two")));
+    sorted.sort(Comparator.comparingInt(node -> node.address.port()));
+    TestNode first = sorted.get(1 - rank);
     FormationMethod seeds = FormationMethod.seeds(List.of(first.address));
     TestNode.join(first.start(seeds));
-    Membership leaver = node("leaver").start(settings(seeds), Optional.of(folder));
+    Membership leaver = sorted.get(rank).start(settings(seeds), Optional.of(folder));
     TestNode.join(leaver);
     KnownMeshFile file = new KnownMeshFile(folder);
     await().atMost(TIMEOUT).until(() -> file.load().mesh().members().size() == 2);
 
     TestNode.await(leaver.drain());
     TestNode.await(leaver.leave());
+    await().atMost(TIMEOUT).until(() -> leaver.view().selfMember().isEmpty());
 
     await()
         .atMost(TIMEOUT)
+        .during(Duration.ofMillis(300))
         .untilAsserted(
             () ->
                 assertThat(file.load().mesh().members())
