@@ -27,6 +27,9 @@ record Conversions(List<TypeConversion> registered, boolean builtIn) {
 
   // The libraries are optional, so their classes are recognized by name.
   private static Optional<TypeConversion> builtInOf(Class<?> type) {
+    if (type == FormFile.class) {
+      return Optional.of(FileForms.CONVERSION);
+    }
     if (Scalars.NAMES.containsKey(type)
         || Containers.kindOf(type).isPresent()
         || type == ActorRef.class

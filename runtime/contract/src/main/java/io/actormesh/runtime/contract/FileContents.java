@@ -1,0 +1,120 @@
+package io.actormesh.runtime.contract;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.Optional;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.stream.javadsl.Source;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * The contents of a {@link FormFile}, which can be read any number of times.
+ *
+ * @hidden
+ */
+@ApiStatus.Internal
+public interface FileContents {
+
+  /** The maximum size of an element of {@link #source}. */
+  int CHUNK_BYTES = 64 * 1024;
+
+  long size();
+
+  byte[] sha256();
+
+  Source<byte[], NotUsed> source();
+
+  InputStream open();
+
+  /**
+   * Contents in memory.
+   *
+   * @hidden
+   */
+  @SuppressWarnings("ArrayRecordComponent")
+  record Inline(byte[] bytes) implements FileContents {
+    @Override
+    public long size() {
+      return bytes.length;
+    }
+
+    @Override
+    public byte[] sha256() {
+      try {
+        return MessageDigest.getInstance("SHA-256").digest(bytes);
+      } catch (NoSuchAlgorithmException e) {
+        throw new IllegalStateException(e);
+      }
+    }
+
+    @Override
+    public Source<byte[], NotUsed> source() {
+      return Source.range(0, bytes.length - 1, CHUNK_BYTES)
+          .map(at -> Arrays.copyOfRange(bytes, at, at + Math.min(CHUNK_BYTES, bytes.length - at)));
+    }
+
+    @Override
+    public InputStream open() {
+      return new ByteArrayInputStream(bytes);
+    }
+  }
+
+  /**
+   * Contents in this node's spool.
+   *
+   * @hidden
+   */
+  record Spooled(SpooledContents spool) implements FileContents {
+    @Override
+    public long size() {
+      return spool.size();
+    }
+
+    @Override
+    public byte[] sha256() {
+      return spool.sha256();
+    }
+
+    @Override
+    public Source<byte[], NotUsed> source() {
+      return Source.unfoldResource(
+          this::open,
+          in -> Optional.of(in.readNBytes(CHUNK_BYTES)).filter(chunk -> chunk.length > 0),
+          InputStream::close);
+    }
+
+    @Override
+    public InputStream open() {
+      return new InputStream() {
+        private long position;
+
+        @Override
+        public int read() throws IOException {
+          byte[] one = new byte[1];
+          return readNBytes(one, 0, 1) == 0 ? -1 : Byte.toUnsignedInt(one[0]);
+        }
+
+        @Override
+        public int read(byte[] target, int offset, int length) throws IOException {
+          Objects.checkFromIndexSize(offset, length, target.length);
+          int wanted = (int) Math.min(length, size() - position);
+          if (wanted == 0) {
+            return length == 0 ? 0 : -1;
+          }
+          int count = spool.read(ByteBuffer.wrap(target, offset, wanted), position);
+          if (count < 0) {
+            throw new IOException("The file ended after " + position + " of " + size() + " bytes");
+          }
+          position += count;
+          return count;
+        }
+      };
+    }
+  }
+}
