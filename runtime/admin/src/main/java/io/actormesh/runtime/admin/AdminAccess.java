@@ -117,7 +117,7 @@ public final class AdminAccess {
       return new Result(
           "",
           header(request, "Origin")
-              .filter(origin -> !LOOPBACK_ORIGIN.matcher(origin).matches())
+              .filter(origin -> !isLoopbackPage(origin, request))
               .map(
                   origin ->
                       forbidden(
@@ -135,6 +135,16 @@ public final class AdminAccess {
     }
     return checkToken(
         request, validTokens, authorization.substring(SCHEME.length()).strip(), requiredRole);
+  }
+
+  private static boolean isLoopbackPage(String origin, HttpRequest request) {
+    // A referrer policy can hide the origin. Sec-Fetch-Site alone is not sufficient, because DNS
+    // rebinding makes a page of another host the same origin as this port.
+    boolean hidden =
+        origin.equals("null") && header(request, "Sec-Fetch-Site").orElse("").equals("same-origin");
+    return LOOPBACK_ORIGIN
+        .matcher(hidden ? "http://" + header(request, "Host").orElse("") : origin)
+        .matches();
   }
 
   /**

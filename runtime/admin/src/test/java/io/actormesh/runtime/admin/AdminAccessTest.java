@@ -55,6 +55,20 @@ class AdminAccessTest {
   }
 
   @Test
+  void hiddenOriginIsAllowedOnlyForAPageOfTheLoopbackPort() {
+    AdminAccess open = AdminAccess.of(Optional.empty(), Optional.empty(), true, true);
+    assertThat(rejection(open, withHiddenOrigin("localhost:7626", "same-origin"))).isEmpty();
+    assertRejected(open, withHiddenOrigin("localhost:7626", "cross-site"), 403, "null");
+    assertRejected(open, withHiddenOrigin("rebound.example:7626", "same-origin"), 403, "null");
+  }
+
+  private static HttpRequest withHiddenOrigin(String host, String site) {
+    return requestWithHeader("Origin", "null")
+        .addHeader(RawHeader.create("Host", host))
+        .addHeader(RawHeader.create("Sec-Fetch-Site", site));
+  }
+
+  @Test
   void rejectionNamesTheSettingsIfNoTokenIsConfigured() {
     AdminAccess closed = AdminAccess.of(Optional.empty(), Optional.empty(), false, true);
     assertRejected(

@@ -201,6 +201,26 @@ class FormsAndFilesTest {
         .isEqualTo(204);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "null, same-origin, 204, ''",
+    "https://public.example, same-origin, 204, ''",
+    "null, cross-site, 403, sandboxed",
+    "null, same-site, 403, sandboxed",
+    "null, , 403, Referrer-Policy",
+    "https://other.example, cross-site, 403, belongs to another origin",
+    "https://other.example, , 403, X-Forwarded-Host"
+  })
+  void browserStatesWhetherAFormHasTheSameOrigin(
+      String origin, String site, int status, String advice) throws Exception {
+    HttpRequest.Builder form =
+        request("POST", "/subscriptions", FORM, "email=a&count=1").header("Origin", origin);
+    HttpResponse<String> response =
+        ingress.send(site == null ? form : form.header("Sec-Fetch-Site", site));
+    assertThat(response.statusCode()).isEqualTo(status);
+    assertThat(response.body()).contains(advice);
+  }
+
   @Test
   void rawTextIsDecodedWithItsCharset() throws Exception {
     assertAccepted(

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class Cors {
 
   private static final String ANY = "*";
+  private static final String FETCH_SITE = "sec-fetch-site";
   private static final HttpHeader VARY = RawHeader.create("Vary", "Origin");
   private static final HttpHeader VARY_PREFLIGHT =
       RawHeader.create(
@@ -98,31 +99,43 @@ public final class Cors {
   }
 
   /**
-   * Rejects a cross-origin WebSocket handshake unless its origin is allowed. Browsers send no
-   * preflight request for WebSockets, so the ingress must check the origin itself, even if CORS is
-   * disabled. A client that sends no {@code Origin} header is not a browser and is allowed.
+   * Rejects a request from a page of another origin unless that origin is allowed. Browsers send no
+   * preflight request for forms and WebSockets, so the ingress must check the origin itself, even
+   * if CORS is disabled. A client that sends no {@code Origin} header is not a browser and is
+   * allowed.
    *
    * @param proxies the proxies whose {@code X-Forwarded-Host} header is trusted
    * @throws InvalidRequestException if the origin is not allowed
    */
   public void requireAllowedOrigin(HttpRequest request, ClientAddresses proxies) {
     String origin = header(request, "origin");
-    if (origin == null || allows(origin)) {
-      return;
-    }
-    String host = header(request, "host");
-    if (!isSameOrigin(origin, request, proxies)) {
+    if (origin != null && !allows(origin) && !isSameOrigin(origin, request, proxies)) {
       throw new InvalidRequestException(
           ProblemDetails.of(
               FailureCode.FORBIDDEN,
               "Origin "
                   + origin
                   + " is not allowed to connect to "
-                  + host
-                  + ". If a proxy rewrites the Host header, configure it to preserve the header, or"
-                  + " to send X-Forwarded-Host and add it to ingress.trusted-proxies. If the page"
-                  + " belongs to another site, add its origin to ingress.cors.origins."));
+                  + header(request, "host")
+                  + ". "
+                  + advice(origin, header(request, FETCH_SITE) != null)));
     }
+  }
+
+  private static String advice(String origin, boolean knownCrossOrigin) {
+    if (origin.equals("null")) {
+      // Any site can cause this value, so the advice must never be to allow it.
+      return knownCrossOrigin
+          ? "The request comes from a sandboxed page, a local file or another origin. Serve the page"
+              + " from this origin, or let it send its own origin and add that to ingress.cors.origins."
+          : "The browser has withheld the page's origin, and sends Sec-Fetch-Site only over HTTPS. Use"
+              + " HTTPS, or serve the page with Referrer-Policy: same-origin instead of no-referrer.";
+    }
+    return knownCrossOrigin
+        ? "The page belongs to another origin. If you trust it, add it to ingress.cors.origins."
+        : "If a proxy rewrites the Host header, configure it to preserve the header, or"
+            + " to send X-Forwarded-Host and add it to ingress.trusted-proxies. If the page"
+            + " belongs to another site, add its origin to ingress.cors.origins.";
   }
 
   /**
@@ -133,7 +146,7 @@ public final class Cors {
   public boolean mayUseCookies(HttpRequest request, ClientAddresses proxies) {
     String origin = header(request, "origin");
     if (origin == null) {
-      String site = header(request, "sec-fetch-site");
+      String site = header(request, FETCH_SITE);
       return site == null
           ? "text/event-stream".equals(header(request, "accept"))
           : site.equals("same-origin") || site.equals("none");
@@ -142,6 +155,12 @@ public final class Cors {
   }
 
   private static boolean isSameOrigin(String origin, HttpRequest request, ClientAddresses proxies) {
+    // Only the browser can set this header. It remains correct if a referrer policy turns the
+    // origin
+    // into "null", or if a proxy rewrites the host.
+    if ("same-origin".equals(header(request, FETCH_SITE))) {
+      return true;
+    }
     String forwarded =
         proxies.isFromTrustedProxy(request) ? header(request, "x-forwarded-host") : null;
     return isSameOrigin(origin, header(request, "host")) || isSameOrigin(origin, forwarded);
