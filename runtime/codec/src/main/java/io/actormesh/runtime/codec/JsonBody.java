@@ -3,9 +3,12 @@ package io.actormesh.runtime.codec;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.actormesh.runtime.contract.CompositeShape.Component;
+import io.actormesh.runtime.contract.Shape;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Sets message fields from the JSON body of a request. */
@@ -46,6 +49,51 @@ final class JsonBody {
       }
     }
     return problems;
+  }
+
+  /** Reads the JSON parts of a form, and returns their problems together with the earlier ones. */
+  @Nullable FieldProblem readParts(
+      @Nullable Object[] fields, Map<String, List<String>> parts, @Nullable FieldProblem earlier) {
+    FieldProblem problems = earlier;
+    for (Map.Entry<String, List<String>> part : parts.entrySet()) {
+      int position = names.indexOf(part.getKey());
+      try {
+        readPart(fields, position, join(components.get(position).shape(), part.getValue()));
+      } catch (IOException | RuntimeException thrown) {
+        fields[position] = null;
+        String name = message.mapping().components().get(position).name();
+        problems = FieldProblem.whileReading(thrown).inField(name).after(problems);
+      }
+    }
+    return problems;
+  }
+
+  private void readPart(@Nullable Object[] fields, int position, String json) throws IOException {
+    try (JsonParser in = StrictJson.parser(json.getBytes(StandardCharsets.UTF_8))) {
+      if (in.nextToken() != JsonToken.VALUE_NULL || message.codecOf(position).acceptsNull()) {
+        fields[position] = message.codecOf(position).read(in);
+      }
+      if (in.nextToken() != null) {
+        throw FieldProblem.unreadable("unexpected trailing content after the JSON value");
+      }
+    }
+  }
+
+  /** Returns the JSON text of a component. OpenAPI sends each element of an array as a part. */
+  private static String join(Shape shape, List<String> texts) {
+    if (shape instanceof Shape.Maybe maybe) {
+      return join(maybe.value(), texts);
+    }
+    String first = texts.get(0).strip();
+    if (texts.size() == 1
+        && (!(shape instanceof Shape.Items) || first.startsWith("[") || first.equals("null"))) {
+      return first;
+    }
+    if (shape instanceof Shape.Items) {
+      return "[" + String.join(",", texts) + "]";
+    }
+    throw FieldProblem.unreadable(
+        "specified " + texts.size() + " times, but only one value is allowed");
   }
 
   /** Fails if the body is bound to a required component that has no value. */

@@ -109,7 +109,8 @@ public final class JsonMessages {
       Map<String, List<String>> parameters,
       @Nullable ActorRef<?> replyTo,
       @Nullable Source<?, NotUsed> argument) {
-    return read(operation, JsonBinding.DEFAULT, json, parameters, Map.of(), replyTo, argument);
+    return read(
+        operation, JsonBinding.DEFAULT, json, parameters, BodyParts.NONE, replyTo, argument);
   }
 
   /**
@@ -117,7 +118,6 @@ public final class JsonMessages {
    *
    * @param parameters the values of the path and query parameters, headers and cookies, keyed by
    *     component name
-   * @param files the contents of a raw body or of file parts, keyed by component name
    * @throws JsonProblem if the body and parameters do not form a valid message
    */
   public <C> C read(
@@ -125,14 +125,15 @@ public final class JsonMessages {
       JsonBinding binding,
       byte[] json,
       Map<String, List<String>> parameters,
-      Map<String, byte[]> files,
+      BodyParts parts,
       @Nullable ActorRef<?> replyTo,
       @Nullable Source<?, NotUsed> argument) {
     JsonCodecs codecs = codecsFor(operation);
     try {
       @Nullable Object[] fields = codecs.message().newFieldArray();
       FieldProblem problems = codecs.body().readInto(fields, json, binding);
-      codecs.parameters().setFiles(fields, files);
+      codecs.parameters().setFiles(fields, parts);
+      problems = codecs.body().readParts(fields, parts.json(), problems);
       problems = codecs.parameters().readInto(fields, parameters, binding, problems);
       if (problems == null) {
         codecs.body().checkPresent(fields, binding);

@@ -5,6 +5,7 @@ import io.actormesh.runtime.codec.mapping.ObjectMapping;
 import io.actormesh.runtime.codec.mapping.ValueMapping;
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.CompositeShape.Component;
+import io.actormesh.runtime.contract.FormFile;
 import io.actormesh.runtime.contract.Shape;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -83,11 +84,28 @@ final class JsonParameters {
     fields[position] = value;
   }
 
-  /** Sets the components that have the type {@code byte[]}, or one that is carried as such. */
-  void setFiles(@Nullable Object[] fields, Map<String, byte[]> files) {
-    files.forEach(
-        (name, bytes) ->
-            fields[position(name)] = wrap(components.get(position(name)).shape(), bytes));
+  /** Sets the components that receive bytes or files. */
+  void setFiles(@Nullable Object[] fields, BodyParts parts) {
+    parts
+        .bytes()
+        .forEach(
+            (name, bytes) ->
+                fields[position(name)] = wrap(components.get(position(name)).shape(), bytes));
+    parts
+        .files()
+        .forEach(
+            (name, files) ->
+                fields[position(name)] = wrap(components.get(position(name)).shape(), files));
+  }
+
+  private static Object wrap(Shape shape, List<FormFile> files) {
+    if (shape instanceof Shape.Maybe maybe) {
+      return Optional.of(wrap(maybe.value(), files));
+    }
+    if (shape instanceof Shape.Items items) {
+      return items.rawType() == Set.class ? new LinkedHashSet<>(files) : new ArrayList<>(files);
+    }
+    return files.get(0);
   }
 
   private static Object wrap(Shape shape, byte[] bytes) {

@@ -33,7 +33,7 @@ public final class StreamReader {
       findings.add(
           location(message, components.get(sources[i])),
           "the message has another Source in addition to " + components.get(sources[0]).name(),
-          "keep a single Source, and use a sealed interface of both element types as its element"
+          "for several uploaded files, use FormFile; otherwise keep a single Source, and use a sealed interface of both element types as its element"
               + " type");
     }
     return sources.length == 0 ? SuppliedComponents.NONE : sources[0];

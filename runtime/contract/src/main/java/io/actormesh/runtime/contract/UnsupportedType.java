@@ -74,7 +74,8 @@ final class UnsupportedType {
     }
     if (StreamTypes.isSource(type)) {
       return "a Source is allowed only as a reply, ActorRef<Source<T, NotUsed>>, or as a direct"
-          + " component of a message, Source<T, NotUsed>; streams cannot be nested";
+          + " component of a message, Source<T, NotUsed>; streams cannot be nested. For uploads, use"
+          + " Optional<FormFile> or List<FormFile>";
     }
     if (StreamTypes.isOtherStream(type)) {
       return "use " + StreamTypes.EXPECTED;

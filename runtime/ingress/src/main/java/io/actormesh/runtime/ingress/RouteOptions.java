@@ -2,6 +2,7 @@ package io.actormesh.runtime.ingress;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.actormesh.runtime.contract.ContractFindings;
+import io.actormesh.runtime.contract.FormFile;
 import io.actormesh.runtime.ingress.route.HeaderParameter;
 import io.actormesh.runtime.ingress.route.RequestContent;
 import io.actormesh.runtime.ingress.route.RequestMapping;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The options of one route: the sources of its message components, and the statuses and headers of
@@ -93,9 +95,11 @@ public final class RouteOptions {
   }
 
   /**
-   * Reads the remaining components from a URL-encoded or multipart form instead of JSON. Its fields
-   * bind like query parameters. A component of type {@code byte[]} or {@code Source<byte[],
-   * NotUsed>} receives the file part with its name. A streamed file must be the last part.
+   * Reads the remaining components from a URL-encoded or multipart form instead of JSON. Scalars
+   * and their lists bind like query parameters. A {@link FormFile}, or an {@code Optional} or a
+   * {@code List} of it, receives the files with its name, and so does a {@code byte[]} or a {@code
+   * Source<byte[], NotUsed>}. Any other component is a field or a part that contains JSON. The
+   * parts may arrive in any order.
    */
   @CanIgnoreReturnValue
   public RouteOptions form() {
@@ -105,8 +109,8 @@ public final class RouteOptions {
   }
 
   /**
-   * Binds the unparsed body to a component of type {@code byte[]}, {@code String} or {@code
-   * Source<byte[], NotUsed>}. Components without another binding are read from the query.
+   * Binds the unparsed body to a component of type {@link FormFile}, {@code byte[]}, {@code String}
+   * or {@code Source<byte[], NotUsed>}. Components without another binding are read from the query.
    *
    * @param mediaTypes the accepted types, such as {@code image/png} or {@code image/*}
    */
@@ -122,8 +126,12 @@ public final class RouteOptions {
    * Binds the name of a form's file to a component. The client chooses the name, so do not use it
    * as a path.
    *
+   * <p>Superseded by a component of type {@link FormFile}, which has a {@linkplain FormFile#name
+   * name}.
+   *
    * @param file the component that receives the content of the file
    */
+  @ApiStatus.Obsolete
   @CanIgnoreReturnValue
   public RouteOptions fileName(String file, String component) {
     checkFirstCall("fileName(" + file + ")");
@@ -134,8 +142,12 @@ public final class RouteOptions {
   /**
    * Binds the media type of a form's file, or of a raw body, to a component.
    *
+   * <p>Superseded by a component of type {@link FormFile}, which has a {@linkplain
+   * FormFile#mediaType media type}.
+   *
    * @param file the component that receives the content
    */
+  @ApiStatus.Obsolete
   @CanIgnoreReturnValue
   public RouteOptions fileType(String file, String component) {
     checkFirstCall("fileType(" + file + ")");
@@ -144,8 +156,8 @@ public final class RouteOptions {
   }
 
   /**
-   * Sets the size limit of a form or a raw body that is streamed to a {@code Source}. The default
-   * is {@code ingress.max-body}.
+   * Sets the size limit of a form or a raw body with files, for all parts together. The default is
+   * {@code ingress.max-body}.
    */
   @CanIgnoreReturnValue
   public RouteOptions maxBody(long bytes) {

@@ -287,7 +287,7 @@ class FormsAndFilesTest {
                             .post(
                                 "/b",
                                 Documents.Attach.class,
-                                route -> route.form().maxBody(5).fileType("title", "type"))
+                                route -> route.form().maxBody(0).fileType("title", "type"))
                             .post("/c", Documents.Visit.class, route -> route.rawBody("id"))
                             .get(
                                 "/d",
@@ -298,7 +298,7 @@ class FormsAndFilesTest {
         .isInstanceOf(RouteException.class)
         .hasMessageContainingAll(
             "GET request has no body",
-            "maxBody(5) needs",
+            "maxBody(0) needs",
             "'title' is not a file",
             "'id' cannot receive the body",
             "invalid media types",

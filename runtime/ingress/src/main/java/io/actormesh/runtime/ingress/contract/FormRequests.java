@@ -93,7 +93,7 @@ final class FormRequests {
   /** Reads the message of a body that has arrived. */
   <C> CompletionStage<C> read(
       RequestExchange exchange, Route<C> route, Map<String, List<String>> parameters, byte[] body) {
-    BodyValues values = new BodyValues(route);
+    BodyValues values = new BodyValues(route, exchange.request);
     CompletionStage<?> parsed = CompletableFuture.completedFuture(values);
     if (!route.request().isForm()) {
       values.addRawBody(body, exchange.client().contentType());
@@ -123,7 +123,7 @@ final class FormRequests {
     RequestContent content = route.request().content().orElseThrow();
     Source<ByteString, NotUsed> body = bodies.limitedBytes(exchange, content.maxBytes());
     String file = route.operation().argumentName().orElseThrow();
-    BodyValues values = new BodyValues(route);
+    BodyValues values = new BodyValues(route, exchange.request);
     PartReader parts =
         content.isForm() ? multipart(exchange, body) : PartReader.ofRawBody(body, materializer);
     CompletableFuture<Boolean> ended = new CompletableFuture<>();
@@ -153,7 +153,7 @@ final class FormRequests {
             values,
             file,
             size -> bodies.reserveFields(exchange, size),
-            name -> messages.ignoresField(route, name));
+            name -> messages.ignoresField(route, values, parameters, name));
     CompletionStage<?> fields = CompletableFuture.completedFuture(values);
     if (content.isForm()) {
       fields = bodies.withinTimeout(form.readFields());

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.ingress.contract;
 
+import io.actormesh.runtime.codec.BodyParts;
 import io.actormesh.runtime.codec.CodecException;
 import io.actormesh.runtime.codec.InputRules;
 import io.actormesh.runtime.codec.JsonMessages;
@@ -119,7 +120,7 @@ final class RequestMessages {
         route,
         route.method().takesBody() ? withoutByteOrderMark(body) : new byte[0],
         parameters,
-        Map.of(),
+        BodyParts.NONE,
         argument);
   }
 
@@ -130,41 +131,30 @@ final class RequestMessages {
       Map<String, List<String>> parameters,
       @Nullable Source<?, NotUsed> argument) {
     Map<String, List<String>> all = new LinkedHashMap<>(parameters);
-    all.putAll(requestParameters.readForm(route, body.fields));
+    all.putAll(requestParameters.readForm(route, body, parameters));
     all.putAll(body.texts);
-    try {
-      return decode(route, new byte[0], all, body.files, argument);
-    } catch (InvalidRequestException invalid) {
-      boolean mayFollow =
-          argument != null
-              && route.formFields().stream()
-                  .anyMatch(
-                      name ->
-                          route.component(name).required()
-                              && !all.containsKey(name)
-                              && !body.files.containsKey(name));
-      throw mayFollow
-          ? new InvalidRequestException(
-              invalid
-                  .problem()
-                  .withDetail(invalid.problem().detail() + " Send the fields before the file."))
-          : invalid;
-    }
+    return decode(route, new byte[0], all, body.parts, argument);
   }
 
-  boolean ignoresField(Route<?> route, String name) {
-    return requestParameters.ignoresField(route, name);
+  /**
+   * Returns whether a part that follows a streamed file has no effect on the message.
+   *
+   * @throws InvalidRequestException if the part is unknown and must not be ignored
+   */
+  boolean ignoresField(
+      Route<?> route, BodyValues body, Map<String, List<String>> parameters, String name) {
+    return requestParameters.ignoresField(route, body, parameters, name);
   }
 
   private <C> C decode(
       Route<C> route,
       byte[] body,
       Map<String, List<String>> parameters,
-      Map<String, byte[]> files,
+      BodyParts parts,
       @Nullable Source<?, NotUsed> argument) {
     try {
       return json.read(
-          route.operation(), route.request().json(), body, parameters, files, null, argument);
+          route.operation(), route.request().json(), body, parameters, parts, null, argument);
     } catch (JsonProblem e) {
       throw new InvalidRequestException(
           ProblemDetails.of(FailureCode.BAD_REQUEST, String.valueOf(e.getMessage()) + ".")

@@ -1,7 +1,5 @@
 package io.actormesh.runtime.ingress.contract;
 
-import io.actormesh.runtime.codec.JsonText;
-import io.actormesh.runtime.contract.Shape;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
@@ -19,10 +17,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 
-/** Reads the path and query parameters, headers and cookies that routes bind. Immutable. */
+/** Reads the parameters, headers, cookies and form fields that routes bind. Thread-safe. */
 final class RequestParameters {
 
   private final List<String> ignoredParameters;
+  private final UnknownFormFields unknownFields;
 
   RequestParameters(IngressSettings settings) {
     List<String> ignored = new ArrayList<>(settings.http().ignoredQueryParameters());
@@ -31,6 +30,7 @@ final class RequestParameters {
       ignored.add("*");
     }
     this.ignoredParameters = List.copyOf(ignored);
+    this.unknownFields = new UnknownFormFields(settings.http());
   }
 
   /**
@@ -79,51 +79,43 @@ final class RequestParameters {
    *
    * @throws InvalidRequestException if the form has a field that is not accepted
    */
-  Map<String, List<String>> readForm(Route<?> route, Map<String, List<String>> fields) {
+  Map<String, List<String>> readForm(
+      Route<?> route, BodyValues body, Map<String, List<String>> parameters) {
     QueryNames names = route.queryNames();
     Set<String> accepted = names.accepted(route.formFields());
-    Map<String, List<String>> received = QueryForms.readFields(fields, accepted, ignoredParameters);
+    Map<String, List<String>> received =
+        QueryForms.readFields(body.fields, accepted, ignoredParameters);
     for (String name : received.keySet()) {
       if (!accepted.contains(name)) {
-        Stream<String> expected =
-            Stream.concat(
-                route.formFields().stream().map(names::jsonName),
-                route.operation().argumentName().stream());
-        throw new InvalidRequestException(
-            ProblemDetails.of(
-                FailureCode.BAD_REQUEST,
-                "Unknown form field '"
-                    + name
-                    + "'. "
-                    + route.label()
-                    + " accepts "
-                    + expected.sorted().toList()
-                    + "."));
+        unknownFields.check(route, body, parameters, name);
       }
     }
-    Map<String, List<String>> parameters = names.renamed(received);
-    splitLists(route.request(), parameters);
+    received.keySet().retainAll(accepted);
+    Map<String, List<String>> fields = names.renamed(received);
+    splitLists(route.request(), fields);
     for (String name : route.formFields()) {
-      if (JsonText.carried(route.component(name).shape()) instanceof Shape.Scalar scalar
-          && scalar.name().equals("boolean")) {
-        // A browser sends a checkbox as "on", and omits it if it is not checked.
-        parameters.computeIfPresent(
-            name, (any, values) -> values.equals(List.of("on")) ? List.of("true") : values);
-        if (route.component(name).type() == boolean.class) {
-          parameters.putIfAbsent(name, List.of("false"));
-        }
+      List<String> values =
+          FormControls.values(route.component(name), fields.getOrDefault(name, List.of()));
+      if (values.isEmpty()) {
+        fields.remove(name);
+      } else {
+        fields.put(name, values);
       }
     }
-    return parameters;
+    return fields;
   }
 
-  /** Returns whether a form may contain a field without an effect. */
-  boolean ignoresField(Route<?> route, String name) {
-    return QueryForms.read(
-            Map.of(name, List.of()),
-            route.queryNames().accepted(route.formFields()),
-            ignoredParameters)
-        .isEmpty();
+  boolean ignoresField(
+      Route<?> route, BodyValues body, Map<String, List<String>> parameters, String name) {
+    if (body.isKnown(name)) {
+      return false;
+    }
+    Set<String> accepted = route.queryNames().accepted(route.formFields());
+    if (!accepted.contains(name)
+        && !QueryForms.readFields(Map.of(name, List.of()), accepted, ignoredParameters).isEmpty()) {
+      unknownFields.check(route, body, parameters, name);
+    }
+    return true;
   }
 
   private static void splitLists(RequestMapping mapping, Map<String, List<String>> parameters) {

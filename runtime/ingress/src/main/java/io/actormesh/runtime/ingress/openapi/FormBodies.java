@@ -5,6 +5,7 @@ import io.actormesh.runtime.codec.mapping.JsonField;
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.CompositeShape.Component;
 import io.actormesh.runtime.contract.Shape;
+import io.actormesh.runtime.ingress.route.FieldKind;
 import io.actormesh.runtime.ingress.route.RequestContent;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +30,7 @@ final class FormBodies {
         route.operation().message().components().stream()
             .filter(each -> declared.raw().orElseThrow().equals(each.name()))
             .findFirst();
-    boolean text = component.filter(each -> !RequestContent.isBytes(each.shape())).isPresent();
+    boolean text = component.filter(each -> !FieldKind.of(each.shape()).isFile()).isPresent();
     ObjectNode body = JsonTrees.object();
     ObjectNode content = body.putObject("content");
     declared
@@ -42,6 +43,12 @@ final class FormBodies {
     return body.put("required", component.map(Component::required).orElse(true));
   }
 
+  private static ObjectNode files(Shape shape) {
+    return FieldKind.isRepeated(shape)
+        ? JsonTrees.object("type", "array").set("items", binary())
+        : binary();
+  }
+
   private static ObjectNode form(ApiRoute route, Schemas schemas) {
     CompositeShape message = route.operation().message();
     ObjectNode media = JsonTrees.object();
@@ -52,14 +59,25 @@ final class FormBodies {
     for (Component component : message.components()) {
       JsonField field = schemas.field(message, component.name());
       if (field.inRequests() && !route.binds(component.name())) {
-        boolean file = RequestContent.isBytes(component.shape());
-        hasFile |= file;
+        FieldKind kind = FieldKind.of(component.shape());
+        hasFile |= kind.isFile();
         properties.set(
-            field.name(), file ? binary() : schemas.ofParameter(message, component.name()));
-        if ((component.required() || field.required()) && component.type() != boolean.class) {
+            field.name(),
+            switch (kind) {
+              case BYTES -> binary();
+              case FILE -> schemas.constrain(files(component.shape()), message, field);
+              case TEXT, JSON -> schemas.ofParameter(message, component.name());
+            });
+        if ((component.required() || field.required() || schemas.mustBeSet(message, field))
+            && component.type() != boolean.class) {
           required.add(field.name());
         }
-        if (component.shape() instanceof Shape.Items) {
+        if (kind == FieldKind.JSON) {
+          media
+              .withObjectProperty("encoding")
+              .putObject(field.name())
+              .put("contentType", "application/json");
+        } else if (kind == FieldKind.TEXT && FieldKind.isRepeated(component.shape())) {
           // Generators join the elements with commas unless the default is stated.
           media
               .withObjectProperty("encoding")
@@ -69,7 +87,7 @@ final class FormBodies {
         }
       }
     }
-    // Generated clients send the parts in this order, and a streamed file must be the last one.
+    // Generated clients send the parts in this order, and a file that comes last needs no spooling.
     route
         .operation()
         .argumentName()

@@ -170,7 +170,7 @@ final class ObjectSchemas {
     return schema;
   }
 
-  private boolean mustBeSet(CompositeShape owner, JsonField field) {
+  boolean mustBeSet(CompositeShape owner, JsonField field) {
     return constraints(owner, field).stream()
         .anyMatch(each -> ConstraintSchemas.isRequired(owner, field.component(), each));
   }

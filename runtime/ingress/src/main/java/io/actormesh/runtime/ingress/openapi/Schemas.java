@@ -201,6 +201,16 @@ final class Schemas {
   /** Returns the schema of a parameter that sets a component of a message. */
   ObjectNode ofParameter(CompositeShape message, String component) {
     JsonField field = field(message, component);
-    return objects.constrain(ofParameter(field.shape()), message, field);
+    return constrain(ofParameter(field.shape()), message, field);
+  }
+
+  /** Returns whether a constraint rejects a message that omits the field. */
+  boolean mustBeSet(CompositeShape message, JsonField field) {
+    return objects.mustBeSet(message, field);
+  }
+
+  /** Adds the constraints of a message's field to its schema. */
+  ObjectNode constrain(ObjectNode schema, CompositeShape message, JsonField field) {
+    return objects.constrain(schema, message, field);
   }
 }

@@ -62,7 +62,8 @@ public final class QueryForms {
         : name.equals(pattern);
   }
 
-  private static String declaredName(String name, Set<String> query) {
+  /** Returns the name without an index suffix if the route declares it that way. */
+  public static String declaredName(String name, Set<String> query) {
     if (query.contains(name) || !name.endsWith("]")) {
       return name;
     }

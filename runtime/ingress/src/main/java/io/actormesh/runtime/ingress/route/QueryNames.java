@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -73,6 +74,18 @@ public final class QueryNames {
 
   private JsonField field(String name) {
     return requireNonNull(message.byRequestName().get(name));
+  }
+
+  /** Returns the Java name of the component that has this name in requests, if there is one. */
+  public Optional<String> findComponent(String name) {
+    return Optional.ofNullable(message.byRequestName().get(name))
+        .filter(this::binds)
+        .map(JsonField::javaName);
+  }
+
+  /** Returns whether the message's Jackson annotations allow this unknown field. */
+  public boolean ignores(String unknownName) {
+    return message.ignores(unknownName);
   }
 
   /** Returns the names that a query may contain if it supplies the given components. */

@@ -1,7 +1,5 @@
 package io.actormesh.runtime.ingress.route;
 
-import io.actormesh.runtime.codec.JsonText;
-import io.actormesh.runtime.contract.Shape;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -15,7 +13,7 @@ import java.util.OptionalLong;
  * @param mediaTypes the accepted media types of a raw body, which may have wildcards
  * @param fileNames the component that receives a file's name, by the component of the file
  * @param fileTypes the component that receives a file's media type, by the component of the file
- * @param maxBytes the limit of a streamed body, or empty if {@code ingress.max-body} applies
+ * @param maxBytes the limit of a body with files, or empty if {@code ingress.max-body} applies
  */
 public record RequestContent(
     Optional<String> raw,
@@ -44,10 +42,5 @@ public record RequestContent(
     return mediaTypes.contains(type)
         || mediaTypes.contains("*/*")
         || mediaTypes.contains(type.substring(0, type.indexOf('/') + 1) + "*");
-  }
-
-  /** Returns whether the values of a shape, or of an {@code Optional} of it, are bytes. */
-  public static boolean isBytes(Shape shape) {
-    return JsonText.carried(shape).rawType() == byte[].class;
   }
 }

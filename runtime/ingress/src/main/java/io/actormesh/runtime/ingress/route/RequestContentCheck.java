@@ -44,43 +44,47 @@ final class RequestContentCheck {
           option + " is declared, but the elements of the operation's stream are not byte[]",
           "Declare the stream as Source<byte[], NotUsed>");
     }
-    if (content.maxBytes().isPresent()
-        && (!operation.streamsArgument() || content.maxBytes().getAsLong() < 1)) {
-      findings.add(
-          "maxBody("
-              + content.maxBytes().getAsLong()
-              + ") needs a positive size and a streamed file",
-          "Declare the file as Source<byte[], NotUsed>, or raise ingress.max-body instead");
-    }
     content.raw().ifPresent(component -> checkRaw(component, content));
     fields.forEach(this::checkField);
+    List<String> supplied = content.raw().map(List::of).orElse(fields);
+    if (content.maxBytes().isPresent()
+        && (content.maxBytes().getAsLong() < 1
+            || !(operation.streamsArgument() || supplied.stream().anyMatch(this::isFile)))) {
+      findings.add(
+          "maxBody(" + content.maxBytes().getAsLong() + ") needs a positive size and a file",
+          "Declare the file as FormFile, or raise ingress.max-body instead");
+    }
     Set<String> files =
-        new TreeSet<>(
-            content.raw().map(List::of).orElse(fields.stream().filter(this::isBytes).toList()));
+        new TreeSet<>(content.isForm() ? fields.stream().filter(this::isFile).toList() : supplied);
     operation.argumentName().ifPresent(files::add);
     Stream.concat(content.fileNames().keySet().stream(), content.fileTypes().keySet().stream())
-        .filter(file -> !files.contains(file))
         .distinct()
-        .forEach(
-            file ->
-                findings.add(
-                    "'" + file + "' is not a file of the request",
-                    "Pass one of " + files + " to fileName() and fileType()"));
+        .forEach(file -> checkDescribed(file, files));
+  }
+
+  private void checkDescribed(String file, Set<String> files) {
+    if (!files.contains(file)) {
+      findings.add(
+          "'" + file + "' is not a file of the request",
+          "Pass one of " + files + " to fileName() and fileType()");
+    } else if (shapeOf(file).filter(shape -> FieldKind.of(shape) == FieldKind.FILE).isPresent()) {
+      findings.add(
+          "'" + file + "' is a FormFile, which has its own name and media type",
+          "Remove fileName() and fileType(), and call name() and mediaType() of the file");
+    }
   }
 
   private void checkRaw(String component, RequestContent content) {
     if (operation.streamsArgument()
         ? !operation.argumentName().orElseThrow().equals(component)
-        : !isBytes(component)
-            && shapeOf(component)
-                .filter(shape -> JsonText.carried(shape).rawType() == String.class)
-                .isEmpty()) {
+        : shapeOf(component).filter(RequestContentCheck::takesRawBody).isEmpty()) {
       findings.add(
           "rawBody: '" + component + "' cannot receive the body",
           operation
               .argumentName()
               .map(name -> "Pass the stream '" + name + "'")
-              .orElse("Pass a component of type byte[], String or Source<byte[], NotUsed>"));
+              .orElse(
+                  "Pass a component of type FormFile, byte[], String or Source<byte[], NotUsed>"));
     }
     if (content.mediaTypes().isEmpty()
         || !content.mediaTypes().stream().allMatch(MEDIA_RANGE.asMatchPredicate())) {
@@ -95,18 +99,22 @@ final class RequestContentCheck {
     }
   }
 
+  private static boolean takesRawBody(Shape shape) {
+    return !FieldKind.isRepeated(shape)
+        && (FieldKind.of(shape).isFile() || JsonText.carried(shape).rawType() == String.class);
+  }
+
   private void checkField(String component) {
     Shape shape = shapeOf(component).orElseThrow();
-    if (!RequestContent.isBytes(shape)
-        && !RouteBinding.isText(shape instanceof Shape.Items items ? items.element() : shape)) {
+    if (FieldKind.of(shape) == FieldKind.BYTES && FieldKind.isRepeated(shape)) {
       findings.add(
           "component '" + component + "' has a type that is not supported in a form",
-          "Change it to a scalar, a list of scalars, byte[] or Source<byte[], NotUsed>");
+          "Change it to List<FormFile>");
     }
   }
 
-  private boolean isBytes(String component) {
-    return shapeOf(component).filter(RequestContent::isBytes).isPresent();
+  private boolean isFile(String component) {
+    return shapeOf(component).filter(shape -> FieldKind.of(shape).isFile()).isPresent();
   }
 
   private Optional<Shape> shapeOf(String component) {

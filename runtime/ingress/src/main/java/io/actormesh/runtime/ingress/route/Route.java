@@ -115,6 +115,14 @@ public final class Route<C> {
     return formFields;
   }
 
+  /** Returns whether the form or the raw body supplies a {@code FormFile}. */
+  public boolean hasFormFiles() {
+    Optional<String> raw = request.content().flatMap(RequestContent::raw);
+    return operation.message().components().stream()
+        .filter(each -> formFields.contains(each.name()) || raw.equals(Optional.of(each.name())))
+        .anyMatch(each -> FieldKind.of(each.shape()) == FieldKind.FILE);
+  }
+
   /** Returns the declared ID of the route in the OpenAPI document. */
   public Optional<String> operationId() {
     return operationId;

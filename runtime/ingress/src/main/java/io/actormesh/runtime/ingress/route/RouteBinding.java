@@ -61,7 +61,7 @@ public final class RouteBinding<C> {
       int index = ValuePath.indexOf(operation.message(), name);
       if (!(query.contains(name) || fields.contains(name))
           || index < 0
-          || !(operation.message().components().get(index).shape() instanceof Shape.Items)) {
+          || !isTextList(operation.message().components().get(index).shape())) {
         findings.add(
             "commaSeparated: '" + name + "' is not a list in the query or the form",
             "Pass a component that is a List or a Set");
@@ -204,6 +204,10 @@ public final class RouteBinding<C> {
               + uriPart,
           "Send it in the body of a post, put or patch route, or change it to a scalar type");
     }
+  }
+
+  private static boolean isTextList(Shape shape) {
+    return shape instanceof Shape.Items items && isText(items.element());
   }
 
   private static String simpleName(Operation<?> operation) {
