@@ -16,6 +16,7 @@ import java.util.Base64;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.stream.javadsl.Sink;
@@ -69,12 +70,17 @@ final class ContractMethod<C> implements Consumer<GrpcCall> {
     if (!operation.streamsReply()) {
       request.requireProgress(call.request.maxReplyTime());
     }
+    UnaryOperator<Object> limit =
+        routes
+            .limits()
+            .newStreamCheck(call.settings().http(), call.settings().requests().maxBody());
     Consumer<GrpcMessage> onHead =
         head ->
             invoke(
                 call,
                 operation.withArgument(
-                    decodeRequest(call, head, key), request.elements(this::decodeElement)));
+                    decodeRequest(call, head, key),
+                    request.elements(element -> limit.apply(decodeElement(element)))));
     if (method.hasHead()) {
       request.readHead(onHead);
     } else {
@@ -170,6 +176,7 @@ final class ContractMethod<C> implements Consumer<GrpcCall> {
         method.checkKey(request, key);
       }
       routes.authorize(call.request, request, key);
+      routes.limits().check(operation, request);
       return request;
     } catch (CodecException invalid) {
       throw Problems.badRequest(String.valueOf(invalid.getMessage()));

@@ -10,6 +10,7 @@ import io.actormesh.runtime.ingress.auth.GuardedRequest;
 import io.actormesh.runtime.ingress.auth.GuardedRoute;
 import io.actormesh.runtime.ingress.request.AttachedRequest;
 import io.actormesh.runtime.ingress.route.ErrorCase;
+import io.actormesh.runtime.ingress.route.InputLimits;
 import io.actormesh.runtime.ingress.route.Route;
 import java.util.HashMap;
 import java.util.List;
@@ -19,14 +20,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies the HTTP routes of an operation to its gRPC method: their access rules, header bindings
- * and error status. Immutable.
+ * Applies the HTTP routes of an operation to its gRPC method: their access rules, header bindings,
+ * input limits and error status. Immutable.
  */
 final class MethodRoutes<C> {
 
   private static final Logger LOG = LoggerFactory.getLogger(MethodRoutes.class);
 
   private final Operation<C> operation;
+  private final InputLimits limits;
   private final List<Route<C>> routes;
   private final List<Route<C>> withHeaders;
 
@@ -35,12 +37,17 @@ final class MethodRoutes<C> {
 
   MethodRoutes(ExposedService<C> service, Operation<C> operation, AccessRules rules) {
     this.operation = operation;
+    this.limits = service.inputLimits(operation);
     this.routes =
         service.routes().stream().filter(route -> route.operation().equals(operation)).toList();
     this.withHeaders =
         routes.stream().filter(route -> !route.request().headers().isEmpty()).toList();
     this.guardedByValue =
         routes.stream().filter(route -> rules.dependOnRequest(route.guarded())).toList();
+  }
+
+  InputLimits limits() {
+    return limits;
   }
 
   List<GuardedRoute> guarded() {

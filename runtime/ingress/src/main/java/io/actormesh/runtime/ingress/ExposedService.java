@@ -7,6 +7,8 @@ import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.ingress.auth.GuardedRoute;
 import io.actormesh.runtime.ingress.route.ErrorCase;
+import io.actormesh.runtime.ingress.route.InputLimits;
+import io.actormesh.runtime.ingress.route.RequestContent;
 import io.actormesh.runtime.ingress.route.RequestMapping;
 import io.actormesh.runtime.ingress.route.ResponseMapping;
 import io.actormesh.runtime.ingress.route.Route;
@@ -22,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,17 +45,20 @@ public final class ExposedService<C> {
   private final ServiceContract<C> contract;
   private final List<Route<C>> routes;
   private final Map<Operation<C>, SseComponents> events;
+  private final Map<Operation<C>, InputLimits> limits;
   final boolean hasDefaultRoutes;
 
   private ExposedService(
       ServiceContract<C> contract,
       List<Route<C>> routes,
       Map<Operation<C>, SseComponents> events,
+      Map<Operation<C>, InputLimits> limits,
       boolean hasDefaultRoutes) {
     this.hasDefaultRoutes = hasDefaultRoutes;
     this.contract = contract;
     this.routes = routes;
     this.events = events;
+    this.limits = limits;
   }
 
   /** Exposes a service with only the default routes. */
@@ -80,7 +86,10 @@ public final class ExposedService<C> {
     }
     routes.addAll(builder.routes());
     Map<Class<?>, ErrorCase> errors = builder.errors();
-    routes.replaceAll(route -> route.withErrors(errors));
+    Map<Operation<C>, InputLimits> limits = inputLimits(routes);
+    routes.replaceAll(
+        route ->
+            route.withShared(errors, limits.getOrDefault(route.operation(), InputLimits.NONE)));
     String subject = "service '" + contract.name() + "'";
     new RouteConflicts(findings).check(routes);
     checkJsonMapping(contract, routes, findings);
@@ -89,7 +98,24 @@ public final class ExposedService<C> {
         contract,
         List.copyOf(routes),
         builder.events(),
+        limits,
         builder.hasDefaultRoutes() && !passEntityKey(routes));
+  }
+
+  private static <C> Map<Operation<C>, InputLimits> inputLimits(List<Route<C>> routes) {
+    return routes.stream()
+        .collect(
+            Collectors.groupingBy(
+                Route::operation,
+                Collectors.flatMapping(
+                    route -> route.request().content().stream(),
+                    Collectors.collectingAndThen(
+                        Collectors.<RequestContent>toList(), InputLimits::of))));
+  }
+
+  /** Returns the limits that apply to an operation on every route and protocol. */
+  public InputLimits inputLimits(Operation<C> operation) {
+    return limits.getOrDefault(operation, InputLimits.NONE);
   }
 
   private static <C> void checkJsonMapping(

@@ -35,8 +35,8 @@ import org.jetbrains.annotations.ApiStatus;
  * <p>The service has already processed the request when it replies, so statuses and headers that
  * make clients retry, such as 429, 5xx and {@code Retry-After}, cannot be declared. If the reply is
  * a stream, only the statuses of errors can be set, unless the route {@linkplain #produces sends it
- * as a file}. Options do not apply to the operation's default route. Invalid options are reported
- * in a {@link RouteException}. Not thread-safe.
+ * as a file}. Only the limits of a form or a raw body also apply to the operation's other routes.
+ * Invalid options are reported in a {@link RouteException}. Not thread-safe.
  */
 public final class RouteOptions {
 
@@ -158,6 +158,9 @@ public final class RouteOptions {
   /**
    * Sets the size limit of a form or a raw body with files, for all parts together. The default is
    * {@code ingress.max-body}.
+   *
+   * <p>The smallest limit of an operation also applies to its routes that declare none, to its
+   * WebSockets and to its gRPC method.
    */
   @CanIgnoreReturnValue
   public RouteOptions maxBody(long bytes) {

@@ -16,6 +16,8 @@ import org.jetbrains.annotations.ApiStatus;
  * @param maxConcurrentStreams the maximum number of concurrent streams on an HTTP/2 connection, or
  *     0 for {@code auto}
  * @param unknownInput the handling of input that does not match a route's declaration
+ * @param limitsFileStreams whether {@code ingress.max-body} limits a streamed file without {@code
+ *     maxBody} on every route and protocol of its operation
  * @hidden
  */
 @ApiStatus.Internal
@@ -25,7 +27,8 @@ public record HttpOptions(
     List<String> ignoredQueryParameters,
     UnknownOutcomeScope unknownOutcome,
     int maxConcurrentStreams,
-    UnknownInput unknownInput) {
+    UnknownInput unknownInput,
+    boolean limitsFileStreams) {
 
   private static final TextRule PARAMETER =
       TextRule.of(
@@ -81,6 +84,7 @@ public record HttpOptions(
         ingress.stringList("ignored-query-parameters", PARAMETER),
         ingress.choice("unknown-outcome-status", UnknownOutcomeScope.class),
         ingress.integerOrAuto("max-concurrent-streams", 100_000, DefaultLimits.AUTO),
-        ingress.choice("unknown-input", UnknownInput.class));
+        ingress.choice("unknown-input", UnknownInput.class),
+        ingress.flag("limit-file-streams"));
   }
 }

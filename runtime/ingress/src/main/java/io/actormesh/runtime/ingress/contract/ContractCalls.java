@@ -4,11 +4,13 @@ import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.client.CallOptions;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.ExposedRoutes;
+import io.actormesh.runtime.ingress.connection.ClientAddresses;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.problem.Responses;
 import io.actormesh.runtime.ingress.request.CallHeaderParser;
 import io.actormesh.runtime.ingress.request.ClientByteLimit;
+import io.actormesh.runtime.ingress.request.Cors;
 import io.actormesh.runtime.ingress.request.HttpSession;
 import io.actormesh.runtime.ingress.request.IngressContext;
 import io.actormesh.runtime.ingress.request.IngressSettings;
@@ -26,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
+import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +45,8 @@ final class ContractCalls {
   private final RequestMessages messages;
   private final FormRequests forms;
   private final StreamRequestHandler streams;
+  private final Cors cors;
+  private final ClientAddresses proxies;
 
   ContractCalls(IngressContext context, ExposedRoutes routes, RequestMessages messages) {
     this.context = context;
@@ -53,6 +58,8 @@ final class ContractCalls {
     this.messages = messages;
     this.forms = new FormRequests(context, messages);
     IngressSettings settings = context.settings();
+    this.cors = new Cors(settings.security().cors());
+    this.proxies = new ClientAddresses(settings.security().trustedProxies());
     var responses =
         new StreamResponses(
             context.system(), messages, completion, settings.stream(), wiring.ticker());
@@ -71,6 +78,12 @@ final class ContractCalls {
     RequestedOptions requested =
         new RequestedOptions(
             headerParser.deadline(head.deadline()), headerParser.priority(head.priority()));
+    if (route.request().limits().checksOrigin()
+        && request.method() == HttpMethods.POST
+        && request.entity().isKnownEmpty()) {
+      // An empty body needs no JSON media type, so browsers send it without a preflight request.
+      cors.requireAllowedOrigin(request, proxies);
+    }
     context.idempotencyKeys.apply(exchange, route);
     ClientByteLimit.check(
         exchange, route.contract().name(), requested.priority(), wiring.gateway());

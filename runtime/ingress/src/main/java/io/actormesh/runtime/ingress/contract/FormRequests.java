@@ -80,7 +80,10 @@ final class FormRequests {
                       : String.join(" or ", content.mediaTypes()))
                   + ")."));
     }
-    bodies.checkUnparsed(exchange, content.maxBytes(), route.operation().streamsArgument());
+    bodies.checkUnparsed(
+        exchange,
+        route.request().bodyLimit(settings.requests().maxBody()),
+        route.operation().streamsArgument());
   }
 
   private static String mediaType(RequestExchange exchange) {
@@ -121,7 +124,8 @@ final class FormRequests {
       OpenStream stream,
       CompletableFuture<Object> bodyFailure) {
     RequestContent content = route.request().content().orElseThrow();
-    Source<ByteString, NotUsed> body = bodies.limitedBytes(exchange, content.maxBytes());
+    Source<ByteString, NotUsed> body =
+        bodies.limitedBytes(exchange, route.request().bodyLimit(settings.requests().maxBody()));
     String file = route.operation().argumentName().orElseThrow();
     BodyValues values = new BodyValues(route, exchange.request);
     PartReader parts =

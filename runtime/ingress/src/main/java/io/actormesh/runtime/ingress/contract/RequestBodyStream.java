@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.stream.javadsl.Source;
 
@@ -27,13 +28,14 @@ final class RequestBodyStream {
   /** Returns the elements of an NDJSON body. */
   Source<Object, NotUsed> elements(
       RequestBody bodies, RequestMessages messages, RequestExchange exchange, Route<?> route) {
+    UnaryOperator<Object> limit = messages.newStreamCheck(route);
     return bodies
         .elements(
             exchange,
             (json, number) -> {
               Object element = messages.readElement(route, json, "Line " + number);
               stream.recordElementReceived(json.length);
-              return element;
+              return limit.apply(element);
             },
             bodyFailure)
         .via(stream.throttle());

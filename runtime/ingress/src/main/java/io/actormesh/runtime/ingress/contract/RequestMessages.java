@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
@@ -35,11 +36,13 @@ final class RequestMessages {
 
   private static final int MAX_EMPTY_BODY = 8;
 
+  private final IngressSettings settings;
   private final boolean ignoresUnknown;
   private final JsonMessages json;
   private final RequestParameters requestParameters;
 
   RequestMessages(IngressSettings settings, MessageValidator validator) {
+    this.settings = settings;
     this.ignoresUnknown = settings.http().ignoresUnknownInput();
     this.json =
         new JsonMessages(
@@ -116,12 +119,15 @@ final class RequestMessages {
             && !EMPTY_BODY.matcher(new String(body, StandardCharsets.UTF_8)).matches())) {
       checkContent(route);
     }
-    return decode(
-        route,
-        route.method().takesBody() ? withoutByteOrderMark(body) : new byte[0],
-        parameters,
-        BodyParts.NONE,
-        argument);
+    C message =
+        decode(
+            route,
+            route.method().takesBody() ? withoutByteOrderMark(body) : new byte[0],
+            parameters,
+            BodyParts.NONE,
+            argument);
+    route.request().limits().check(route.operation(), message);
+    return message;
   }
 
   /** Decodes a message from a form or a raw body, and from the parameters. */
@@ -187,6 +193,11 @@ final class RequestMessages {
     } catch (CodecException e) {
       throw notSerializable(e);
     }
+  }
+
+  /** Returns a function that applies the operation's size limit to the elements of one request. */
+  UnaryOperator<Object> newStreamCheck(Route<?> route) {
+    return route.request().limits().newStreamCheck(settings.http(), settings.requests().maxBody());
   }
 
   /**

@@ -105,7 +105,7 @@ final class WebSocketArgumentReader extends GraphStage<FlowShape<WebSocketMessag
           push(out, decoder.read(message.text().toArrayUnsafe(), number));
         }
       } catch (InvalidRequestException invalid) {
-        reject(invalid, closeCode(message));
+        reject(invalid, closeCode(message, invalid.problem()));
       }
     }
 
@@ -144,15 +144,13 @@ final class WebSocketArgumentReader extends GraphStage<FlowShape<WebSocketMessag
       pull(in);
     }
 
-    private int closeCode(WebSocketMessage rejected) {
-      return switch (rejected.kind()) {
-        case TOO_LARGE -> WebSocketCloseException.MESSAGE_TOO_BIG;
-        case BINARY -> WebSocketCloseException.UNSUPPORTED_DATA;
-        case TEXT ->
-            inputComplete
-                ? WebSocketCloseException.UNSUPPORTED_DATA
-                : WebSocketCloseException.INVALID_PAYLOAD;
-      };
+    private int closeCode(WebSocketMessage rejected, ProblemDetails problem) {
+      if (problem.code() == FailureCode.BODY_TOO_LARGE) {
+        return WebSocketCloseException.MESSAGE_TOO_BIG;
+      }
+      return inputComplete || rejected.kind() == WebSocketMessage.Kind.BINARY
+          ? WebSocketCloseException.UNSUPPORTED_DATA
+          : WebSocketCloseException.INVALID_PAYLOAD;
     }
 
     private void reject(InvalidRequestException invalid, int closeCode) {

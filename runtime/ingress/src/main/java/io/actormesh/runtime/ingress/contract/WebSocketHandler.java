@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
@@ -251,11 +252,12 @@ final class WebSocketHandler {
   private Flow<WebSocketMessage, Object, NotUsed> incoming(
       Route<?> route, OpenStream openStream, boolean acceptsElements) {
     int max = settings.maxElement();
+    UnaryOperator<Object> limit = messages.newStreamCheck(route);
     WebSocketArgumentReader.MessageDecoder element =
         (json, number) -> {
           Object read = messages.readElement(route, json, "Message " + number);
           openStream.recordElementReceived(json.length);
-          return read;
+          return limit.apply(read);
         };
     return Flow.of(WebSocketMessage.class)
         .via(new WebSocketArgumentReader(element, openStream, max, acceptsElements))

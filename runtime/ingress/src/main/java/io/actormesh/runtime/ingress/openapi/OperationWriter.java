@@ -10,6 +10,7 @@ import io.actormesh.runtime.contract.CompositeShape.Component;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.Shape;
 import io.actormesh.runtime.ingress.route.HeaderParameter;
+import io.actormesh.runtime.ingress.route.InputLimits;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -54,7 +55,7 @@ final class OperationWriter {
     }
     Optional<JsonNode> example = samples.message(operation).map(JsonTrees::tree);
     node.set("parameters", parameters(route, pathNames, example));
-    body(route, example).ifPresent(body -> node.set("requestBody", body));
+    body(route, example).ifPresent(body -> node.set("requestBody", withLimits(route, body)));
     ObjectNode responses = JsonTrees.object();
     replies.addTo(responses, route);
     if (route.isStreaming()
@@ -210,6 +211,20 @@ final class OperationWriter {
     ObjectNode body = JsonTrees.object();
     body.set("content", JsonTrees.object().set(ReplyWriter.JSON, media));
     return Optional.of(body.put("required", fields.stream().anyMatch(JsonField::required)));
+  }
+
+  /** Appends the limits of the operation to the description of a request body. */
+  private static ObjectNode withLimits(ApiRoute route, ObjectNode body) {
+    InputLimits limits = route.request().limits();
+    StringBuilder text = new StringBuilder(body.path("description").asText());
+    limits
+        .maxBytes()
+        .ifPresent(max -> text.append(" Uploads of more than " + max + " bytes are rejected."));
+    if (route.request().content().isEmpty() && !limits.mediaTypes().isEmpty()) {
+      text.append(
+          " The file's media type must be " + String.join(" or ", limits.mediaTypes()) + ".");
+    }
+    return text.isEmpty() ? body : body.put("description", text.toString().strip());
   }
 
   private ObjectNode componentBody(ApiRoute route, Component component) {

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 
@@ -23,6 +24,7 @@ public final class RequestMapping {
   private final Set<String> commaSeparated;
   private final Optional<RequestContent> content;
   private final JsonBinding json;
+  private final InputLimits limits;
 
   public RequestMapping(
       Optional<String> entityKey,
@@ -47,6 +49,36 @@ public final class RequestMapping {
               .forEach((file, component) -> labels.put(component, "media type of '" + file + "'"));
         });
     this.json = new JsonBinding(body, labels);
+    this.limits = InputLimits.NONE;
+  }
+
+  private RequestMapping(RequestMapping declared, InputLimits limits) {
+    this.entityKey = declared.entityKey;
+    this.headers = declared.headers;
+    this.commaSeparated = declared.commaSeparated;
+    this.content = declared.content;
+    this.json = declared.json;
+    this.limits = limits;
+  }
+
+  /** Returns a copy with the limits of the route's operation. */
+  RequestMapping withLimits(InputLimits operation) {
+    return new RequestMapping(this, operation.forRoute(content));
+  }
+
+  public InputLimits limits() {
+    return limits;
+  }
+
+  /**
+   * Returns the limit on a form or a raw body, or empty if {@code ingress.max-body} applies. The
+   * {@code maxBody} of another route can lower that default, but never raises it.
+   */
+  public OptionalLong bodyLimit(long defaultLimit) {
+    boolean own = content.filter(declared -> declared.maxBytes().isPresent()).isPresent();
+    return own || limits.maxBytes().orElse(defaultLimit) < defaultLimit
+        ? limits.maxBytes()
+        : OptionalLong.empty();
   }
 
   /** Returns the name of the path parameter that contains the entity key, if any. */

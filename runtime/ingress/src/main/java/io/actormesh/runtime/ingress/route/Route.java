@@ -60,19 +60,22 @@ public final class Route<C> {
     this.label = method + " " + template.text();
   }
 
-  /** Returns a route that uses the given cases for the errors that have none yet. */
-  public Route<C> withErrors(Map<Class<?>, ErrorCase> defaults) {
-    return defaults.isEmpty()
-        ? this
-        : new Route<>(
-            method,
-            template,
-            contract,
-            operation,
-            List.copyOf(query),
-            request,
-            response.withErrors(defaults),
-            operationId);
+  /**
+   * Returns a copy with the declarations that this route shares with others.
+   *
+   * @param errors the cases for the errors that have none yet
+   * @param limits the limits of the operation
+   */
+  public Route<C> withShared(Map<Class<?>, ErrorCase> errors, InputLimits limits) {
+    return new Route<>(
+        method,
+        template,
+        contract,
+        operation,
+        List.copyOf(query),
+        request.withLimits(limits),
+        response.withErrors(errors),
+        operationId);
   }
 
   public RouteMethod method() {

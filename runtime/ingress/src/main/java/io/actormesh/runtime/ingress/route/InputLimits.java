@@ -1,0 +1,166 @@
+package io.actormesh.runtime.ingress.route;
+
+import io.actormesh.runtime.codec.JsonText;
+import io.actormesh.runtime.config.HttpOptions;
+import io.actormesh.runtime.contract.FormFile;
+import io.actormesh.runtime.contract.Operation;
+import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.ingress.problem.InvalidRequestException;
+import io.actormesh.runtime.ingress.problem.ProblemDetails;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The limits that the forms and raw bodies of an operation's routes declare. They also apply to the
+ * operation's other routes, to its WebSockets and to its gRPC method. Immutable.
+ */
+public final class InputLimits {
+
+  /** The limits of an operation that takes neither a form nor a raw body. */
+  public static final InputLimits NONE = new InputLimits(List.of(), OptionalLong.empty());
+
+  private final List<RequestContent> declared;
+  private final OptionalLong maxBytes;
+
+  private InputLimits(List<RequestContent> declared, OptionalLong maxBytes) {
+    this.declared = declared;
+    this.maxBytes = maxBytes;
+  }
+
+  /**
+   * Combines the declarations of an operation's routes. The smallest {@code maxBody} applies,
+   * because access rules may reserve a route with a larger one for some clients.
+   */
+  public static InputLimits of(List<RequestContent> declared) {
+    return new InputLimits(
+        List.copyOf(declared),
+        declared.stream().flatMapToLong(content -> content.maxBytes().stream()).min());
+  }
+
+  /** Returns the limits of a route, whose own {@code maxBody} takes precedence. */
+  InputLimits forRoute(Optional<RequestContent> own) {
+    return own.filter(content -> content.maxBytes().isPresent())
+        .map(content -> new InputLimits(declared, content.maxBytes()))
+        .orElse(this);
+  }
+
+  /** Returns the declared limit on the total size of the files of a call. */
+  public OptionalLong maxBytes() {
+    return maxBytes;
+  }
+
+  /** Returns whether a route of the operation rejects requests from the pages of other sites. */
+  public boolean checksOrigin() {
+    return !declared.isEmpty();
+  }
+
+  /** Returns the accepted media types, or an empty list if a route accepts a file of any type. */
+  public List<String> mediaTypes() {
+    return declared.stream().anyMatch(content -> content.isForm() || content.accepts("*/*"))
+        ? List.of()
+        : declared.stream().flatMap(content -> content.mediaTypes().stream()).distinct().toList();
+  }
+
+  /**
+   * Checks the components of a message, other than its stream.
+   *
+   * @throws InvalidRequestException if its files are too large, or have a type that no route
+   *     accepts
+   */
+  public <C> void check(Operation<C> operation, C message) {
+    if (declared.isEmpty()) {
+      return;
+    }
+    long size = 0;
+    for (int i = 0; i < operation.message().components().size(); i++) {
+      size += sizeOf(operation.value(message, i));
+    }
+    if (size > maxBytes.orElse(Long.MAX_VALUE)) {
+      throw tooLarge("maxBody", maxBytes.getAsLong());
+    }
+    if (!mediaTypes().isEmpty()) {
+      for (RequestContent content : declared) {
+        content.raw().ifPresent(file -> checkType(operation, message, file, false));
+        content.fileTypes().values().forEach(type -> checkType(operation, message, type, true));
+      }
+    }
+  }
+
+  /** Checks a component that is a {@link FormFile}, or one that is the media type of a file. */
+  private <C> void checkType(Operation<C> operation, C message, String name, boolean isType) {
+    int index = ValuePath.indexOf(operation.message(), name);
+    Object value = index < 0 ? null : operation.value(message, index);
+    String type = null;
+    if (isType) {
+      var shape = operation.message().components().get(index).shape();
+      type = JsonText.formatter(shape).map(format -> format.apply(value)).orElse(null);
+    } else if (unwrap(value) instanceof FormFile file) {
+      type = file.mediaType();
+    }
+    if (type == null) {
+      return;
+    }
+    String essence = type.split(";", 2)[0].strip().toLowerCase(Locale.ROOT);
+    if (declared.stream().noneMatch(content -> content.accepts(essence))) {
+      throw new InvalidRequestException(
+          ProblemDetails.of(
+              FailureCode.MEDIA_TYPE,
+              "Unsupported media type in '"
+                  + name
+                  + "' (expected: "
+                  + String.join(" or ", mediaTypes())
+                  + ")."));
+    }
+  }
+
+  /**
+   * Returns a function for the stream of one call. It returns each element, and throws {@link
+   * InvalidRequestException} when their total size exceeds the limit.
+   *
+   * @param maxBody the value of {@code ingress.max-body}
+   */
+  public UnaryOperator<Object> newStreamCheck(HttpOptions options, int maxBody) {
+    if (maxBytes.isEmpty() && (declared.isEmpty() || !options.limitsFileStreams())) {
+      return element -> element;
+    }
+    long limit = maxBytes.orElse(maxBody);
+    AtomicLong total = new AtomicLong();
+    return element -> {
+      if (total.addAndGet(sizeOf(element)) > limit) {
+        throw tooLarge(maxBytes.isPresent() ? "maxBody" : "ingress.max-body", limit);
+      }
+      return element;
+    };
+  }
+
+  private static @Nullable Object unwrap(@Nullable Object value) {
+    return value instanceof Optional<?> optional ? optional.orElse(null) : value;
+  }
+
+  private static long sizeOf(@Nullable Object value) {
+    Object content = unwrap(value);
+    if (content instanceof Collection<?> files) {
+      return files.stream().mapToLong(InputLimits::sizeOf).sum();
+    }
+    if (content instanceof FormFile file) {
+      return file.size();
+    }
+    return content instanceof byte[] bytes ? bytes.length : 0;
+  }
+
+  private static InvalidRequestException tooLarge(String name, long limit) {
+    return new InvalidRequestException(
+        ProblemDetails.of(
+                FailureCode.BODY_TOO_LARGE,
+                "The uploaded data exceeds the limit of "
+                    + limit
+                    + " bytes. The option maxBody of the operation's routes sets this limit.")
+            .withLimit(name, limit));
+  }
+}

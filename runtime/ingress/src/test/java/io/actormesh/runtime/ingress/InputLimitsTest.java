@@ -1,0 +1,155 @@
+package io.actormesh.runtime.ingress;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.actormesh.runtime.contract.ServiceContract;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.util.Base64;
+import java.util.Optional;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.stream.javadsl.Source;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests that the limits of an upload route apply to all routes of its operation. */
+class InputLimitsTest {
+  private static final String NDJSON = "application/x-ndjson";
+
+  sealed interface Command {
+    Source<byte[], NotUsed> file();
+  }
+
+  record Upload(Optional<String> type, Source<byte[], NotUsed> file, ActorRef<Long> replyTo)
+      implements Command {}
+
+  record Store(Source<byte[], NotUsed> file, ActorRef<Long> replyTo) implements Command {}
+
+  record Pipe(Source<byte[], NotUsed> file, ActorRef<Long> replyTo) implements Command {}
+
+  private static final ExposedService<Command> EXPOSED =
+      ExposedService.of(
+          ServiceContract.of("files", Command.class),
+          http ->
+              http.put("/small", Upload.class, route -> image(route).maxBody(100))
+                  .put("/large", Upload.class, route -> image(route).maxBody(300))
+                  .put("/undeclared", Upload.class, InputLimitsTest::image)
+                  .post("/lines", Upload.class)
+                  .put("/store", Store.class, route -> route.rawBody("file", "*/*")));
+
+  private static IngressFixture ingress;
+
+  @CanIgnoreReturnValue
+  private static RouteOptions image(RouteOptions route) {
+    return route.rawBody("file", "image/*").fileType("file", "type");
+  }
+
+  private static IngressFixture start(String config) throws Exception {
+    IngressFixture started = new IngressFixture(IngressFixture.withConfig(config), EXPOSED);
+    started.gateway.respondWith(
+        message ->
+            ((Command) message)
+                .file()
+                .runFold(0L, (sum, chunk) -> sum + chunk.length, started.system)
+                .thenApply(sum -> sum));
+    return started;
+  }
+
+  @BeforeAll
+  static void start() throws Exception {
+    ingress = start("");
+  }
+
+  @AfterAll
+  static void stop() {
+    ingress.close();
+  }
+
+  private static String element(int size) {
+    return '"' + Base64.getEncoder().encodeToString(new byte[size]) + "\"\n";
+  }
+
+  private static HttpResponse<String> send(
+      IngressFixture server, String method, String path, String type, String body)
+      throws Exception {
+    return server.send(
+        server
+            .request(method, path)
+            .header("Content-Type", type)
+            .method(method, BodyPublishers.ofString(body)));
+  }
+
+  private static int put(String path, int size) throws Exception {
+    return send(ingress, "PUT", path, "image/png", "x".repeat(size)).statusCode();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/files/upload", "/lines"})
+  void smallestLimitAppliesToNdjson(String path) throws Exception {
+    assertThat(send(ingress, "POST", path, NDJSON, element(50).repeat(2)).body()).isEqualTo("100");
+    HttpResponse<String> response = send(ingress, "POST", path, NDJSON, element(50) + element(51));
+    assertThat(response.statusCode()).isEqualTo(413);
+    assertThat(response.body()).contains("limit of 100 bytes", "maxBody");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/files/upload", "/lines", "/small", "/undeclared"})
+  void limitAppliesToWebSockets(String path) throws Exception {
+    WebSocketClient client = WebSocketClient.open(ingress, path);
+    client.send(element(50));
+    client.send(element(51));
+    assertThat(client.awaitClose()).isEqualTo(1009);
+    assertThat(client.next()).contains("limit of 100 bytes");
+  }
+
+  @Test
+  void routeKeepsItsOwnLimitAndOthersGetTheSmallest() throws Exception {
+    assertThat(put("/large", 300)).isEqualTo(200);
+    assertThat(put("/large", 301)).isEqualTo(413);
+    assertThat(put("/undeclared", 100)).isEqualTo(200);
+    assertThat(put("/undeclared", 101)).isEqualTo(413);
+  }
+
+  @Test
+  void defaultLimitAppliesToOtherRoutesOfAFileOnlyIfEnabled() throws Exception {
+    String body = element(501).repeat(2);
+    assertThat(send(ingress, "POST", "/files/store", NDJSON, body).body()).isEqualTo("1002");
+    try (IngressFixture limited = start("limit-file-streams = on")) {
+      assertThat(send(limited, "POST", "/files/store", NDJSON, body).statusCode()).isEqualTo(413);
+      assertThat(send(limited, "POST", "/files/pipe", NDJSON, body).body()).isEqualTo("1002");
+    }
+  }
+
+  @Test
+  void mediaTypeInTheQueryMustBeAccepted() throws Exception {
+    assertThat(send(ingress, "POST", "/files/upload?type=Image/png", NDJSON, element(1)).body())
+        .isEqualTo("1");
+    HttpResponse<String> response =
+        send(ingress, "POST", "/files/upload?type=text/html", NDJSON, element(1));
+    assertThat(response.statusCode()).isEqualTo(415);
+    assertThat(response.body()).contains("'type' (expected: image/*)");
+  }
+
+  @Test
+  void pageOfAnotherSiteCannotPostAnEmptyFile() throws Exception {
+    HttpRequest.Builder empty = ingress.request("POST", "/files/upload");
+    assertThat(ingress.send(empty).body()).isEqualTo("0");
+    assertThat(ingress.send(empty.header("Origin", "https://other.example")).statusCode())
+        .isEqualTo(403);
+  }
+
+  @Test
+  void openApiDocumentStatesTheLimits() throws Exception {
+    assertThat(ingress.send(ingress.request("GET", "/openapi.json")).body())
+        .contains(
+            "one element per line. Uploads of more than 100 bytes are rejected. The file's media"
+                + " type must be image/*.",
+            "Uploads of more than 300 bytes are rejected.");
+  }
+}
