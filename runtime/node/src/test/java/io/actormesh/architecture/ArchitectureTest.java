@@ -124,6 +124,7 @@ class ArchitectureTest {
               "io.actormesh.runtime.ingress.cluster..",
               "io.actormesh.runtime.remote..",
               "io.actormesh.runtime.ingress.proxy..",
+              "io.actormesh.runtime.file..",
               "io.actormesh.runtime.node..")
           .should()
           .dependOnClassesThat()

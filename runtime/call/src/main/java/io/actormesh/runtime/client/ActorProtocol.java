@@ -100,7 +100,7 @@ enum ActorProtocol implements TargetProtocol {
     }
     return call.target.operation().canCrossClusters()
         ? ""
-        : " An operation with actor references does not fail over to another cluster.";
+        : " An operation with actor references or files does not fail over to another cluster.";
   }
 
   @Override
@@ -110,7 +110,10 @@ enum ActorProtocol implements TargetProtocol {
 
   @Override
   public boolean canMirror(Call<?> call, Object reply) {
-    return !call.target.operation().streamsReply() && !call.target.operation().streamsArgument();
+    // The copy is sent after the reply, when the files of the request have been removed.
+    return !call.target.operation().streamsReply()
+        && !call.target.operation().streamsArgument()
+        && !call.target.operation().takesFiles();
   }
 
   @Override

@@ -1,7 +1,9 @@
 package io.actormesh.runtime.codec;
 
 import io.actormesh.runtime.contract.CompositeShape;
+import io.actormesh.runtime.contract.FormFile;
 import io.actormesh.runtime.contract.Shape;
+import io.actormesh.runtime.contract.Shapes;
 import io.actormesh.runtime.contract.UnionShape;
 import java.util.HashMap;
 import java.util.Map;
@@ -34,6 +36,9 @@ final class CompactValues {
     if (shape instanceof Shape.Entries entries) {
       return new CompactMap(entries, of(entries.key()), of(entries.value()));
     }
+    if (Shapes.isFile(shape)) {
+      return file(references.files());
+    }
     if (shape instanceof Shape.Reference reference) {
       return reference(reference);
     }
@@ -63,6 +68,13 @@ final class CompactValues {
       codec.init(this::record);
     }
     return codec;
+  }
+
+  private static CompactValue file(FileAddresses addresses) {
+    return CompactValue.of(
+        FormFile.class,
+        (out, file) -> out.writeBytes(FileBytes.encode(file, addresses)),
+        in -> FileBytes.decode(in.readBytes(), addresses));
   }
 
   private CompactValue reference(Shape.Reference shape) {

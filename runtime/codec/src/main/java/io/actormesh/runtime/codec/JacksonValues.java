@@ -2,6 +2,7 @@ package io.actormesh.runtime.codec;
 
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.Shape;
+import io.actormesh.runtime.contract.Shapes;
 import io.actormesh.runtime.contract.UnionShape;
 import java.util.HashMap;
 import java.util.Map;
@@ -47,6 +48,9 @@ final class JacksonValues {
     }
     if (shape instanceof Shape.Entries entries) {
       return new JacksonMap(MapKeyText.of(entries.key(), format), of(entries.value()), format);
+    }
+    if (Shapes.isFile(shape)) {
+      return new JacksonFile(references.files(), format);
     }
     if (shape instanceof Shape.Reference reference) {
       return new JacksonReference(reference, references, format);

@@ -4,6 +4,7 @@ import io.actormesh.runtime.codec.mapping.ObjectMapping;
 import io.actormesh.runtime.codec.mapping.ValueMapping;
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.Shape;
+import io.actormesh.runtime.contract.Shapes;
 import io.actormesh.runtime.contract.UnionShape;
 import java.util.HashMap;
 import java.util.Map;
@@ -47,6 +48,9 @@ final class JsonValues {
     }
     if (shape instanceof Shape.Entries entries) {
       return new JacksonMap(keys(entries.key()), of(entries.value()), JSON);
+    }
+    if (target == JsonTarget.DIAGNOSTIC && Shapes.isFile(shape)) {
+      return new JacksonFile(FileAddresses.UNSUPPORTED, JSON);
     }
     if (shape instanceof Shape.Reference reference) {
       return new JacksonReference(reference, ReferenceText.UNSUPPORTED, JSON);

@@ -174,12 +174,12 @@ final class KryoScalars {
     return nanos;
   }
 
-  private static void writeBytes(Output out, byte[] bytes) {
+  static void writeBytes(Output out, byte[] bytes) {
     out.writeVarInt(bytes.length, true);
     out.writeBytes(bytes);
   }
 
-  private static byte[] readBytes(Input in) {
+  static byte[] readBytes(Input in) {
     return in.readBytes(KryoBounds.readCount(in, 1));
   }
 }

@@ -2,6 +2,7 @@ package io.actormesh.runtime.codec;
 
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.Shape;
+import io.actormesh.runtime.contract.Shapes;
 import io.actormesh.runtime.contract.UnionShape;
 import java.util.HashMap;
 import java.util.Map;
@@ -34,6 +35,9 @@ final class KryoValues {
     }
     if (shape instanceof Shape.Entries entries) {
       return new KryoMap(of(entries.key()), of(entries.value()));
+    }
+    if (Shapes.isFile(shape)) {
+      return new KryoFile(references.files());
     }
     if (shape instanceof Shape.Reference reference) {
       return new KryoReference(reference, references);

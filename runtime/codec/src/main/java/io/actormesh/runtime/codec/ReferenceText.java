@@ -34,6 +34,11 @@ public interface ReferenceText {
    */
   void prepare(Shape.Reference shape);
 
+  /** Returns the conversion of the spooled files in messages. */
+  default FileAddresses files() {
+    return FileAddresses.UNSUPPORTED;
+  }
+
   /** Returns the text that identifies the reference on other nodes. */
   String write(Shape.Reference shape, ActorRef<?> reference);
 

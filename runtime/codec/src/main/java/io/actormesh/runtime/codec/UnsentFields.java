@@ -2,6 +2,7 @@ package io.actormesh.runtime.codec;
 
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.Shape;
+import io.actormesh.runtime.contract.Shapes;
 import io.actormesh.runtime.contract.UnionShape;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
@@ -39,7 +40,7 @@ public final class UnsentFields {
   }
 
   private void visit(Shape shape, @Nullable Object value) {
-    if (shape instanceof CompositeShape composite && value != null) {
+    if (shape instanceof CompositeShape composite && value != null && !Shapes.isFile(shape)) {
       visitComposite(composite, composite.instanceToWrite(value));
     } else if (shape instanceof UnionShape union && value != null) {
       union.members().stream()

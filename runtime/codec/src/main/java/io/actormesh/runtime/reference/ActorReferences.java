@@ -1,6 +1,7 @@
 package io.actormesh.runtime.reference;
 
 import io.actormesh.runtime.SuppressForbidden;
+import io.actormesh.runtime.codec.FileAddresses;
 import io.actormesh.runtime.codec.ReferenceText;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
@@ -33,12 +34,19 @@ public final class ActorReferences implements ReferenceText {
 
   private final ActorRefResolver resolver;
   private final ConcurrentMap<String, MessageType> types;
+  private final FileAddresses files;
 
   /**
    * Creates the conversion for an actor system whose configuration includes the runtime's {@code
    * reference.conf}.
    */
   public ActorReferences(ActorSystem<?> system) {
+    this(system, FileAddresses.UNSUPPORTED);
+  }
+
+  /** Creates the conversion for a node, whose messages can also refer to spooled files. */
+  public ActorReferences(ActorSystem<?> system, FileAddresses files) {
+    this.files = files;
     this.resolver = ActorRefResolver.get(system);
     this.types = ReferenceSerializer.of(system).types();
   }
@@ -69,6 +77,11 @@ public final class ActorReferences implements ReferenceText {
         prepare(reference);
       }
     }
+  }
+
+  @Override
+  public FileAddresses files() {
+    return files;
   }
 
   @Override

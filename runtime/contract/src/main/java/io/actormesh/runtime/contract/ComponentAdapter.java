@@ -22,7 +22,8 @@ record ComponentAdapter(Shape form, UnaryOperator<Object> to, UnaryOperator<Obje
   static ComponentAdapter of(Shape shape) {
     if (shape instanceof CompositeShape composite
         && composite.isWrapper()
-        && composite.jsonForm().isEmpty()) {
+        && composite.jsonForm().isEmpty()
+        && !Shapes.isFile(composite)) {
       return composite.wrapped();
     }
     if (shape instanceof Shape.Maybe maybe) {

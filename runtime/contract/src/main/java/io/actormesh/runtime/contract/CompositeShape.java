@@ -115,7 +115,7 @@ public final class CompositeShape implements Shape {
 
   /**
    * Returns whether this is a converted value, whose class must not be inspected. It occurs where
-   * no enclosing component can convert it, or if it has its own {@link #jsonForm}.
+   * no enclosing component can convert it, if it has its own {@link #jsonForm}, or if it is a file.
    */
   public boolean isWrapper() {
     return wrapper;

@@ -10,6 +10,8 @@ import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
 import org.apache.pekko.NotUsed;
+import org.apache.pekko.stream.ActorAttributes;
+import org.apache.pekko.stream.Supervision;
 import org.apache.pekko.stream.javadsl.Source;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -23,6 +25,16 @@ public interface FileContents {
 
   /** The maximum size of an element of {@link #source}. */
   int CHUNK_BYTES = 64 * 1024;
+
+  /** The reason why contents that are not in memory cannot be encoded for an external system. */
+  String STAYS_IN_MESH =
+      "an uploaded FormFile can be sent only between the nodes of a mesh; send its contents() as a"
+          + " stream, or copy a small file with FormFile.of";
+
+  /** The end of the message of a failed read. */
+  String LIFETIME =
+      "An uploaded file can be read only until its HTTP request ends. Finish reading before you"
+          + " reply, and give the operation a deadline that is long enough for it";
 
   long size();
 
@@ -81,12 +93,28 @@ public interface FileContents {
       return spool.sha256();
     }
 
+    /** Reads some bytes from a position before the end. May block. */
+    public int readAt(ByteBuffer target, long position) throws IOException {
+      int count;
+      try {
+        count = spool.read(target, position);
+      } catch (IOException e) {
+        throw new IOException("Failed to read an uploaded file (" + e + "). " + LIFETIME, e);
+      }
+      if (count < 0) {
+        throw new IOException("The file ended after " + position + " of " + size() + " bytes");
+      }
+      return count;
+    }
+
     @Override
     public Source<byte[], NotUsed> source() {
       return Source.unfoldResource(
-          this::open,
-          in -> Optional.of(in.readNBytes(CHUNK_BYTES)).filter(chunk -> chunk.length > 0),
-          InputStream::close);
+              this::open,
+              in -> Optional.of(in.readNBytes(CHUNK_BYTES)).filter(chunk -> chunk.length > 0),
+              InputStream::close)
+          // A decider that resumes or restarts would otherwise repeat a failed read forever.
+          .addAttributes(ActorAttributes.withSupervisionStrategy(Supervision.getStoppingDecider()));
     }
 
     @Override
@@ -107,10 +135,7 @@ public interface FileContents {
           if (wanted == 0) {
             return length == 0 ? 0 : -1;
           }
-          int count = spool.read(ByteBuffer.wrap(target, offset, wanted), position);
-          if (count < 0) {
-            throw new IOException("The file ended after " + position + " of " + size() + " bytes");
-          }
+          int count = readAt(ByteBuffer.wrap(target, offset, wanted), position);
           position += count;
           return count;
         }

@@ -37,6 +37,7 @@ public final class Operation<C> {
   private final List<Field> fields;
   private final String schema;
   private final boolean usesReferences;
+  private final boolean takesFiles;
   private boolean usedAsReply;
   private Map<String, CompositeShape> errors = Map.of();
 
@@ -64,6 +65,7 @@ public final class Operation<C> {
             .toList();
     this.schema = SchemaText.of(this);
     this.usesReferences = shapes().stream().anyMatch(Shapes::hasReference);
+    this.takesFiles = Shapes.hasFile(message);
   }
 
   /** Returns the operation's name, which is used on the wire and, by convention, in URLs. */
@@ -203,14 +205,24 @@ public final class Operation<C> {
   }
 
   /**
+   * Returns whether the message can contain a {@link FormFile}.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public boolean takesFiles() {
+    return takesFiles;
+  }
+
+  /**
    * Returns whether the operation can be called in another cluster, which requires that it has no
-   * actor references.
+   * actor references and no files.
    *
    * @hidden
    */
   @ApiStatus.Internal
   public boolean canCrossClusters() {
-    return !usesReferences;
+    return !usesReferences && !takesFiles;
   }
 
   /**

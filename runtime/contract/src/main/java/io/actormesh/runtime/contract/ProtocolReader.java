@@ -57,6 +57,8 @@ final class ProtocolReader<C> {
     Map<String, CompositeShape> errors = readErrors();
     operations.forEach(operation -> operation.declareErrors(errors));
     shapes.checkRecursion();
+    operations.forEach(operation -> FileForms.check(operation, findings));
+    errors.values().forEach(error -> FileForms.checkStored(error, findings));
     checkNames(operations);
     checkListedTypes();
     if (messages.isEmpty()) {

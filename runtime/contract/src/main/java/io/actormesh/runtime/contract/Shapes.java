@@ -28,6 +28,19 @@ public final class Shapes {
     return parts(shape).stream().anyMatch(Shape.Reference.class::isInstance);
   }
 
+  /** Returns whether the shape is that of a {@link FormFile}. */
+  public static boolean isFile(Shape shape) {
+    return shape.rawType() == FormFile.class
+        && shape instanceof CompositeShape wrapper
+        && wrapper.isWrapper()
+        && wrapper.components().get(0).shape().rawType() == FileForms.FileData.class;
+  }
+
+  /** Returns whether a value of the shape can contain a {@link FormFile}. */
+  public static boolean hasFile(Shape shape) {
+    return parts(shape).stream().anyMatch(Shapes::isFile);
+  }
+
   /**
    * Returns whether a decoded value can differ from the original in its classes. That holds for a
    * list, a set, a map, and a converted time, such as a {@code Timestamp} in a {@code Date} field.

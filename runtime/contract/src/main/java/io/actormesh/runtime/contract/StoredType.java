@@ -10,7 +10,7 @@ import org.jetbrains.annotations.ApiStatus;
 /**
  * A type that a service's actors persist as events, snapshots or durable state. It follows the same
  * rules as a message: fields may be added or removed. Unlike a message, it cannot contain an {@code
- * ActorRef}.
+ * ActorRef} or a {@link FormFile}.
  *
  * @param service the name of the service
  * @param name the name under which values are stored, derived from the type's simple name
@@ -54,6 +54,7 @@ public record StoredType(String service, String name, Shape shape) {
           .ifPresent(shape -> stored.add(new StoredType(service, name, shape)));
     }
     shapes.checkRecursion();
+    stored.forEach(type -> FileForms.checkStored(type.shape(), findings));
     findings.throwIfAny(service);
     return List.copyOf(stored);
   }

@@ -3,6 +3,7 @@ package io.actormesh.runtime.replay;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.actormesh.runtime.contract.CompositeShape;
+import io.actormesh.runtime.contract.FormFile;
 import io.actormesh.runtime.contract.Shape;
 import io.actormesh.runtime.contract.UnionShape;
 import io.actormesh.runtime.contract.UnknownSubclasses;
@@ -35,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>A component is omitted if it is null, empty, or a primitive zero or false. Transports
  *       differ in how they represent such values, and an added component must not change the hash.
  *   <li>The trailing zeros of a {@code BigDecimal} are irrelevant.
+ *   <li>A file is represented by its name, its media type and the digest of its contents.
  * </ul>
  */
 public final class MessageFingerprint {
@@ -86,7 +88,11 @@ public final class MessageFingerprint {
     if (value == null) {
       return;
     }
-    if (shape instanceof CompositeShape composite) {
+    if (value instanceof FormFile file) {
+      putText(out, file.name());
+      putText(out, file.mediaType());
+      putScalar(out, file.storage().sha256());
+    } else if (shape instanceof CompositeShape composite) {
       putComposite(out, composite, value);
     } else if (shape instanceof UnionShape union) {
       putUnion(out, union, value);

@@ -62,7 +62,11 @@ final class LinkDirectory {
     if (ownLink != null) {
       return (Link) ownLink;
     }
-    NodeId node = new NodeId(endpoint.id().node(), endpoint.id().incarnation());
+    return linkTo(new NodeId(endpoint.id().node(), endpoint.id().incarnation()));
+  }
+
+  /** Returns the link to another node, which need not host a service. */
+  Link linkTo(NodeId node) {
     OpenLink existing = openLinks.get(node);
     return existing == null ? open(node) : existing.link();
   }

@@ -93,7 +93,7 @@ final class NodeNetwork {
                     linkMetrics,
                     NetworkFaults.of(node.actors)),
                 new MemberAdmission(members),
-                host),
+                node.files.before(host)),
             open -> open.close(Duration.ZERO));
     node.metrics.addMemoryBudget(host::memory);
     node.metrics.addMemoryBudget(transport::memory);
@@ -139,6 +139,7 @@ final class NodeNetwork {
             transport,
             endpoints,
             node.timers);
+    node.files.setLinks(links::linkTo);
     events.setReceivers(links, outliers, authorization);
     this.controller =
         PolicyController.start(

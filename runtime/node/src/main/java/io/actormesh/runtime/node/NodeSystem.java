@@ -11,6 +11,7 @@ import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.client.ShardingSetup;
 import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.context.BindingRules;
+import io.actormesh.runtime.file.FileTransfers;
 import io.actormesh.runtime.host.dispatch.HostDispatchers;
 import io.actormesh.runtime.link.CallingNode;
 import io.actormesh.runtime.link.LinkLoops;
@@ -34,6 +35,7 @@ import java.util.random.RandomGenerator;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,6 +71,7 @@ final class NodeSystem {
   final Telemetry telemetry;
   final HostDispatchers dispatchers;
   final StreamRunner streams;
+  final FileTransfers files;
   final ActorReferences references;
 
   /** The mutual TLS credentials for traffic between nodes, or empty if cluster TLS is disabled. */
@@ -118,7 +121,10 @@ final class NodeSystem {
     this.dispatchers =
         started.add("dispatchers", new HostDispatchers(actors, timers), HostDispatchers::close);
     this.streams = new StreamRunner(actors, HostDispatchers.POOL);
-    this.references = new ActorReferences(actors);
+    this.files =
+        new FileTransfers(
+            id, name, timers, actors.dispatchers().lookup(DispatcherSelector.blocking()));
+    this.references = new ActorReferences(actors, files);
     plan.hostings().forEach(hosting -> references.prepare(hosting.contract()));
     this.tls =
         settings.tls().enabled()

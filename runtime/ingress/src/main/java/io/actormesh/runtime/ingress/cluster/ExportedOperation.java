@@ -131,7 +131,7 @@ final class ExportedOperation<C> {
     if (!operation.canCrossClusters()) {
       throw failure(
           FailureCode.INCOMPATIBLE,
-          "The operation has actor references, so another cluster cannot call it.");
+          "The operation has actor references or files, so another cluster cannot call it.");
     }
     if (schemas.size() > MAX_SCHEMAS) {
       schemas.clear();
