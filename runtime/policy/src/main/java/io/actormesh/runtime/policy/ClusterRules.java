@@ -128,7 +128,7 @@ final class ClusterRules {
     String problem =
         "the operations "
             + new TreeSet<>(operations)
-            + " have actor references, so they are never sent to another cluster";
+            + " have actor references or files, so they are never sent to another cluster";
     return Optional.of(
         explicit
             ? Finding.error(path, origin, problem, "Remove these operations from the rule")
