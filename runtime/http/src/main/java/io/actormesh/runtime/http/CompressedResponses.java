@@ -63,7 +63,9 @@ public final class CompressedResponses {
       return response.addHeader(VARY);
     }
     List<HttpHeader> headers = new ArrayList<>(List.of(GZIP, VARY));
+    // Ranges are served only from the uncompressed bytes.
     response
+        .removeHeader("Accept-Ranges")
         .getHeaders()
         .forEach(
             header ->

@@ -182,6 +182,9 @@ public final class RouteOptions {
   /**
    * Binds a request header to a component. The header is required unless the component is optional.
    * A list or set receives the comma-separated values of all headers with this name.
+   *
+   * <p>If a streamed file declares its {@code Content-Length}, a {@code long} that is bound to
+   * {@code Range} receives the position at which the service must start the stream.
    */
   @CanIgnoreReturnValue
   public RouteOptions requestHeader(String name, String component) {
@@ -258,6 +261,9 @@ public final class RouteOptions {
    * placeholder {@code {key}} is the {@linkplain #entityKey entity key}. Values are
    * percent-encoded. With a plus sign, as in {@code {+reply.url}}, only control characters and
    * non-ASCII characters are encoded. The header is omitted if a value is null or empty.
+   *
+   * <p>A streamed file can declare its {@code Content-Length}, which lets clients request ranges.
+   * The response is aborted if the stream has another length.
    */
   @CanIgnoreReturnValue
   public RouteOptions responseHeader(String name, String template) {

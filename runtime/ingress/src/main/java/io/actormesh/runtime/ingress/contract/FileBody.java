@@ -53,15 +53,15 @@ final class FileBody extends GraphStage<FlowShape<Object, ByteString>> {
         ticker) {
       @Override
       void onElement(Object element) {
-        byte[] chunk = (byte[]) element;
+        ByteString chunk = (ByteString) element;
         stream.recordElementsSent(1);
-        if (chunk.length == 0) {
+        if (chunk.isEmpty()) {
           pull(in);
           return;
         }
-        stream.recordBytesSent(chunk.length);
-        idleTimer.recordWrite(chunk.length, ticker.nowNanos());
-        push(out, ByteString.fromArrayUnsafe(chunk));
+        stream.recordBytesSent(chunk.size());
+        idleTimer.recordWrite(chunk.size(), ticker.nowNanos());
+        push(out, chunk);
       }
 
       @Override

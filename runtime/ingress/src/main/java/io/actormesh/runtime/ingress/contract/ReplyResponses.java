@@ -6,6 +6,7 @@ import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.problem.Responses;
+import io.actormesh.runtime.ingress.request.Ranges;
 import io.actormesh.runtime.ingress.request.RequestExchange;
 import io.actormesh.runtime.ingress.route.ResponseCase;
 import io.actormesh.runtime.ingress.route.ResponseContent;
@@ -35,8 +36,10 @@ final class ReplyResponses {
    */
   HttpResponse response(RequestExchange exchange, Route<?> route, Object reply) {
     if (!route.response().cases().isEmpty()) {
-      return Preconditions.apply(
-          exchange.request, route, declaredResponse(exchange, route.response(), reply));
+      HttpResponse response =
+          Preconditions.apply(
+              exchange.request, route, declaredResponse(exchange, route.response(), reply));
+      return route.ranges().enabled() ? Ranges.apply(exchange.request, response) : response;
     }
     if (route.operation().oneWay()) {
       return Responses.accepted();

@@ -36,6 +36,10 @@ public final class RouteCors {
       allowed = Stream.concat(allowed, Stream.of(IdempotencyKeyHeader.NAME));
       exposed = Stream.concat(exposed, Stream.of(IdempotencyKeyHeader.REPLAYED));
     }
+    if (routes.all().stream().anyMatch(route -> route.ranges().enabled())) {
+      allowed = Stream.concat(allowed, Stream.of("Range", "If-Range"));
+      exposed = Stream.concat(exposed, Stream.of("Accept-Ranges", "Content-Range"));
+    }
     return new IngressSecurity.Cors(
         settings.origins(),
         settings.methods(),

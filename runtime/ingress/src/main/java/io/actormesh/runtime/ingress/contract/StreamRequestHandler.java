@@ -7,6 +7,7 @@ import io.actormesh.runtime.ingress.contract.FormRequests.Upload;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.request.OpenStream;
 import io.actormesh.runtime.ingress.request.OpenStreams;
+import io.actormesh.runtime.ingress.request.Ranges;
 import io.actormesh.runtime.ingress.request.RequestBody;
 import io.actormesh.runtime.ingress.request.RequestCompletion;
 import io.actormesh.runtime.ingress.request.RequestExchange;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
@@ -168,10 +170,41 @@ final class StreamRequestHandler {
                     body -> {
                       exchange.recordBytes(body.length);
                       return json
-                          ? call.apply(messages.read(route, body, parameters))
+                          ? callForReply(exchange, route, body, parameters, call)
                           : forms.read(exchange, route, parameters, body).thenCompose(call);
                     })
                 .handle((reply, failure) -> finishRequest(exchange, openStream, reply, failure)));
+  }
+
+  /**
+   * Calls the service. A service that can seek receives the start of the requested range, and is
+   * called again for the whole file if that range turns out not to apply.
+   */
+  private <C> CompletionStage<Object> callForReply(
+      RequestExchange exchange,
+      Route<C> route,
+      byte[] body,
+      Map<String, List<String>> parameters,
+      Function<C, CompletionStage<Object>> call) {
+    String component = route.ranges().offset().orElse(null);
+    if (component == null) {
+      return call.apply(messages.read(route, body, parameters));
+    }
+    LongFunction<CompletionStage<Object>> callAt =
+        position -> {
+          Map<String, List<String>> all = new HashMap<>(parameters);
+          all.put(component, List.of(Long.toString(position)));
+          return call.apply(messages.read(route, body, all));
+        };
+    long offset = Ranges.requestedOffset(exchange.request);
+    return callAt
+        .apply(offset)
+        .thenCompose(
+            file ->
+                responses
+                    .resumeAt(exchange, route, file, offset)
+                    .<CompletionStage<Object>>map(CompletableFuture::completedFuture)
+                    .orElseGet(() -> callAt.apply(0)));
   }
 
   private <C> CompletionStage<HttpResponse> handleStreamingArgument(

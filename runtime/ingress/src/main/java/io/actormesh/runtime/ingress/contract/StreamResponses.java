@@ -7,6 +7,7 @@ import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.request.OpenStream;
+import io.actormesh.runtime.ingress.request.Ranges;
 import io.actormesh.runtime.ingress.request.RequestCompletion;
 import io.actormesh.runtime.ingress.request.RequestExchange;
 import io.actormesh.runtime.ingress.route.ResponseCase;
@@ -21,6 +22,8 @@ import io.actormesh.runtime.ingress.stream.StreamMedia;
 import io.actormesh.runtime.ingress.stream.StreamSettings;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -33,6 +36,7 @@ import org.apache.pekko.http.javadsl.model.HttpEntities;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.ResponseEntity;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
@@ -100,8 +104,10 @@ final class StreamResponses {
 
   /**
    * A streamed reply whose first element has been read, unless it is empty or no header needs it.
+   *
+   * @param offset the position in the file at which the elements start
    */
-  private record File(@Nullable Object first, Source<Object, NotUsed> elements) {}
+  private record File(@Nullable Object first, Source<Object, NotUsed> elements, long offset) {}
 
   /** Completes with the argument for {@link #fileResponse} when the headers of a file are known. */
   CompletionStage<Object> awaitFile(Route<?> route, Object reply) {
@@ -110,7 +116,7 @@ final class StreamResponses {
       return CompletableFuture.completedFuture(reply);
     }
     if (!route.response().readsReply()) {
-      return CompletableFuture.completedFuture(new File(null, elements(reply)));
+      return CompletableFuture.completedFuture(new File(null, elements(reply), 0));
     }
     return elements(reply)
         .initialTimeout(settings.writeTimeout())
@@ -126,8 +132,33 @@ final class StreamResponses {
               }
               return new File(
                   start.first().isEmpty() ? null : start.first().get(0),
-                  Source.from(start.first()).concat(start.second()));
+                  Source.from(start.first()).concat(start.second()),
+                  0);
             });
+  }
+
+  /**
+   * Returns a file that the service has started at an offset, or cancels it and returns empty if
+   * the response does not start there. The file may have changed, or may end before the offset.
+   */
+  Optional<Object> resumeAt(RequestExchange exchange, Route<?> route, Object awaited, long offset) {
+    if (offset == 0 || !(awaited instanceof File file)) {
+      return Optional.of(awaited);
+    }
+    boolean resumes = false;
+    try {
+      ResponseCase only = route.response().cases().get(0);
+      DeclaredHeaders headers = new DeclaredHeaders(exchange, route.response(), file.first());
+      HttpResponse head = HttpResponse.create().withHeaders(headers.of(only));
+      resumes = Ranges.startsAt(exchange.request, head, headers.length(only).orElse(0), offset);
+    } finally {
+      if (!resumes) {
+        file.elements().runWith(Sink.cancelled(), system);
+      }
+    }
+    return resumes
+        ? Optional.of(new File(file.first(), file.elements(), offset))
+        : Optional.empty();
   }
 
   /** Returns a response whose body is the concatenation of a reply's elements. */
@@ -139,22 +170,46 @@ final class StreamResponses {
     ResponseCase only = route.response().cases().get(0);
     DeclaredHeaders headers = new DeclaredHeaders(exchange, route.response(), file.first());
     ContentType type = headers.contentType(content);
-    Source<ByteString, NotUsed> body =
+    OptionalLong length = headers.length(only);
+    Source<ByteString, NotUsed> bytes =
         file.elements()
-            .<Object>map(element -> DeclaredHeaders.encode(content.value(element), type))
-            .via(openStream.throttle())
-            .via(new FileBody(openStream, problemMapper(exchange), settings, ticker));
+            .map(element -> DeclaredHeaders.encode(content.value(element), type))
+            .map(ByteString::fromArrayUnsafe);
     HttpResponse head =
         HttpResponse.create().withStatus(only.status()).withHeaders(headers.of(only));
     HttpResponse response =
         Preconditions.apply(
             exchange.request,
             route,
-            only.body().isEmpty() ? head : head.withEntity(HttpEntities.createChunked(type, body)));
-    if (response.entity().isStrict() || exchange.request.method() == HttpMethods.HEAD) {
-      openStream.abandon();
+            only.body().isEmpty() ? head : head.withEntity(entity(type, length, bytes)));
+    if (route.ranges().enabled()) {
+      response = Ranges.apply(exchange.request, response, file.offset());
     }
-    return response;
+    ResponseEntity selected = response.entity();
+    if (selected.isStrict() || exchange.request.method() == HttpMethods.HEAD) {
+      openStream.abandon();
+      return response;
+    }
+    Source<ByteString, ?> body = selected.getDataBytes();
+    if (length.isPresent() && response.status().intValue() == only.status()) {
+      // A range has its own check.
+      body = body.via(Ranges.requireLength(length.getAsLong()));
+    }
+    return response.withEntity(
+        entity(
+            type,
+            selected.getContentLengthOption(),
+            body.<Object>map(chunk -> chunk)
+                .via(openStream.throttle())
+                .via(new FileBody(openStream, problemMapper(exchange), settings, ticker))));
+  }
+
+  /** Sends an empty file in chunks, because its response could otherwise not be aborted. */
+  private static ResponseEntity entity(
+      ContentType type, OptionalLong length, Source<ByteString, ?> bytes) {
+    return length.orElse(0) > 0
+        ? HttpEntities.create(type, length.getAsLong(), bytes)
+        : HttpEntities.createChunked(type, bytes);
   }
 
   @SuppressWarnings("unchecked") // The reply of a streaming operation is always a Source.

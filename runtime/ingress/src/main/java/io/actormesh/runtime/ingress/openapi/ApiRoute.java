@@ -1,6 +1,7 @@
 package io.actormesh.runtime.ingress.openapi;
 
 import io.actormesh.runtime.contract.Operation;
+import io.actormesh.runtime.ingress.route.RangeSupport;
 import io.actormesh.runtime.ingress.route.RequestMapping;
 import io.actormesh.runtime.ingress.route.ResponseMapping;
 import java.util.List;
@@ -89,6 +90,10 @@ public record ApiRoute(
   /** Returns whether the reply is a stream of elements, as opposed to a file or a single value. */
   boolean sendsElements() {
     return operation.streamsReply() && response.body().isEmpty();
+  }
+
+  RangeSupport ranges() {
+    return RangeSupport.of(method.equals("GET"), operation, request, response);
   }
 
   /** Returns whether the ingress evaluates the preconditions of requests. */

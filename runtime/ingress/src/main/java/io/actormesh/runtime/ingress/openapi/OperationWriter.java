@@ -120,6 +120,9 @@ final class OperationWriter {
       parameters.add(parameter.put("required", isRequired(route, component)));
     }
     for (HeaderParameter header : route.request().headers()) {
+      if (route.ranges().offset().equals(Optional.of(header.component()))) {
+        continue;
+      }
       Component component = component(route, header.component());
       ObjectNode parameter = parameter(route, component, example).put("name", header.name());
       if (!header.cookie()
@@ -131,6 +134,12 @@ final class OperationWriter {
       }
       parameters.add(
           parameter.put("in", header.location()).put("required", isRequired(route, component)));
+    }
+    if (route.ranges().offset().isPresent()) {
+      // Like the headers of preconditions, Range is otherwise left to the HTTP client.
+      ObjectNode range = JsonTrees.object("name", "Range").put("in", "header");
+      range.putObject("schema").put("type", "string");
+      parameters.add(range.put("description", "One range of bytes, such as bytes=1000-."));
     }
     if (!route.bindsHeader("Last-Event-ID")) {
       route.lastEventId().ifPresent(name -> parameters.add(lastEventId(field(route, name))));

@@ -45,6 +45,17 @@ final class ReplyWriter {
     all.stream()
         .collect(Collectors.groupingBy(ResponseCase::status, TreeMap::new, Collectors.toList()))
         .forEach((status, cases) -> responses.set(status.toString(), response(route, cases)));
+    if (route.ranges().enabled()) {
+      ObjectNode part = responses.withObjectProperty("200").deepCopy();
+      part.withObjectProperty("headers")
+          .putObject("Content-Range")
+          .putObject("schema")
+          .put("type", "string");
+      responses.putIfAbsent(
+          "206", part.put("description", "The bytes that the Range header selects."));
+      responses.putIfAbsent(
+          "416", response("The range starts after the end of the file.", JsonTrees.object()));
+    }
     if (route.isConditional()) {
       responses.putIfAbsent("304", response("The client's copy is current.", JsonTrees.object()));
       responses.putIfAbsent(

@@ -62,7 +62,7 @@ public final class ResponseContent {
     HeaderTemplate type =
         declared.mediaType().flatMap(text -> resolver.apply("Content-Type", text)).orElse(null);
     String constant = type == null ? null : type.constantValue().orElse(null);
-    if (constant != null && MediaTypeText.parse(constant).isEmpty()) {
+    if (constant != null && MediaTypeText.parseLeniently(constant).isEmpty()) {
       findings.add(
           "produces: '" + constant + "' is not a media type",
           "Pass a type without wildcards, such as text/plain or image/png");

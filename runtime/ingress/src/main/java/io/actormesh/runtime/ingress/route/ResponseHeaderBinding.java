@@ -39,10 +39,17 @@ final class ResponseHeaderBinding {
     // Caches evaluate preconditions such as If-None-Match themselves.
     this.vary =
         declared.request().headers().stream()
+            .filter(header -> !isOffset(header))
             .map(header -> header.cookie() ? "Cookie" : header.name())
             .filter(name -> method == RouteMethod.GET && !name.regionMatches(true, 0, "If-", 0, 3))
             .distinct()
             .toList();
+  }
+
+  private boolean isOffset(HeaderParameter header) {
+    return !header.cookie()
+        && header.name().equalsIgnoreCase("Range")
+        && RangeSupport.isOffset(operation, header.component());
   }
 
   /** Returns whether the responses need a {@code Vary} header. */
@@ -78,7 +85,11 @@ final class ResponseHeaderBinding {
   private void add(ResponseHeader header, List<ResponseCase> cases, List<CompositeShape> members) {
     String name = header.name();
     String label = "response header '" + name + "'";
-    HeaderNames.checkResponse(name, findings);
+    if (!name.equalsIgnoreCase("Content-Length") || !operation.streamsReply()) {
+      HeaderNames.checkResponse(name, findings);
+    } else if (!header.template().matches("\\d{1,18}|\\{[^{}]*}")) {
+      findings.add(label + " is not a length", "Use one placeholder, such as {reply.size}");
+    }
     if (name.equalsIgnoreCase("Content-Disposition") && declared.content().fileName().isPresent()) {
       findings.add(label + " is also set by attachment()", "Keep one declaration");
     }

@@ -29,6 +29,7 @@ public final class Route<C> {
   private final ResponseMapping response;
   private final Optional<String> operationId;
   private final Set<String> formFields;
+  private final RangeSupport ranges;
   private final String label;
 
   /**
@@ -57,6 +58,7 @@ public final class Route<C> {
     this.request = request;
     this.response = response;
     this.formFields = Set.copyOf(RouteBinding.formFields(template, operation, request));
+    this.ranges = RangeSupport.of(method == RouteMethod.GET, operation, request, response);
     this.label = method + " " + template.text();
   }
 
@@ -142,6 +144,10 @@ public final class Route<C> {
 
   public RequestMapping request() {
     return request;
+  }
+
+  public RangeSupport ranges() {
+    return ranges;
   }
 
   public ResponseMapping response() {
