@@ -12,7 +12,9 @@ import io.actormesh.test.RunningProgram;
 import java.awt.image.BufferedImage;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Random;
 import javax.imageio.ImageIO;
@@ -88,6 +90,27 @@ class GallerySampleTest {
   void curlUploadsAFormAndFollowsTheRedirect() {
     Path copy = folder.resolve("from-form.png");
     curl("-L", "-F", "image=@" + image, url + "/images", "-o", copy.toString());
+    assertThat(copy).hasSameBinaryContentAs(image);
+  }
+
+  @Test
+  void curlResumesADownload() throws IOException {
+    Path copy = folder.resolve("resumed.png");
+    String location =
+        curl(
+                "-L",
+                "-F",
+                "image=@" + image,
+                url + "/images",
+                "-o",
+                copy.toString(),
+                "-w",
+                "%{url_effective}")
+            .strip();
+    Files.write(copy, Arrays.copyOf(Files.readAllBytes(copy), 1_000_001));
+
+    assertThat(curl("-C", "-", location, "-o", copy.toString(), "-w", "%{http_code}").strip())
+        .isEqualTo("206");
     assertThat(copy).hasSameBinaryContentAs(image);
   }
 

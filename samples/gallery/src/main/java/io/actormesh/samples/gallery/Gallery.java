@@ -51,9 +51,22 @@ public final class Gallery {
       String type, Source<byte[], NotUsed> image, ActorRef<StatusReply<Stored>> replyTo)
       implements Command {}
 
-  /** Requests the bytes of an image. */
-  public record Download(UUID id, ActorRef<StatusReply<Source<byte[], NotUsed>>> replyTo)
+  /**
+   * Requests the bytes of an image.
+   *
+   * @param offset the position at which an interrupted download resumes, or 0
+   */
+  public record Download(
+      UUID id, long offset, ActorRef<StatusReply<Source<Chunk, NotUsed>>> replyTo)
       implements Command {}
+
+  /**
+   * A part of an image.
+   *
+   * @param size the size of the whole image in bytes
+   */
+  @SuppressWarnings("ArrayRecordComponent") // Chunks are never compared.
+  public record Chunk(long size, byte[] data) {}
 
   public record Stored(UUID id, long bytes) {}
 
@@ -100,13 +113,14 @@ public final class Gallery {
             });
   }
 
-  private Source<byte[], NotUsed> read(Download download) {
+  private Source<Chunk, NotUsed> read(Download download) {
     Path file = fileOf(download.id());
     if (!Files.exists(file)) {
       throw new StatusReply.ErrorMessage("No image has this ID.");
     }
-    return FileIO.fromPath(file, CHUNK_BYTES)
-        .map(ByteString::toArray)
+    long size = file.toFile().length();
+    return FileIO.fromPath(file, CHUNK_BYTES, Math.min(download.offset(), size))
+        .map(bytes -> new Chunk(size, bytes.toArray()))
         .mapMaterializedValue(result -> NotUsed.notUsed());
   }
 

@@ -44,7 +44,10 @@ public final class GalleryApp {
             Gallery.Download.class,
             route ->
                 route
+                    .requestHeader("Range", "offset")
+                    .responseBody("data")
                     .produces("image/png")
+                    .responseHeader("Content-Length", "{reply.size}")
                     .responseHeader("ETag", "\"{request.id}\"")
                     .errorStatus(404));
   }
