@@ -23,6 +23,11 @@ final class FilesAndFormsSnippets {
 
   record Download(String name, ActorRef<Source<Chunk, NotUsed>> replyTo) implements Command {}
 
+  record Part(long size, int version, byte[] data) {}
+
+  record Play(String name, long offset, ActorRef<Source<Part, NotUsed>> replyTo)
+      implements Command {}
+
   record Page(int version, Instant changed, String text) {}
 
   record GetPage(String name, ActorRef<Page> replyTo) implements Command {}
@@ -43,6 +48,17 @@ final class FilesAndFormsSnippets {
         "/files/{name}",
         Download.class,
         route -> route.responseBody("data").produces("{reply.type}").attachment("{request.name}"));
+
+    http.get(
+        "/videos/{name}",
+        Play.class,
+        route ->
+            route
+                .requestHeader("Range", "offset")
+                .responseBody("data")
+                .produces("video/webm")
+                .responseHeader("Content-Length", "{reply.size}")
+                .responseHeader("ETag", "\"{reply.version}\""));
 
     http.get(
         "/pages/{name}",
