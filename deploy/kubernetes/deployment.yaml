@@ -122,6 +122,6 @@ spec:
         # Stores policies that were changed at runtime. The volume survives container restarts, but not pod deletion.
         - name: policies
           emptyDir: { sizeLimit: 64Mi }
-        # Netty extracts its native transport library to /tmp.
+        # Netty extracts its native transport library to /tmp, and the ingress spools uploads there.
         - name: tmp
           emptyDir: {}

@@ -18,6 +18,7 @@ import org.jetbrains.annotations.ApiStatus;
  * @param unknownInput the handling of input that does not match a route's declaration
  * @param limitsFileStreams whether {@code ingress.max-body} limits a streamed file without {@code
  *     maxBody} on every route and protocol of its operation
+ * @param spool the place and the budget for large uploads
  * @hidden
  */
 @ApiStatus.Internal
@@ -28,7 +29,8 @@ public record HttpOptions(
     UnknownOutcomeScope unknownOutcome,
     int maxConcurrentStreams,
     UnknownInput unknownInput,
-    boolean limitsFileStreams) {
+    boolean limitsFileStreams,
+    SpoolSettings spool) {
 
   private static final TextRule PARAMETER =
       TextRule.of(
@@ -85,6 +87,7 @@ public record HttpOptions(
         ingress.choice("unknown-outcome-status", UnknownOutcomeScope.class),
         ingress.integerOrAuto("max-concurrent-streams", 100_000, DefaultLimits.AUTO),
         ingress.choice("unknown-input", UnknownInput.class),
-        ingress.flag("limit-file-streams"));
+        ingress.flag("limit-file-streams"),
+        SpoolSettings.read(ingress.section("spool")));
   }
 }

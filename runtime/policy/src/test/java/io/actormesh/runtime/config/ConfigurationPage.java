@@ -46,7 +46,7 @@ final class ConfigurationPage {
           new Section(2, "Consul", "consul"),
           new Section(2, "Links", "link"),
           new Section(2, "Ingress", "ingress"),
-          new Section(3, "Ingress limits and timeouts", "ingress.(max-|min-|\\w+-timeout)"),
+          new Section(3, "Ingress limits and timeouts", "ingress.(max-|min-|spool|\\w+-timeout)"),
           new Section(3, "Ingress streams", "ingress.stream"),
           new Section(3, "Ingress TLS", "ingress.tls"),
           new Section(3, "Ingress authentication and authorization", "ingress.(auth|access)"),

@@ -105,6 +105,7 @@ final class SampleMetrics {
     persistence.recovered(0, 5_000_000, false);
     metrics.add(persistence.snapshot());
     metrics.add(new CertificateSnapshot(Instant.EPOCH, 2, false)::writeIngressMetrics);
+    metrics.add(new SpoolStats(4096, 1 << 30, 1)::writeMetrics);
     metrics.certificates().add("admin port", () -> Optional.of(Instant.EPOCH));
     return metrics;
   }

@@ -1,9 +1,9 @@
 package io.actormesh.runtime.ingress.application;
 
 import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.ingress.problem.BodyProblems;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
-import io.actormesh.runtime.ingress.request.BodyProblems;
 import io.actormesh.runtime.ingress.request.RequestHead;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

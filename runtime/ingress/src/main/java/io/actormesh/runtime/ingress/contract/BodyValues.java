@@ -1,38 +1,31 @@
 package io.actormesh.runtime.ingress.contract;
 
-import static io.actormesh.runtime.ingress.contract.PartReader.invalid;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static io.actormesh.runtime.ingress.form.FormText.invalid;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import io.actormesh.runtime.codec.BodyParts;
 import io.actormesh.runtime.contract.CompositeShape.Component;
 import io.actormesh.runtime.contract.FormFile;
-import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.contract.Shape;
+import io.actormesh.runtime.ingress.form.BodyPart;
+import io.actormesh.runtime.ingress.form.FormPart;
+import io.actormesh.runtime.ingress.form.FormParts;
+import io.actormesh.runtime.ingress.form.FormText;
+import io.actormesh.runtime.ingress.form.UrlEncodedForm;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
-import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.route.FieldKind;
-import io.actormesh.runtime.ingress.route.MediaTypeText;
 import io.actormesh.runtime.ingress.route.QueryForms;
 import io.actormesh.runtime.ingress.route.RequestContent;
 import io.actormesh.runtime.ingress.route.Route;
-import java.net.URLDecoder;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import org.apache.pekko.http.javadsl.model.ContentType;
-import org.apache.pekko.http.javadsl.model.HttpCharset;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
-import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 
 /** The values that a form or a raw body supplies to one message. Not thread-safe. */
@@ -68,7 +61,16 @@ final class BodyValues {
     this.accepted = route.queryNames().accepted(route.formFields());
   }
 
-  void addRawBody(byte[] body, @Nullable String contentType) {
+  /** Adds a raw body or a URL-encoded form. */
+  void addBody(byte[] body, @Nullable String contentType) {
+    if (content.isForm()) {
+      UrlEncodedForm.parse(body, contentType, this::addField);
+    } else {
+      addRawBody(body, contentType);
+    }
+  }
+
+  private void addRawBody(byte[] body, @Nullable String contentType) {
     String name = content.raw().orElseThrow();
     Component component = route.component(name);
     if (body.length == 0 && !component.required()) {
@@ -78,7 +80,7 @@ final class BodyValues {
     switch (FieldKind.of(component.shape())) {
       case FILE -> addRawFile(FormFile.of("", requireNonNullElse(contentType, OCTETS), body));
       case BYTES -> parts.bytes().put(name, body);
-      default -> texts.put(name, List.of(decode(body, contentType, "body")));
+      default -> texts.put(name, List.of(FormText.decode(body, contentType, "body")));
     }
   }
 
@@ -86,27 +88,6 @@ final class BodyValues {
     String name = content.raw().orElseThrow();
     if (file.size() > 0 || route.component(name).required()) {
       parts.files().put(name, List.of(file));
-    }
-  }
-
-  void addUrlEncoded(byte[] body, @Nullable String contentType) {
-    // Pekko HTTP ignores the charset of this media type.
-    String textType = contentType == null ? null : contentType.replaceFirst("^[^;]*", "text/plain");
-    for (String pair : new String(body, ISO_8859_1).split("&", -1)) {
-      if (!pair.isEmpty()) {
-        String[] parts = pair.split("=", 2);
-        addField(
-            unescape(parts[0], textType), parts.length == 1 ? "" : unescape(parts[1], textType));
-      }
-    }
-  }
-
-  private static String unescape(String text, @Nullable String contentType) {
-    try {
-      return decode(URLDecoder.decode(text, ISO_8859_1).getBytes(ISO_8859_1), contentType, "form");
-    } catch (IllegalArgumentException e) {
-      throw invalid(
-          "Invalid percent-encoding in the form: '%' must be followed by two hexadecimal digits.");
     }
   }
 
@@ -129,7 +110,7 @@ final class BodyValues {
   }
 
   /** Returns whether the part with this name becomes a {@link FormFile}. */
-  boolean isFile(String part) {
+  private boolean isFile(String part) {
     return kindOf(componentOf(part)) == FieldKind.FILE;
   }
 
@@ -141,7 +122,7 @@ final class BodyValues {
   }
 
   /** Adds a part for which {@link #isFile} is true. */
-  void addFile(String part, FormFile file) {
+  private void addFile(String part, FormFile file) {
     String component = requireNonNull(componentOf(part));
     if (!supplied.add(component) && !FieldKind.isRepeated(route.component(component).shape())) {
       throw severalFiles(part);
@@ -149,30 +130,50 @@ final class BodyValues {
     append(parts.files(), component, file);
   }
 
-  void addPart(BodyPart.Start part, ByteString bytes) {
-    if (part.isUnselectedFile() && bytes.isEmpty()) {
-      return;
-    }
-    String component = componentOf(part.name());
+  /** Returns the way in which the content of a part is needed. */
+  FormParts.Storage storageOf(BodyPart.Start part) {
     if (isFile(part.name())) {
-      addFile(
-          part.name(),
-          FormFile.of(
-              requireNonNullElse(part.fileName(), ""),
-              requireNonNullElse(part.mediaType(), OCTETS),
-              bytes.toArray()));
-    } else if (component != null && kindOf(component) == FieldKind.BYTES) {
+      return FormParts.Storage.FILE;
+    }
+    return isKnown(part.name()) || part.fileName() == null
+        ? FormParts.Storage.MEMORY
+        : FormParts.Storage.NONE;
+  }
+
+  void addAll(FormParts form) {
+    form.fields().forEach(this::addPart);
+    form.forEachFile(this::addFile);
+  }
+
+  /** Returns whether no further part can change the message, other than by making it invalid. */
+  boolean isFinal() {
+    for (String component : route.formFields()) {
+      Shape shape = route.component(component).shape();
+      List<String> values = fields.get(route.queryNames().jsonName(component));
+      // A later value is added to a list, and overrides an empty value or an unchecked box.
+      if (!supplied.contains(component)
+          || FieldKind.isRepeated(shape)
+          || (values != null && FormControls.isPlaceholder(route.component(component), values))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private void addPart(FormPart part) {
+    String component = componentOf(part.name());
+    if (component != null && kindOf(component) == FieldKind.BYTES) {
       if (!supplied.add(component)) {
         throw severalFiles(part.name());
       }
-      parts.bytes().put(component, bytes.toArray());
+      parts.bytes().put(component, part.bytes().toArrayUnsafe());
       describeFile(component, part.fileName(), part.mediaType());
     } else if (component == null && part.fileName() != null) {
       // An unknown file is rejected or ignored by its name, whatever it contains.
       unknownFiles.add(part.name());
       addField(part.name(), "");
     } else {
-      addField(part.name(), decode(bytes.toArray(), part.mediaType(), "form"));
+      addField(part.name(), part.text());
     }
   }
 
@@ -202,38 +203,13 @@ final class BodyValues {
   void describeFile(String file, @Nullable String fileName, @Nullable String mediaType) {
     String nameComponent = content.fileNames().get(file);
     if (nameComponent != null && fileName != null) {
-      // Some clients send a whole path (RFC 7578, section 4.2).
-      texts.put(
-          nameComponent,
-          List.of(
-              fileName.substring(
-                  Math.max(fileName.lastIndexOf('/'), fileName.lastIndexOf('\\')) + 1)));
+      texts.put(nameComponent, List.of(fileName));
     }
     String typeComponent = content.fileTypes().get(file);
     if (typeComponent != null) {
-      texts.put(typeComponent, List.of(requireNonNullElse(mediaType, OCTETS)));
-    }
-  }
-
-  private static String decode(byte[] bytes, @Nullable String contentType, String place) {
-    Charset charset;
-    try {
-      charset =
-          Optional.ofNullable(contentType)
-              .flatMap(MediaTypeText::parse)
-              .flatMap(ContentType::getCharsetOption)
-              .map(HttpCharset::nioCharset)
-              .orElse(UTF_8);
-    } catch (IllegalArgumentException unknown) {
-      throw new InvalidRequestException(
-          ProblemDetails.of(
-              FailureCode.MEDIA_TYPE,
-              "The " + place + " has an unsupported charset (expected: UTF-8)."));
-    }
-    try {
-      return charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-    } catch (CharacterCodingException e) {
-      throw invalid("The " + place + " is not valid " + charset + ".");
+      // RFC 7578, section 4.4, defines the type of a part that has none.
+      String absent = content.isForm() ? "text/plain; charset=UTF-8" : OCTETS;
+      texts.put(typeComponent, List.of(requireNonNullElse(mediaType, absent)));
     }
   }
 }

@@ -100,6 +100,16 @@ final class ContractCalls {
       // The type of a body that the route discards does not matter.
       bodies.check(request, head, route.method().takesBody());
     }
+    if (FormRequests.readsIncrementally(route)) {
+      return forms
+          .readIncrementally(exchange, route, parameters)
+          .thenCompose(
+              message -> {
+                checkPriorityReserve(exchange, route, requested);
+                return call(exchange, route, requested, message);
+              })
+          .handle((reply, failure) -> completion.finish(exchange, reply, failure));
+    }
     if (RequestBody.isBuffered(request)) {
       return send(exchange, route, parameters, requested, bodies.bytes(exchange))
           .handle((reply, failure) -> completion.finish(exchange, reply, failure));

@@ -33,6 +33,14 @@ final class FormControls {
     return filled.isEmpty() ? submitted.stream().limit(1).toList() : filled;
   }
 
+  /** Returns whether a further value of a single-valued component would replace the given ones. */
+  static boolean isPlaceholder(Component component, List<String> submitted) {
+    return submitted.stream().allMatch(String::isEmpty)
+        || (JsonText.carried(FieldKind.element(component.shape())) instanceof Shape.Scalar scalar
+            && scalar.name().equals("boolean")
+            && values(component, submitted).equals(List.of("false")));
+  }
+
   /** Reads a checkbox, which may precede or follow a hidden field with its unchecked value. */
   private static List<String> checkbox(List<String> values) {
     List<String> lower = values.stream().map(value -> value.toLowerCase(Locale.ROOT)).toList();

@@ -2,9 +2,16 @@ package io.actormesh.runtime.ingress.contract;
 
 import static java.util.Objects.requireNonNull;
 
+import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.ingress.connection.ClientAddresses;
+import io.actormesh.runtime.ingress.form.BodyPart;
+import io.actormesh.runtime.ingress.form.FormParts;
+import io.actormesh.runtime.ingress.form.FormReader;
+import io.actormesh.runtime.ingress.form.PartReader;
+import io.actormesh.runtime.ingress.form.SpoolFile;
+import io.actormesh.runtime.ingress.form.StreamedFile;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.request.Cors;
@@ -12,16 +19,21 @@ import io.actormesh.runtime.ingress.request.IngressContext;
 import io.actormesh.runtime.ingress.request.IngressSettings;
 import io.actormesh.runtime.ingress.request.OpenStream;
 import io.actormesh.runtime.ingress.request.RequestBody;
+import io.actormesh.runtime.ingress.request.RequestCompletion;
 import io.actormesh.runtime.ingress.request.RequestExchange;
+import io.actormesh.runtime.ingress.route.FieldKind;
 import io.actormesh.runtime.ingress.route.RequestContent;
 import io.actormesh.runtime.ingress.route.Route;
 import io.actormesh.runtime.ingress.stream.ClientStreamException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
@@ -40,17 +52,23 @@ final class FormRequests {
   record Upload<C>(C message, Supplier<CompletionStage<?>> discard) {}
 
   private final RequestBody bodies;
+  private final FormReader forms;
+  private final RequestCompletion permits;
   private final RequestMessages messages;
   private final IngressSettings settings;
   private final Materializer materializer;
+  private final Ticker ticker;
   private final Cors cors;
   private final ClientAddresses proxies;
 
   FormRequests(IngressContext context, RequestMessages messages) {
     this.bodies = context.bodies;
+    this.forms = context.forms;
+    this.permits = context.completion;
     this.messages = messages;
     this.settings = context.settings();
     this.materializer = SystemMaterializer.get(context.system()).materializer();
+    this.ticker = context.wiring().ticker();
     this.cors = new Cors(settings.security().cors());
     this.proxies = new ClientAddresses(settings.security().trustedProxies());
   }
@@ -82,8 +100,12 @@ final class FormRequests {
     }
     bodies.checkUnparsed(
         exchange,
-        route.request().bodyLimit(settings.requests().maxBody()),
-        route.operation().streamsArgument());
+        bodyLimit(route),
+        route.operation().streamsArgument() || readsIncrementally(route));
+  }
+
+  private OptionalLong bodyLimit(Route<?> route) {
+    return route.request().bodyLimit(settings.requests().maxBody());
   }
 
   private static String mediaType(RequestExchange exchange) {
@@ -93,27 +115,115 @@ final class FormRequests {
         : header.split(";", 2)[0].strip().toLowerCase(Locale.ROOT);
   }
 
-  /** Reads the message of a body that has arrived. */
+  /** Returns whether a route's body needs {@link #readIncrementally}, because it may be large. */
+  static boolean readsIncrementally(Route<?> route) {
+    return route
+        .request()
+        .content()
+        .filter(content -> content.maxBytes().isPresent() || route.hasFormFiles())
+        .isPresent();
+  }
+
+  /** Reads the message of a body that has arrived, and that has no {@code FormFile}. */
   <C> CompletionStage<C> read(
       RequestExchange exchange, Route<C> route, Map<String, List<String>> parameters, byte[] body) {
     BodyValues values = new BodyValues(route, exchange.request);
     CompletionStage<?> parsed = CompletableFuture.completedFuture(values);
-    if (!route.request().isForm()) {
-      values.addRawBody(body, exchange.client().contentType());
-    } else if (!mediaType(exchange).equals(RequestContent.MULTIPART)) {
-      values.addUrlEncoded(body, exchange.client().contentType());
+    if (isMultipart(exchange, route)) {
+      Source<ByteString, NotUsed> bytes = Source.single(ByteString.fromArrayUnsafe(body));
+      parsed = readParts(exchange, bytes, values, size -> {}).form().thenAccept(values::addAll);
     } else {
-      PartReader parts = multipart(exchange, Source.single(ByteString.fromArrayUnsafe(body)));
-      parsed =
-          new FormParts(parts, values, null, size -> {}, name -> false)
-              .readFields()
-              .whenComplete((file, failure) -> parts.cancel());
+      values.addBody(body, exchange.client().contentType());
     }
     return parsed.thenApply(done -> messages.read(route, values, parameters, null));
   }
 
   /**
-   * Reads a request up to the start of its streamed file.
+   * Reads the message of a body as it arrives, and spools its large files until the request ends.
+   * The request holds no concurrency permit meanwhile, so that slow uploads block no other request.
+   */
+  <C> CompletionStage<C> readIncrementally(
+      RequestExchange exchange, Route<C> route, Map<String, List<String>> parameters) {
+    BodyValues values = new BodyValues(route, exchange.request);
+    LongConsumer reserve = reserve(exchange, route);
+    reserve.accept(0);
+    if (route.hasFormFiles()) {
+      checkRoom(exchange, route);
+    }
+    AtomicLong size = new AtomicLong();
+    Source<ByteString, NotUsed> body =
+        exchange.metered(bodies.limitedBytes(exchange, bodyLimit(route)), size);
+    String type = exchange.client().contentType();
+    exchange.bodyConsumed = true;
+    permits.release(exchange);
+    FormReader.Reading<?> reading;
+    CompletionStage<?> added;
+    if (isMultipart(exchange, route)) {
+      var parts = readParts(exchange, body, values, reserve);
+      reading = parts;
+      added = parts.form().thenAccept(values::addAll);
+    } else if (route.hasFormFiles() && !route.request().isForm()) {
+      var raw = forms.readFile(body, type, reserve);
+      reading = raw;
+      added =
+          raw.form().thenAccept(form -> form.forEachFile((name, file) -> values.addRawFile(file)));
+    } else {
+      var bytes = forms.readBytes(body, reserve);
+      reading = bytes;
+      added = bytes.form().thenAccept(all -> values.addBody(all, type));
+    }
+    exchange.releaseWithBody(reading.release());
+    return added.thenApply(
+        done -> {
+          if (exchange.record != null) {
+            exchange.record.onBodyRead(size.get(), ticker.nowNanos() - exchange.startedNanos);
+          }
+          permits.acquire(exchange);
+          return messages.read(route, values, parameters, null);
+        });
+  }
+
+  private static boolean isMultipart(RequestExchange exchange, Route<?> route) {
+    return route.request().isForm() && FormReader.isMultipart(exchange.client().contentType());
+  }
+
+  private FormReader.Reading<FormParts> readParts(
+      RequestExchange exchange,
+      Source<ByteString, ?> body,
+      BodyValues values,
+      LongConsumer reserve) {
+    return forms.readParts(
+        body, requireNonNull(exchange.client().contentType()), values::storageOf, reserve);
+  }
+
+  /**
+   * Returns the limit of the parts in memory, which {@code maxBody} raises only for a byte array.
+   */
+  private static OptionalLong fieldLimit(Route<?> route) {
+    RequestContent content = route.request().content().orElseThrow();
+    boolean holdsFile =
+        !route.operation().streamsArgument()
+            && (!route.hasFormFiles()
+                || route.formFields().stream()
+                    .anyMatch(
+                        name -> FieldKind.of(route.component(name).shape()) == FieldKind.BYTES));
+    return holdsFile ? content.maxBytes() : OptionalLong.empty();
+  }
+
+  private LongConsumer reserve(RequestExchange exchange, Route<?> route) {
+    OptionalLong limit = fieldLimit(route);
+    return size -> bodies.reserveForm(exchange, size, limit);
+  }
+
+  /** Rejects a request whose declared length shows that its files cannot fit in the spool. */
+  private void checkRoom(RequestExchange exchange, Route<?> route) {
+    long length = exchange.request.entity().getContentLengthOption().orElse(0);
+    long inMemory = fieldLimit(route).orElse(settings.requests().maxBody());
+    forms.spool().checkRoom(length - inMemory - FormReader.BUFFER_BYTES);
+  }
+
+  /**
+   * Reads a request with a streamed file until its message is complete.
    *
    * @param bodyFailure completed exceptionally if the rest of the body turns out to be invalid
    */
@@ -124,12 +234,14 @@ final class FormRequests {
       OpenStream stream,
       CompletableFuture<Object> bodyFailure) {
     RequestContent content = route.request().content().orElseThrow();
-    Source<ByteString, NotUsed> body =
-        bodies.limitedBytes(exchange, route.request().bodyLimit(settings.requests().maxBody()));
+    Source<ByteString, NotUsed> body = bodies.limitedBytes(exchange, bodyLimit(route));
     String file = route.operation().argumentName().orElseThrow();
     BodyValues values = new BodyValues(route, exchange.request);
+    String type = exchange.client().contentType();
     PartReader parts =
-        content.isForm() ? multipart(exchange, body) : PartReader.ofRawBody(body, materializer);
+        content.isForm()
+            ? PartReader.ofMultipart(body, requireNonNull(type), materializer)
+            : PartReader.ofRawBody(body, materializer);
     CompletableFuture<Boolean> ended = new CompletableFuture<>();
     Runnable discardRest =
         () -> {
@@ -151,24 +263,36 @@ final class FormRequests {
               : bodies.withinTimeout(ended).exceptionally(timeout -> false);
         };
     exchange.bodyConsumed = true;
-    FormParts form =
-        new FormParts(
+    SpoolFile spool = forms.spool().newFile();
+    // A service that has replied can read its file for as long as the rest of a body is awaited.
+    exchange.releaseWithBody(
+        () -> {
+          var unused = discard.get().whenComplete((done, failure) -> spool.close());
+        });
+    FormParts form = new FormParts(parts, spool, values::storageOf, reserve(exchange, route));
+    StreamedFile streamed =
+        new StreamedFile(
             parts,
-            values,
+            spool,
+            form,
             file,
-            size -> bodies.reserveFields(exchange, size),
-            name -> messages.ignoresField(route, values, parameters, name));
-    CompletionStage<?> fields = CompletableFuture.completedFuture(values);
-    if (content.isForm()) {
-      fields = bodies.withinTimeout(form.readFields());
-    } else {
-      values.describeFile(file, null, exchange.client().contentType());
-    }
+            late -> {
+              if (late.fileName() != null) {
+                values.unknownFiles.add(late.name());
+              }
+              return messages.ignoresField(route, values, parameters, late.name());
+            });
+    CompletionStage<BodyPart.Start> head =
+        content.isForm()
+            ? streamed.start(
+                part -> fieldsBefore(part, exchange, route, parameters, form),
+                () -> checkRoom(exchange, route))
+            : CompletableFuture.completedFuture(new BodyPart.Start(file, null, type));
     Source<Object, NotUsed> chunks =
-        Source.<Object, FormParts>unfoldResourceAsync(
+        Source.<Object, StreamedFile>unfoldResourceAsync(
                 () ->
                     claimed.compareAndSet(false, true)
-                        ? CompletableFuture.completedFuture(form)
+                        ? CompletableFuture.completedFuture(streamed)
                         : CompletableFuture.failedFuture(
                             new ClientStreamException(
                                 "The uploaded file is no longer available. Read it once, and reply afterward.")),
@@ -186,14 +310,37 @@ final class FormRequests {
             // Nothing blocks here, and the default dispatcher of this source would add a handoff.
             .withAttributes(PartReader.NO_LOGGING)
             .via(stream.throttle());
-    return fields
-        .thenApply(done -> new Upload<>(messages.read(route, values, parameters, chunks), discard))
-        .whenComplete(
-            (upload, failure) -> {
-              if (failure != null) {
-                var unused = discard.get();
-              }
+    return head.thenApply(
+            part -> {
+              values.addAll(form);
+              values.describeFile(file, part.fileName(), part.mediaType());
+              return new Upload<>(messages.read(route, values, parameters, chunks), discard);
+            })
+        .exceptionallyCompose(
+            failure -> {
+              spool.close();
+              return discard.get().thenCompose(done -> CompletableFuture.failedFuture(failure));
             });
+  }
+
+  private StreamedFile.Fields fieldsBefore(
+      BodyPart.Start file,
+      RequestExchange exchange,
+      Route<?> route,
+      Map<String, List<String>> parameters,
+      FormParts form) {
+    BodyValues values = new BodyValues(route, exchange.request);
+    values.addAll(form);
+    if (values.isFinal()) {
+      return StreamedFile.Fields.FINAL;
+    }
+    values.describeFile(file.name(), file.fileName(), file.mediaType());
+    try {
+      messages.read(route, values, parameters, Source.empty());
+      return StreamedFile.Fields.SUFFICIENT;
+    } catch (InvalidRequestException incomplete) {
+      return StreamedFile.Fields.INSUFFICIENT;
+    }
   }
 
   private static Object toElement(ByteString chunk, OpenStream stream) {
@@ -208,10 +355,5 @@ final class FormRequests {
     InvalidRequestException invalid = (InvalidRequestException) StageFailures.unwrap(failure);
     bodyFailure.completeExceptionally(invalid);
     return new ClientStreamException("Client stream failed: " + invalid.problem().detail());
-  }
-
-  private PartReader multipart(RequestExchange exchange, Source<ByteString, ?> body) {
-    return PartReader.ofMultipart(
-        body, requireNonNull(exchange.client().contentType()), materializer);
   }
 }

@@ -164,16 +164,27 @@ final class StreamRequestHandler {
     return endOnFailure(
         openStream,
         () ->
-            bodies
-                .readFully(exchange)
-                .thenCompose(
-                    body -> {
-                      exchange.recordBytes(body.length);
-                      return json
-                          ? callForReply(exchange, route, body, parameters, call)
-                          : forms.read(exchange, route, parameters, body).thenCompose(call);
-                    })
+            readAndCall(exchange, route, parameters, call)
                 .handle((reply, failure) -> finishRequest(exchange, openStream, reply, failure)));
+  }
+
+  private <C> CompletionStage<Object> readAndCall(
+      RequestExchange exchange,
+      Route<C> route,
+      Map<String, List<String>> parameters,
+      Function<C, CompletionStage<Object>> call) {
+    if (FormRequests.readsIncrementally(route)) {
+      return forms.readIncrementally(exchange, route, parameters).thenCompose(call);
+    }
+    return bodies
+        .readFully(exchange)
+        .thenCompose(
+            body -> {
+              exchange.recordBytes(body.length);
+              return route.request().content().isEmpty()
+                  ? callForReply(exchange, route, body, parameters, call)
+                  : forms.read(exchange, route, parameters, body).thenCompose(call);
+            });
   }
 
   /**

@@ -5,6 +5,7 @@ import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.telemetry.CallMetrics;
 import io.actormesh.runtime.telemetry.CertificateSnapshot;
 import io.actormesh.runtime.telemetry.IngressStats;
+import io.actormesh.runtime.telemetry.SpoolStats;
 import io.actormesh.runtime.telemetry.StreamEnd;
 import io.actormesh.throttle.share.LimitHolder;
 import java.util.Optional;
@@ -71,6 +72,9 @@ public interface IngressObserver {
    */
   default void registerCertificate(Supplier<CertificateSnapshot> source) {}
 
+  /** Registers the supplier of the disk usage of uploads. This method is called once. */
+  default void registerSpool(Supplier<SpoolStats> source) {}
+
   /** Creates an observer that records events in the given node metrics. */
   static IngressObserver into(CallMetrics metrics) {
     return new IngressObserver() {
@@ -102,6 +106,11 @@ public interface IngressObserver {
       @Override
       public void onIdempotencyKeyIgnored(String route) {
         metrics.idempotency().recordIgnoredKey(route);
+      }
+
+      @Override
+      public void registerSpool(Supplier<SpoolStats> source) {
+        metrics.add(out -> source.get().writeMetrics(out));
       }
 
       @Override

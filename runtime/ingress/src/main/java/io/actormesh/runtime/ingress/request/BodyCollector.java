@@ -1,5 +1,6 @@
 package io.actormesh.runtime.ingress.request;
 
+import io.actormesh.runtime.ingress.problem.BodyProblems;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import java.time.Duration;

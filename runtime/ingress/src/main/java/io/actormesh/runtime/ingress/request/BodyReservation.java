@@ -37,7 +37,7 @@ public final class BodyReservation {
    * The number of copies of a body in memory: the raw bytes, the UTF-16 text and the encoded
    * message.
    */
-  private static final int COPIES = 3;
+  static final int COPIES = 3;
 
   private final MemoryBudget budget;
   private final long overhead;

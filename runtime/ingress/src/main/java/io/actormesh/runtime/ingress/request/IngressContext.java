@@ -2,17 +2,22 @@ package io.actormesh.runtime.ingress.request;
 
 import io.actormesh.runtime.call.MeshCaller;
 import io.actormesh.runtime.ingress.ExposedService;
+import io.actormesh.runtime.ingress.Form;
 import io.actormesh.runtime.ingress.auth.AccessRules;
+import io.actormesh.runtime.ingress.form.FormReader;
+import io.actormesh.runtime.ingress.form.Spool;
 import io.actormesh.throttle.share.SharedLimit;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.stream.SystemMaterializer;
 
 /** The parts of an ingress that its {@linkplain IngressExtension extensions} use. */
 public final class IngressContext {
@@ -26,6 +31,7 @@ public final class IngressContext {
 
   public final RequestCompletion completion;
   public final RequestBody bodies;
+  public final FormReader forms;
   public final OpenStreams streams;
   public final PriorityReserve reserve;
   public final CallHeaderParser headerParser;
@@ -40,7 +46,8 @@ public final class IngressContext {
       SharedLimit limiter,
       RequestCompletion completion,
       RequestBody bodies,
-      OpenStreams streams) {
+      OpenStreams streams,
+      Spool spool) {
     this.system = system;
     this.settings = settings;
     this.wiring = wiring;
@@ -48,6 +55,12 @@ public final class IngressContext {
     this.accessRules = new AccessRules(settings.security(), ExposedService.guardedRoutes(services));
     this.completion = completion;
     this.bodies = bodies;
+    this.forms =
+        new FormReader(
+            spool,
+            SystemMaterializer.get(system).materializer(),
+            bodies.maxDiscardedBytes(),
+            settings.requests().bodyTimeout());
     this.streams = streams;
     this.reserve = new PriorityReserve(limiter);
     this.headerParser = new CallHeaderParser(settings);
@@ -87,6 +100,23 @@ public final class IngressContext {
 
   public AccessRules accessRules() {
     return accessRules;
+  }
+
+  /**
+   * Reads the body as a form, whose files are deleted when the request ends.
+   *
+   * @param limit the limit of the body, or empty if {@code ingress.max-body} applies
+   * @return a stage that fails with {@code InvalidRequestException} if the form is rejected
+   */
+  public CompletionStage<Form> readForm(RequestExchange exchange, OptionalLong limit) {
+    exchange.bodyConsumed = true;
+    FormReader.Reading<Form> reading =
+        forms.read(
+            bodies.limitedBytes(exchange, limit),
+            exchange.client().contentType(),
+            size -> bodies.reserveForm(exchange, size, OptionalLong.empty()));
+    exchange.releaseWithBody(reading.release());
+    return reading.form();
   }
 
   /**

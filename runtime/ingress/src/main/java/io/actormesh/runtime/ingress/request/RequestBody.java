@@ -2,7 +2,9 @@ package io.actormesh.runtime.ingress.request;
 
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.connection.RequestClient;
+import io.actormesh.runtime.ingress.form.FormReader;
 import io.actormesh.runtime.ingress.observe.IngressObserver;
+import io.actormesh.runtime.ingress.problem.BodyProblems;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.stream.NdjsonElements;
@@ -48,6 +50,9 @@ public final class RequestBody {
    * already bounds the total memory of such small bodies.
    */
   public static final int UNCOUNTED_BYTES = 1024;
+
+  /** The maximum size of the parts that a request holds in arrays. */
+  private static final long MAX_HELD_BYTES = 1 << 30;
 
   private static final Set<String> STREAM_SUBTYPES = Set.of("x-ndjson", "ndjson", "jsonl");
 
@@ -175,11 +180,22 @@ public final class RequestBody {
             reached -> new InvalidRequestException(fileTooLarge(routeLimit)));
   }
 
-  /** Reserves memory for the fields that precede a streamed file, or rejects them. */
-  public void reserveFields(RequestExchange exchange, long bytes) {
-    if (bytes > settings.requests().maxBody()) {
-      throw new InvalidRequestException(tooLarge(settings.requests().maxBody()));
+  /**
+   * Reserves memory for the fields of a form and for the buffers that read it, or rejects the form.
+   *
+   * @param limit the limit of the fields, or empty if {@code ingress.max-body} applies
+   */
+  public void reserveForm(RequestExchange exchange, long fieldBytes, OptionalLong limit) {
+    int maxBody = settings.requests().maxBody();
+    if (fieldBytes > Math.min(limit.orElse(maxBody), MAX_HELD_BYTES)) {
+      throw new InvalidRequestException(
+          limit.isPresent()
+              ? fileTooLarge(OptionalLong.of(Math.min(limit.getAsLong(), MAX_HELD_BYTES)))
+              : tooLarge(maxBody)
+                  .withDetail("The fields of the form exceed the limit of " + maxBody + " bytes."));
     }
+    long length = exchange.request.entity().getContentLengthOption().orElse(Long.MAX_VALUE);
+    long bytes = BodyReservation.COPIES * fieldBytes + Math.min(length, FormReader.BUFFER_BYTES);
     if (bytes > UNCOUNTED_BYTES && !reservation(exchange).tryResize(bytes)) {
       throw new InvalidRequestException(reservation(exchange).exhausted());
     }

@@ -36,12 +36,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.apache.pekko.NotUsed;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 
 /** The state of one HTTP request, from the arrival of its headers until its response. */
@@ -141,6 +145,11 @@ public final class RequestExchange implements Claimant {
   volatile @Nullable BodyReservation bodyMemory;
 
   private boolean bodyOutlivesResponse;
+
+  /** Deletes the uploaded files, or null if there are none. */
+  private volatile @Nullable Runnable releaseFiles;
+
+  private volatile boolean bodyReleased;
 
   /** The cached hash of the client's address, or 0 if it has not been computed. */
   private int addressHash;
@@ -339,7 +348,20 @@ public final class RequestExchange implements Claimant {
     }
   }
 
+  /** Sets an idempotent action that runs when the request ends, or immediately if it has ended. */
+  public void releaseWithBody(Runnable action) {
+    releaseFiles = action;
+    if (bodyReleased) {
+      action.run();
+    }
+  }
+
   private void releaseBodyMemory() {
+    bodyReleased = true;
+    Runnable files = releaseFiles;
+    if (files != null) {
+      files.run();
+    }
     BodyReservation reservation = bodyMemory;
     if (reservation != null) {
       reservation.close();
@@ -351,6 +373,18 @@ public final class RequestExchange implements Claimant {
     if (callerBytes != null) {
       callerBytes.charge(count);
     }
+  }
+
+  /** Returns a body that adds up its size, and is read within the client's byte rate limit. */
+  public Source<ByteString, NotUsed> metered(Source<ByteString, NotUsed> body, AtomicLong size) {
+    Source<ByteString, NotUsed> counted =
+        body.map(
+            bytes -> {
+              size.addAndGet(bytes.size());
+              recordBytes(bytes.size());
+              return bytes;
+            });
+    return callerBytes == null ? counted : counted.via(callerBytes.<ByteString>pace());
   }
 
   /** Adds a header to the eventual response, regardless of its status. */

@@ -9,6 +9,7 @@ import io.actormesh.runtime.ingress.cluster.ClusterIngress;
 import io.actormesh.runtime.ingress.connection.ClientAddresses;
 import io.actormesh.runtime.ingress.connection.ClientConnections;
 import io.actormesh.runtime.ingress.connection.ConnectionCapacity;
+import io.actormesh.runtime.ingress.form.Spool;
 import io.actormesh.runtime.ingress.http.DateHeader;
 import io.actormesh.runtime.ingress.http.FrameLimits;
 import io.actormesh.runtime.ingress.http.HttpServerContext;
@@ -38,6 +39,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
@@ -54,6 +56,7 @@ final class IngressParts {
   final SharedLimit limiter;
   final SharedLimit streamLimit;
   final MemoryBudget bodyBudget;
+  private final Spool spool;
   final BufferBudget buffers;
   final ClientConnections clients;
   final OpenStreams streams;
@@ -86,6 +89,10 @@ final class IngressParts {
     bodyBudget =
         new MemoryBudget(
             "request-bodies", jvm.requestBodies(), wiring.ticker(), wiring.observer()::onLimitHeld);
+    spool =
+        new Spool(
+            settings.http().spool(), system.dispatchers().lookup(DispatcherSelector.blocking()));
+    wiring.observer().registerSpool(spool::stats);
     buffers = new BufferBudget("ingress-buffers", jvm.ingressBuffers(), wiring.ticker());
     clients =
         new ClientConnections(
@@ -150,7 +157,7 @@ final class IngressParts {
     var completion = new RequestCompletion(limiter, wiring, current);
     var bodies = new RequestBody(current, materializer(), bodyBudget, completion);
     return new IngressContext(
-        system, current, wiring, services, limiter, completion, bodies, streams);
+        system, current, wiring, services, limiter, completion, bodies, streams, spool);
   }
 
   private ApplicationRequestHandler applicationHandler(IngressContext context) {

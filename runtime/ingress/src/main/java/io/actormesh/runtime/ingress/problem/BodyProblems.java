@@ -1,7 +1,6 @@
-package io.actormesh.runtime.ingress.request;
+package io.actormesh.runtime.ingress.problem;
 
 import io.actormesh.runtime.failure.FailureCode;
-import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import java.time.Duration;
 import org.apache.pekko.http.scaladsl.model.EntityStreamException;
 
@@ -24,7 +23,7 @@ public final class BodyProblems {
         "Timed out reading the request body after " + timeout.toMillis() + " ms.");
   }
 
-  static ProblemDetails clientDisconnected() {
+  public static ProblemDetails clientDisconnected() {
     return ProblemDetails.of(
             FailureCode.CANCELLED,
             "The client closed the connection before sending the complete request body.")

@@ -1,0 +1,138 @@
+package io.actormesh.runtime.ingress.form;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.net.URLDecoder;
+import java.nio.charset.Charset;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the headers of one part of a multipart form. Not thread-safe. */
+final class PartHeaders {
+  static final int MAX_HEADERS = 100;
+  static final int MAX_HEADER_BYTES = 16 * 1024;
+
+  private final Charset formCharset;
+
+  /** The current header with its continuation lines, but without line breaks. */
+  private final ByteArrayOutputStream header = new ByteArrayOutputStream();
+
+  private boolean atLineStart = true;
+  private boolean afterCarriageReturn;
+  private int lines;
+  private @Nullable String disposition;
+  private @Nullable String mediaType;
+  private boolean emptyFileName;
+
+  PartHeaders(Charset formCharset) {
+    this.formCharset = formCharset;
+  }
+
+  /** Adds a byte, and returns whether it has ended the headers. */
+  boolean add(byte next) {
+    boolean control = (next >= 0 && next < ' ' && next != '\t') || next == 0x7f;
+    if (next != '\n' && (afterCarriageReturn || (control && next != '\r'))) {
+      throw FormText.invalid("A header of a part of the form contains a control character.");
+    }
+    afterCarriageReturn = next == '\r';
+    if (afterCarriageReturn) {
+      return false;
+    }
+    if (atLineStart && next != ' ' && next != '\t' && header.size() > 0) {
+      endHeader();
+    }
+    if (next == '\n' && atLineStart) {
+      return true;
+    }
+    atLineStart = next == '\n';
+    if (atLineStart) {
+      lines++;
+    } else {
+      header.write(next);
+    }
+    if (lines > MAX_HEADERS || header.size() > MAX_HEADER_BYTES) {
+      throw FormText.invalid(
+          "The headers of a part of the form are too large (expected: at most "
+              + MAX_HEADERS
+              + " lines, and "
+              + MAX_HEADER_BYTES
+              + " bytes per header).");
+    }
+    return false;
+  }
+
+  private void endHeader() {
+    byte[] bytes = header.toByteArray();
+    header.reset();
+    // Older Java clients write ISO-8859-1, in which any bytes are valid.
+    String text =
+        FormText.tryDecode(bytes, formCharset).orElseGet(() -> new String(bytes, ISO_8859_1));
+    int colon = text.indexOf(':');
+    if (colon < 0) {
+      throw FormText.invalid(
+          "A header of a part of the form has no colon. An empty line must precede the content.");
+    }
+    String name = text.substring(0, colon).strip();
+    String value = text.substring(colon + 1).strip();
+    if (name.equalsIgnoreCase("Content-Disposition") && disposition == null) {
+      disposition = value;
+    } else if (name.equalsIgnoreCase("Content-Type") && mediaType == null && !value.isEmpty()) {
+      mediaType = value;
+    }
+  }
+
+  /** Returns the start of the part, after the headers have ended. */
+  BodyPart.Start toStart() {
+    HeaderValue value = HeaderValue.parse(disposition);
+    String name = parameter(value, "name");
+    if (name == null) {
+      throw FormText.invalid(
+          "A part of the form has no name (expected: Content-Disposition: form-data; name=\"...\").");
+    }
+    String path = parameter(value, "filename");
+    emptyFileName = "".equals(path);
+    // Some clients send a whole path (RFC 7578, section 4.2).
+    String fileName =
+        path == null
+            ? null
+            : path.substring(Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1);
+    return new BodyPart.Start(name, fileName, mediaType);
+  }
+
+  /** Returns whether the started part may be a file input in which nothing is selected. */
+  boolean hasEmptyFileName() {
+    return emptyFileName;
+  }
+
+  /** Returns a parameter, and prefers its extended form (RFC 8187). */
+  private static @Nullable String parameter(HeaderValue value, String name) {
+    String plain = value.parameter(name);
+    String extended = value.parameter(name + "*");
+    String decoded = extended == null ? plain : decodeExtended(extended).orElse(plain);
+    if (extended != null && decoded == null) {
+      throw FormText.invalid(
+          "A part of the form has an invalid "
+              + name
+              + "* (expected: UTF-8''percent-encoded-text).");
+    }
+    return decoded;
+  }
+
+  private static Optional<String> decodeExtended(String value) {
+    String[] pieces = value.split("'", 3);
+    if (pieces.length < 3) {
+      return Optional.empty();
+    }
+    try {
+      String escaped = new String(pieces[2].replace("+", "%2B").getBytes(UTF_8), ISO_8859_1);
+      return FormText.tryDecode(
+              URLDecoder.decode(escaped, ISO_8859_1).getBytes(ISO_8859_1),
+              Charset.forName(pieces[0]))
+          .filter(text -> text.chars().noneMatch(c -> c < ' '));
+    } catch (IllegalArgumentException invalid) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,116 @@
+package io.actormesh.runtime.ingress.form;
+
+import io.actormesh.runtime.config.SpoolSettings;
+import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.ingress.problem.InvalidRequestException;
+import io.actormesh.runtime.ingress.problem.ProblemDetails;
+import io.actormesh.runtime.telemetry.SpoolStats;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The directory and the disk budget for the uploaded files of all requests. Thread-safe. */
+public final class Spool {
+  private static final Logger LOG = LoggerFactory.getLogger(Spool.class);
+  private static final String MAX_SIZE = "ingress.spool.max-size";
+
+  private final Path directory;
+  private final long maxBytes;
+  private final Executor blocking;
+  private final AtomicLong used = new AtomicLong();
+  private final LongAdder rejections = new LongAdder();
+  private final AtomicBoolean failing = new AtomicBoolean();
+
+  /**
+   * Creates a spool without accessing the disk.
+   *
+   * @param blocking the executor for all file operations
+   */
+  public Spool(SpoolSettings settings, Executor blocking) {
+    this.directory = settings.directory();
+    this.maxBytes = settings.maxBytes();
+    this.blocking = blocking;
+  }
+
+  /** Returns the file for one request, which the caller must close. It is created when needed. */
+  public SpoolFile newFile() {
+    return new SpoolFile(this, blocking);
+  }
+
+  /** Rejects a request before it is read if the given part of it does not fit at present. */
+  public void checkRoom(long bytes) {
+    if (bytes > maxBytes - used.get()) {
+      throw full(bytes);
+    }
+  }
+
+  /**
+   * Reserves disk space, or rejects the request.
+   *
+   * @param held the bytes that the request has already reserved
+   */
+  void reserve(long bytes, long held) {
+    if (used.getAndUpdate(now -> now + bytes > maxBytes ? now : now + bytes) + bytes > maxBytes) {
+      throw full(held + bytes);
+    }
+  }
+
+  void release(long bytes) {
+    used.addAndGet(-bytes);
+  }
+
+  private InvalidRequestException full(long needed) {
+    rejections.increment();
+    String budget = " the node's disk budget of " + maxBytes + " bytes. ";
+    ProblemDetails problem =
+        needed > maxBytes
+            ? ProblemDetails.of(
+                FailureCode.BODY_TOO_LARGE,
+                "The files of the form exceed" + budget + "Raise actormesh." + MAX_SIZE + ".")
+            : ProblemDetails.of(
+                FailureCode.INGRESS_LIMIT,
+                "Concurrent uploads have exhausted"
+                    + budget
+                    + "Retry later, or raise actormesh."
+                    + MAX_SIZE
+                    + ".");
+    return new InvalidRequestException(problem.withLimit(MAX_SIZE, maxBytes));
+  }
+
+  /** Creates an empty file with a random name. On POSIX systems, only this user can access it. */
+  Path createFile() throws IOException {
+    return Files.createTempFile(directory, "actormesh-upload-", null);
+  }
+
+  void onSuccess() {
+    failing.set(false);
+  }
+
+  /** Logs the first of consecutive disk failures, and returns the rejection of the request. */
+  InvalidRequestException onFailure(Exception failure) {
+    rejections.increment();
+    if (failing.compareAndSet(false, true)) {
+      LOG.warn(
+          "Cannot spool uploads in {}: {}. Set actormesh.ingress.spool.directory to a writable"
+              + " directory with {} free bytes.",
+          directory,
+          failure.toString(),
+          maxBytes);
+    }
+    return new InvalidRequestException(
+        ProblemDetails.of(
+            FailureCode.INGRESS_LIMIT,
+            "The node cannot store the upload in actormesh.ingress.spool.directory. Its log has the"
+                + " cause."));
+  }
+
+  public SpoolStats stats() {
+    return new SpoolStats(used.get(), maxBytes, rejections.sum());
+  }
+}
