@@ -3,6 +3,7 @@ package io.actormesh.runtime.events.delivery;
 import io.actormesh.runtime.events.ConsumerSettings;
 import io.actormesh.runtime.events.ConsumerStats;
 import io.actormesh.runtime.events.EventProcessor;
+import io.actormesh.runtime.host.dispatch.WorkerPool;
 import io.actormesh.runtime.replay.HandlerOutcome;
 import io.actormesh.runtime.state.ConsumerStore;
 import io.actormesh.runtime.state.RegisteredConsumer;

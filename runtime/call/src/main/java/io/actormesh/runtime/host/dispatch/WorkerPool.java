@@ -1,4 +1,4 @@
-package io.actormesh.runtime.events.delivery;
+package io.actormesh.runtime.host.dispatch;
 
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -15,12 +15,12 @@ import java.util.concurrent.atomic.AtomicInteger;
  * scheduler bounds their number. Only one thread is woken at a time, so that a burst of short tasks
  * causes few context switches. Threads end after a minute without work. Thread-safe.
  */
-final class WorkerPool implements Executor {
+public final class WorkerPool implements Executor {
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean waking = new AtomicBoolean();
   private final ThreadPoolExecutor threads;
 
-  WorkerPool(String consumer, ClassLoader classLoader) {
+  public WorkerPool(String consumer, ClassLoader classLoader) {
     AtomicInteger sequence = new AtomicInteger();
     threads =
         new ThreadPoolExecutor(
@@ -73,7 +73,7 @@ final class WorkerPool implements Executor {
   }
 
   /** Discards further tasks. No thread is interrupted, because that closes an H2 database file. */
-  void close() {
+  public void close() {
     threads.shutdown();
   }
 }
