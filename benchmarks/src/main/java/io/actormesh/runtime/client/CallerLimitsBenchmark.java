@@ -123,6 +123,7 @@ public class CallerLimitsBenchmark {
             null,
             0,
             "",
+            true,
             Baggage.EMPTY,
             null,
             0,

@@ -58,6 +58,9 @@ public final class Call<C> implements LimitedCall, Work, Claimant {
    */
   public final @Nullable String route;
 
+  /** Whether the ingress has counted the bytes of this call. */
+  public final boolean metered;
+
   /**
    * The byte rate limiter for the caller's traffic with the service, or null if no limit applies.
    */
@@ -180,9 +183,8 @@ public final class Call<C> implements LimitedCall, Work, Claimant {
     this.identity = settings.identity();
     this.flow = settings.flow();
     this.route = settings.route();
-    // The ingress counts the bytes of its generated routes, so they are not counted again here.
-    boolean counted = route != null && !route.equals(RequestScope.ROUTE);
-    this.bytes = counted ? null : target.limits().byteLimiter(flow());
+    this.metered = settings.metered();
+    this.bytes = metered ? null : target.limits().byteLimiter(flow());
     this.argument =
         target.protocol().argumentOf(target, message, settings.service().maxPayload(), bytes);
     this.message =
@@ -223,6 +225,7 @@ public final class Call<C> implements LimitedCall, Work, Claimant {
             identity,
             flow,
             route,
+            metered,
             baggage,
             session,
             earlierAttempts,

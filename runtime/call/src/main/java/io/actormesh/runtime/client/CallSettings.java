@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param identity the identity on whose behalf the call is made, or null
  * @param flow the value of {@link CallOptions#flow}
  * @param route the value of {@link CallOptions#route}
+ * @param metered whether the ingress has counted the bytes of the call, as for its generated routes
  * @param parentContext the parent call on whose behalf the call is made, or null
  * @param earlierAttempts the number of earlier attempts of the parent call
  * @hidden
@@ -32,6 +33,7 @@ public record CallSettings(
     @Nullable String identity,
     int flow,
     @Nullable String route,
+    boolean metered,
     Baggage baggage,
     @Nullable Session session,
     int earlierAttempts,

@@ -12,6 +12,7 @@ import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.LimitReached;
 import io.actormesh.runtime.failure.Started;
 import io.actormesh.runtime.limit.CallLimiter;
+import io.actormesh.runtime.limit.LimitedCall;
 import io.actormesh.runtime.memory.DefaultLimits;
 import io.actormesh.runtime.policy.AutoLimits;
 import io.actormesh.runtime.policy.CallLimit;
@@ -173,7 +174,7 @@ public final class CallerLimits {
         && !call.given.inherited().chain().isAwaitedBy(call.target.key().service())
         && overload.tryAcquire(call, call.priority.code(), sublevel(call), now)
             instanceof Refused rejection
-        && recordRejection(overloadStats, call)) {
+        && recordRejection(overloadStats, call, call.service.throttle())) {
       return rejection;
     }
     Refused byteRejection = call.bytes == null ? null : call.bytes.tryAcquire(call.priority);
@@ -189,34 +190,40 @@ public final class CallerLimits {
     }
     call.permit = permit;
     // The rate limit is checked late, so that calls rejected by the limits above consume no tokens.
-    PerCallerRateLimiter rateLimiter = rate.current();
-    if (rateLimiter != null
-        && rateLimiter.tryAcquire(call, now) instanceof Refused rejection
-        && recordRejection(rateStats, call)) {
-      permit.release(1);
-      return rejection;
-    }
-    Refused rejection = acquireNamedLimitsAndQuotas(call);
+    Refused rejection = tryAcquireRates(call, call.service.throttle());
     if (rejection != null) {
       permit.release(1);
-      if (rateLimiter != null) {
-        rateLimiter.release(call, Outcome.UNUSED, now, now);
-      }
     }
     return rejection;
   }
 
-  /** Applies the policy's named limits and then the cluster-wide quotas. */
-  private @Nullable Refused acquireNamedLimitsAndQuotas(Call<?> call) {
-    Throttle settings = call.service.throttle();
+  /**
+   * Applies the rate limit, the named limits and the cluster-wide quotas. Returns null if they
+   * admit the call, in which case {@link #releaseRates} must be called when it completes.
+   */
+  @Nullable Refused tryAcquireRates(LimitedCall call, Throttle settings) {
+    long now = call.admittedNanos();
+    PerCallerRateLimiter rateLimiter = rate.current();
+    if (rateLimiter != null
+        && rateLimiter.tryAcquire(call, now) instanceof Refused rejection
+        && recordRejection(rateStats, call, settings)) {
+      return rejection;
+    }
     Refused rejection = namedLimits.enter(call, settings.limits(), settings.shadow());
     if (rejection == null) {
-      rejection = quotas.tryAcquire(call);
+      rejection = quotas.tryAcquire(call, settings);
       if (rejection != null) {
-        namedLimits.leave(call, settings.limits(), Outcome.UNUSED, call.startedNanos);
+        namedLimits.leave(call, settings.limits(), Outcome.UNUSED, now);
       }
     }
+    if (rejection != null && rateLimiter != null) {
+      rateLimiter.release(call, Outcome.UNUSED, now, now);
+    }
     return rejection;
+  }
+
+  void releaseRates(LimitedCall call, Throttle settings, long nowNanos) {
+    namedLimits.leave(call, settings.limits(), Outcome.SUCCESS, nowNanos);
   }
 
   /**
@@ -237,12 +244,12 @@ public final class CallerLimits {
    * Counts a rejection and returns whether to enforce it. Rejections are not enforced in shadow
    * mode.
    */
-  public static boolean recordRejection(LimitStats stats, Call<?> call) {
-    if (call.service.throttle().shadow()) {
-      stats.recordShadowRejection(call.priority);
+  static boolean recordRejection(LimitStats stats, LimitedCall call, Throttle settings) {
+    if (settings.shadow()) {
+      stats.recordShadowRejection(call.priority());
       return false;
     }
-    stats.recordRejection(call.priority);
+    stats.recordRejection(call.priority());
     return true;
   }
 
@@ -250,7 +257,7 @@ public final class CallerLimits {
   public void release(Call<?> call, long nowNanos) {
     requireNonNull(call.permit).release(1);
     lastLatencyNanos = nowNanos - call.startedNanos;
-    namedLimits.leave(call, call.service.throttle().limits(), Outcome.SUCCESS, nowNanos);
+    releaseRates(call, call.service.throttle(), nowNanos);
     if (externalThrottle != null && ExternalThrottle.appliesTo(call)) {
       externalThrottle.release(ExternalThrottle.outcomeOf(call), call.startedNanos, nowNanos);
     }

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.client;
 
+import io.actormesh.runtime.limit.LimitedCall;
 import io.actormesh.runtime.policy.QuotaRule;
 import io.actormesh.runtime.policy.ServicePolicy.Throttle;
 import io.actormesh.runtime.telemetry.LimitSnapshot;
@@ -46,7 +47,7 @@ final class CallerQuotas {
      * Returns the hash of the call's quota key. All calls without a value for the key share one
      * quota.
      */
-    long key(Call<?> call) {
+    long key(LimitedCall call) {
       return rule.key().isEmpty() ? 0 : rule.key().get().hash(call);
     }
   }
@@ -57,18 +58,18 @@ final class CallerQuotas {
    * Returns null if all matching quotas admit the call. Otherwise returns the rejection and refunds
    * any permits that the call has acquired.
    */
-  @Nullable Refused tryAcquire(Call<?> call) {
-    List<QuotaRule> rules = call.service.throttle().quotas();
+  @Nullable Refused tryAcquire(LimitedCall call, Throttle settings) {
+    List<QuotaRule> rules = settings.quotas();
     if (rules.isEmpty()) {
       return null;
     }
     List<Limit> limits = limits(rules);
     for (int i = 0; i < limits.size(); i++) {
       Limit limit = limits.get(i);
-      if (limit.rule.matches(call, call.route)
-          && limit.quota.tryAcquire(limit.key(call), Work.ONE, call.startedNanos)
+      if (limit.rule.matches(call, call.route())
+          && limit.quota.tryAcquire(limit.key(call), Work.ONE, call.admittedNanos())
               instanceof Refused rejection
-          && CallerLimits.recordRejection(limit.stats, call)) {
+          && CallerLimits.recordRejection(limit.stats, call, settings)) {
         refund(call, limits.subList(0, i));
         return rejection;
       }
@@ -76,10 +77,10 @@ final class CallerQuotas {
     return null;
   }
 
-  private static void refund(Call<?> call, List<Limit> acquired) {
+  private static void refund(LimitedCall call, List<Limit> acquired) {
     for (Limit limit : acquired) {
-      if (limit.rule.matches(call, call.route)) {
-        limit.quota.refund(limit.key(call), Work.ONE, call.startedNanos);
+      if (limit.rule.matches(call, call.route())) {
+        limit.quota.refund(limit.key(call), Work.ONE, call.admittedNanos());
       }
     }
   }

@@ -7,6 +7,7 @@ import io.actormesh.runtime.call.Authorities;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.InheritedValues;
 import io.actormesh.runtime.call.Priority;
+import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.diagnostics.CallStats;
 import io.actormesh.runtime.client.diagnostics.FailedCall;
 import io.actormesh.runtime.client.diagnostics.RecentFailures;
@@ -24,6 +25,7 @@ import io.actormesh.runtime.replay.StepRow;
 import io.actormesh.runtime.telemetry.CallerLimitsSnapshot;
 import io.actormesh.runtime.telemetry.MetricWriter;
 import io.actormesh.runtime.telemetry.QuotaSnapshot;
+import io.actormesh.throttle.Decision.Refused;
 import io.actormesh.throttle.share.LimitHolder;
 import java.time.Duration;
 import java.util.Collections;
@@ -36,6 +38,7 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -206,7 +209,7 @@ public final class Clients implements AutoCloseable {
     Priority rulePriority =
         policy
             .traffic()
-            .priority(new PendingMessageCall(operation, options, environment.node().groups()));
+            .priority(new PendingMessageCall(operation, options, environment.node().groups(), 0));
     if (rulePriority != null) {
       return rulePriority;
     }
@@ -245,6 +248,26 @@ public final class Clients implements AutoCloseable {
    */
   public @Nullable CallerBytes byteLimiter(String service, int flow) {
     return bulkheads.computeIfAbsent(service, this::newBulkhead).limits().byteLimiter(flow);
+  }
+
+  /**
+   * Applies the rate limits and quotas of a policy to a request that is not a call.
+   *
+   * @param rejected creates the exception to throw if the request exceeds a limit
+   * @return the task that releases the request's permits
+   */
+  public Runnable admit(
+      String service, CallOptions options, Function<Refused, RuntimeException> rejected) {
+    CallerLimits limits = bulkheads.computeIfAbsent(service, this::newBulkhead).limits();
+    Throttle throttle = environment.routing().policies().of(service).current().throttle();
+    Ticker ticker = environment.node().timers();
+    var request =
+        new PendingMessageCall("", options, environment.node().groups(), ticker.nowNanos());
+    Refused rejection = limits.tryAcquireRates(request, throttle);
+    if (rejection != null) {
+      throw rejected.apply(rejection);
+    }
+    return () -> limits.releaseRates(request, throttle, ticker.nowNanos());
   }
 
   /** Returns the results of this node's mirrored calls, by service name. */

@@ -1,7 +1,8 @@
 package io.actormesh.runtime.client;
 
 import io.actormesh.router.Endpoint;
-import io.actormesh.router.RoutedCall;
+import io.actormesh.runtime.call.Priority;
+import io.actormesh.runtime.limit.LimitedCall;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -11,12 +12,31 @@ import org.jspecify.annotations.Nullable;
  *
  * @param groups tests whether this node belongs to a group that a rule names
  */
-record PendingMessageCall(@Override String operation, CallOptions options, Predicate<String> groups)
-    implements RoutedCall {
+record PendingMessageCall(
+    @Override String operation,
+    CallOptions options,
+    Predicate<String> groups,
+    @Override long nowNanos)
+    implements LimitedCall {
 
   @Override
-  public long nowNanos() {
-    return 0;
+  public long admittedNanos() {
+    return nowNanos;
+  }
+
+  @Override
+  public int flow() {
+    return options.flow();
+  }
+
+  @Override
+  public Priority priority() {
+    return options.priority() == null ? Priority.NORMAL : options.priority();
+  }
+
+  @Override
+  public @Nullable String route() {
+    return options.route();
   }
 
   @Override

@@ -10,19 +10,20 @@ import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The HTTP request for which a Pekko HTTP route is running on the current thread. Calls that the
- * route makes are treated like the calls of a generated route.
+ * The HTTP request for which a route of the application is running on the current thread. Calls
+ * that the route makes are treated like the calls of a generated route.
  *
  * @param context the context that the calls inherit; its service name is empty
  * @param hasPriority whether the client set the priority of the context. If false, each call has
  *     the priority of its operation
  * @param flow the hash that identifies the client in per-caller limits
+ * @param route the label of the route, which the conditions of limits can name
  * @param awaited returns whether the response is still outstanding
  * @hidden
  */
 @ApiStatus.Internal
 public record RequestScope(
-    CallContext context, boolean hasPriority, int flow, BooleanSupplier awaited)
+    CallContext context, boolean hasPriority, int flow, String route, BooleanSupplier awaited)
     implements RequestOrigin {
 
   /** The route label that all of the application's Pekko HTTP routes share. */

@@ -2,12 +2,14 @@ package io.actormesh.runtime.limit;
 
 import io.actormesh.router.RoutedCall;
 import io.actormesh.runtime.call.Priority;
+import io.actormesh.throttle.Work;
 import org.jspecify.annotations.Nullable;
 
 /** The properties of a call that limiters can inspect. */
-public interface LimitedCall extends RoutedCall {
+public interface LimitedCall extends RoutedCall, Work {
 
   /** Returns the hash that identifies the caller in per-caller limits. */
+  @Override
   int flow();
 
   /** Returns the call's priority class for load shedding. */

@@ -10,6 +10,7 @@ import io.actormesh.runtime.ingress.route.Route;
 import io.actormesh.runtime.ingress.route.RouteConflicts;
 import io.actormesh.runtime.ingress.route.RouteMatch;
 import io.actormesh.runtime.ingress.route.RouteMethod;
+import io.actormesh.runtime.ingress.route.RouteTemplate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -111,12 +112,7 @@ public final class ExposedRoutes {
   }
 
   private RouteMatch search(HttpMethod method, Optional<RouteMethod> routeMethod, String path) {
-    List<RouteMatch> matches = matches(path);
-    if (matches.isEmpty() && path.length() > 1 && path.endsWith("/")) {
-      // Ignore a trailing slash. Proxies and users often add one, and it never distinguishes two
-      // routes.
-      matches = matches(path.substring(0, path.length() - 1));
-    }
+    List<RouteMatch> matches = matchesIgnoringSlash(path);
     if (matches.isEmpty()) {
       throw new InvalidRequestException(notFound(method, path));
     }
@@ -125,8 +121,29 @@ public final class ExposedRoutes {
         return match;
       }
     }
-    String allow = allow(matches);
-    throw new InvalidRequestException(
+    throw notAllowed(method, path, allow(matches));
+  }
+
+  /** Ignores a trailing slash. Proxies and users often add one, and no route depends on it. */
+  private List<RouteMatch> matchesIgnoringSlash(String path) {
+    List<RouteMatch> matches = matches(path);
+    return matches.isEmpty() && path.length() > 1 && path.endsWith("/")
+        ? matches(path.substring(0, path.length() - 1))
+        : matches;
+  }
+
+  /** Returns the template of the route that matches a request, or empty if there is none. */
+  public Optional<RouteTemplate> template(HttpMethod method, String path) {
+    Optional<RouteMethod> wanted = RouteMethod.forHttpMethod(method);
+    return matchesIgnoringSlash(path).stream()
+        .filter(match -> wanted.equals(Optional.of(match.route().method())))
+        .map(match -> match.route().template())
+        .findFirst();
+  }
+
+  /** Returns the error for a request whose path has routes only for other methods. */
+  public static InvalidRequestException notAllowed(HttpMethod method, String path, String allow) {
+    return new InvalidRequestException(
         ProblemDetails.of(
                 FailureCode.METHOD_NOT_ALLOWED,
                 "Method "
@@ -151,21 +168,14 @@ public final class ExposedRoutes {
     return all;
   }
 
-  /**
-   * Returns the value of the {@code Allow} header for a path, or empty if no route matches the
-   * path.
-   */
-  public Optional<String> allow(String path) {
-    List<RouteMatch> matches = matches(path);
-    return matches.isEmpty() ? Optional.empty() : Optional.of(allow(matches));
+  /** Returns the methods of the routes that match a path. */
+  public List<String> methods(String path) {
+    return methods(matchesIgnoringSlash(path));
   }
 
   /** Returns whether a route with any method matches the path, ignoring a trailing slash. */
   public boolean hasPath(String path) {
-    boolean slash = path.length() > 1 && path.endsWith("/");
-    return !services.isEmpty()
-        && (!matches(path).isEmpty()
-            || (slash && !matches(path.substring(0, path.length() - 1)).isEmpty()));
+    return !services.isEmpty() && !matchesIgnoringSlash(path).isEmpty();
   }
 
   private List<RouteMatch> matches(String path) {
@@ -175,6 +185,10 @@ public final class ExposedRoutes {
   }
 
   private static String allow(List<RouteMatch> matches) {
+    return String.join(", ", methods(matches)) + ", " + HttpMethods.OPTIONS.name();
+  }
+
+  private static List<String> methods(List<RouteMatch> matches) {
     Set<RouteMethod> methods = EnumSet.noneOf(RouteMethod.class);
     matches.forEach(match -> methods.add(match.route().method()));
     List<String> names = new ArrayList<>();
@@ -184,8 +198,7 @@ public final class ExposedRoutes {
         names.add(HttpMethods.HEAD.name());
       }
     }
-    names.add(HttpMethods.OPTIONS.name());
-    return String.join(", ", names);
+    return names;
   }
 
   public ProblemDetails notFound(HttpMethod method, String path) {

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -198,10 +199,12 @@ public final class ExposedService<C> {
         Optional.empty());
   }
 
-  /** Returns the routes of the services as access rules see them. */
-  public static List<GuardedRoute> guardedRoutes(Collection<? extends ExposedService<?>> services) {
-    return services.stream()
-        .flatMap(service -> service.routes().stream().map(Route::guarded))
+  /** Returns the routes of the services and of the plain handlers as access rules see them. */
+  public static List<GuardedRoute> guardedRoutes(
+      Collection<? extends ExposedService<?>> services, List<GuardedRoute> handlers) {
+    return Stream.concat(
+            services.stream().flatMap(service -> service.routes().stream().map(Route::guarded)),
+            handlers.stream())
         .toList();
   }
 }

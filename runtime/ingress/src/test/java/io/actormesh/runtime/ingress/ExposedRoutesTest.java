@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.route.RouteMatch;
 import java.util.List;
-import java.util.Optional;
 import org.apache.pekko.http.javadsl.model.HttpMethod;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.junit.jupiter.api.Test;
@@ -58,7 +57,7 @@ class ExposedRoutesTest {
     "/shop/greet,    'POST, OPTIONS'",
   })
   void reportsAllowedMethodsOfPath(String path, String allow) {
-    assertThat(table.allow(path)).isEqualTo(Optional.of(allow));
+    assertThat(String.join(", ", table.methods(path)) + ", OPTIONS").isEqualTo(allow);
     assertThatThrownBy(() -> table.find(HttpMethods.TRACE, path))
         .isInstanceOfSatisfying(
             InvalidRequestException.class, e -> assertThat(e.problem().allow()).isEqualTo(allow));
@@ -66,8 +65,8 @@ class ExposedRoutesTest {
 
   @Test
   void unknownPathHasNoAllowedMethods() {
-    assertThat(table.allow("/orders")).isEmpty();
-    assertThat(table.allow("/orders/7/y")).isEmpty();
+    assertThat(table.methods("/orders")).isEmpty();
+    assertThat(table.methods("/orders/7/y")).isEmpty();
   }
 
   private static HttpMethod method(String name) {

@@ -44,7 +44,7 @@ final class AccessExemptions {
   }
 
   private void checkIngress() {
-    boolean applicationRoutes = !plan.httpRoutes().isEmpty();
+    boolean applicationRoutes = plan.hasApplicationRoutes();
     Set<String> routed = new TreeSet<>();
     // A lambda here would load the ingress classes, which may not be on the class path.
     for (ExposedService<?> exposed : plan.exposed()) {
@@ -65,7 +65,7 @@ final class AccessExemptions {
     sentences.addAll(
         new RuleFindings(
                 plan.settings().ingress().security(),
-                ExposedService.guardedRoutes(plan.exposed()),
+                ExposedService.guardedRoutes(plan.exposed(), plan.http().guardedHandlers()),
                 applicationRoutes)
             .exemptions(plan.remoteClusters().exported().keySet(), external));
   }

@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigValueFactory;
 import io.actormesh.runtime.config.IngressSecurity;
 import io.actormesh.runtime.ingress.AuthenticationScheme;
 import io.actormesh.runtime.ingress.HttpFailure;
+import io.actormesh.runtime.ingress.auth.GuardedRoute;
 import io.actormesh.runtime.ingress.openapi.MappedErrors;
 import io.actormesh.runtime.ingress.request.ApiDeclarations;
 import java.util.List;
@@ -22,8 +23,9 @@ import org.jspecify.annotations.Nullable;
 record HttpHooks(
     @Nullable HttpAuthenticator authenticator,
     @Nullable Function<HttpFailure, HttpResponse> errors,
-    @Nullable ApiDeclarations declared) {
-  static final HttpHooks NONE = new HttpHooks(null, null, null);
+    @Nullable ApiDeclarations declared,
+    @Nullable DeclaredHandlers handlers) {
+  static final HttpHooks NONE = new HttpHooks(null, null, null, null);
 
   ApiDeclarations declarations() {
     return declared == null ? ApiDeclarations.NONE : declared;
@@ -33,14 +35,29 @@ record HttpHooks(
     return new HttpHooks(
         first(authenticator, added, "authenticator"),
         errors,
-        new ApiDeclarations(schemes, declarations().errors()));
+        new ApiDeclarations(schemes, declarations().errors()),
+        handlers);
   }
 
   HttpHooks withErrors(Function<HttpFailure, HttpResponse> added, MappedErrors mapped) {
     return new HttpHooks(
         authenticator,
         first(errors, added, "errorResponses"),
-        new ApiDeclarations(declarations().schemes(), Optional.of(mapped)));
+        new ApiDeclarations(declarations().schemes(), Optional.of(mapped)),
+        handlers);
+  }
+
+  HttpHooks withHandler(String route, RouteHandler handler) {
+    DeclaredHandlers earlier = handlers == null ? new DeclaredHandlers(List.of()) : handlers;
+    return new HttpHooks(authenticator, errors, declared, earlier.with(route, handler));
+  }
+
+  List<String> handlerLabels() {
+    return handlers == null ? List.of() : handlers.labels();
+  }
+
+  List<GuardedRoute> guardedHandlers() {
+    return handlers == null ? List.of() : handlers.guarded();
   }
 
   private static <T> T first(@Nullable T existing, T added, String method) {

@@ -25,12 +25,22 @@ record IngressFeature(
       for (ExposedService<?> service : plan.exposed()) {
         ExposureFindings.check(service, plan.declared(), findings);
       }
+      if (plan.http().handlers() != null) {
+        plan.http().handlers().check(plan.exposed(), plan.policies(), findings);
+      }
       // A test or a worker shares the application's configuration, but not all of its routes.
       boolean partial =
           plan.application().hasPath("actormesh-testkit")
-              || (plan.exposed().isEmpty() && !hasRoutes && ingress.proxy().isEmpty());
+              || (plan.exposed().isEmpty()
+                  && !plan.hasApplicationRoutes()
+                  && ingress.proxy().isEmpty());
       for (Finding each :
-          Ingress.check(ingress.security(), plan.exposed(), hasRoutes, ingress.proxy())) {
+          Ingress.check(
+              ingress.security(),
+              plan.exposed(),
+              plan.http().guardedHandlers(),
+              hasRoutes,
+              ingress.proxy())) {
         findings.add(
             partial && each.path().startsWith("actormesh.ingress.access")
                 ? Finding.warning(each.path(), each.origin(), each.problem(), each.fix())

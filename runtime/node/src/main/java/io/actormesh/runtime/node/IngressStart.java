@@ -1,5 +1,6 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.runtime.call.MeshCaller;
 import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.ingress.ExposedService;
@@ -60,12 +61,16 @@ final class IngressStart {
             plan.http().errors(),
             plan.http().declarations());
     Optional<ClusterIngress> clusters = clusterIngress(node);
+    DeclaredHandlers handlers = plan.http().handlers();
 
     return Ingress.start(
             node.system(),
             settings(plan),
             plan.exposed(),
             NodeRouteContext.createRoutes(node),
+            handlers == null
+                ? List.of()
+                : handlers.bind(node.clientsOf(MeshCaller.ingress(node.name()))),
             extensions(node, plan, clusters),
             wiring)
         .thenApply(

@@ -42,6 +42,7 @@ public final class ManagedNode {
         routes.add("the service " + service.contract().name());
       }
       settings().ingress().proxy().forEach(route -> routes.add("the proxy route " + route.label()));
+      plan.http().handlerLabels().forEach(label -> routes.add("the handler " + label));
       if (!plan.httpRoutes().isEmpty()) {
         routes.add("the Pekko HTTP routes");
       }

@@ -46,7 +46,7 @@ record MeshFeature(
     findings.addAll(TlsSettings.check(settings, InstantSource.system()));
     boolean hasRoutes =
         !plan.exposed().isEmpty()
-            || !plan.httpRoutes().isEmpty()
+            || plan.hasApplicationRoutes()
             || !settings.ingress().proxy().isEmpty();
     CertificateFindings.check(
         settings,

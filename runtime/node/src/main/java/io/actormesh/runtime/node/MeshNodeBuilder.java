@@ -282,6 +282,30 @@ public final class MeshNodeBuilder {
   }
 
   /**
+   * Serves a plain handler on the ingress port, for a protocol that a contract cannot describe. The
+   * ingress's authentication, access rules, rate limits and origin check apply to it.
+   *
+   * <pre>{@code
+   * .route("GET /orders/{id}/total", (request, clients) -> {
+   *   String id = request.pathParameter("id");
+   *   Order order = clients.client(Orders.CONTRACT).<Order>ask(replyTo -> new Get(id, replyTo)).toCompletableFuture().get();
+   *   return HttpResponse.create().withEntity(order.total().toString());
+   * })
+   * }</pre>
+   *
+   * @param route a method and a path template, in which {@code {name}} matches one segment and a
+   *     final {@code {*name}} the rest of the path. If several routes match, the most specific one
+   *     applies
+   * @param handler the function, or {@link RouteHandler#async} for one that returns a stage
+   * @throws io.actormesh.runtime.ingress.RouteException if the route is invalid
+   */
+  @CanIgnoreReturnValue
+  public MeshNodeBuilder route(String route, RouteHandler handler) {
+    application.http = application.http.withHandler(route, handler);
+    return this;
+  }
+
+  /**
    * Serves the application's own Pekko HTTP routes on the ingress port, under the ingress's
    * authentication, access rules and limits. They receive the requests that match no route of an
    * exposed service. If this method is called more than once, the routes are tried in that order.
@@ -540,13 +564,13 @@ public final class MeshNodeBuilder {
   }
 
   /**
-   * Returns whether the node exposes a service or has Pekko HTTP routes.
+   * Returns whether the node exposes a service, or has plain handlers or Pekko HTTP routes.
    *
    * @hidden
    */
   @ApiStatus.Internal
   public boolean hasRoutes() {
-    return !exposed.isEmpty() || !httpRoutes.isEmpty();
+    return !exposed.isEmpty() || !httpRoutes.isEmpty() || application.http.handlers() != null;
   }
 
   /**

@@ -21,6 +21,7 @@ import io.actormesh.runtime.policy.ConfiguredPolicies;
 import io.actormesh.runtime.policy.OperationDefaults;
 import io.actormesh.runtime.view.View;
 import io.opentelemetry.api.OpenTelemetry;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -109,7 +110,10 @@ record NodePlan(
     for (ExposedService<?> exposedService : exposed) {
       contracts.put(exposedService.contract().name(), exposedService.contract());
       if (settings.ingress().port().isPresent()) {
-        policies.exposes(exposedService.contract().name(), exposedService.describe());
+        List<String> routes = new ArrayList<>(exposedService.describe());
+        // Any handler can call the service.
+        routes.addAll(applicationConfig.http.handlerLabels());
+        policies.exposes(exposedService.contract().name(), routes);
       }
     }
     contracts.values().forEach(contract -> register(contract, policies, findings));
@@ -190,6 +194,11 @@ record NodePlan(
               "the limit must be at least the largest max-payload, " + maxPayloadBytes() + " bytes",
               "Raise the limit, or lower max-payload"));
     }
+  }
+
+  /** Returns whether the application's own code serves HTTP requests, and may call any service. */
+  boolean hasApplicationRoutes() {
+    return !httpRoutes.isEmpty() || http.handlers() != null;
   }
 
   List<Finding> warnings() {

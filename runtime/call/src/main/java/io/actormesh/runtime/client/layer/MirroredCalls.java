@@ -158,6 +158,7 @@ final class MirroredCalls {
         // to the original identity.
         caller.hashCode(),
         call.route,
+        call.metered,
         Baggage.of(Map.of(MirrorRule.HEADER, rule.to())).over(call.baggage),
         null,
         0,

@@ -11,26 +11,26 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The threads of one consumer. A task never waits for another one, so tasks may block; the
- * scheduler bounds their number. Only one thread is woken at a time, so that a burst of short tasks
- * causes few context switches. Threads end after a minute without work. Thread-safe.
+ * Threads for tasks that may block. A task waits for another one only if the pool has reached its
+ * maximum size. Only one thread is woken at a time, so that a burst of short tasks causes few
+ * context switches. Threads end after a minute without work. Thread-safe.
  */
 public final class WorkerPool implements Executor {
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean waking = new AtomicBoolean();
   private final ThreadPoolExecutor threads;
 
-  public WorkerPool(String consumer, ClassLoader classLoader) {
+  public WorkerPool(String prefix, int maxThreads, ClassLoader classLoader) {
     AtomicInteger sequence = new AtomicInteger();
     threads =
         new ThreadPoolExecutor(
             0,
-            Integer.MAX_VALUE,
+            maxThreads,
             1,
             TimeUnit.MINUTES,
             new SynchronousQueue<>(),
             task -> {
-              String name = "actormesh-consumer-" + consumer + "-" + sequence.incrementAndGet();
+              String name = prefix + "-" + sequence.incrementAndGet();
               Thread thread = new Thread(task, name);
               thread.setDaemon(true);
               thread.setContextClassLoader(classLoader);
@@ -50,8 +50,11 @@ public final class WorkerPool implements Executor {
       try {
         threads.execute(this::work);
         started = true;
-      } catch (RejectedExecutionException closed) {
-        tasks.clear();
+      } catch (RejectedExecutionException closedOrFull) {
+        // In a full pool, the next thread that ends its task takes this one.
+        if (threads.isShutdown()) {
+          tasks.clear();
+        }
       } finally {
         if (!started) {
           waking.set(false);

@@ -67,7 +67,9 @@ public final class DeliveryEngine {
             source.serves(),
             environment.timers()::nowMillis,
             new RetryBackoff(environment.clock(), environment.random()));
-    this.workers = new WorkerPool(settings.name(), environment.classLoader());
+    this.workers =
+        new WorkerPool(
+            "actormesh-consumer-" + settings.name(), Integer.MAX_VALUE, environment.classLoader());
     this.calls = new ProcessorCalls(settings, consumer, processor, source, environment, workers);
     this.deliveryFailures = new FailureLog(settings.name(), environment.timers());
     this.databaseFailures = new FailureLog(settings.name(), environment.timers());

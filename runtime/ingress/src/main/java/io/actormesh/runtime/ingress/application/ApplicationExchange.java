@@ -17,18 +17,20 @@ import io.actormesh.runtime.ingress.request.RequestExchange;
 import io.actormesh.runtime.tracing.MeshSpan;
 import java.net.InetAddress;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
+import org.apache.pekko.Done;
 import org.apache.pekko.http.javadsl.model.AttributeKey;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The concurrency permit, memory and records of a request to the application's Pekko HTTP routes.
- * The route, its body stream and its timer run concurrently, so this class serializes their access
- * to the {@link RequestExchange}, which is not thread-safe.
+ * The concurrency permit, memory and records of a request to a route of the application. The route,
+ * its body stream and its timer run concurrently, so this class serializes their access to the
+ * {@link RequestExchange}, which is not thread-safe.
  */
 public final class ApplicationExchange {
 
@@ -48,6 +50,8 @@ public final class ApplicationExchange {
   public final RequestExchange exchange;
   private final Shared shared;
   private final Scopes scopes;
+  private final CompletableFuture<Done> ended = new CompletableFuture<>();
+  private volatile boolean downloading;
   private boolean started;
   private boolean completing;
   private long bodyBytes;
@@ -95,6 +99,9 @@ public final class ApplicationExchange {
   void reserveBodyMemory() {
     HttpEntity entity = exchange.request.entity();
     long length = entity.getContentLengthOption().orElse(0);
+    if (entity.isStrict()) {
+      exchange.recordBytes((int) length);
+    }
     if (entity.isStrict() && length <= RequestBody.UNCOUNTED_BYTES) {
       return;
     }
@@ -144,9 +151,41 @@ public final class ApplicationExchange {
       }
     }
     bodyBytes += bytes;
+    exchange.recordBytes(bytes);
     if (exchange.record != null) {
       exchange.record.onBodyRead(bodyBytes, shared.ticker().nowNanos() - exchange.startedNanos);
     }
+  }
+
+  /**
+   * Limits the part of a form that stays in memory, which {@link #onBodyChunk} has charged.
+   *
+   * @throws InvalidRequestException if it exceeds {@code max-body}
+   */
+  void reserveFields(long bytes) {
+    int limit = shared.settings().requests().maxBody();
+    if (bytes > limit) {
+      throw new InvalidRequestException(RequestBody.tooLarge(limit));
+    }
+  }
+
+  /** Registers a task that runs once, when the response or its stream has ended. */
+  void onEnd(Runnable task) {
+    var unused = ended.thenRun(task);
+  }
+
+  void end() {
+    ended.complete(Done.done());
+  }
+
+  /** Returns the task with which the stream of the response ends the request. */
+  Runnable endWithDownload() {
+    downloading = true;
+    return this::end;
+  }
+
+  boolean isDownloading() {
+    return downloading;
   }
 
   /** Acquires a concurrency permit again, if one is available, when the route stops reading. */

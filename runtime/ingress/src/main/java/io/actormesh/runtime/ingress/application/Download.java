@@ -37,6 +37,8 @@ final class Download extends GraphStage<FlowShape<ByteString, ByteString>>
   private final Outlet<ByteString> out = Outlet.create("Download.out");
   private final FlowShape<ByteString, ByteString> shape = FlowShape.of(in, out);
   private final AtomicBoolean ended = new AtomicBoolean();
+  private final RequestExchange exchange;
+  private final Runnable onEnd;
   private final RouteObserver observer;
   private final RequestClient client;
   private final OpenStreams streams;
@@ -47,12 +49,13 @@ final class Download extends GraphStage<FlowShape<ByteString, ByteString>>
   private final Runnable onAbandoned;
 
   private Download(
-      RequestExchange exchange,
+      ApplicationExchange request,
       OpenStreams streams,
       OptionalLong length,
       IngressSettings settings,
       Ticker ticker,
       Runnable onAbandoned) {
+    this.exchange = request.exchange;
     this.observer = requireNonNull(exchange.routeObserver);
     this.client = exchange.request.getAttribute(RequestClient.KEY).orElseThrow();
     this.streams = streams;
@@ -68,6 +71,7 @@ final class Download extends GraphStage<FlowShape<ByteString, ByteString>>
         exchange.request.method().isSafe()
             ? streams.acquire(exchange)
             : streams.acquireForResponse(exchange);
+    this.onEnd = request.endWithDownload();
   }
 
   /**
@@ -79,13 +83,13 @@ final class Download extends GraphStage<FlowShape<ByteString, ByteString>>
    *     streams is reached
    */
   static Download open(
-      RequestExchange exchange,
+      ApplicationExchange request,
       OpenStreams streams,
       OptionalLong length,
       IngressSettings settings,
       Ticker ticker,
       Runnable onAbandoned) {
-    Download download = new Download(exchange, streams, length, settings, ticker, onAbandoned);
+    Download download = new Download(request, streams, length, settings, ticker, onAbandoned);
 
     download.observer.streamBegin();
     download.client.awaitReader(download);
@@ -102,6 +106,7 @@ final class Download extends GraphStage<FlowShape<ByteString, ByteString>>
     if (ended.compareAndSet(false, true)) {
       streams.release(permit);
       observer.streamEnd(outcome);
+      onEnd.run();
     }
   }
 
@@ -168,6 +173,7 @@ final class Download extends GraphStage<FlowShape<ByteString, ByteString>>
       } else {
         sent += chunk.size();
         observer.streamBytes(chunk.size());
+        exchange.recordBytes(chunk.size());
         long nowNanos = ticker.nowNanos();
         deadline.onWrite(chunk.size(), nowNanos);
         // A single chunk can be larger than the credit that fast reading earns.

@@ -24,7 +24,6 @@ final class RouteExecution {
 
   private final RouteEnvironment environment;
   private final ApplicationExchange request;
-  private final @Nullable InvalidRequestException methodNotAllowed;
   private final RouteTimeout timeout;
   private final ExecutionContextExecutor executor;
   private final CompletableFuture<HttpResponse> response = new CompletableFuture<>();
@@ -33,13 +32,9 @@ final class RouteExecution {
   private final @Nullable Upload upload;
 
   RouteExecution(
-      RouteEnvironment environment,
-      ApplicationExchange request,
-      @Nullable Duration deadline,
-      @Nullable InvalidRequestException methodNotAllowed) {
+      RouteEnvironment environment, ApplicationExchange request, @Nullable Duration deadline) {
     this.environment = environment;
     this.request = request;
-    this.methodNotAllowed = methodNotAllowed;
     this.timeout = new RouteTimeout(environment, request.startedNanos(), deadline, this::onTimeout);
     this.executor =
         ExecutionContext.fromExecutor(
@@ -52,6 +47,10 @@ final class RouteExecution {
         request.exchange.request.entity().isStrict()
             ? null
             : new Upload(environment, request, timeout::restart, this::fail);
+  }
+
+  ApplicationExchange request() {
+    return request;
   }
 
   CompletionStage<HttpResponse> response() {
@@ -71,8 +70,7 @@ final class RouteExecution {
 
   /** Returns the request for the routes, or null if it timed out while it waited for a thread. */
   @Nullable HttpRequest start() {
-    HttpRequest converted =
-        RouteRequests.convert(request, upload, environment.settings().requests().maxBody());
+    HttpRequest converted = RouteRequests.convert(request, upload, environment);
     if (request.exchange.head.webSocket()) {
       converted = UnsupportedWebSocket.addTo(converted, this::fail);
     }
@@ -115,7 +113,7 @@ final class RouteExecution {
    * Fails the request if it was rejected for a reason that the ingress reports itself, such as an
    * oversized body or an unsupported method. Pekko handles all other rejections.
    */
-  void onRejected(List<Rejection> rejections) {
+  void onRejected(List<Rejection> rejections, @Nullable InvalidRequestException methodNotAllowed) {
     Throwable failure =
         rejections.isEmpty() ? methodNotAllowed : RouteFailures.ingressFailure(rejections);
     if (failure != null) {
@@ -136,7 +134,7 @@ final class RouteExecution {
   private void prepareAndSend(HttpResponse routeResponse) {
     HttpResponse prepared;
     try {
-      prepared = environment.responses().prepare(request.exchange, routeResponse);
+      prepared = environment.responses().prepare(request, routeResponse);
     } catch (RuntimeException failure) {
       environment.responses().discard(routeResponse);
       sendProblem(failure);
@@ -202,6 +200,9 @@ final class RouteExecution {
 
   private void sendNow(HttpResponse finished) {
     timeout.cancel();
+    if (!request.isDownloading()) {
+      request.end();
+    }
     response.complete(finished);
   }
 }

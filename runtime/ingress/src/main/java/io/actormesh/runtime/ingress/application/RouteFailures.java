@@ -8,6 +8,7 @@ import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.problem.RetryStatuses;
 import io.actormesh.runtime.ingress.request.IngressSettings;
 import io.actormesh.runtime.ingress.request.RequestExchange;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -28,8 +29,10 @@ final class RouteFailures {
 
   private final UnknownOutcomeScope scope;
   private final int maxBody;
+  private final boolean plain;
 
-  RouteFailures(IngressSettings settings) {
+  RouteFailures(IngressSettings settings, boolean plain) {
+    this.plain = plain;
     this.scope = settings.http().unknownOutcome();
     this.maxBody = settings.requests().maxBody();
   }
@@ -55,7 +58,7 @@ final class RouteFailures {
     boolean expected = isExpected(cause);
     Throwable reported = cause;
     if (cause instanceof EntityStreamSizeException exceeded) {
-      reported = new InvalidRequestException(tooLarge(exceeded.limit()));
+      reported = new InvalidRequestException(tooLarge(exceeded.limit(), maxBody, plain));
     } else if (!expected) {
       reported = new InvalidRequestException(logAndHide(request.exchange, cause));
     }
@@ -65,7 +68,7 @@ final class RouteFailures {
     return request.fail(
         reported,
         problem -> withRetrySafety(request, problem, inScope),
-        response -> expected ? response : withPekkosBody(response));
+        response -> expected || plain ? response : withPekkosBody(response));
   }
 
   /** Gives a response with status 500 the body that Pekko's server sends for an exception. */
@@ -95,11 +98,12 @@ final class RouteFailures {
     return retried ? problem.afterCall().withUnknownOutcome() : problem.afterCall();
   }
 
-  private ProblemDetails tooLarge(long limit) {
+  static ProblemDetails tooLarge(long limit, int maxBody, boolean plain) {
     return ProblemDetails.of(
             FailureCode.BODY_TOO_LARGE,
             "The request body exceeds the limit of " + limit + " bytes.")
-        .withLimit(limit == maxBody ? "ingress.max-body" : "withSizeLimit", limit);
+        .withLimit(
+            limit == maxBody ? "ingress.max-body" : plain ? "maxBytes" : "withSizeLimit", limit);
   }
 
   private static ProblemDetails logAndHide(RequestExchange exchange, Throwable failure) {
@@ -133,11 +137,13 @@ final class RouteFailures {
         || cause instanceof EntityStreamSizeException;
   }
 
-  /** Removes the wrappers that futures and Pekko's file sinks add to a failure. */
+  /** Removes the wrappers that futures and streams add to a failure. */
   private static Throwable unwrap(Throwable failure) {
     Throwable cause = failure;
     while ((cause instanceof CompletionException
             || cause instanceof ExecutionException
+            || cause instanceof BodyInput.Failure
+            || cause instanceof UncheckedIOException
             || cause instanceof IOOperationIncompleteException)
         && cause.getCause() != null) {
       cause = cause.getCause();

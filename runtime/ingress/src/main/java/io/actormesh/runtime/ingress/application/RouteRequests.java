@@ -5,9 +5,11 @@ import io.actormesh.runtime.ingress.HttpCaller;
 import io.actormesh.runtime.ingress.connection.RequestClient;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
+import io.actormesh.runtime.ingress.route.MediaTypeText;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.apache.pekko.http.javadsl.model.AttributeKeys;
 import org.apache.pekko.http.javadsl.model.ContentType;
@@ -32,17 +34,19 @@ final class RouteRequests {
    * Returns the request for the routes.
    *
    * @param upload the streamed body, or null if the body is buffered
-   * @param maxBody the size limit of the body, which {@code withSizeLimit} can override
    * @throws InvalidRequestException if the {@code Content-Type} header is invalid
    */
-  static HttpRequest convert(ApplicationExchange exchange, @Nullable Upload upload, int maxBody) {
+  static HttpRequest convert(
+      ApplicationExchange exchange, @Nullable Upload upload, RouteEnvironment environment) {
+    int maxBody = environment.settings().requests().maxBody();
     HttpRequest raw = exchange.exchange.request;
     List<HttpHeader> headers = new ArrayList<>();
     raw.getHeaders()
         .forEach(header -> headers.add(HttpHeader.parse(header.name(), header.value())));
     HttpRequest request =
         raw.withHeaders(headers)
-            .withEntity((RequestEntity) entity(raw, upload).withSizeLimit(maxBody));
+            .withEntity(
+                (RequestEntity) entity(raw, upload, environment.plain()).withSizeLimit(maxBody));
     HttpCaller caller = exchange.caller().orElse(null);
     if (caller != null) {
       request = request.addAttribute(HttpCaller.KEY, caller);
@@ -57,8 +61,8 @@ final class RouteRequests {
         : request.addAttribute(AttributeKeys.remoteAddress, RemoteAddress.create(client));
   }
 
-  private static RequestEntity entity(HttpRequest raw, @Nullable Upload upload) {
-    ContentType type = contentType(raw);
+  private static RequestEntity entity(HttpRequest raw, @Nullable Upload upload, boolean lenient) {
+    ContentType type = contentType(raw, lenient);
     if (upload == null) {
       return HttpEntities.create(type, ((HttpEntity.Strict) raw.entity()).getData());
     }
@@ -68,20 +72,29 @@ final class RouteRequests {
         : HttpEntities.createChunked(type, upload.source());
   }
 
-  private static ContentType contentType(HttpRequest raw) {
+  private static ContentType contentType(HttpRequest raw, boolean lenient) {
     String header = raw.getAttribute(RequestClient.KEY).orElseThrow().contentType();
     if (header == null || header.isBlank()) {
       return raw.entity().isKnownEmpty()
           ? ContentTypes.NO_CONTENT_TYPE
           : ContentTypes.APPLICATION_OCTET_STREAM;
     }
-    try {
-      return ContentTypes.parse(header);
-    } catch (IllegalArgumentException invalid) {
-      throw new InvalidRequestException(
-          ProblemDetails.of(
-              FailureCode.BAD_REQUEST,
-              "Invalid HTTP request: the Content-Type header is not a valid media type."));
+    var strict = org.apache.pekko.http.scaladsl.model.ContentType.parse(header);
+    if (strict.isRight()) {
+      return (ContentType) strict.toOption().get();
     }
+    return (lenient ? parseLeniently(header) : Optional.<ContentType>empty())
+        .orElseThrow(
+            () ->
+                new InvalidRequestException(
+                    ProblemDetails.of(
+                        FailureCode.BAD_REQUEST,
+                        "Invalid HTTP request: the Content-Type header is not a valid media type.")));
+  }
+
+  /** Omits a boundary that Pekko's model cannot hold. Forms are read with the original header. */
+  private static Optional<ContentType> parseLeniently(String header) {
+    return MediaTypeText.parseLeniently(header)
+        .or(() -> MediaTypeText.parse(header.split(";", 2)[0]));
   }
 }

@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.HttpEntities;
+import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -76,7 +77,8 @@ final class RouteResponses {
    * @throws io.actormesh.runtime.ingress.problem.InvalidRequestException if the response is
    *     streamed and the limit of open streams is reached
    */
-  HttpResponse prepare(RequestExchange exchange, HttpResponse response) {
+  HttpResponse prepare(ApplicationExchange request, HttpResponse response) {
+    RequestExchange exchange = request.exchange;
     if (response.status().intValue() < 200) {
       throw new IllegalArgumentException(
           "status: " + response.status().intValue() + " (expected: a final status, >= 200)");
@@ -85,7 +87,8 @@ final class RouteResponses {
     requireNoControlCharacters("The content type", response.entity().getContentType().toString());
     HttpResponse checked = response.withHeaders(headers(response));
     ResponseEntity entity = response.entity();
-    if (entity.isStrict()) {
+    if (entity instanceof HttpEntity.Strict strict) {
+      exchange.recordBytes(strict.getData().size());
       return checked;
     }
     if (entity.isKnownEmpty()) {
@@ -95,7 +98,7 @@ final class RouteResponses {
       discard(response);
       return checked;
     }
-    return checked.withEntity(download(exchange, response));
+    return checked.withEntity(download(request, response));
   }
 
   private List<HttpHeader> headers(HttpResponse response) {
@@ -105,8 +108,7 @@ final class RouteResponses {
       if (!HEADER_NAME.matcher(header.name()).matches()) {
         throw new IllegalArgumentException("A response header name is not a valid HTTP token");
       }
-      String name = header.lowercaseName();
-      if (RESERVED_HEADERS.contains(name) || (cors && name.startsWith("access-control-"))) {
+      if (isReserved(header, cors)) {
         logDropped(header);
       } else if (header.renderInResponses()) {
         requireNoControlCharacters("The response header " + header.name(), header.value());
@@ -116,11 +118,17 @@ final class RouteResponses {
     return headers;
   }
 
+  /** Returns whether the ingress sets a header itself. */
+  static boolean isReserved(HttpHeader header, boolean cors) {
+    String name = header.lowercaseName();
+    return RESERVED_HEADERS.contains(name) || (cors && name.startsWith("access-control-"));
+  }
+
   private void logDropped(HttpHeader header) {
     if (droppedHeaderLog.isDue(ticker.nowNanos())) {
       LOG.warn(
-          "Ignoring the response header {} of a Pekko HTTP route, because the ingress sets this"
-              + " header itself. Remove the header from the route",
+          "Ignoring the response header {} of the application's route, because the ingress sets this"
+              + " header itself. Remove the header, and set the type and the length through the entity",
           header.name());
     }
   }
@@ -131,7 +139,7 @@ final class RouteResponses {
     }
   }
 
-  private ResponseEntity download(RequestExchange exchange, HttpResponse response) {
+  private ResponseEntity download(ApplicationExchange request, HttpResponse response) {
     ResponseEntity entity = response.entity();
     OptionalLong length = entity.getContentLengthOption();
     // The server materializes the entity on an event loop. Materializing the route's source can run
@@ -144,7 +152,7 @@ final class RouteResponses {
     }
     Runnable discardLater = () -> system.executionContext().execute(() -> discard(response));
 
-    data = data.via(Download.open(exchange, streams, length, settings, ticker, discardLater));
+    data = data.via(Download.open(request, streams, length, settings, ticker, discardLater));
     return length.isPresent()
         ? HttpEntities.create(entity.getContentType(), length.getAsLong(), data)
         : HttpEntities.createChunked(entity.getContentType(), data);

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *     treat several paths as this one: for example, {@code getFromDirectory} ignores repeated
  *     slashes
  * @param service the called service, or an empty string if the request calls none
- * @param route the declaration of a contract's route, or null for other routes
+ * @param route the declaration of a contract's route or a plain handler, or else null
  * @param proxied the paths that an external service may derive, or null if the request is not
  *     proxied
  */
@@ -31,6 +31,12 @@ public record GuardedRequest(
   /** Describes a request that calls no service directly. */
   public static GuardedRequest of(HttpRequest request) {
     return of(request, "", "", null);
+  }
+
+  /** Describes a request to a plain handler. */
+  public static GuardedRequest of(HttpRequest request, GuardedRoute route) {
+    GuardedRequest any = of(request);
+    return new GuardedRequest(any.method, any.path, any.normalizedPath, "", "", route, null);
   }
 
   /** Describes a request that calls an operation. */

@@ -82,11 +82,13 @@ record PathGlob(String pattern) {
   }
 
   /**
-   * Replaces each parameter with one symbol for its first character and one for the rest, and marks
-   * the end.
+   * Replaces each parameter with one symbol for its first character and one for the others, and the
+   * rest of a path with a wildcard. Marks the end.
    */
   private static String expand(String text) {
-    return text.replaceAll("\\{[^}]*}", "" + PARAMETER_START + PARAMETER_REST) + END;
+    return text.replaceAll("/\\{\\*[^}]*}", "*")
+            .replaceAll("\\{[^}]*}", "" + PARAMETER_START + PARAMETER_REST)
+        + END;
   }
 
   private static boolean repeats(char symbol) {

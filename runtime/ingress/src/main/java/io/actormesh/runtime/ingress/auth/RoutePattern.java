@@ -6,7 +6,6 @@ import io.actormesh.runtime.config.UrlPaths;
 import io.actormesh.runtime.policy.OperationNames;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -16,13 +15,6 @@ import java.util.stream.Collectors;
  * any text. Immutable.
  */
 final class RoutePattern {
-
-  /** The methods that a pattern can name. Any other name is reported as a typo. */
-  private static final List<String> METHODS =
-      List.of(
-          ("GET HEAD POST PUT PATCH DELETE OPTIONS TRACE CONNECT QUERY PURGE BAN PROPFIND PROPPATCH"
-                  + " MKCOL MKCALENDAR COPY MOVE LOCK UNLOCK REPORT SEARCH ACL LINK UNLINK")
-              .split(" "));
 
   private final String text;
   private final boolean byPath;
@@ -87,9 +79,10 @@ final class RoutePattern {
     ProxiedPath proxied = request.proxied();
     // A contract's route /orders is not below /orders/*, whereas a server may treat it as that
     // directory.
+    boolean mayBeDirectory = request.route() == null || request.route().template().contains("{*");
     return path.matches(request.path())
         || path.matches(normalized)
-        || (request.route() == null && !normalized.equals("/") && path.matches(normalized + '/'))
+        || (mayBeDirectory && !normalized.equals("/") && path.matches(normalized + '/'))
         || (proxied != null
             && (proxied.ambiguous() || proxied.aliases().stream().anyMatch(foldedPath::matches)));
   }
@@ -110,7 +103,7 @@ final class RoutePattern {
   /** Returns whether the pattern matches the template or the operation of a route as text. */
   boolean matchesDeclaration(GuardedRoute route) {
     String name = byPath ? route.template() : route.service() + "/" + route.operation();
-    return method.matcher(route.method()).matches() && target.matcher(name).matches();
+    return matchesMethod(route.method()) && target.matcher(name).matches();
   }
 
   /** Returns whether the pattern may select some requests to a route, but not all of them. */
@@ -141,7 +134,7 @@ final class RoutePattern {
       return matchesOperation("", "", false);
     }
     return (path.pattern().startsWith("/") || path.pattern().startsWith("*"))
-        && METHODS.stream().anyMatch(this::matchesMethod);
+        && GuardedRoute.METHODS.stream().anyMatch(this::matchesMethod);
   }
 
   /** Returns whether this pattern can match a request of a proxy route. */
@@ -156,7 +149,8 @@ final class RoutePattern {
             service ->
                 route.grpc()
                     ? path.overlaps(service + "/*")
-                    : METHODS.stream().anyMatch(name -> matchesOperation(service, name, true)));
+                    : GuardedRoute.METHODS.stream()
+                        .anyMatch(name -> matchesOperation(service, name, true)));
   }
 
   private static Pattern glob(String text) {

@@ -24,7 +24,8 @@ public record RejectedRequest(
 
   /**
    * The key of a problem that does not affect framing or access rules, such as an unknown method.
-   * It rejects the request unless a proxy route leaves the decision to its service.
+   * It rejects the request unless a proxy route leaves the decision to its service, or a plain
+   * handler declares the method.
    */
   public static final AttributeKey<ProblemDetails> UNLESS_PROXIED =
       AttributeKey.create("rejected-unless-proxied", ProblemDetails.class);

@@ -8,10 +8,12 @@ import io.actormesh.runtime.client.limit.RemainingQuota;
 import io.actormesh.runtime.codec.MessageValidator;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.throttle.Decision.Refused;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The interface through which the ingress calls services. Tests replace it with a fake. */
@@ -87,6 +89,12 @@ public interface CallGateway {
    */
   default @Nullable CallerBytes callerBytes(String service, int flow) {
     return null;
+  }
+
+  /** Admits a request that is not a call; see {@link Clients#admit}. */
+  default Runnable admit(
+      String service, CallOptions options, Function<Refused, RuntimeException> rejected) {
+    return () -> {};
   }
 
   /**

@@ -8,10 +8,12 @@ import io.actormesh.runtime.client.limit.RemainingQuota;
 import io.actormesh.runtime.codec.MessageValidator;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.throttle.Decision.Refused;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,6 +67,12 @@ record ClientGateway(Clients clients, BooleanSupplier nodeReady) implements Call
   public <C> Map<String, Object> explain(
       ServiceContract<C> contract, Operation<C> operation, C message, CallOptions options) {
     return clients.client(contract).explain(operation, message, options).toMap();
+  }
+
+  @Override
+  public Runnable admit(
+      String service, CallOptions options, Function<Refused, RuntimeException> rejected) {
+    return clients.admit(service, options, rejected);
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.actormesh.runtime.call.MeshCaller;
 import io.actormesh.runtime.ingress.ExposedService;
 import io.actormesh.runtime.ingress.Form;
 import io.actormesh.runtime.ingress.auth.AccessRules;
+import io.actormesh.runtime.ingress.auth.GuardedRoute;
 import io.actormesh.runtime.ingress.form.FormReader;
 import io.actormesh.runtime.ingress.form.Spool;
 import io.actormesh.throttle.share.SharedLimit;
@@ -43,6 +44,7 @@ public final class IngressContext {
       IngressSettings settings,
       IngressWiring wiring,
       Collection<? extends ExposedService<?>> services,
+      List<GuardedRoute> handlers,
       SharedLimit limiter,
       RequestCompletion completion,
       RequestBody bodies,
@@ -52,7 +54,8 @@ public final class IngressContext {
     this.settings = settings;
     this.wiring = wiring;
     this.services = List.copyOf(services);
-    this.accessRules = new AccessRules(settings.security(), ExposedService.guardedRoutes(services));
+    this.accessRules =
+        new AccessRules(settings.security(), ExposedService.guardedRoutes(services, handlers));
     this.completion = completion;
     this.bodies = bodies;
     this.forms =

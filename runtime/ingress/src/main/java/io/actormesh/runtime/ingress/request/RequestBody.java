@@ -368,7 +368,7 @@ public final class RequestBody {
     return Math.max(DISCARD_FACTOR * settings.requests().maxBody(), MAX_CHUNK_BYTES);
   }
 
-  static ProblemDetails tooLarge(int limit) {
+  public static ProblemDetails tooLarge(int limit) {
     return ProblemDetails.of(
             FailureCode.BODY_TOO_LARGE,
             "The request body exceeds the limit of " + limit + " bytes.")

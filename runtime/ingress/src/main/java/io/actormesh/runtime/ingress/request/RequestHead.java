@@ -49,7 +49,7 @@ public record RequestHead(
   public static final String EXPLAIN = "X-Mesh-Explain";
 
   public static final String REQUEST_ID = "X-Request-Id";
-  static final String TRACE_PARENT = "traceparent";
+  public static final String TRACE_PARENT = "traceparent";
   static final String TRACE_STATE = "tracestate";
 
   /** The value of {@link #idempotencyKey} if the header is repeated. No header can have it. */

@@ -203,10 +203,10 @@ public final class RequestRecord {
 
   private void endSpan(MeshSpan activeSpan) {
     String label = exchange.routeLabel();
-    if (label != null && !exchange.service().isEmpty()) {
+    String template = exchange.route.template();
+    if (label != null && (template != null || !exchange.service().isEmpty())) {
       activeSpan.updateName(label);
     }
-    String template = exchange.route.template();
     if (template != null) {
       activeSpan.set(SpanAttributes.ROUTE, template);
     }

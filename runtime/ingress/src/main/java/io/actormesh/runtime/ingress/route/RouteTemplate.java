@@ -2,6 +2,7 @@ package io.actormesh.runtime.ingress.route;
 
 import io.actormesh.runtime.contract.ContractFindings;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -28,6 +29,9 @@ public record RouteTemplate(String text, List<Segment> segments, List<String> qu
   // Literals may contain only characters that never need percent-encoding, so that each path has a
   // single representation.
   private static final Pattern LITERAL = Pattern.compile("[A-Za-z0-9._~-]+");
+
+  /** The literals of plain handlers, which are compared with decoded segments. */
+  static final Pattern ANY_LITERAL = Pattern.compile("[A-Za-z0-9._~!$&'()+,;=:@-]+");
 
   public RouteTemplate {
     segments = List.copyOf(segments);
@@ -61,6 +65,20 @@ public record RouteTemplate(String text, List<Segment> segments, List<String> qu
   }
 
   /**
+   * Compares two templates that match the same path. The one that first has a literal instead of a
+   * parameter, or a longer suffix, is more specific and sorts first.
+   */
+  public int compareSpecificity(RouteTemplate other) {
+    return Arrays.compare(other.ranks(), ranks());
+  }
+
+  private int[] ranks() {
+    return segments.stream()
+        .mapToInt(segment -> segment.parameter() ? segment.suffix().length() : Integer.MAX_VALUE)
+        .toArray();
+  }
+
+  /**
    * Returns the decoded path for the values of the parameters. A slash in a value becomes {@code
    * %2F}.
    */
@@ -82,7 +100,7 @@ public record RouteTemplate(String text, List<Segment> segments, List<String> qu
     boolean hasQuery = withQuery.matches();
     String path = hasQuery ? withQuery.group("path") : template;
     List<String> query = hasQuery ? names(withQuery.group("names"), findings) : List.of();
-    RouteTemplate parsed = new RouteTemplate(path, segments(path, findings), query);
+    RouteTemplate parsed = new RouteTemplate(path, segments(path, LITERAL, findings), query);
     checkDuplicates(parsed.parameters(), findings);
     checkDuplicates(query, findings);
     return parsed;
@@ -96,7 +114,7 @@ public record RouteTemplate(String text, List<Segment> segments, List<String> qu
     return names;
   }
 
-  private static List<Segment> segments(String path, ContractFindings findings) {
+  static List<Segment> segments(String path, Pattern literal, ContractFindings findings) {
     if (!path.startsWith("/")) {
       findings.add("the path does not start with '/'", "Use '/" + path + "'");
       return List.of();
@@ -104,19 +122,19 @@ public record RouteTemplate(String text, List<Segment> segments, List<String> qu
     List<Segment> segments = new ArrayList<>();
     if (path.length() > 1) {
       for (String segment : path.substring(1).split("/", -1)) {
-        segments.add(segment(segment, findings));
+        segments.add(segment(segment, literal, findings));
       }
     }
     return segments;
   }
 
-  private static Segment segment(String text, ContractFindings findings) {
+  private static Segment segment(String text, Pattern literal, ContractFindings findings) {
     Matcher parameter = PARAMETER.matcher(text);
     if (parameter.matches()) {
       checkName(parameter.group("name"), findings);
       return new Segment(parameter.group("name"), true, parameter.group("suffix"));
     }
-    if (!LITERAL.matcher(text).matches() || text.equals(".") || text.equals("..")) {
+    if (!literal.matcher(text).matches() || text.equals(".") || text.equals("..")) {
       findings.add(
           "path segment '" + text + "' is neither a valid literal nor a single parameter",
           "Use only letters, digits and ._~- or a single {name} at the start of the segment, as in {name} or {name}.png");
@@ -132,7 +150,7 @@ public record RouteTemplate(String text, List<Segment> segments, List<String> qu
     }
   }
 
-  private static void checkDuplicates(List<String> parameters, ContractFindings findings) {
+  static void checkDuplicates(List<String> parameters, ContractFindings findings) {
     Set<String> seen = new HashSet<>();
     for (String parameter : parameters) {
       if (!seen.add(parameter)) {

@@ -7,7 +7,9 @@ import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.http.IngressTls;
 import io.actormesh.runtime.ingress.ExposedService;
 import io.actormesh.runtime.ingress.RouteException;
+import io.actormesh.runtime.ingress.application.PlainHandler;
 import io.actormesh.runtime.ingress.auth.Authenticator;
+import io.actormesh.runtime.ingress.auth.GuardedRoute;
 import io.actormesh.runtime.ingress.auth.RuleFindings;
 import io.actormesh.runtime.ingress.connection.ConnectionAdmission;
 import io.actormesh.runtime.ingress.http.HttpServer;
@@ -90,7 +92,7 @@ public final class Ingress {
       Collection<? extends ExposedService<?>> services,
       List<Route> applicationRoutes,
       IngressWiring wiring) {
-    return start(system, settings, services, applicationRoutes, List.of(), wiring);
+    return start(system, settings, services, applicationRoutes, List.of(), List.of(), wiring);
   }
 
   /**
@@ -108,9 +110,12 @@ public final class Ingress {
       IngressSettings settings,
       Collection<? extends ExposedService<?>> services,
       List<Route> applicationRoutes,
+      List<PlainHandler> handlers,
       List<? extends IngressExtension> extensions,
       IngressWiring wiring) {
-    var parts = new IngressParts(system, settings, services, applicationRoutes, extensions, wiring);
+    var parts =
+        new IngressParts(
+            system, settings, services, applicationRoutes, handlers, extensions, wiring);
     var admission =
         new ConnectionAdmission(
             system, settings.security(), parts.clients, wiring.observer(), wiring.ticker());
@@ -179,18 +184,20 @@ public final class Ingress {
       IngressSecurity security,
       Collection<? extends ExposedService<?>> services,
       boolean applicationRoutes) {
-    return check(security, services, applicationRoutes, List.of());
+    return check(security, services, List.of(), applicationRoutes, List.of());
   }
 
-  /** Validates the security settings of a node that also has proxy routes. */
+  /** Validates the security settings of a node that also has plain handlers or proxy routes. */
   public static List<Finding> check(
       IngressSecurity security,
       Collection<? extends ExposedService<?>> services,
+      List<GuardedRoute> handlers,
       boolean applicationRoutes,
       List<ProxyRouteSettings> proxied) {
     List<Finding> findings = new ArrayList<>(Authenticator.check(security.auth()));
     findings.addAll(
-        new RuleFindings(security, ExposedService.guardedRoutes(services), applicationRoutes)
+        new RuleFindings(
+                security, ExposedService.guardedRoutes(services, handlers), applicationRoutes)
             .errors(proxied));
     return findings;
   }
@@ -318,7 +325,11 @@ public final class Ingress {
         .thenCompose(unbound -> streams.end(hardDeadline))
         .thenCompose(server::terminate)
         .thenCompose(closed -> redirectClosed)
-        .whenComplete((closed, failure) -> sweepTask.cancel());
+        .whenComplete(
+            (closed, failure) -> {
+              sweepTask.cancel();
+              parts.handlerThreads.close();
+            });
   }
 
   /** Calls {@link #drain} and then {@link #terminate} with the configured drain timeout. */

@@ -1,10 +1,14 @@
 package io.actormesh.runtime.ingress.server;
 
+import io.actormesh.runtime.host.dispatch.WorkerPool;
 import io.actormesh.runtime.http.IngressTls;
 import io.actormesh.runtime.ingress.ExposedRoutes;
 import io.actormesh.runtime.ingress.ExposedService;
-import io.actormesh.runtime.ingress.application.ApplicationRequestHandler;
 import io.actormesh.runtime.ingress.application.ApplicationRoutes;
+import io.actormesh.runtime.ingress.application.ForwardedRequests;
+import io.actormesh.runtime.ingress.application.HandlerTable;
+import io.actormesh.runtime.ingress.application.PlainHandler;
+import io.actormesh.runtime.ingress.application.PlainHandlers;
 import io.actormesh.runtime.ingress.cluster.ClusterIngress;
 import io.actormesh.runtime.ingress.connection.ClientAddresses;
 import io.actormesh.runtime.ingress.connection.ClientConnections;
@@ -65,6 +69,8 @@ final class IngressParts {
   private final List<ExposedService<?>> services;
   private final ExposedRoutes exposed;
   private final List<Route> applicationRoutes;
+  private final List<PlainHandler> handlers;
+  final WorkerPool handlerThreads;
   final Optional<IngressTls> tls;
   final HttpServerContext server;
 
@@ -73,6 +79,7 @@ final class IngressParts {
       IngressSettings settings,
       Collection<? extends ExposedService<?>> services,
       List<Route> applicationRoutes,
+      List<PlainHandler> handlers,
       List<? extends IngressExtension> extensions,
       IngressWiring wiring) {
     this.system = system;
@@ -100,6 +107,12 @@ final class IngressParts {
     streams = new OpenStreams(streamLimit, wiring.ticker());
     this.services = List.copyOf(services);
     this.applicationRoutes = applicationRoutes;
+    this.handlers = List.copyOf(handlers);
+    handlerThreads =
+        new WorkerPool(
+            "actormesh-http-handler",
+            PlainHandlers.MAX_THREADS,
+            system.dynamicAccess().classLoader());
     exposed = new ExposedRoutes(services);
     authorization = IngressAuthorization.of(system, settings.security(), wiring);
     handler = newHandler(settings, extensions);
@@ -139,32 +152,47 @@ final class IngressParts {
     List<IngressExtension> all = new ArrayList<>(extensions);
     ServiceLoader.load(IngressExtension.class, IngressExtension.class.getClassLoader())
         .forEach(all::add);
-    var application = applicationRoutes.isEmpty() ? null : applicationHandler(context);
+    int limit = (int) limiter.limit();
+    var application =
+        applicationRoutes.isEmpty()
+            ? null
+            : new ApplicationRoutes(context, applicationRoutes, limit);
     return new IngressHandler(
         context,
-        new RouteTable(context, exposed, all, application),
+        routeTable(context, all, application, handlers),
         authorization.authorizer(context));
   }
 
   /** Returns the server for the cleartext port that redirects to HTTPS. */
   HttpServerContext redirectServer(int httpsPort) {
     IngressContext context = newContext(settings);
-    var routes = new RouteTable(context, exposed, List.of(new HttpsRedirect(httpsPort)), null);
+    var routes = routeTable(context, List.of(new HttpsRedirect(httpsPort)), null, List.of());
     return serverContext(new IngressHandler(context, routes, null)::handle, null);
   }
 
   private IngressContext newContext(IngressSettings current) {
     var completion = new RequestCompletion(limiter, wiring, current);
     var bodies = new RequestBody(current, materializer(), bodyBudget, completion);
+    var guarded = handlers.stream().map(handler -> handler.route().guarded()).toList();
     return new IngressContext(
-        system, current, wiring, services, limiter, completion, bodies, streams, spool);
+        system, current, wiring, services, guarded, limiter, completion, bodies, streams, spool);
   }
 
-  private ApplicationRequestHandler applicationHandler(IngressContext context) {
-    int limit = (int) limiter.limit();
-    return new ApplicationRequestHandler(
-        new ApplicationRoutes(system, applicationRoutes, settings, limit, streams, wiring.ticker()),
-        context);
+  private RouteTable routeTable(
+      IngressContext context,
+      List<? extends IngressExtension> extensions,
+      @Nullable ApplicationRoutes application,
+      List<PlainHandler> served) {
+    var plain =
+        served.isEmpty()
+            ? null
+            : new PlainHandlers(
+                context,
+                handlerThreads,
+                (int) limiter.limit(),
+                new ForwardedRequests(this::handle));
+    return new RouteTable(
+        context, exposed, extensions, application, new HandlerTable(served), plain);
   }
 
   private HttpServerContext serverContext(

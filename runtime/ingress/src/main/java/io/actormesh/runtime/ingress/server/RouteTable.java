@@ -1,10 +1,14 @@
 package io.actormesh.runtime.ingress.server;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.ExposedRoutes;
-import io.actormesh.runtime.ingress.application.ApplicationRequestHandler;
+import io.actormesh.runtime.ingress.application.ApplicationRoutes;
+import io.actormesh.runtime.ingress.application.ForwardedRequests;
+import io.actormesh.runtime.ingress.application.HandlerTable;
+import io.actormesh.runtime.ingress.application.PlainHandlers;
 import io.actormesh.runtime.ingress.auth.AccessRules;
 import io.actormesh.runtime.ingress.auth.RouteAccess;
 import io.actormesh.runtime.ingress.contract.ApiDocumentRoutes;
@@ -20,7 +24,10 @@ import io.actormesh.runtime.ingress.request.IngressRoute;
 import io.actormesh.runtime.ingress.request.IngressSettings;
 import io.actormesh.runtime.ingress.request.RequestExchange;
 import io.actormesh.runtime.ingress.request.RouteMatcher;
+import io.actormesh.runtime.ingress.route.HandlerRoute;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
@@ -35,7 +42,9 @@ final class RouteTable {
   private final ExposedRoutes exposed;
   private final ContractRoutes contracts;
   private final ApiDocumentRoutes pages;
-  private final @Nullable ApplicationRequestHandler application;
+  private final @Nullable ApplicationRoutes application;
+  private final HandlerTable handlers;
+  private final @Nullable PlainHandlers handlerRoutes;
   private final Cors cors;
   private final boolean exposesContracts;
   private final boolean corsByRoute;
@@ -49,7 +58,11 @@ final class RouteTable {
       IngressContext context,
       ExposedRoutes exposed,
       List<? extends IngressExtension> extensions,
-      @Nullable ApplicationRequestHandler application) {
+      @Nullable ApplicationRoutes application,
+      HandlerTable handlers,
+      @Nullable PlainHandlers handlerRoutes) {
+    this.handlers = handlers;
+    this.handlerRoutes = handlerRoutes;
     IngressSettings settings = context.settings();
     this.matchers = extensions.stream().map(e -> e.start(context)).toArray(RouteMatcher[]::new);
     this.exposed = exposed;
@@ -63,7 +76,9 @@ final class RouteTable {
 
   /** Returns the labels whose metrics exist before their first request. */
   List<String> declaredLabels() {
-    return exposed.all().stream().map(route -> route.label()).toList();
+    return Stream.concat(
+            exposed.all().stream().map(route -> route.label()), handlers.labels().stream())
+        .toList();
   }
 
   /**
@@ -87,17 +102,28 @@ final class RouteTable {
     if (extension != null && (irregular == null || extension.acceptsIrregularTarget())) {
       return extension;
     }
-    if (irregular != null) {
+    // The server knows only the standard methods, but a handler can declare others.
+    if (irregular != null
+        && (irregular.status() != 501
+            || handlers.find(exchange.request.method().name(), path) == null)) {
       exchange.client().markMalformed();
       throw new InvalidRequestException(irregular);
     }
     if (exchange.isGrpc()) {
       return orApplication(unknownGrpcMethod(path), true);
     }
-    if (exchange.request.method() == HttpMethods.OPTIONS) {
+    HttpRequest request = exchange.request;
+    IngressRoute page = pages.find(request);
+    HandlerTable.Match handler =
+        ForwardedRequests.isForwarded(request)
+            ? null
+            : handlers.find(request.method().name(), path);
+    if (handler != null && precedes(handler.handler().route(), request, path, page != null)) {
+      return requireNonNull(handlerRoutes).route(handler);
+    }
+    if (request.method() == HttpMethods.OPTIONS) {
       return options(path);
     }
-    IngressRoute page = pages.find(exchange.request);
     try {
       return page == null ? contracts.find(exchange, path) : page;
     } catch (InvalidRequestException unmatched) {
@@ -105,8 +131,34 @@ final class RouteTable {
       if (status != 404 && status != 405) {
         throw unmatched;
       }
-      return orApplication(unmatched, status == 405);
+      if (ForwardedRequests.isForwarded(request) || handlers.methods(path).isEmpty()) {
+        return orApplication(unmatched, status == 405);
+      }
+      return orApplication(ExposedRoutes.notAllowed(request.method(), path, allow(path)), true);
     }
+  }
+
+  /** Returns whether a handler is more specific than the other routes that match the request. */
+  private boolean precedes(HandlerRoute handler, HttpRequest request, String path, boolean isPage) {
+    if (isPage) {
+      return handler.isLiteral();
+    }
+    // A tie is a handler for HEAD beside a route for GET, or else a rest that is empty.
+    return exposed
+        .template(request.method(), path)
+        .map(handler.template()::compareSpecificity)
+        .map(order -> order < 0 || (order == 0 && handler.rest() == null))
+        .orElse(true);
+  }
+
+  /** Returns the methods of all routes that match a path, or an empty string if there are none. */
+  private String allow(String path) {
+    Set<String> methods = new LinkedHashSet<>(exposed.methods(path));
+    methods.addAll(handlers.methods(path));
+    if (!methods.isEmpty()) {
+      methods.add("OPTIONS");
+    }
+    return String.join(", ", methods);
   }
 
   /**
@@ -124,9 +176,10 @@ final class RouteTable {
     }
     boolean overridden =
         fallback != null
-            && exposesContracts
             && !exchange.isGrpc()
-            && (exposed.hasPath(path) || pages.find(exchange.request) != null);
+            && (!handlers.methods(path).isEmpty()
+                || (exposesContracts
+                    && (exposed.hasPath(path) || pages.find(exchange.request) != null)));
     return overridden ? null : fallback;
   }
 
@@ -145,11 +198,11 @@ final class RouteTable {
   private IngressRoute options(String path) {
     // Pekko represents "OPTIONS *", which refers to the server as a whole, as an empty path.
     // "OPTIONS /" is treated the same way, because it is HAProxy's default health check.
-    String allow = exposed.allow(path).orElse(path.length() > 1 ? null : ExposedRoutes.ALL_METHODS);
-    return allow == null
+    String allow = allow(path);
+    return allow.isEmpty() && path.length() > 1
         ? orApplication(
             new InvalidRequestException(exposed.notFound(HttpMethods.OPTIONS, path)), false)
-        : new OptionsRoute(allow);
+        : new OptionsRoute(allow.isEmpty() ? ExposedRoutes.ALL_METHODS : allow);
   }
 
   private InvalidRequestException unknownGrpcMethod(String path) {

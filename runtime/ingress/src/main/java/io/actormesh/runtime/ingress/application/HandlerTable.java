@@ -1,0 +1,66 @@
+package io.actormesh.runtime.ingress.application;
+
+import io.actormesh.runtime.ingress.route.PathText;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Matches requests to plain handlers. Immutable. */
+public final class HandlerTable {
+
+  /** A handler with the values of its path parameters. */
+  public record Match(PlainHandler handler, Map<String, String> parameters) {}
+
+  /** The handlers, with the most specific first, and those for HEAD before those for GET. */
+  private final List<PlainHandler> handlers;
+
+  public HandlerTable(List<PlainHandler> declared) {
+    this.handlers =
+        declared.stream()
+            .sorted(
+                Comparator.comparing(PlainHandler::route)
+                    .thenComparing(handler -> !handler.route().method().equals("HEAD")))
+            .toList();
+  }
+
+  public List<String> labels() {
+    return handlers.stream().map(handler -> handler.route().label()).toList();
+  }
+
+  /** Returns the most specific match, or null. A handler for GET also serves HEAD. */
+  public @Nullable Match find(String method, String path) {
+    List<String> segments = segments(path);
+    for (PlainHandler handler : handlers) {
+      String own = handler.route().method();
+      if (own.equals(method) || (own.equals("GET") && method.equals("HEAD"))) {
+        Map<String, String> parameters = handler.route().match(segments);
+        if (parameters != null) {
+          return new Match(handler, parameters);
+        }
+      }
+    }
+    return null;
+  }
+
+  /** Returns the methods for which a handler matches the path. */
+  public Set<String> methods(String path) {
+    List<String> segments = segments(path);
+    Set<String> methods = new LinkedHashSet<>();
+    for (PlainHandler handler : handlers) {
+      if (handler.route().match(segments) != null) {
+        methods.add(handler.route().method());
+      }
+    }
+    if (methods.contains("GET")) {
+      methods.add("HEAD");
+    }
+    return methods;
+  }
+
+  private List<String> segments(String path) {
+    return handlers.isEmpty() ? List.of() : PathText.segments(path);
+  }
+}
