@@ -10,6 +10,7 @@ import io.actormesh.grpc.client.GrpcClient;
 import io.actormesh.grpc.client.GrpcMethod;
 import io.actormesh.runtime.codec.MessageValidator;
 import io.actormesh.runtime.codec.mapping.DeclaredConstraints;
+import io.actormesh.runtime.contract.FormFile;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.failure.InvalidRequest;
@@ -18,6 +19,7 @@ import jakarta.validation.Valid;
 import jakarta.validation.constraints.Email;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotBlank;
+import jakarta.validation.constraints.NotEmpty;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Positive;
 import jakarta.validation.constraints.Size;
@@ -78,6 +80,10 @@ class BeanValidationTest {
       ActorRef<String> replyTo)
       implements Command {}
 
+  record Album(
+      @NotEmpty @Size(max = 2) List<FormFile> photos, @Valid Line line, ActorRef<String> replyTo)
+      implements Command {}
+
   record Opaque(@NotBlank Empty value) implements Command {}
 
   private static final ServiceContract<Command> CONTRACT =
@@ -95,7 +101,11 @@ class BeanValidationTest {
             .each(
                 (node, index) ->
                     node.host(CONTRACT, BeanValidationTest::service)
-                        .expose(CONTRACT, http -> http.get("/pages/{size}", Page.class)))
+                        .expose(
+                            CONTRACT,
+                            http ->
+                                http.get("/pages/{size}", Page.class)
+                                    .post("/orders/albums", Album.class, route -> route.form())))
             .start();
   }
 
@@ -219,6 +229,12 @@ class BeanValidationTest {
   }
 
   @Test
+  void filesAndJsonPartsOfAFormAreValidated() throws Exception {
+    assertThat(post("albums", "x-www-form-urlencoded", "line=" + INVALID))
+        .contains("photos: ", "line.qty: ");
+  }
+
+  @Test
   void openApiHasTheConstraints() throws Exception {
     JsonNode api =
         new ObjectMapper()
@@ -235,6 +251,11 @@ class BeanValidationTest {
     assertThat(api.at("/components/schemas/Note/properties/text").toString())
         .contains("string")
         .doesNotContain("minLength");
+    JsonNode album =
+        api.at("/paths/~1orders~1albums/post/requestBody/content/multipart~1form-data/schema");
+    assertThat(album.at("/properties/photos").toString())
+        .contains("\"minItems\":1", "\"maxItems\":2", "binary");
+    assertThat(album.at("/required").toString()).isEqualTo("[\"photos\",\"line\"]");
     JsonNode label = api.at("/components/schemas/LabelRequest");
     assertThat(label.at("/properties/code").toString()).contains("string").doesNotContain("max");
     assertThat(label.at("/properties/copies/minimum").asInt()).isEqualTo(1);
