@@ -87,9 +87,13 @@ class GallerySampleTest {
   }
 
   @Test
-  void curlUploadsAFormAndFollowsTheRedirect() {
+  void curlUploadsAForm() {
     Path copy = folder.resolve("from-form.png");
-    curl("-L", "-F", "image=@" + image, url + "/images", "-o", copy.toString());
+    String page = curl("-F", "image=@" + image, url + "/images");
+    curl(
+        url + page.substring(page.indexOf("/images/"), page.lastIndexOf('"')),
+        "-o",
+        copy.toString());
     assertThat(copy).hasSameBinaryContentAs(image);
   }
 
@@ -133,14 +137,15 @@ class GallerySampleTest {
   }
 
   @Test
-  void browserSubmitsTheFormAndShowsTheImage() {
+  void browserSubmitsTheFormAndShowsTheImages() {
     try (Browser browser = Browser.open()) {
       Page page = browser.window(1280, ColorScheme.LIGHT);
       page.navigate(url + "/upload");
-      page.getByLabel("PNG image").setInputFiles(image);
+      page.getByLabel("PNG images").setInputFiles(new Path[] {image, image});
       page.getByText("Upload").click();
-      page.waitForURL("**/images/*.png");
-      assertThat(page.locator("img").evaluate("image => image.naturalWidth")).isEqualTo(1500);
+      page.waitForURL("**/images");
+      assertThat(page.evaluate("[...document.images].map(image => image.naturalWidth).join()"))
+          .isEqualTo("1500,1500");
     }
   }
 }

@@ -1,24 +1,24 @@
 package io.actormesh.samples.gallery;
 
+import io.actormesh.runtime.contract.FormFile;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.ServiceClients;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.CompletionStage;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.pattern.StatusReply;
-import org.apache.pekko.stream.Materializer;
 import org.apache.pekko.stream.javadsl.FileIO;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 
-/** A service that keeps PNG images in a directory, and streams them in both directions. */
+/** A service that keeps PNG images in a directory. */
 public final class Gallery {
   public static final ServiceContract<Command> CONTRACT =
       ServiceContract.of("gallery", Command.class);
@@ -31,7 +31,7 @@ public final class Gallery {
       <title>Gallery</title>
       <link rel="icon" href="data:,">
       <form method="post" action="/images" enctype="multipart/form-data">
-        <label>PNG image <input type="file" name="image" accept="image/png" required></label>
+        <label>PNG images <input type="file" name="image" accept="image/png" multiple required></label>
         <button>Upload</button>
       </form>
       </html>
@@ -42,14 +42,12 @@ public final class Gallery {
   /** Requests the page with the upload form. */
   public record ShowForm(ActorRef<String> replyTo) implements Command {}
 
-  /**
-   * Stores an image.
-   *
-   * @param type the media type that the client has declared
-   */
-  public record Upload(
-      String type, Source<byte[], NotUsed> image, ActorRef<StatusReply<Stored>> replyTo)
+  /** Stores the images of a form. The reply is a page that shows them. */
+  public record Upload(List<FormFile> image, ActorRef<StatusReply<String>> replyTo)
       implements Command {}
+
+  /** Stores one image. */
+  public record Store(FormFile image, ActorRef<Stored> replyTo) implements Command {}
 
   /**
    * Requests the bytes of an image.
@@ -71,46 +69,43 @@ public final class Gallery {
   public record Stored(UUID id, long bytes) {}
 
   private final Path directory;
-  private final Materializer materializer;
 
-  private Gallery(Path directory, Materializer materializer) {
+  private Gallery(Path directory) {
     this.directory = directory;
-    this.materializer = materializer;
   }
 
   /** Creates the service. All nodes that host it must share the directory. */
   public static Behavior<Command> create(Path directory, ServiceClients clients) {
-    return Behaviors.setup(
-        context -> {
-          var gallery = new Gallery(directory, Materializer.matFromSystem(context.getSystem()));
-          return clients
-              .handlers(CONTRACT)
-              .on(ShowForm.class, ShowForm::replyTo, (show, unused) -> FORM)
-              .onStatusAsync(
-                  Upload.class, Upload::replyTo, (upload, unused) -> gallery.store(upload))
-              .onStatus(
-                  Download.class, Download::replyTo, (download, unused) -> gallery.read(download))
-              .build();
-        });
+    var gallery = new Gallery(directory);
+    return clients
+        .handlers(CONTRACT)
+        .on(ShowForm.class, ShowForm::replyTo, (show, unused) -> FORM)
+        .onStatus(Upload.class, Upload::replyTo, (upload, unused) -> gallery.upload(upload.image()))
+        .on(Store.class, Store::replyTo, (store, unused) -> gallery.store(store.image()))
+        .onStatus(Download.class, Download::replyTo, (download, unused) -> gallery.read(download))
+        .build();
   }
 
-  private CompletionStage<Stored> store(Upload upload) {
-    if (!upload.type().equals("image/png")) {
-      throw new StatusReply.ErrorMessage("The file is not a PNG image.");
+  private String upload(List<FormFile> images) {
+    if (!images.stream().allMatch(image -> image.mediaType().equals("image/png"))) {
+      throw new StatusReply.ErrorMessage("Every file must be a PNG image.");
     }
+    var page = new StringBuilder("<!doctype html>\n<title>Stored images</title>\n");
+    for (FormFile image : images) {
+      page.append("<img alt=\"Stored image\" src=\"/images/" + store(image).id() + ".png\">\n");
+    }
+    return page.toString();
+  }
+
+  /** Copies the contents, because an uploaded file is removed when its request ends. */
+  private Stored store(FormFile image) {
     UUID id = UUID.randomUUID();
-    return upload
-        .image()
-        .map(ByteString::fromArrayUnsafe)
-        .runWith(FileIO.toPath(fileOf(id)), materializer)
-        .thenApply(written -> new Stored(id, written.getCount()))
-        .whenComplete(
-            (stored, failure) -> {
-              // The stream fails if the client disconnects or exceeds the limit.
-              if (failure != null) {
-                delete(id);
-              }
-            });
+    try (InputStream contents = image.open()) {
+      return new Stored(id, Files.copy(contents, fileOf(id)));
+    } catch (IOException e) {
+      delete(id);
+      throw new UncheckedIOException(e);
+    }
   }
 
   private Source<Chunk, NotUsed> read(Download download) {

@@ -2,7 +2,6 @@ package io.actormesh.samples.gallery;
 
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.ingress.RouteBuilder;
-import io.actormesh.runtime.ingress.RouteOptions;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import java.io.IOException;
@@ -11,7 +10,7 @@ import java.nio.file.Path;
 
 /** A node that hosts the gallery and exposes it over HTTP. */
 public final class GalleryApp {
-  private static final long MAX_IMAGE_BYTES = 100L * 1024 * 1024;
+  private static final long MAX_UPLOAD_BYTES = 100L * 1024 * 1024;
 
   private GalleryApp() {}
 
@@ -34,11 +33,19 @@ public final class GalleryApp {
   private static void routes(RouteBuilder<Gallery.Command> http) {
     http.withoutDefaultRoutes()
         .get("/upload", Gallery.ShowForm.class, route -> route.produces("text/html"))
-        .post("/images", Gallery.Upload.class, route -> upload(route).form().status(303))
+        .post(
+            "/images",
+            Gallery.Upload.class,
+            route -> route.form().maxBody(MAX_UPLOAD_BYTES).produces("text/html"))
         .post(
             "/raw-images",
-            Gallery.Upload.class,
-            route -> upload(route).rawBody("image", "image/png").status(201))
+            Gallery.Store.class,
+            route ->
+                route
+                    .rawBody("image", "image/png")
+                    .maxBody(MAX_UPLOAD_BYTES)
+                    .status(201)
+                    .responseHeader("Location", "/images/{reply.id}.png"))
         .get(
             "/images/{id}.png",
             Gallery.Download.class,
@@ -50,12 +57,5 @@ public final class GalleryApp {
                     .responseHeader("Content-Length", "{reply.size}")
                     .responseHeader("ETag", "\"{request.id}\"")
                     .errorStatus(404));
-  }
-
-  private static RouteOptions upload(RouteOptions route) {
-    return route
-        .fileType("image", "type")
-        .maxBody(MAX_IMAGE_BYTES)
-        .responseHeader("Location", "/images/{reply.id}.png");
   }
 }

@@ -3,15 +3,14 @@ package io.actormesh.samples.gallery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.actormesh.runtime.contract.FormFile;
 import io.actormesh.testkit.MeshCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
-import org.apache.pekko.NotUsed;
-import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,26 +19,26 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 class GalleryTest {
   @Test
-  void storesAnImageAndDeletesAnIncompleteOne(@TempDir Path directory) throws IOException {
+  void storesAllImagesOfAFormOrNoneIfOneIsNoPng(@TempDir Path directory) throws IOException {
     try (MeshCluster mesh =
         MeshCluster.builder().each((node, index) -> GalleryApp.declare(node, directory)).start()) {
-      Source<byte[], NotUsed> image = Source.single(new byte[] {1, 2, 3});
-      Source<byte[], NotUsed> broken = image.concatLazy(Source.failed(new IOException("Lost")));
+      FormFile image = FormFile.of("a.png", "image/png", new byte[] {1, 2, 3});
+      FormFile text = FormFile.of("a.txt", "text/plain", new byte[] {4});
 
-      Gallery.Stored stored = upload(mesh, image).join();
-      assertThatThrownBy(upload(mesh, broken)::join).isInstanceOf(CompletionException.class);
+      assertThat(upload(mesh, image, image).join()).contains("<img");
+      assertThatThrownBy(upload(mesh, image, text)::join).hasMessageContaining("PNG");
 
-      assertThat(directory.resolve(stored.id() + ".png")).hasBinaryContent(new byte[] {1, 2, 3});
       try (Stream<Path> files = Files.list(directory)) {
-        assertThat(files).hasSize(1);
+        assertThat(files)
+            .hasSize(2)
+            .allSatisfy(file -> assertThat(file).hasBinaryContent(new byte[] {1, 2, 3}));
       }
     }
   }
 
-  private static CompletableFuture<Gallery.Stored> upload(
-      MeshCluster mesh, Source<byte[], NotUsed> image) {
+  private static CompletableFuture<String> upload(MeshCluster mesh, FormFile... images) {
     return mesh.client(Gallery.CONTRACT)
-        .<Gallery.Stored>askWithStatus(replyTo -> new Gallery.Upload("image/png", image, replyTo))
+        .<String>askWithStatus(replyTo -> new Gallery.Upload(List.of(images), replyTo))
         .toCompletableFuture();
   }
 }
