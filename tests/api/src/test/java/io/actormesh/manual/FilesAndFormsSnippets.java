@@ -1,8 +1,10 @@
 package io.actormesh.manual;
 
+import io.actormesh.runtime.contract.FormFile;
 import io.actormesh.runtime.ingress.RouteBuilder;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -16,8 +18,12 @@ final class FilesAndFormsSnippets {
   record Subscribe(String email, boolean weekly, List<String> topics, ActorRef<Done> replyTo)
       implements Command {}
 
-  record Upload(String name, String type, Source<byte[], NotUsed> file, ActorRef<Done> replyTo)
+  record Place(String city, String country) {}
+
+  record Upload(String title, List<FormFile> photos, Optional<Place> place, ActorRef<Done> replyTo)
       implements Command {}
+
+  record Put(String name, FormFile file, ActorRef<Done> replyTo) implements Command {}
 
   record Chunk(String type, byte[] data) {}
 
@@ -35,14 +41,9 @@ final class FilesAndFormsSnippets {
   void routes(RouteBuilder<Command> http) {
     http.post("/subscriptions", Subscribe.class, route -> route.form());
 
-    http.post(
-        "/files",
-        Upload.class,
-        route -> route.form().fileName("file", "name").fileType("file", "type").maxBody(1L << 30));
+    http.post("/albums", Upload.class, route -> route.form().maxBody(100_000_000));
     http.put(
-        "/files/{name}",
-        Upload.class,
-        route -> route.rawBody("file", "image/*").fileType("file", "type").maxBody(1L << 30));
+        "/files/{name}", Put.class, route -> route.rawBody("file", "image/*").maxBody(1 << 30));
 
     http.get(
         "/files/{name}",
