@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.actormesh.runtime.contract.FormFile;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.test.CapturedLogs;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -19,7 +20,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.pekko.Done;
+import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -72,6 +75,11 @@ class FormBindingTest {
 
   record Many(List<byte[]> files, String name, FormFile file, ActorRef<Done> replyTo)
       implements Command {}
+
+  sealed interface Streams {}
+
+  record OptionalStream(Optional<Source<byte[], NotUsed>> file, ActorRef<Done> replyTo)
+      implements Streams {}
 
   private static final ServiceContract<Command> CONTRACT =
       ServiceContract.of("forms", Command.class);
@@ -183,6 +191,44 @@ class FormBindingTest {
       })
   void inputThatWouldBeLostIsRejected(String fields, String problem) throws Exception {
     assertRejected(submit("/profiles/7", FORM, fields), problem);
+  }
+
+  @Test
+  void ignoredFieldIsLoggedOnceWithoutItsValue() throws Exception {
+    try (CapturedLogs logs = CapturedLogs.root().start()) {
+      assertThat(List.of(profile("alias=secret"), profile("alias=secret"))).hasSize(2);
+      assertThat(logs.messages())
+          .filteredOn(message -> message.contains("'alias'"))
+          .singleElement()
+          .asString()
+          .contains("POST /profiles/{id}", "nickname")
+          .doesNotContain("secret");
+    }
+  }
+
+  @Test
+  void maxBodyReplacesTheLimitOfTheIngress() throws Exception {
+    String allowed = "x".repeat(3000);
+    String tooLarge = "x".repeat(5001);
+    assertThat(received(Small.class, submitParts("/small", file("file", "a", allowed))).file())
+        .hasSize(3000);
+    assertThat(received(Album.class, submitParts("/albums", file("cover", "a", allowed))).cover())
+        .isEqualTo(png("a", allowed));
+    assertThat(received(Put.class, submit("/raw", "image/png", allowed)).file())
+        .isEqualTo(png("", allowed));
+    assertThat(
+            List.of(
+                submitParts("/small", file("file", "a", tooLarge)),
+                submitParts("/albums", file("cover", "a", tooLarge)),
+                submit("/raw", "image/png", tooLarge)))
+        .extracting(HttpResponse::statusCode)
+        .containsOnly(413);
+  }
+
+  @Test
+  void optionalStreamIsRefusedWithItsReplacement() {
+    assertThatThrownBy(() -> ServiceContract.of("streams", Streams.class))
+        .hasMessageContaining("Optional<FormFile>");
   }
 
   @Test

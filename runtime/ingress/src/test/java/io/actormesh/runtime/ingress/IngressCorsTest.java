@@ -21,6 +21,8 @@ import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class IngressCorsTest {
 
@@ -213,5 +215,19 @@ class IngressCorsTest {
             e ->
                 assertThat(e.problem().detail())
                     .contains("https://shop.test", "upstream:8080", "ingress.trusted-proxies"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"same-origin, true", "same-site, false", "cross-site, false"})
+  void pageWithAHiddenOriginMayUseCookiesOnlyForItsOwnOrigin(String site, boolean allowed) {
+    var security = IngressFixture.withConfig("").security();
+    var request =
+        org.apache.pekko.http.javadsl.model.HttpRequest.POST("/")
+            .addHeader(RawHeader.create("Origin", "null"))
+            .addHeader(RawHeader.create("Sec-Fetch-Site", site));
+    assertThat(
+            new Cors(security.cors())
+                .mayUseCookies(request, new ClientAddresses(security.trustedProxies())))
+        .isEqualTo(allowed);
   }
 }
