@@ -86,32 +86,24 @@ class GallerySampleTest {
         .assertSuccess();
   }
 
+  /** Submits the image as a form, and returns the URL that the resulting page shows. */
+  private static String upload() {
+    String page = curl("-F", "image=@" + image, url + "/images");
+    return url + page.substring(page.indexOf("/images/"), page.lastIndexOf('"'));
+  }
+
   @Test
   void curlUploadsAForm() {
     Path copy = folder.resolve("from-form.png");
-    String page = curl("-F", "image=@" + image, url + "/images");
-    curl(
-        url + page.substring(page.indexOf("/images/"), page.lastIndexOf('"')),
-        "-o",
-        copy.toString());
+    curl(upload(), "-o", copy.toString());
     assertThat(copy).hasSameBinaryContentAs(image);
   }
 
   @Test
   void curlResumesADownload() throws IOException {
     Path copy = folder.resolve("resumed.png");
-    String location =
-        curl(
-                "-L",
-                "-F",
-                "image=@" + image,
-                url + "/images",
-                "-o",
-                copy.toString(),
-                "-w",
-                "%{url_effective}")
-            .strip();
-    Files.write(copy, Arrays.copyOf(Files.readAllBytes(copy), 1_000_001));
+    String location = upload();
+    Files.write(copy, Arrays.copyOf(Files.readAllBytes(image), 1_000_001));
 
     assertThat(curl("-C", "-", location, "-o", copy.toString(), "-w", "%{http_code}").strip())
         .isEqualTo("206");
