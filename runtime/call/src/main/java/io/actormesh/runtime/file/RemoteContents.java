@@ -2,6 +2,7 @@ package io.actormesh.runtime.file;
 
 import io.actormesh.runtime.SuppressForbidden;
 import io.actormesh.runtime.contract.FileContents;
+import io.actormesh.runtime.link.InlineLane;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -98,6 +99,9 @@ final class RemoteContents implements FileContents {
       }
       if (requested.isEmpty()) {
         return false;
+      }
+      if (!requested.element().isDone()) {
+        InlineLane.beforeBlocking();
       }
       try {
         // A failed chunk stays in the queue, so that no later read skips it.
