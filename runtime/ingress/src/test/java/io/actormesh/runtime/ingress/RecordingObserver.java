@@ -3,6 +3,7 @@ package io.actormesh.runtime.ingress;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.observe.IngressObserver;
 import io.actormesh.runtime.telemetry.CertificateSnapshot;
+import io.actormesh.runtime.telemetry.SpoolStats;
 import io.actormesh.runtime.telemetry.StreamEnd;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -51,6 +52,13 @@ public final class RecordingObserver implements IngressObserver {
   @Override
   public void registerCertificate(Supplier<CertificateSnapshot> source) {
     certificate = source;
+  }
+
+  volatile Supplier<SpoolStats> spool = () -> new SpoolStats(0, 0, 0);
+
+  @Override
+  public void registerSpool(Supplier<SpoolStats> source) {
+    spool = source;
   }
 
   @Override

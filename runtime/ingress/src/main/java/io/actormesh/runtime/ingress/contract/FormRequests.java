@@ -145,7 +145,8 @@ final class FormRequests {
   <C> CompletionStage<C> readIncrementally(
       RequestExchange exchange, Route<C> route, Map<String, List<String>> parameters) {
     BodyValues values = new BodyValues(route, exchange.request);
-    LongConsumer reserve = reserve(exchange, route);
+    OptionalLong fieldLimit = fieldLimit(route);
+    LongConsumer reserve = bytes -> bodies.reserveForm(exchange, bytes, fieldLimit);
     reserve.accept(0);
     if (route.hasFormFiles()) {
       checkRoom(exchange, route);
@@ -168,9 +169,9 @@ final class FormRequests {
       added =
           raw.form().thenAccept(form -> form.forEachFile((name, file) -> values.addRawFile(file)));
     } else {
-      var bytes = forms.readBytes(body, reserve);
-      reading = bytes;
-      added = bytes.form().thenAccept(all -> values.addBody(all, type));
+      var whole = forms.readBytes(body, reserve);
+      reading = whole;
+      added = whole.form().thenAccept(all -> values.addBody(all, type));
     }
     exchange.releaseWithBody(reading.release());
     return added.thenApply(
@@ -208,11 +209,6 @@ final class FormRequests {
                     .anyMatch(
                         name -> FieldKind.of(route.component(name).shape()) == FieldKind.BYTES));
     return holdsFile ? content.maxBytes() : OptionalLong.empty();
-  }
-
-  private LongConsumer reserve(RequestExchange exchange, Route<?> route) {
-    OptionalLong limit = fieldLimit(route);
-    return size -> bodies.reserveForm(exchange, size, limit);
   }
 
   /** Rejects a request whose declared length shows that its files cannot fit in the spool. */
@@ -269,7 +265,9 @@ final class FormRequests {
         () -> {
           var unused = discard.get().whenComplete((done, failure) -> spool.close());
         });
-    FormParts form = new FormParts(parts, spool, values::storageOf, reserve(exchange, route));
+    FormParts form =
+        new FormParts(
+            parts, spool, values::storageOf, size -> bodies.reserveFields(exchange, size));
     StreamedFile streamed =
         new StreamedFile(
             parts,

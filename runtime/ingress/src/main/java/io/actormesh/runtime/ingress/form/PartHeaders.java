@@ -2,6 +2,7 @@ package io.actormesh.runtime.ingress.form;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNullElse;
 
 import java.io.ByteArrayOutputStream;
 import java.net.URLDecoder;
@@ -85,7 +86,8 @@ final class PartHeaders {
 
   /** Returns the start of the part, after the headers have ended. */
   BodyPart.Start toStart() {
-    HeaderValue value = HeaderValue.parse(disposition);
+    // The disposition type is irrelevant, and some clients omit it.
+    HeaderValue value = HeaderValue.parse(";" + requireNonNullElse(disposition, ""));
     String name = parameter(value, "name");
     if (name == null) {
       throw FormText.invalid(

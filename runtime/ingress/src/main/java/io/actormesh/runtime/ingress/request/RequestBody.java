@@ -186,6 +186,17 @@ public final class RequestBody {
    * @param limit the limit of the fields, or empty if {@code ingress.max-body} applies
    */
   public void reserveForm(RequestExchange exchange, long fieldBytes, OptionalLong limit) {
+    long length = exchange.request.entity().getContentLengthOption().orElse(Long.MAX_VALUE);
+    reserveFields(exchange, fieldBytes, limit, Math.min(length, FormReader.BUFFER_BYTES));
+  }
+
+  /** Reserves memory for the fields beside a streamed file. The stream limit bounds its buffers. */
+  public void reserveFields(RequestExchange exchange, long fieldBytes) {
+    reserveFields(exchange, fieldBytes, OptionalLong.empty(), 0);
+  }
+
+  private void reserveFields(
+      RequestExchange exchange, long fieldBytes, OptionalLong limit, long buffers) {
     int maxBody = settings.requests().maxBody();
     if (fieldBytes > Math.min(limit.orElse(maxBody), MAX_HELD_BYTES)) {
       throw new InvalidRequestException(
@@ -194,8 +205,7 @@ public final class RequestBody {
               : tooLarge(maxBody)
                   .withDetail("The fields of the form exceed the limit of " + maxBody + " bytes."));
     }
-    long length = exchange.request.entity().getContentLengthOption().orElse(Long.MAX_VALUE);
-    long bytes = BodyReservation.COPIES * fieldBytes + Math.min(length, FormReader.BUFFER_BYTES);
+    long bytes = BodyReservation.COPIES * fieldBytes + buffers;
     if (bytes > UNCOUNTED_BYTES && !reservation(exchange).tryResize(bytes)) {
       throw new InvalidRequestException(reservation(exchange).exhausted());
     }
