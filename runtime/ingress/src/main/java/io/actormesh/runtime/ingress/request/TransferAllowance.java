@@ -1,7 +1,6 @@
-package io.actormesh.runtime.ingress.application;
+package io.actormesh.runtime.ingress.request;
 
 import io.actormesh.runtime.call.Ticker;
-import io.actormesh.runtime.ingress.request.IngressSettings;
 import java.time.Duration;
 
 /**
@@ -9,7 +8,7 @@ import java.time.Duration;
  * each received byte adds its transfer time at {@code min-read-rate}. A body of any size can
  * therefore be sent at that rate, but a stalled or slower client times out. Not thread-safe.
  */
-final class TransferAllowance {
+public final class TransferAllowance {
 
   private final Ticker ticker;
   private final double nanosPerByte;
@@ -17,7 +16,7 @@ final class TransferAllowance {
   private long remainingNanos;
   private long waitStartedNanos;
 
-  TransferAllowance(IngressSettings settings, Ticker ticker) {
+  public TransferAllowance(IngressSettings settings, Ticker ticker) {
     this.ticker = ticker;
     this.nanosPerByte = 1e9 / settings.connections().minReadRate();
     this.maxNanos = settings.requests().bodyTimeout().toNanos();
@@ -25,18 +24,18 @@ final class TransferAllowance {
   }
 
   /** Adds the transfer time of a chunk. A large chunk may exceed the maximum allowance once. */
-  void add(int bytes) {
+  public void add(int bytes) {
     long added = (long) (bytes * nanosPerByte);
     remainingNanos = Math.max(Math.min(remainingNanos + added, maxNanos), added);
   }
 
   /** Starts waiting for the client, and returns the maximum time to wait. */
-  Duration startWaiting() {
+  public Duration startWaiting() {
     waitStartedNanos = ticker.nowNanos();
     return Duration.ofNanos(Math.max(1, remainingNanos));
   }
 
-  void stopWaiting() {
+  public void stopWaiting() {
     remainingNanos -= ticker.nowNanos() - waitStartedNanos;
   }
 }
