@@ -218,6 +218,14 @@ class MultiClusterStreamsTest {
   }
 
   @Test
+  void requestStreamThatProgressesOutlastsTheDeadline() throws Exception {
+    setPolicy(clusters.east, "feed", "deadline = 4 s");
+
+    assertThat(get(sum(Source.range(1, 60).throttle(1, Duration.ofMillis(100))))).isEqualTo(1830);
+    assertThat(failureOf(sum(Source.never()))).hasMessageContaining("the caller's request stream");
+  }
+
+  @Test
   void cancellationOfTheCallReachesTheOtherCluster() throws Exception {
     setPolicy(clusters.east, "feed", "deadline = 5 m");
     setPolicy(clusters.west, "feed", "throttle.caller-in-flight = 1");

@@ -129,6 +129,21 @@ class GallerySampleTest {
   }
 
   @Test
+  void uploadAtTenMegabitsPerSecondOutlastsTheDeadline() throws IOException {
+    Path large = Files.write(folder.resolve("large.png"), new byte[25_000_000]);
+    assertThat(
+            curl(
+                "--limit-rate",
+                "1250000",
+                "-H",
+                "Content-Type: image/png",
+                "--data-binary",
+                "@" + large,
+                url + "/raw-images"))
+        .contains("25000000");
+  }
+
+  @Test
   void browserSubmitsTheFormAndShowsTheImages() {
     try (Browser browser = Browser.open()) {
       Page page = browser.window(1280, ColorScheme.LIGHT);

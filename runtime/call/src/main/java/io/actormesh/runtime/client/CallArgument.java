@@ -38,6 +38,7 @@ public final class CallArgument implements StreamObserver {
   private final AttemptCodec codec;
   private volatile boolean started;
   private volatile @Nullable EdgeStats edge;
+  private volatile @Nullable AttemptUpload upload;
   private volatile @Nullable Cancellable timeout;
 
   CallArgument(
@@ -108,7 +109,8 @@ public final class CallArgument implements StreamObserver {
    * @param stats the statistics of the attempt's caller-endpoint pair, which record this stream
    * @param elements the codec that the attempt announces
    */
-  void onAttempt(EdgeStats stats, ElementCodec elements) {
+  void onAttempt(EdgeStats stats, ElementCodec elements, AttemptUpload progress) {
+    upload = progress;
     edge = stats;
     codec.current = elements;
   }
@@ -144,7 +146,19 @@ public final class CallArgument implements StreamObserver {
   }
 
   @Override
+  public void onDemand() {
+    AttemptUpload progress = upload;
+    if (progress != null) {
+      progress.onDemand();
+    }
+  }
+
+  @Override
   public void onElement() {
+    AttemptUpload progress = upload;
+    if (progress != null) {
+      progress.onWaitEnded();
+    }
     EdgeStats stats = edge;
     if (stats != null) {
       stats.streamElement();
@@ -154,6 +168,13 @@ public final class CallArgument implements StreamObserver {
   @Override
   public void onTerminated(@Nullable StreamFault fault) {
     cancelTimeout();
+    AttemptUpload progress = upload;
+    if (progress != null) {
+      progress.onWaitEnded();
+      if (fault != null && fault != StreamFault.CANCELLED) {
+        progress.onProducerFailed();
+      }
+    }
     EdgeStats stats = edge;
     if (!started) {
       streams.runner().discard(source);

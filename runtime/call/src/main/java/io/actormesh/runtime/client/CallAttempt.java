@@ -69,6 +69,7 @@ public sealed class CallAttempt<C> extends OutboundCall permits FaultyAttempt {
 
   private @Nullable ByteBuf payload;
   private @Nullable MeshSpan span;
+  private volatile @Nullable AttemptUpload upload;
   private CallValues values = CallValues.NONE;
   private int number;
   private int requestBytes;
@@ -109,10 +110,17 @@ public sealed class CallAttempt<C> extends OutboundCall permits FaultyAttempt {
     endpoint.load().begin();
     edge.recordStart();
     if (call.argument != null) {
-      call.argument.onAttempt(edge, codec().argumentElements());
+      call.argument.onAttempt(edge, codec().argumentElements(), startUpload());
     }
     call.current = this;
     return true;
+  }
+
+  /** Returns the receiver of the progress of this started attempt's request stream. */
+  public AttemptUpload startUpload() {
+    AttemptUpload started = new AttemptUpload(ticker, endpoint.load());
+    upload = started;
+    return started;
   }
 
   /** Retains the encoded message. Returns its size, or -1 if the call has completed. */
@@ -407,7 +415,21 @@ public sealed class CallAttempt<C> extends OutboundCall permits FaultyAttempt {
     if (unanswered && code == FailureCode.CANCELLED) {
       result = AttemptResult.FAILED;
     }
-    endpoint.load().end();
+    long serviceNanos = latencyNanos;
+    AttemptUpload stream = upload;
+    if (stream == null) {
+      endpoint.load().end();
+    } else {
+      stream.endInFlight();
+      serviceNanos = Math.max(1, stream.serviceNanos(startedNanos, startedNanos + latencyNanos));
+      long availableNanos = Math.min(latencyNanos, call.deadlineNanos - startedNanos);
+      // After a cancellation, the service may fail merely because its stream has failed.
+      if (result == AttemptResult.FAILED
+          && ((call.argument != null && call.isCompleted())
+              || stream.explains(requireNonNull(code), serviceNanos, availableNanos))) {
+        result = AttemptResult.UNKNOWN;
+      }
+    }
     long retryAfterNanos =
         failure == null || failure.retryAfter() == null ? 0 : failure.retryAfter().toNanos();
     // A sheddable call waits behind all other calls, so its queue time and its rejection do not
@@ -419,7 +441,7 @@ public sealed class CallAttempt<C> extends OutboundCall permits FaultyAttempt {
         .onAttemptCompleted(
             endpoint,
             sheddable && result == AttemptResult.OVERLOADED ? AttemptResult.UNKNOWN : result,
-            sheddable ? Math.max(1, latencyNanos - 1000L * queuedMicros()) : latencyNanos,
+            sheddable ? Math.max(1, serviceNanos - 1000L * queuedMicros()) : serviceNanos,
             retryAfterNanos,
             now);
     if (result == AttemptResult.ANSWERED) {

@@ -114,6 +114,10 @@ final class CallFactory<C> {
         options.entityKey() == null
             ? source.values()
             : source.values().withEntityKey(options.entityKey());
+    var stream = operation.streamsArgument() ? operation.argument(message) : null;
+    if (stream != null) {
+      given = given.withUpload(CallSettingsResolver.upload(stream, settings, source, options));
+    }
     CallContext parent = settings.parentContext();
     if (parent == null
         && source.binding().request() == null

@@ -5,13 +5,17 @@ import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.TraceContext;
+import io.actormesh.runtime.call.UploadTimeout;
 import io.actormesh.runtime.context.Framework;
 import io.actormesh.runtime.context.OutsideRequest;
 import io.actormesh.runtime.context.RequestOrigin;
 import io.actormesh.runtime.policy.OperationPolicy;
 import io.actormesh.runtime.policy.ServicePolicy;
+import io.actormesh.runtime.stream.RequestStreams;
 import io.actormesh.runtime.tracing.Tracing;
 import java.time.Duration;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.stream.javadsl.Source;
 import org.jspecify.annotations.Nullable;
 
 /** Resolves the deadline, priority, caller and trace context of calls. */
@@ -98,6 +102,26 @@ final class CallSettingsResolver {
     }
     // The timestamps are compared by subtraction, because nanosecond timestamps may overflow.
     return context.deadlineNanos() - deadlineNanos < 0 ? context.deadlineNanos() : deadlineNanos;
+  }
+
+  /**
+   * Returns the rule by which a request stream postpones the policy's deadline. A deadline that the
+   * caller or the caller of the parent call has set limits the whole call.
+   */
+  static UploadTimeout upload(
+      Source<Object, NotUsed> stream,
+      CallSettings settings,
+      CallDefaults source,
+      CallOptions options) {
+    CallContext parent = settings.parentContext();
+    long maxExtensionNanos = UploadTimeout.MAX_NANOS;
+    if (options.deadline() != null || source.deadline() != null) {
+      maxExtensionNanos = 0;
+    } else if (parent != null && !source.detached()) {
+      maxExtensionNanos = parent.maxDeadlineNanos() - settings.deadlineNanos();
+    }
+    return RequestStreams.timeout(
+        stream, settings.policy().deadline().toNanos(), maxExtensionNanos);
   }
 
   /**

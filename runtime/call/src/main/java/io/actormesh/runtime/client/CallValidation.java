@@ -8,6 +8,7 @@ import io.actormesh.runtime.failure.FieldError;
 import io.actormesh.runtime.failure.InvalidRequest;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.Started;
+import io.actormesh.runtime.stream.RequestStreams;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +40,8 @@ final class CallValidation<C> {
     Source<Object, NotUsed> stream = check == null ? null : operation.argument(message);
     return check == null || stream == null
         ? message
-        : operation.withArgument(message, stream.map(check::require));
+        : operation.withArgument(
+            message, RequestStreams.derived(stream.map(check::require), stream));
   }
 
   /** Returns the failure of a call whose message is invalid, or null if the message is valid. */

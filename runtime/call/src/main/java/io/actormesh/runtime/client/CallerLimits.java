@@ -256,7 +256,9 @@ public final class CallerLimits {
   /** Releases the permits of an admitted call that has completed. */
   public void release(Call<?> call, long nowNanos) {
     requireNonNull(call.permit).release(1);
-    lastLatencyNanos = nowNanos - call.startedNanos;
+    if (call.argument == null) {
+      lastLatencyNanos = nowNanos - call.startedNanos;
+    }
     releaseRates(call, call.service.throttle(), nowNanos);
     if (externalThrottle != null && ExternalThrottle.appliesTo(call)) {
       externalThrottle.release(ExternalThrottle.outcomeOf(call), call.startedNanos, nowNanos);

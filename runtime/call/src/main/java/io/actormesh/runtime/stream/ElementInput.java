@@ -65,6 +65,7 @@ final class ElementInput extends GraphStage<SourceShape<Object>> {
           new AbstractOutHandler() {
             @Override
             public void onPull() {
+              lifecycle.onDemand();
               process();
             }
 

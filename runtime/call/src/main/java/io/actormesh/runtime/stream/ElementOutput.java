@@ -125,6 +125,7 @@ final class ElementOutput extends GraphStage<SinkShape<Object>> {
         signalError(failure);
         cancelStage(failure);
       } else if (demand.get() > 0 && !hasBeenPulled(in) && !isClosed(in)) {
+        lifecycle.onDemand();
         pull(in);
       }
     }
@@ -146,6 +147,7 @@ final class ElementOutput extends GraphStage<SinkShape<Object>> {
       lifecycle.onElement();
       link.onNext(encoded);
       if (remainingDemand > 0 && !isClosed(in)) {
+        lifecycle.onDemand();
         pull(in);
       }
     }

@@ -62,6 +62,7 @@ final class LocalStreamGuard extends GraphStage<FlowShape<Object, Object>> {
 
             @Override
             public void onPull() {
+              lifecycle.onDemand();
               pull(in);
             }
 

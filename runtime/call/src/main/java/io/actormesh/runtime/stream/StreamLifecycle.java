@@ -114,6 +114,10 @@ public final class StreamLifecycle {
     return StreamFaultMapping.ofProducer(cause);
   }
 
+  void onDemand() {
+    observer.onDemand();
+  }
+
   void onElement() {
     observer.onElement();
   }

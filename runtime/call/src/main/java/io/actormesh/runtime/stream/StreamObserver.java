@@ -5,12 +5,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Observes one stream for metrics and limits. The methods are called by the thread that runs the
- * stream, at most once each except for {@link #onElement}. They must be fast and must not throw.
+ * stream, at most once each except for {@link #onDemand} and {@link #onElement}. They must be fast
+ * and must not throw.
  */
 public interface StreamObserver {
 
   /** Called when the stream is materialized. */
   default void onStarted() {}
+
+  /** Called when the next element is requested. */
+  default void onDemand() {}
 
   /** Called for each element. */
   default void onElement() {}

@@ -129,6 +129,27 @@ public record CallContext(
   }
 
   /**
+   * Returns the time at which the caller stops waiting, according to this node's {@link Ticker}. It
+   * advances while the service reads a request stream, unless the caller has set the deadline.
+   */
+  @Override
+  public long deadlineNanos() {
+    UploadClock upload = nestedCalls == null ? null : nestedCalls.upload();
+    return upload == null ? deadlineNanos : upload.deadlineNanos(deadlineNanos);
+  }
+
+  /**
+   * Returns the latest time to which a request stream can postpone the deadline.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public long maxDeadlineNanos() {
+    UploadClock upload = nestedCalls == null ? null : nestedCalls.upload();
+    return deadlineNanos + (upload == null ? 0 : upload.maxExtensionNanos());
+  }
+
+  /**
    * Returns the ID of the HTTP or gRPC request that led to the call, or null. Nested calls inherit
    * it.
    */

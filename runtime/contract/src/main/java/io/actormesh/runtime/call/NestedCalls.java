@@ -48,6 +48,7 @@ public final class NestedCalls {
   public record Summary(String text, long sinceNanos) {}
 
   private final @Nullable DeliveryContext delivery;
+  private final @Nullable UploadClock upload;
   private @Nullable Entry first;
   private @Nullable Entry last;
   private @Nullable Entry failed;
@@ -60,7 +61,17 @@ public final class NestedCalls {
    *     the parent handles an event or a topic message
    */
   public NestedCalls(@Nullable DeliveryContext delivery) {
+    this(delivery, null);
+  }
+
+  /** Creates the state of a parent whose request stream, if it has one, postpones its deadline. */
+  public NestedCalls(@Nullable DeliveryContext delivery, @Nullable UploadClock upload) {
     this.delivery = delivery;
+    this.upload = upload;
+  }
+
+  @Nullable UploadClock upload() {
+    return upload;
   }
 
   @Nullable DeliveryContext delivery() {

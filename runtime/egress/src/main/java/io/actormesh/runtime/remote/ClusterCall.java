@@ -8,11 +8,13 @@ import io.actormesh.runtime.call.Identity;
 import io.actormesh.runtime.call.InheritedValues;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.TraceContext;
+import io.actormesh.runtime.call.UploadTimeout;
 import io.actormesh.runtime.config.TextRule;
 import io.actormesh.runtime.link.CallValues;
 import io.actormesh.runtime.link.OperationKey;
 import io.actormesh.runtime.link.OutboundCall;
 import io.actormesh.runtime.link.frame.BasicBaggage;
+import io.actormesh.runtime.link.frame.CallValueFrames;
 import io.actormesh.runtime.link.frame.FullBaggageFrame;
 import io.actormesh.runtime.link.frame.LinkProtocolException;
 import io.netty.buffer.ByteBuf;
@@ -32,8 +34,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param timeout the time that remained until the deadline when the call was sent
  * @param attempt the attempt number, starting at 1
- * @param values the optional values, of which only the client, the baggage and the inherited values
- *     are sent
+ * @param values the optional values, of which only the client, the baggage, the upload timeout and
+ *     the inherited values are sent
  */
 public record ClusterCall(
     OperationKey key,
@@ -136,6 +138,7 @@ public record ClusterCall(
       if (in.isReadable()) {
         inherited = inherited.withAuthorities(new Authorities(readText(in)));
       }
+      UploadTimeout upload = in.isReadable() ? CallValueFrames.readUpload(in) : UploadTimeout.FIXED;
       require(
           Stream.of(service, operation, codec).allMatch(TextRule.NAME::accepts),
           "the service, operation or codec name is invalid");
@@ -147,7 +150,7 @@ public record ClusterCall(
           attempt,
           trace,
           identity.isEmpty() ? null : identity,
-          CallValues.of(client, baggage, null, null, null, inherited, null));
+          CallValues.of(client, baggage, null, null, null, inherited, null).withUpload(upload));
     } catch (IndexOutOfBoundsException e) {
       throw new IllegalArgumentException("the header is truncated", e);
     } catch (LinkProtocolException e) {
@@ -161,7 +164,8 @@ public record ClusterCall(
    */
   private void writeOptionalFields(ByteBuf out) {
     InheritedValues inherited = values.inherited();
-    boolean authorities = !inherited.authorities().isEmpty();
+    boolean upload = !values.upload().isFixed();
+    boolean authorities = upload || !inherited.authorities().isEmpty();
     boolean fullBaggage = authorities || !values.baggage().isBasic();
     if (fullBaggage || inherited.requestId() != null) {
       writeText(out, requireNonNullElse(inherited.requestId(), NO_REQUEST_ID));
@@ -171,6 +175,9 @@ public record ClusterCall(
     }
     if (authorities) {
       writeText(out, inherited.authorities().text());
+    }
+    if (upload) {
+      CallValueFrames.writeUpload(out, values.upload());
     }
   }
 

@@ -62,7 +62,7 @@ final class RemoteStreamRequest extends ClusterChannel implements RemoteAttempt,
       } else if (!ingress.acceptsStreams()) {
         failCall(outcome::failStreamsUnsupported);
       } else {
-        start(ClusterCall.of(call, now).encode(payload), call.deadlineNanos() - now);
+        start(ClusterCall.of(call, now).encode(payload), call.maxDeadlineNanos() - now);
       }
     } catch (IllegalArgumentException e) {
       failCall(() -> outcome.failInvalid(e));

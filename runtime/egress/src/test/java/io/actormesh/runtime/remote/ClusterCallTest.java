@@ -8,6 +8,7 @@ import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.InheritedValues;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.RuleHeader;
+import io.actormesh.runtime.call.UploadTimeout;
 import io.actormesh.runtime.link.CallValues;
 import io.actormesh.runtime.link.OperationKey;
 import io.netty.buffer.ByteBuf;
@@ -15,6 +16,7 @@ import io.netty.buffer.Unpooled;
 import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -52,5 +54,17 @@ class ClusterCallTest {
 
     assertThat(ClusterCall.decode(body)).isEqualTo(call);
     assertThat(body.readByte()).isEqualTo((byte) 7);
+  }
+
+  @Test
+  void uploadTimeoutFollowsTheAbsentOptionalFields() {
+    CallValues values = CallValues.NONE.withUpload(new UploadTimeout(15, 1000, true));
+    var key = new OperationKey("depot", "store", "cbor", "", false);
+    var call =
+        new ClusterCall(
+            key, "orders", Duration.ofSeconds(1), Priority.NORMAL, 1, null, null, values);
+
+    assertThat(ClusterCall.decode(Unpooled.wrappedBuffer(call.encode(Unpooled.EMPTY_BUFFER))))
+        .isEqualTo(call);
   }
 }

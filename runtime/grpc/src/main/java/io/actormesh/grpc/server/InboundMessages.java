@@ -26,6 +26,7 @@ final class InboundMessages implements Subscriber<ByteString> {
   private final String limit;
   private final int maxBytes;
   private final IntConsumer onBuffered;
+  private IntConsumer onChunk = bytes -> {};
   private ByteBuffer input = NO_INPUT;
   private @Nullable Subscription subscription;
   private @Nullable Consumer<@Nullable GrpcMessage> reader;
@@ -52,6 +53,16 @@ final class InboundMessages implements Subscriber<ByteString> {
     } else {
       body.subscribe(this);
     }
+  }
+
+  /** Adds a listener for the size of each chunk that arrives. */
+  void onChunk(IntConsumer listener) {
+    onChunk = onChunk.andThen(listener);
+  }
+
+  /** Returns whether a read is waiting for the client. */
+  boolean isWaiting() {
+    return reader != null;
   }
 
   /** Returns the next message if it has already arrived, or else null. */
@@ -124,6 +135,7 @@ final class InboundMessages implements Subscriber<ByteString> {
   @Override
   public void onNext(ByteString chunk) {
     input = ByteBuffer.wrap(chunk.toArrayUnsafe());
+    onChunk.accept(chunk.size());
     resume();
   }
 

@@ -1,6 +1,5 @@
 package io.actormesh.grpc.server;
 
-import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.grpc.GrpcMessage;
 import io.actormesh.runtime.ingress.request.AttachedRequest;
 import java.util.function.Consumer;
@@ -54,25 +53,11 @@ final class SingleRequest {
     call.onEnd(messages::close);
     call.startDeadline();
     call.request.releasePermit();
-    Runnable cancelTimeout = startTimeout(call);
+    Runnable cancelTimeout = MessageTimeout.start(call, messages);
     return () -> {
       cancelTimeout.run();
       call.request.acquirePermit();
     };
-  }
-
-  /** Fails the call after {@code body-timeout}, unless the returned action runs first. */
-  static Runnable startTimeout(GrpcCall call) {
-    long millis = call.settings().requests().bodyTimeout().toMillis();
-    return call.schedule(
-        call.settings().requests().bodyTimeout(),
-        () -> {
-          throw Problems.limit(
-              FailureCode.BODY_TIMEOUT,
-              "The request message did not arrive within " + millis + " ms.",
-              "ingress.body-timeout",
-              millis);
-        });
   }
 
   private static void reserve(AttachedRequest request, long bytes) {

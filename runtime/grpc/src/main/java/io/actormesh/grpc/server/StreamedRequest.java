@@ -54,9 +54,10 @@ final class StreamedRequest {
         });
   }
 
-  /** Fails the call if the service neither reads a message nor replies for the given time. */
+  /** Fails the call if the service neither receives data nor replies for the given time. */
   void requireProgress(Duration limit) {
     progressNanos = call.nowNanos();
+    messages.onChunk(bytes -> progressNanos = call.nowNanos());
     checkProgress(limit);
   }
 
@@ -65,14 +66,17 @@ final class StreamedRequest {
     if (left.isNegative() || left.isZero()) {
       throw Problems.of(
           FailureCode.DEADLINE,
-          "The call made no progress within its deadline of " + limit.toMillis() + " ms.");
+          "The call made no progress within its deadline of "
+              + limit.toMillis()
+              + " ms."
+              + (messages.isWaiting() ? " The client sent no data." : ""));
     }
     var unused = call.schedule(left, () -> checkProgress(limit));
   }
 
   /** Passes the first message, decompressed, to the callback. */
   void readHead(Consumer<GrpcMessage> callback) {
-    Runnable cancelTimeout = SingleRequest.startTimeout(call);
+    Runnable cancelTimeout = MessageTimeout.start(call, messages);
     messages.read(
         head -> {
           cancelTimeout.run();

@@ -2,6 +2,7 @@ package io.actormesh.runtime.link;
 
 import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.InheritedValues;
+import io.actormesh.runtime.call.UploadTimeout;
 import io.actormesh.runtime.replay.DeliveryTag;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param delivery the place of the call in the delivery of an event
  * @param inherited the values that the handler can read and that nested calls inherit
  * @param order the place of a message from an actor reference, or null if the call is not ordered
+ * @param upload the rule by which the request stream postpones the deadline
  */
 public record CallValues(
     int client,
@@ -22,12 +24,14 @@ public record CallValues(
     @Nullable String idempotencyKey,
     @Nullable DeliveryTag delivery,
     InheritedValues inherited,
-    @Nullable MessageOrder order) {
+    @Nullable MessageOrder order,
+    UploadTimeout upload) {
 
   private static final int MAX_REQUEST_ID = 128;
 
   public static final CallValues NONE =
-      new CallValues(0, Baggage.EMPTY, null, null, null, InheritedValues.NONE, null);
+      new CallValues(
+          0, Baggage.EMPTY, null, null, null, InheritedValues.NONE, null, UploadTimeout.FIXED);
 
   /** Returns the given values, without allocating if all are absent. */
   public static CallValues of(
@@ -46,25 +50,42 @@ public record CallValues(
             && inherited.isEmpty()
             && order == null
         ? NONE
-        : new CallValues(client, baggage, entityKey, idempotencyKey, delivery, inherited, order);
+        : new CallValues(
+            client,
+            baggage,
+            entityKey,
+            idempotencyKey,
+            delivery,
+            inherited,
+            order,
+            UploadTimeout.FIXED);
+  }
+
+  public CallValues withUpload(UploadTimeout rule) {
+    return rule.isFixed() && upload.isFixed()
+        ? this
+        : new CallValues(
+            client, baggage, entityKey, idempotencyKey, delivery, inherited, order, rule);
   }
 
   public CallValues withEntityKey(@Nullable String key) {
-    return of(client, baggage, key, idempotencyKey, delivery, inherited, order);
+    return of(client, baggage, key, idempotencyKey, delivery, inherited, order).withUpload(upload);
   }
 
   /** Returns the caller's values together with those that the call path computes. */
   public CallValues forAttempt(
       int clientHash, Baggage merged, @Nullable String key, @Nullable DeliveryTag tag) {
-    return of(clientHash, merged, entityKey, key, tag, inherited, order);
+    return of(clientHash, merged, entityKey, key, tag, inherited, order).withUpload(upload);
   }
 
   public CallValues withInherited(InheritedValues values) {
-    return of(client, baggage, entityKey, idempotencyKey, delivery, values, order);
+    return of(client, baggage, entityKey, idempotencyKey, delivery, values, order)
+        .withUpload(upload);
   }
 
   public CallValues withOrder(MessageOrder place) {
-    return of(client, baggage, entityKey, idempotencyKey, delivery, inherited, place);
+    return of(client, baggage, entityKey, idempotencyKey, delivery, inherited, place)
+        .withUpload(upload);
   }
 
   public boolean ordered() {

@@ -191,7 +191,7 @@ final class CallerConnection implements Connection, ConnectionMonitor.Monitored,
     if (argument != null) {
       streams.openWriter(call.linkId, argument, false);
     }
-    resources.wheel().add(call, call.deadlineNanos() + GRACE_NANOS);
+    resources.wheel().add(call, call.maxDeadlineNanos() + GRACE_NANOS);
     if (!peerReportsDelivery && call.values().ordered() && !call.key().oneWay()) {
       // Waiting for the reply instead would deadlock an actor that replies after a later message.
       call.onDelivered();

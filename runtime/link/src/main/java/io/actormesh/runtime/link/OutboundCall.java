@@ -43,6 +43,14 @@ public abstract class OutboundCall extends OutboundSlot implements Claimant {
   /** Returns the deadline of the attempt, measured by this node's ticker. */
   public abstract long deadlineNanos();
 
+  /**
+   * Returns the time at which the link stops waiting for a call that it has sent. Only the serving
+   * node sees how the service reads a request stream, so it enforces any earlier deadline.
+   */
+  public final long maxDeadlineNanos() {
+    return deadlineNanos() + values().upload().maxExtensionNanos();
+  }
+
   /** Returns the attempt number, starting at 1. */
   public abstract int attempt();
 

@@ -320,7 +320,7 @@ public record NodeSettings(
    * @param maxBody the maximum size of a request body, in bytes
    * @param headTimeout the timeout for receiving the first request line and headers on a new
    *     connection
-   * @param bodyTimeout the timeout for receiving a request body
+   * @param bodyTimeout the longest pause in a request body
    * @param maxDeadline the maximum deadline that a client may request
    * @param acceptPriority whether clients may choose the priority of their calls
    * @param baggage the lowercase names of the request headers that are propagated with calls

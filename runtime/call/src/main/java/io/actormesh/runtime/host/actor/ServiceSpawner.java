@@ -17,9 +17,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Spawns and stops the actors of services. This class is thread-safe. */
 public final class ServiceSpawner {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ServiceSpawner.class);
 
   /**
    * The dispatcher of the supervisors. It is Pekko's internal dispatcher, so that instances can be
@@ -123,6 +127,14 @@ public final class ServiceSpawner {
         () -> services.stream().allMatch(served -> served.openStreams() == 0),
         gracePeriod,
         () -> {
+          int open = services.stream().mapToInt(ServedService::openStreams).sum();
+          if (open > 0) {
+            LOG.info(
+                "Streams still open after drain.stream-patience: {}. Reply streams, including"
+                    + " downloads, now fail with MESH-DRAINING. Uploads can continue until"
+                    + " drain.patience expires",
+                open);
+          }
           services.forEach(ServedService::terminateStreams);
           drained.complete(null);
         });

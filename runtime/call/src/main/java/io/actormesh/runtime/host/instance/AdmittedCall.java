@@ -3,6 +3,7 @@ package io.actormesh.runtime.host.instance;
 import io.actormesh.runtime.call.CallChain;
 import io.actormesh.runtime.call.MeshCaller;
 import io.actormesh.runtime.call.OverloadPropagation;
+import io.actormesh.runtime.call.UploadClock;
 import io.actormesh.runtime.link.InboundCall;
 import io.actormesh.runtime.link.LoadReport;
 import io.actormesh.runtime.link.MessageOrder;
@@ -50,6 +51,12 @@ abstract class AdmittedCall<C> extends QueuedWork implements Claimant {
   /** Whether the {@link ReservedThreads} run this call. It is set before the call starts. */
   boolean onReservedThread;
 
+  /** The progress of the request stream, or null if the operation has none. */
+  final @Nullable UploadClock upload;
+
+  /** Whether the call reads its request stream, and has left the adaptive limit and the load. */
+  boolean uploading;
+
   private final int payloadBytes;
   private final int contextSize;
   private final long arrivedNanos;
@@ -68,6 +75,10 @@ abstract class AdmittedCall<C> extends QueuedWork implements Claimant {
     // The wait behind the sender's own messages does not indicate overload.
     this.arrivedNanos =
         inbound.values().followsAnother() ? instance.nowNanos() : inbound.arrivedNanos();
+    this.upload =
+        binding.hasRequestStream()
+            ? new UploadClock(instance::nowNanos, inbound.values().upload())
+            : null;
     this.payloadBytes = inbound.payloadBytes();
     this.contextSize =
         inbound.values().baggage().size()
@@ -219,13 +230,24 @@ abstract class AdmittedCall<C> extends QueuedWork implements Claimant {
     return arrivedNanos;
   }
 
+  /** Returns the current deadline, which a request stream may have postponed. */
   long deadlineNanos() {
-    return inbound.deadlineNanos();
+    return upload == null ? inbound.deadlineNanos() : upload.deadlineNanos(inbound.deadlineNanos());
+  }
+
+  /** Returns the time from the arrival to the original deadline. */
+  long timeoutNanos() {
+    return inbound.deadlineNanos() - arrivedNanos;
+  }
+
+  /** Returns the time since a given time, or since the last progress of the request stream. */
+  long serviceNanos(long sinceNanos, long nowNanos) {
+    return upload == null ? nowNanos - sinceNanos : upload.serviceNanos(sinceNanos, nowNanos);
   }
 
   @Override
   public long timeLeftNanos(long nowNanos) {
-    return promised ? Long.MAX_VALUE : inbound.deadlineNanos() - nowNanos;
+    return promised ? Long.MAX_VALUE : deadlineNanos() - nowNanos;
   }
 
   /**
@@ -233,14 +255,13 @@ abstract class AdmittedCall<C> extends QueuedWork implements Claimant {
    * because no caller is waiting for it.
    */
   boolean isExpired(long nowNanos) {
-    return !promised && nowNanos - inbound.deadlineNanos() >= 0;
+    return !promised && nowNanos - deadlineNanos() >= 0;
   }
 
   /** Returns whether the reply would miss the deadline even if this call started immediately. */
   boolean isTooLate(long nowNanos) {
-    long deadline = inbound.deadlineNanos();
     return !promised
-        && binding.lateCallDetector().isLate(deadline - nowNanos, deadline - arrivedNanos());
+        && binding.lateCallDetector().isLate(deadlineNanos() - nowNanos, timeoutNanos());
   }
 
   /** Returns whether this node still holds the lease to run the service. */

@@ -31,6 +31,14 @@ final class DeadlineSweep<C> implements Consumer<HostedCall<C>> {
   private static final Refusal UNANSWERED =
       Refusal.of(RefusalReason.UNANSWERED, "the service did not reply before the deadline");
 
+  /** A timeout that is marked as nested, so that no caller counts it against this instance. */
+  private static final Refusal AWAITING_CALLER =
+      new Refusal(
+          RefusalReason.UNANSWERED,
+          "the deadline passed while the service was waiting for the caller's request stream",
+          0,
+          true);
+
   private static final long MIN_OVERDUE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /**
@@ -63,7 +71,8 @@ final class DeadlineSweep<C> implements Consumer<HostedCall<C>> {
   @Override
   public void accept(HostedCall<C> call) {
     call.failIfGracePeriodElapsed(now);
-    straggler |= call.binding.serviceTime.isFarExceededBy(now - call.arrivedNanos());
+    straggler |=
+        call.binding.serviceTime.isFarExceededBy(call.serviceNanos(call.arrivedNanos(), now));
     if (call.isExpired(now)) {
       onDeadlinePassed(call);
       return;
@@ -73,8 +82,7 @@ final class DeadlineSweep<C> implements Consumer<HostedCall<C>> {
       return;
     }
     callsRemain = true;
-    urgent |=
-        queued && 3 * (now - call.arrivedNanos()) > call.deadlineNanos() - call.arrivedNanos();
+    urgent |= queued && 3 * (now - call.arrivedNanos()) > call.timeoutNanos();
     if (call.state() == CallState.STARTED && !call.inbound.local()) {
       announceTimeout(call);
     }
@@ -97,7 +105,7 @@ final class DeadlineSweep<C> implements Consumer<HostedCall<C>> {
       call.releaseIfOverdue(Limiter.Outcome.IGNORED);
     }
     long overdueNanos = now - call.deadlineNanos();
-    if (overdueNanos > Math.max(MIN_OVERDUE_NANOS, call.deadlineNanos() - call.arrivedNanos())) {
+    if (overdueNanos > Math.max(MIN_OVERDUE_NANOS, call.timeoutNanos())) {
       call.releaseIfOverdue(Limiter.Outcome.DROPPED);
     }
     callsRemain |= call.state() == CallState.OVERDUE;
@@ -123,19 +131,22 @@ final class DeadlineSweep<C> implements Consumer<HostedCall<C>> {
     if (actorFailure != null) {
       return RefusalMessages.lostInRestart(actorFailure);
     }
+    if (call.upload != null && call.upload.isWaiting()) {
+      return AWAITING_CALLER;
+    }
     NestedCalls nestedCalls = call.context().nestedCalls();
     NestedCalls.Summary summary = nestedCalls == null ? null : nestedCalls.summary();
     if (summary == null) {
       return UNANSWERED;
     }
     // An instance that has used most of the time before the nested call is itself too slow.
-    boolean nested = summary.sinceNanos() - call.arrivedNanos() < halfTimeoutNanos(call);
+    boolean nested = call.deadlineNanos() - summary.sinceNanos() > halfTimeoutNanos(call);
     return new Refusal(
         RefusalReason.UNANSWERED, UNANSWERED.detail() + "; " + summary.text(), 0, nested);
   }
 
   private static long halfTimeoutNanos(HostedCall<?> call) {
-    return (call.deadlineNanos() - call.arrivedNanos()) / 2;
+    return call.timeoutNanos() / 2;
   }
 
   /** Expires a call if it is still queued. Returns true if the call was expired. */

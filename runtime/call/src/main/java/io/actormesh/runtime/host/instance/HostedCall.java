@@ -241,12 +241,26 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable, Re
     if (!binding.hasRequestStream()) {
       return null;
     }
-    HostedStream opened = instance.streams().openRequestStream(binding.name());
+    HostedStream opened = instance.streams().openRequestStream(this);
     requestStream = opened;
     if (ended()) {
       opened.onCallFailed();
     }
     return instance.streams().requestSource(opened, binding, inbound, requireNonNull(body));
+  }
+
+  /** Records that the service has requested an element of the request stream. */
+  void onStreamDemand() {
+    if (upload != null && upload.onDemand()) {
+      instance.running().onUploadStarted(this, instance.nowNanos());
+    }
+  }
+
+  /** Records that the request stream has delivered an element or has ended. */
+  void onStreamWaitEnded() {
+    if (upload != null) {
+      upload.onWaitEnded();
+    }
   }
 
   /** Rejects this call if it is still queued. Returns true if the call was rejected. */
@@ -441,7 +455,8 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable, Re
       return;
     }
     long serviceNanos = recordServiceTime();
-    binding.lateCallDetector().recordServiceTime(serviceNanos, startedNanos + serviceNanos);
+    long now = startedNanos + serviceNanos;
+    binding.lateCallDetector().recordServiceTime(serviceNanos(startedNanos, now), now);
     SendResult sent = send(message);
     if (sent.refusal() != null || sent.error()) {
       binding.downstreamOverload().onFailure(instance.nowNanos());
@@ -534,7 +549,7 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable, Re
                 chain().isEmpty()
                     ? binding.newChain(service, arrivedNanos())
                     : chain().followedBy(binding.chain(service))),
-        new NestedCalls(delivery == null ? null : DeliveryScope.within(delivery)));
+        new NestedCalls(delivery == null ? null : DeliveryScope.within(delivery), upload));
   }
 
   /**
@@ -542,9 +557,11 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable, Re
    * in nanoseconds.
    */
   private long recordServiceTime() {
-    long nanos = instance.nowNanos() - startedNanos;
+    long now = instance.nowNanos();
+    long nanos = now - startedNanos;
     inbound.recordTimes(startedNanos - arrivedNanos(), nanos);
-    instance.onServed(binding, startedNanos, nanos);
+    long serviceNanos = serviceNanos(startedNanos, now);
+    instance.onServed(binding, now - serviceNanos, serviceNanos);
     return nanos;
   }
 

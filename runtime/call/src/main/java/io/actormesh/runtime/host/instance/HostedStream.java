@@ -15,6 +15,10 @@ import org.jspecify.annotations.Nullable;
 public final class HostedStream implements StreamObserver {
 
   private final boolean reply;
+
+  /** The call that reads this request stream, or null once it has a reply or for a reply stream. */
+  private volatile @Nullable HostedCall<?> reader;
+
   private final InstanceStreams owner;
   private final HostStreams settings;
   private final StreamLifecycle lifecycle;
@@ -30,8 +34,10 @@ public final class HostedStream implements StreamObserver {
 
   private volatile @Nullable Cancellable timeout;
 
-  HostedStream(String name, boolean reply, InstanceStreams owner, HostStreams settings) {
-    this.reply = reply;
+  HostedStream(
+      String name, @Nullable HostedCall<?> reader, InstanceStreams owner, HostStreams settings) {
+    this.reply = reader == null;
+    this.reader = reader;
     this.owner = owner;
     this.settings = settings;
     this.lifecycle = new StreamLifecycle(name, this);
@@ -75,6 +81,7 @@ public final class HostedStream implements StreamObserver {
    */
   void onCallReplied() {
     detached = true;
+    reader = null;
     owner.onDetached(this);
     startSubscribeTimeout();
   }
@@ -110,8 +117,24 @@ public final class HostedStream implements StreamObserver {
   }
 
   @Override
+  public void onDemand() {
+    HostedCall<?> call = reader;
+    if (call != null) {
+      call.onStreamDemand();
+    }
+  }
+
+  @Override
   public void onElement() {
+    endWait();
     owner.onElement();
+  }
+
+  private void endWait() {
+    HostedCall<?> call = reader;
+    if (call != null) {
+      call.onStreamWaitEnded();
+    }
   }
 
   @Override
@@ -125,6 +148,7 @@ public final class HostedStream implements StreamObserver {
   @Override
   public void onTerminated(@Nullable StreamFault fault) {
     terminated = true;
+    endWait();
     cancelTimeout();
     if (!started) {
       discard();

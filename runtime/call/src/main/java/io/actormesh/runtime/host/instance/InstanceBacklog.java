@@ -42,7 +42,7 @@ final class InstanceBacklog implements LocalInstance {
 
   @Override
   public int calls() {
-    return load.queued() + load.running();
+    return load.queued() + load.runningWithoutUploads();
   }
 
   @Override

@@ -20,6 +20,7 @@ final class InstanceLoad {
   private final SharedLimit permits;
   private final UtilizationMeter utilization;
   private final AtomicInteger reentrant = new AtomicInteger();
+  private final AtomicInteger uploads = new AtomicInteger();
   private volatile long lastQueueTimeNanos;
   private volatile long oldestArrivedNanos;
   private volatile long lastStartNanos;
@@ -69,6 +70,16 @@ final class InstanceLoad {
   /** Counts the open reentrant calls, which hold neither queue capacity nor a permit. */
   void addReentrant(int calls) {
     reentrant.addAndGet(calls);
+  }
+
+  /** Counts the running calls that read a request stream. */
+  void addUploads(int calls) {
+    uploads.addAndGet(calls);
+  }
+
+  /** Returns the number of calls in progress whose duration does not depend on their callers. */
+  int runningWithoutUploads() {
+    return Math.max(0, running() - uploads.get());
   }
 
   int freePermits() {
@@ -147,7 +158,8 @@ final class InstanceLoad {
    */
   LoadReport report(int overloadLevel) {
     int ageMicros = (int) Math.min(Integer.MAX_VALUE, queueAgeNanos() / 1000);
-    return new LoadReport(running(), queued(), ageMicros, utilization.permille(), overloadLevel);
+    return new LoadReport(
+        runningWithoutUploads(), queued(), ageMicros, utilization.permille(), overloadLevel);
   }
 
   private long nowNanos() {

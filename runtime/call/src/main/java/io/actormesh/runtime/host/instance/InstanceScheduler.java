@@ -188,7 +188,7 @@ public final class InstanceScheduler<C> {
     long deadline =
         call.oneWay()
             ? now + service.policy().operation(call.operation()).deadline().toNanos()
-            : call.deadlineNanos();
+            : call.inbound.deadlineNanos();
     return call.newContext(service.name(), service.keyed(), deadline);
   }
 

@@ -57,16 +57,16 @@ public final class InstanceStreams {
 
   /** Opens the reply stream of a call to the given operation. */
   public HostedStream openReplyStream(String operation) {
-    HostedStream stream = openStream("the reply of ", operation, true);
+    HostedStream stream = openStream("the reply of ", operation, null);
     if (terminating) {
       stream.lifecycle().abort(drainingFailure());
     }
     return stream;
   }
 
-  /** Opens the request stream of a call to the given operation. */
-  HostedStream openRequestStream(String operation) {
-    return openStream("the stream sent to ", operation, false);
+  /** Opens the request stream of a call. */
+  HostedStream openRequestStream(HostedCall<?> call) {
+    return openStream("the stream sent to ", call.operation(), call);
   }
 
   /** Returns the source from which the service reads a request stream. */
@@ -86,9 +86,9 @@ public final class InstanceStreams {
                 List.of()));
   }
 
-  private HostedStream openStream(String kind, String operation, boolean reply) {
+  private HostedStream openStream(String kind, String operation, @Nullable HostedCall<?> reader) {
     String name = kind + service.name() + "/" + operation;
-    HostedStream stream = new HostedStream(name, reply, this, service.host().streams());
+    HostedStream stream = new HostedStream(name, reader, this, service.host().streams());
     open.put(stream, limit.acquire(Claimant.of(service.name(), operation, null), 1));
     observer.onStreamOpened();
     return stream;

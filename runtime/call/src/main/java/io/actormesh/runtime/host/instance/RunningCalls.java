@@ -52,7 +52,8 @@ public final class RunningCalls<C> {
     }
     HangDetector detector = call.binding.hangDetector();
     detector.onStarted(nowNanos);
-    return acquire(call, !call.promised() && detector.isHung(timeout(call), nowNanos), nowNanos);
+    return acquire(
+        call, !call.promised() && detector.isHung(call.timeoutNanos(), nowNanos), nowNanos);
   }
 
   private @Nullable Refusal acquire(HostedCall<C> call, boolean mayReject, long nowNanos) {
@@ -93,7 +94,7 @@ public final class RunningCalls<C> {
       Refusal refusal = null;
       if (permit.hasHolder()) {
         call.releasePermit();
-        boolean hung = call.binding.hangDetector().isOverlong(waitedNanos, timeout(call));
+        boolean hung = call.binding.hangDetector().isOverlong(waitedNanos, call.timeoutNanos());
         refusal = acquire(call, hung || (pending > 0 && permits.isDefault()), nowNanos);
       }
       if (refusal == null && call.memoryShare != null && call.memoryShare.hasHolder()) {
@@ -136,12 +137,28 @@ public final class RunningCalls<C> {
     return RefusalMessages.keyBusy(service.name(), key, maxCalls);
   }
 
+  /**
+   * Removes a call from the adaptive limit and the reported load, because its duration now depends
+   * on its caller. It keeps its permit, and its stream counts against the limit on streams.
+   */
+  void onUploadStarted(HostedCall<C> call, long nowNanos) {
+    synchronized (call) {
+      if (call.permit != null) {
+        call.uploading = true;
+        load.addUploads(1);
+        if (!call.behindHotKey) {
+          queue.release(call, Outcome.UNUSED, nowNanos);
+        }
+      }
+    }
+  }
+
   /** Releases the permits and the memory of a started call. */
   void release(HostedCall<C> call, Outcome outcome, long nowNanos) {
     if (!permits.isDefault() && outcome != Outcome.DROPPED && outcome != Outcome.UNUSED) {
-      call.binding.hangDetector().onResult(nowNanos - call.startedNanos());
+      call.binding.hangDetector().onResult(call.serviceNanos(call.startedNanos(), nowNanos));
     }
-    if (service.keyed()) {
+    if (service.keyed() || call.upload != null) {
       synchronized (call) {
         releaseShares(call, outcome, nowNanos);
       }
@@ -155,14 +172,13 @@ public final class RunningCalls<C> {
       load.addReentrant(-1);
     } else if (call.behindHotKey) {
       behindHotKeys.addAndGet(call.inBurst ? 0 : -1);
-    } else {
+    } else if (!call.uploading) {
       queue.release(call, outcome, nowNanos);
+    }
+    if (call.uploading) {
+      load.addUploads(-1);
     }
     call.releaseMemory();
     call.releasePermit();
-  }
-
-  private static long timeout(HostedCall<?> call) {
-    return call.deadlineNanos() - call.arrivedNanos();
   }
 }

@@ -99,6 +99,9 @@ final class ExternalAttempt implements ResponseHandler {
       failAsStopped();
       return;
     }
+    if (prepared.stream() != null && !prepared.isUpgrade()) {
+      prepared.stream().reportTo(attempt.startUpload());
+    }
     Exchange started = upstream.send(prepared, this);
     inFlight = started;
     if (cancelled) {

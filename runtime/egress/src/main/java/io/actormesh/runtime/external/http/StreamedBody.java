@@ -1,5 +1,6 @@
 package io.actormesh.runtime.external.http;
 
+import io.actormesh.runtime.client.AttemptUpload;
 import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import org.apache.pekko.util.ByteString;
@@ -17,6 +18,9 @@ public interface StreamedBody extends Publisher<ByteString> {
   default boolean isReplayable() {
     return false;
   }
+
+  /** Reports the progress of a request body to the attempt that is about to subscribe. */
+  default void reportTo(AttemptUpload upload) {}
 
   /** Returns the trailers. They are available when the subscriber receives {@code onComplete}. */
   default HttpHeaders trailers() {

@@ -17,6 +17,7 @@ import io.actormesh.runtime.memory.BufferClaim;
 import io.actormesh.runtime.remote.ClusterCall;
 import io.actormesh.runtime.remote.ClusterFrame;
 import io.actormesh.runtime.remote.ServingChannel;
+import io.actormesh.runtime.stream.RequestStreams;
 import io.actormesh.runtime.stream.StreamObserver;
 import io.actormesh.runtime.telemetry.StreamEnd;
 import io.netty.buffer.ByteBuf;
@@ -89,7 +90,9 @@ final class StreamingCall extends ServingChannel {
     maxElementBytes = operation.maxPayload();
     var argument =
         operation.streamsArgument()
-            ? operation.streams(call.key()).decode(openArgument(), new ElementCounter(false))
+            ? RequestStreams.relayed(
+                operation.streams(call.key()).decode(openArgument(), new ElementCounter(false)),
+                call.values().upload())
             : null;
     pending = operation.call(cluster.name(), call, payload, argument, request);
     var unused =

@@ -32,6 +32,7 @@ public final class RequestClient {
   private @Nullable String compressedTags;
 
   private volatile boolean timeoutDisabled;
+  private volatile boolean timeoutRestarted;
   private volatile boolean abortsOnHalfClose;
   private volatile boolean malformed;
 
@@ -140,6 +141,20 @@ public final class RequestClient {
   /** Disables the server's request timeout, because the handler enforces a timeout itself. */
   public void disableTimeout() {
     timeoutDisabled = true;
+  }
+
+  /** Gives the server's request timeout another period, because a part of the body has arrived. */
+  public void restartTimeout() {
+    timeoutRestarted = true;
+  }
+
+  /** Returns whether the timeout was restarted since the last invocation of this method. */
+  public boolean takeTimeoutRestart() {
+    boolean restarted = timeoutRestarted;
+    if (restarted) {
+      timeoutRestarted = false;
+    }
+    return restarted;
   }
 
   /** Treats the end of an HTTP/1.1 client's input as a disconnect, which it nearly always is. */

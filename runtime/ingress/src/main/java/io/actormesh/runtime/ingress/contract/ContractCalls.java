@@ -2,6 +2,7 @@ package io.actormesh.runtime.ingress.contract;
 
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.client.CallOptions;
+import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.ExposedRoutes;
 import io.actormesh.runtime.ingress.connection.ClientAddresses;
@@ -22,6 +23,7 @@ import io.actormesh.runtime.ingress.request.RequestExchange;
 import io.actormesh.runtime.ingress.request.RequestHead;
 import io.actormesh.runtime.ingress.route.Route;
 import io.actormesh.runtime.ingress.route.RouteMatch;
+import io.actormesh.runtime.stream.RequestStreams;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -88,6 +90,20 @@ final class ContractCalls {
     ClientByteLimit.check(
         exchange, route.contract().name(), requested.priority(), wiring.gateway());
     checkPriorityReserve(exchange, route, requested);
+    Operation<C> operation = route.operation();
+    if (operation.streamsArgument() && !head.webSocket()) {
+      // The body and the call each have a timeout that progress restarts.
+      exchange.client().disableTimeout();
+      exchange.uploadDeadline =
+          requested.deadline() == null
+              ? wiring.gateway().deadline(route.contract().name(), operation.name())
+              : requested.deadline();
+      return streams.handle(
+          exchange,
+          match,
+          route,
+          message -> call(exchange, route, requested, paced(route, message)));
+    }
     if (route.isStreaming()) {
       return streams.handle(
           exchange, match, route, message -> call(exchange, route, requested, message));
@@ -122,6 +138,15 @@ final class ContractCalls {
               return send(exchange, route, parameters, requested, body);
             })
         .handle((reply, failure) -> completion.finish(exchange, reply, failure));
+  }
+
+  /** Declares to the call path that the ingress times the client of the message's stream. */
+  private static <C> C paced(Route<C> route, C message) {
+    Operation<C> operation = route.operation();
+    var stream = operation.argument(message);
+    return stream != null && RequestBodyStream.isPaced(route)
+        ? operation.withArgument(message, RequestStreams.paced(stream))
+        : message;
   }
 
   private void checkPriorityReserve(

@@ -25,6 +25,14 @@ final class RequestBodyStream {
     this.stream = stream;
   }
 
+  /**
+   * Returns whether the ingress ends the body of a route if its client stalls. Elements in both
+   * directions form a conversation, which may be idle for any time.
+   */
+  static boolean isPaced(Route<?> route) {
+    return route.request().content().isPresent() || !route.operation().streamsReply();
+  }
+
   /** Returns the elements of an NDJSON body. */
   Source<Object, NotUsed> elements(
       RequestBody bodies, RequestMessages messages, RequestExchange exchange, Route<?> route) {
@@ -37,6 +45,7 @@ final class RequestBodyStream {
               stream.recordElementReceived(json.length);
               return limit.apply(element);
             },
+            isPaced(route),
             bodyFailure)
         .via(stream.throttle());
   }

@@ -73,10 +73,7 @@ final class ResponseWriter {
       response = CompletableFuture.failedFuture(failure);
     }
     if (!response.isDone() && !requestClient.isTimeoutDisabled()) {
-      timeout =
-          output
-              .loop()
-              .schedule(this::onTimeout, server.timeout().toMillis(), TimeUnit.MILLISECONDS);
+      startTimeout();
     }
     var unused = response.whenComplete(this::onResponse);
   }
@@ -139,8 +136,17 @@ final class ResponseWriter {
     retained = 0;
   }
 
+  private void startTimeout() {
+    timeout =
+        output.loop().schedule(this::onTimeout, server.timeout().toMillis(), TimeUnit.MILLISECONDS);
+  }
+
   private void onTimeout() {
     if (requestClient.isTimeoutDisabled()) {
+      return;
+    }
+    if (requestClient.takeTimeoutRestart()) {
+      startTimeout();
       return;
     }
     String detail = "The request timed out after " + server.timeout().toMillis() + " ms.";

@@ -20,7 +20,9 @@ public final class BodyProblems {
   public static ProblemDetails timedOut(Duration timeout) {
     return ProblemDetails.of(
         FailureCode.BODY_TIMEOUT,
-        "Timed out reading the request body after " + timeout.toMillis() + " ms.");
+        "Timed out reading the request body after "
+            + timeout.toMillis()
+            + " ms. The client paused, or sent more slowly than ingress.min-read-rate.");
   }
 
   public static ProblemDetails clientDisconnected() {

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.ingress.proxy;
 
+import io.actormesh.runtime.client.AttemptUpload;
 import io.actormesh.runtime.external.http.StreamedBody;
 import io.actormesh.runtime.ingress.http.LoopTasks;
 import io.actormesh.runtime.stream.BufferedPublisher;
@@ -46,6 +47,7 @@ final class ProxyRequestBody implements StreamedBody, Subscriber<ByteString> {
 
   private volatile boolean replayable = true;
   private volatile HttpHeaders trailers = EmptyHttpHeaders.INSTANCE;
+  private volatile @Nullable AttemptUpload upload;
   private @Nullable Subscription source;
   private @Nullable Reader reader;
   private long receivedBytes;
@@ -114,6 +116,18 @@ final class ProxyRequestBody implements StreamedBody, Subscriber<ByteString> {
   }
 
   @Override
+  public void reportTo(AttemptUpload attempt) {
+    upload = attempt;
+  }
+
+  private void onWaitEnded() {
+    AttemptUpload attempt = upload;
+    if (attempt != null) {
+      attempt.onWaitEnded();
+    }
+  }
+
+  @Override
   public HttpHeaders trailers() {
     return trailers;
   }
@@ -150,6 +164,7 @@ final class ProxyRequestBody implements StreamedBody, Subscriber<ByteString> {
   @Override
   public void onNext(ByteString chunk) {
     requested = false;
+    onWaitEnded();
     if (closed) {
       return;
     }
@@ -167,6 +182,7 @@ final class ProxyRequestBody implements StreamedBody, Subscriber<ByteString> {
   @Override
   public void onComplete() {
     ended = true;
+    onWaitEnded();
     trailers = trailerSource.get();
     listener.onRequestEnd();
     if (reader != null) {
@@ -220,6 +236,10 @@ final class ProxyRequestBody implements StreamedBody, Subscriber<ByteString> {
     @Override
     protected void onStarved() {
       if (equals(reader)) {
+        AttemptUpload attempt = upload;
+        if (attempt != null && !ended) {
+          attempt.onDemand();
+        }
         requestChunk();
       }
     }

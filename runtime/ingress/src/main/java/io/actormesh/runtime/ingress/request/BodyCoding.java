@@ -78,6 +78,7 @@ final class BodyCoding {
             Throwable.class,
             failure ->
                 failure instanceof EntityStreamException
+                        || failure instanceof InvalidRequestException
                         || failure instanceof ClosedChannelException
                     ? failure
                     : new InvalidRequestException(

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.ingress.request;
 
+import io.actormesh.runtime.ingress.connection.RequestClient;
 import io.actormesh.runtime.ingress.problem.BodyProblems;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
@@ -19,9 +20,9 @@ import org.apache.pekko.util.ByteStringBuilder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects a request body, subject to a size limit and a timeout. If the body is rejected, the rest
- * of it is still read and discarded, because a client may lose the response if the connection is
- * closed during its upload. An upstream stage limits the number of discarded bytes.
+ * Collects a request body, subject to a size limit and a minimum rate. If the body is rejected, the
+ * rest of it is still read and discarded, because a client may lose the response if the connection
+ * is closed during its upload. An upstream stage limits the number of discarded bytes.
  */
 public final class BodyCollector
     extends AbstractGraphStageWithMaterializedValue<
@@ -36,14 +37,17 @@ public final class BodyCollector
   private final Inlet<ByteString> in = Inlet.create("BodyCollector.in");
   private final SinkShape<ByteString> shape = SinkShape.of(in);
   private final int limit;
-  private final Duration timeout;
+  private final TransferAllowance allowance;
+  private final RequestClient client;
 
   private final BodyReservation reservation;
 
-  BodyCollector(int limit, Duration timeout, BodyReservation reservation) {
+  BodyCollector(
+      int limit, TransferAllowance allowance, RequestClient client, BodyReservation reservation) {
     this.reservation = reservation;
     this.limit = limit;
-    this.timeout = timeout;
+    this.allowance = allowance;
+    this.client = client;
   }
 
   @Override
@@ -103,7 +107,7 @@ public final class BodyCollector
 
     @Override
     public void preStart() {
-      scheduleOnce(this, timeout);
+      scheduleOnce(this, allowance.startWaiting());
       pull(in);
     }
 
@@ -118,11 +122,16 @@ public final class BodyCollector
         completeStage();
         return;
       }
+      long remainingNanos = allowance.remainingWaitNanos();
+      if (remainingNanos > 0) {
+        scheduleOnce(this, Duration.ofNanos(remainingNanos));
+        return;
+      }
       timedOut = true;
-      reject(BodyProblems.timedOut(timeout));
+      reject(BodyProblems.timedOut(allowance.maxPause()));
       // Allow one more timeout period for discarding the rest of the body, so that the client can
       // receive the response.
-      scheduleOnce(this, timeout);
+      scheduleOnce(this, allowance.maxPause());
     }
 
     private void append(ByteString bytes) {
@@ -136,6 +145,8 @@ public final class BodyCollector
         rejectAtEnd(reservation.exhausted());
       } else {
         collected.append(bytes);
+        allowance.onChunk(bytes.size());
+        client.restartTimeout();
       }
     }
 

@@ -68,8 +68,7 @@ public record IngressSettings(
    * @param maxInFlight the maximum number of concurrent requests, or 0 for {@code auto}; further
    *     requests are rejected with status 503
    * @param maxBody the maximum size of a request body, in bytes
-   * @param bodyTimeout the maximum time to receive a request body; slower requests are rejected
-   *     with status 408
+   * @param bodyTimeout the longest pause in a request body
    * @param timeout the request timeout of the HTTP server; longer than any call deadline, so that
    *     the deadline expires first and the client gets its more informative error
    * @param maxDeadline the maximum deadline that a client may request

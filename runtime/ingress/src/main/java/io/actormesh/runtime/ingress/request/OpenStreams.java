@@ -86,6 +86,11 @@ public final class OpenStreams {
     }
   }
 
+  /** Returns the number of transfers, which are the streams that end by themselves. */
+  long countFinite() {
+    return streams.keySet().stream().filter(OpenStream::isFinite).count();
+  }
+
   /** Aborts the finite streams that remain at the end of a drain. */
   void abortFinite() {
     ProblemDetails problem =

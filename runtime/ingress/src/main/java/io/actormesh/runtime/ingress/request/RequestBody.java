@@ -1,5 +1,6 @@
 package io.actormesh.runtime.ingress.request;
 
+import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.connection.RequestClient;
 import io.actormesh.runtime.ingress.form.FormReader;
@@ -27,6 +28,7 @@ import org.apache.pekko.http.javadsl.model.MediaType;
 import org.apache.pekko.http.javadsl.model.RequestEntity;
 import org.apache.pekko.stream.Materializer;
 import org.apache.pekko.stream.StreamLimitReachedException;
+import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
@@ -63,12 +65,15 @@ public final class RequestBody {
 
   private final MemoryBudget budget;
   private final RequestCompletion permits;
+  private final Ticker ticker;
 
   public RequestBody(
       IngressSettings settings,
       Materializer materializer,
       MemoryBudget budget,
-      RequestCompletion permits) {
+      RequestCompletion permits,
+      Ticker ticker) {
+    this.ticker = ticker;
     this.budget = budget;
     this.permits = permits;
     this.settings = settings;
@@ -163,7 +168,10 @@ public final class RequestBody {
         .withLimit(routeLimit.isPresent() ? "maxBody" : "ingress.max-body", limit);
   }
 
-  /** Returns the decompressed body as a stream that fails when it exceeds the limit. */
+  /**
+   * Returns the decompressed body as a stream that fails if it exceeds the limit or its client is
+   * too slow.
+   */
   public Source<ByteString, NotUsed> limitedBytes(
       RequestExchange exchange, OptionalLong routeLimit) {
     return exchange
@@ -172,12 +180,18 @@ public final class RequestBody {
         .withoutSizeLimit()
         .getDataBytes()
         .mapMaterializedValue(value -> NotUsed.getInstance())
+        .via(pace(exchange, false))
         .via(BodyCoding.decompressionFlow(exchange.head))
         .limitWeighted(
             routeLimit.orElse(settings.requests().maxBody()), bytes -> (long) bytes.size())
         .mapError(
             StreamLimitReachedException.class,
             reached -> new InvalidRequestException(fileTooLarge(routeLimit)));
+  }
+
+  private Flow<ByteString, ByteString, NotUsed> pace(RequestExchange exchange, boolean lines) {
+    var allowance = new TransferAllowance(settings, exchange.uploadDeadline, ticker);
+    return Flow.fromGraph(new BodyPace(allowance, exchange.client(), lines));
   }
 
   /**
@@ -276,7 +290,7 @@ public final class RequestBody {
     }
     exchange.bodyConsumed = true;
     permits.release(exchange);
-    return collect(exchange.request, reservation)
+    return collect(exchange, reservation)
         .thenApply(
             body -> {
               permits.acquire(exchange);
@@ -287,8 +301,9 @@ public final class RequestBody {
             });
   }
 
-  private CompletionStage<byte[]> collect(HttpRequest request, BodyReservation reservation) {
-    return request
+  private CompletionStage<byte[]> collect(RequestExchange exchange, BodyReservation reservation) {
+    return exchange
+        .request
         .entity()
         .withoutSizeLimit()
         .getDataBytes()
@@ -296,7 +311,10 @@ public final class RequestBody {
         .runWith(
             Sink.fromGraph(
                 new BodyCollector(
-                    settings.requests().maxBody(), settings.requests().bodyTimeout(), reservation)),
+                    settings.requests().maxBody(),
+                    new TransferAllowance(settings, ticker),
+                    exchange.client(),
+                    reservation)),
             materializer);
   }
 
@@ -341,12 +359,14 @@ public final class RequestBody {
    * Returns the body as a stream of elements. The source must be either run once or passed to
    * {@link #discardElements}.
    *
+   * @param paced whether the stream fails if its client stalls
    * @param streamFailure completed exceptionally if the stream is invalid, with the problem to
    *     report to the client
    */
   public Source<Object, NotUsed> elements(
       RequestExchange exchange,
       NdjsonElements.LineDecoder line,
+      boolean paced,
       CompletableFuture<Object> streamFailure) {
     return exchange
         .request
@@ -355,6 +375,7 @@ public final class RequestBody {
         .getDataBytes()
         .mapMaterializedValue(value -> NotUsed.getInstance())
         .via(BodyCoding.decompressionFlow(exchange.head))
+        .via(paced ? pace(exchange, true) : Flow.<ByteString>create())
         .via(
             new NdjsonElements(
                 line,

@@ -114,6 +114,12 @@ public final class RequestExchange implements Claimant {
   /** Whether the request body has been read or is being read. */
   public boolean bodyConsumed;
 
+  /**
+   * The deadline of the call that reads the body as a stream, or zero. The client may pause for
+   * this time if it exceeds {@code body-timeout}.
+   */
+  public Duration uploadDeadline = Duration.ZERO;
+
   /** The client's sticky session with the called service, or null if there is no session. */
   public @Nullable HttpSession session;
 

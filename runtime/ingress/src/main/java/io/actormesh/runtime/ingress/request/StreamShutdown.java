@@ -6,12 +6,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Ends open streams when the node drains, before the connections are closed. This is a separate
  * step because the HTTP server considers a request done once its response has started.
  */
 public final class StreamShutdown {
+
+  private static final Logger LOG = LoggerFactory.getLogger(StreamShutdown.class);
 
   /**
    * The time reserved for aborted streams to send their error message, and for clients to read it.
@@ -62,10 +66,29 @@ public final class StreamShutdown {
         streams
             .drained()
             .thenRun(() -> schedule(FLUSH_DELAY, () -> finished.complete(Done.done())));
-    schedule(timeout.minus(delivery.dividedBy(4)), streams::abortFinite);
+    Duration transferTimeout = timeout.minus(delivery.dividedBy(4));
+    long transfers = streams.countFinite();
+    if (transfers > 0) {
+      LOG.info(
+          "Waiting up to {} ms (drain.patience) for uploads and downloads in progress: {}",
+          transferTimeout.toMillis(),
+          transfers);
+    }
+    schedule(transferTimeout, this::abortTransfers);
     schedule(timeout.minus(delivery.dividedBy(8)), () -> finished.complete(Done.done()));
     return finished.thenApply(
         done -> nonNegative(timeout.minusNanos(ticker.nowNanos() - startNanos)));
+  }
+
+  private void abortTransfers() {
+    long transfers = streams.countFinite();
+    if (transfers > 0) {
+      LOG.warn(
+          "Aborting uploads and downloads that did not complete during the drain: {}. To give them"
+              + " more time, raise actormesh.drain.patience",
+          transfers);
+    }
+    streams.abortFinite();
   }
 
   private static Duration nonNegative(Duration duration) {

@@ -17,9 +17,14 @@ public final class TransferAllowance {
   private long waitStartedNanos;
 
   public TransferAllowance(IngressSettings settings, Ticker ticker) {
+    this(settings, Duration.ZERO, ticker);
+  }
+
+  /** Creates an allowance whose maximum is the longer of {@code body-timeout} and a deadline. */
+  TransferAllowance(IngressSettings settings, Duration deadline, Ticker ticker) {
     this.ticker = ticker;
     this.nanosPerByte = 1e9 / settings.connections().minReadRate();
-    this.maxNanos = settings.requests().bodyTimeout().toNanos();
+    this.maxNanos = Math.max(settings.requests().bodyTimeout().toNanos(), deadline.toNanos());
     this.remainingNanos = maxNanos;
   }
 
@@ -29,10 +34,32 @@ public final class TransferAllowance {
     remainingNanos = Math.max(Math.min(remainingNanos + added, maxNanos), added);
   }
 
+  /** Restores the maximum allowance. */
+  void reset() {
+    remainingNanos = Math.max(remainingNanos, maxNanos);
+  }
+
+  /** Returns the longest pause that a client can make. */
+  Duration maxPause() {
+    return Duration.ofNanos(maxNanos);
+  }
+
+  /** Returns the rest of the current wait, which is not positive if the client is too slow. */
+  public long remainingWaitNanos() {
+    return remainingNanos - (ticker.nowNanos() - waitStartedNanos);
+  }
+
   /** Starts waiting for the client, and returns the maximum time to wait. */
   public Duration startWaiting() {
     waitStartedNanos = ticker.nowNanos();
     return Duration.ofNanos(Math.max(1, remainingNanos));
+  }
+
+  /** Records a chunk of a body that is read without backpressure, and continues to wait. */
+  public void onChunk(int bytes) {
+    stopWaiting();
+    add(bytes);
+    waitStartedNanos = ticker.nowNanos();
   }
 
   public void stopWaiting() {

@@ -4,6 +4,7 @@ import io.actormesh.runtime.call.Authorities;
 import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.CallChain;
 import io.actormesh.runtime.call.InheritedValues;
+import io.actormesh.runtime.call.UploadTimeout;
 import io.actormesh.runtime.link.CallValues;
 import io.actormesh.runtime.link.MessageOrder;
 import io.actormesh.runtime.replay.DeliveryTag;
@@ -22,6 +23,7 @@ public final class CallValueFrames {
   private @Nullable DeliveryTag delivery;
   private InheritedValues inherited = InheritedValues.NONE;
   private @Nullable MessageOrder order;
+  private UploadTimeout upload = UploadTimeout.FIXED;
 
   /**
    * Writes one frame for each value that is present.
@@ -72,7 +74,24 @@ public final class CallValueFrames {
       out.writeLong(order.sequence()).writeLong(order.number()).writeLong(order.previous());
       writer.end(out, start);
     }
+    if (!values.upload().isFixed()) {
+      int start = writer.begin(out, FrameType.UPLOAD, FrameType.OPTIONAL);
+      writeUpload(out, values.upload());
+      writer.end(out, start);
+    }
     DeliveryFrame.write(writer, out, values.delivery());
+  }
+
+  /** Writes the body of an UPLOAD frame. */
+  public static void writeUpload(ByteBuf out, UploadTimeout upload) {
+    out.writeLong(upload.timeoutNanos())
+        .writeLong(upload.maxExtensionNanos())
+        .writeBoolean(upload.paced());
+  }
+
+  /** Reads the body of an UPLOAD frame. */
+  public static UploadTimeout readUpload(ByteBuf body) {
+    return new UploadTimeout(body.readLong(), body.readLong(), body.readBoolean());
   }
 
   /** Reads a frame if it carries a value, and returns whether it does. */
@@ -88,6 +107,7 @@ public final class CallValueFrames {
           inherited = inherited.withRequestId(CallValues.loggable(FrameFields.readText(body)));
       case FrameType.AUTHORITIES -> inherited = inherited.withAuthorities(readAuthorities(body));
       case FrameType.CHAIN -> inherited = inherited.withChain(readChain(body));
+      case FrameType.UPLOAD -> upload = readUpload(body);
       case FrameType.ORDERED -> order = MessageOrder.UNNUMBERED;
       case FrameType.SEQUENCE ->
           order = new MessageOrder(body.readLong(), body.readLong(), body.readLong());
@@ -121,7 +141,8 @@ public final class CallValueFrames {
    */
   public CallValues take() {
     CallValues values =
-        CallValues.of(client, baggage, entityKey, idempotencyKey, delivery, inherited, order);
+        CallValues.of(client, baggage, entityKey, idempotencyKey, delivery, inherited, order)
+            .withUpload(upload);
     client = 0;
     baggage = Baggage.EMPTY;
     entityKey = null;
@@ -129,6 +150,7 @@ public final class CallValueFrames {
     delivery = null;
     inherited = InheritedValues.NONE;
     order = null;
+    upload = UploadTimeout.FIXED;
     return values;
   }
 }

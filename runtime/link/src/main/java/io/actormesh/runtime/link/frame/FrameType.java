@@ -100,6 +100,9 @@ public final class FrameType {
   /** Carries the calls on whose behalf the next CALL frame is sent. Always optional. */
   public static final int CHAIN = 27;
 
+  /** Lets the request stream of the next CALL frame postpone its deadline. Always optional. */
+  public static final int UPLOAD = 28;
+
   /** Grants credits for more elements and bytes of a stream. Sent by the stream's reader. */
   public static final int STREAM_DEMAND = 32;
 
