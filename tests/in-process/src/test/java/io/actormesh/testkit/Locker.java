@@ -1,8 +1,10 @@
 package io.actormesh.testkit;
 
+import io.actormesh.runtime.contract.FormFile;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.ingress.RouteBuilder;
 import io.actormesh.runtime.node.MeshNodeBuilder;
+import io.actormesh.runtime.node.RouteHandler;
 import io.actormesh.runtime.node.ServiceClients;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -12,8 +14,10 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.util.ByteString;
 
 /** A service that counts what it receives through each kind of transfer. */
 final class Locker {
@@ -34,6 +38,8 @@ final class Locker {
   record Hang(boolean read, Source<byte[], NotUsed> file, ActorRef<Long> replyTo)
       implements Command {}
 
+  record Spool(FormFile file, ActorRef<Long> replyTo) implements Command {}
+
   record Sum(Source<Long, NotUsed> numbers, ActorRef<Long> replyTo) implements Command {}
 
   record Length(String text, ActorRef<Long> replyTo) implements Command {}
@@ -48,7 +54,23 @@ final class Locker {
   void declare(MeshNodeBuilder node) {
     node.hostWith(
             CONTRACT, clients -> Behaviors.setup(context -> create(clients, context.getSystem())))
-        .expose(CONTRACT, Locker::routes);
+        .expose(CONTRACT, Locker::routes)
+        .route(
+            "POST /handler",
+            RouteHandler.async(
+                (request, clients) -> {
+                  Source<byte[], NotUsed> file =
+                      request
+                          .http()
+                          .entity()
+                          .getDataBytes()
+                          .map(ByteString::toArray)
+                          .mapMaterializedValue(unused -> NotUsed.notUsed());
+                  return clients
+                      .client(CONTRACT)
+                      .<Long>ask(to -> new Post(file, to))
+                      .thenApply(bytes -> HttpResponse.create().withEntity(bytes.toString()));
+                }));
   }
 
   private static void routes(RouteBuilder<Command> http) {
@@ -56,6 +78,7 @@ final class Locker {
         .post("/form", Post.class, route -> route.form())
         .post("/relay", Relay.class, route -> route.rawBody("file", "*/*"))
         .post("/hang/{read}", Hang.class, route -> route.rawBody("file", "*/*"))
+        .post("/spool", Spool.class, route -> route.rawBody("file", "*/*"))
         .post("/sum", Sum.class)
         .post("/length", Length.class, route -> route.rawBody("text", "text/plain"))
         .get("/file", Get.class, route -> route.produces("application/octet-stream"));
@@ -100,6 +123,7 @@ final class Locker {
         .onAsync(
             Sum.class, Sum::replyTo, (sum, unused) -> sum.numbers().runFold(0L, Long::sum, system))
         .on(Length.class, Length::replyTo, (length, unused) -> (long) length.text().length())
+        .on(Spool.class, Spool::replyTo, (spool, unused) -> spool.file().size())
         .on(Echo.class, Echo::replyTo, (echo, unused) -> echo.number())
         .on(
             Get.class,

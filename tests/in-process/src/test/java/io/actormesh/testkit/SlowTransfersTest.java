@@ -82,7 +82,7 @@ class SlowTransfersTest {
             .start();
     // The first transfers load many classes, which can take longer than the short timeouts.
     for (MeshNode node : mesh.nodes()) {
-      for (String path : List.of("/raw", "/relay")) {
+      for (String path : List.of("/raw", "/relay", "/handler", "/spool")) {
         await().ignoreExceptions().until(() -> upload(node, path, RAW, "x", 2).contains(" 200 "));
       }
     }
@@ -206,6 +206,8 @@ class SlowTransfersTest {
     String[] counted = {" 200 ", "\r\n\r\n" + BYTES};
     expect("raw body with nested calls", node -> upload(node, "/raw", RAW, PIECE, PIECES), counted);
     expect("relayed body", node -> upload(node, "/relay", RAW, PIECE, PIECES), counted);
+    expect("plain handler", node -> upload(node, "/handler", RAW, PIECE, PIECES), counted);
+    expect("spooled file", node -> upload(node, "/spool", RAW, PIECE, PIECES), counted);
     expect("form", SlowTransfersTest::uploadForm, counted);
     expect("buffered body", node -> upload(node, "/length", "text/plain", PIECE, PIECES), counted);
     expect("proxy", node -> upload(node, "/store/count", RAW, PIECE, PIECES), counted);
@@ -222,6 +224,7 @@ class SlowTransfersTest {
     expect("raw body", node -> stall(node, "/raw", RAW), timedOut);
     expect("form", node -> stall(node, "/form", "multipart/form-data; boundary=b"), timedOut);
     expect("buffered body", node -> stall(node, "/length", "text/plain"), timedOut);
+    expect("spooled file", node -> stall(node, "/spool", RAW), timedOut);
     expect("NDJSON", node -> stall(node, "/sum", NDJSON), timedOut);
     expect("WebSocket", node -> sumOverWebSocket(node, 1, false), AWAITING_CALLER);
     expect("Java caller", node -> sum(locker(node), Source.never()), AWAITING_CALLER);
@@ -284,6 +287,31 @@ class SlowTransfersTest {
       upload.cancel(true);
       logs.awaitMessage("for uploads and downloads in progress: 1");
       logs.awaitMessage("Aborting uploads and downloads", "drain.patience");
+    }
+  }
+
+  @Test
+  void drainOfTheServicesNodeFailsAnUploadThatOutlastsIt() throws Exception {
+    Locker locker = new Locker();
+    try (MeshCluster own =
+            MeshCluster.builder()
+                .nodes(2)
+                .environment(index -> Map.of("MESH_SERVICES", index == 1 ? "all" : "none"))
+                .config("actormesh.drain { patience = 2 s, stream-patience = 1 s }")
+                .each((node, index) -> locker.declare(node))
+                .start();
+        var logs = CapturedLogs.of("io.actormesh.runtime.host").withLevel(Level.INFO).start()) {
+      Source<byte[], NotUsed> endless = Source.repeat(new byte[1]).throttle(1, SlowClient.INTERVAL);
+      CompletableFuture<Long> reply = locker(own.node(0)).ask(to -> new Locker.Post(endless, to));
+      await().until(() -> locker.received.get() > 0);
+
+      own.drain(own.node(1));
+
+      logs.awaitMessage("Streams still open after drain.stream-patience: 1");
+      assertThat(reply)
+          .failsWithin(30, SECONDS)
+          .withThrowableThat()
+          .withMessageContaining("MESH-SERVICE-STOPPED");
     }
   }
 }

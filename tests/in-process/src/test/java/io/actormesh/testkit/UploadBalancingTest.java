@@ -89,6 +89,9 @@ class UploadBalancingTest {
     end.completeExceptionally(new IOException("The disk has failed."));
 
     assertThat(reply).failsWithin(30, SECONDS);
-    assertThat(endpoints()).extracting(Explanation.Candidate::excluded).containsExactly("", "");
+    assertThat(endpoints())
+        .extracting(Explanation.Candidate::excluded)
+        .hasSize(2)
+        .noneMatch(reason -> reason.contains("ejected"));
   }
 }

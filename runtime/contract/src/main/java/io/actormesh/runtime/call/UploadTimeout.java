@@ -21,6 +21,9 @@ public record UploadTimeout(long timeoutNanos, long maxExtensionNanos, boolean p
   /** The rule of a deadline that limits the whole call. */
   public static final UploadTimeout FIXED = new UploadTimeout(0, 0, false);
 
+  /** The rule of a parent that keeps its own deadline, but does not limit its nested uploads. */
+  public static final UploadTimeout UNLIMITED = new UploadTimeout(0, MAX_NANOS, false);
+
   public UploadTimeout {
     timeoutNanos = Math.max(0, Math.min(timeoutNanos, MAX_NANOS));
     maxExtensionNanos = Math.max(0, Math.min(maxExtensionNanos, MAX_NANOS));

@@ -3,7 +3,10 @@ package io.actormesh.runtime.ingress.application;
 import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.call.NestedCalls;
 import io.actormesh.runtime.call.Priority;
+import io.actormesh.runtime.call.UploadClock;
+import io.actormesh.runtime.call.UploadTimeout;
 import io.actormesh.runtime.client.RequestScope;
 import io.actormesh.runtime.config.ContextModes;
 import io.actormesh.runtime.failure.FailureCode;
@@ -121,6 +124,11 @@ final class RouteRunner {
     var baggage = exchange.baggage(context.wiring().baggage().get());
     int flow = exchange.flow();
     String label = requireNonNull(exchange.route.label());
+    // The body restarts the route's timeout, so a call that passes it on may outlast that timeout.
+    UploadClock upload =
+        attached.timeout() != null || exchange.request.entity().isStrict()
+            ? null
+            : new UploadClock(context.wiring().ticker(), UploadTimeout.UNLIMITED);
     return (deadlineNanos, awaited) ->
         new RequestScope(
             new CallContext(
@@ -133,8 +141,8 @@ final class RouteRunner {
                 exchange.trace,
                 exchange.identity,
                 baggage,
-                null,
-                exchange.inherited()),
+                exchange.inherited(),
+                upload == null ? null : new NestedCalls(null, upload)),
             priority != null,
             flow,
             label,
