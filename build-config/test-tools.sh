@@ -125,16 +125,24 @@ need_grpcurl() {
   has grpcurl || from_conda grpcurl grpcurl=1.9
 }
 
-# Installs the gRPC libraries that build-config/node-grpc pins, and puts them on the NODE_PATH of Node.js programs.
-need_node_grpc() {
-  local pinned folder=$cache/node-grpc
-  pinned=$(dirname "${BASH_SOURCE[0]}")/node-grpc
-  export NODE_PATH=$folder/node_modules${NODE_PATH:+:$NODE_PATH}
+# Installs the npm packages that a folder of build-config pins.
+# Usage: from_npm <folder, which is also the cache directory>
+from_npm() {
+  local pinned folder=$cache/$1
+  pinned=$(dirname "${BASH_SOURCE[0]}")/$1
   ! cmp -s "$pinned/package-lock.json" "$folder/installed-lock.json" || return 0
-  echo "Fetching gRPC for Node.js"
+  echo "Fetching $1"
   mkdir -p "$folder" && cp "$pinned/.npmrc" "$pinned/package.json" "$pinned/package-lock.json" "$folder" &&
     (cd "$folder" && quietly "$folder.log" npm ci) && cp "$pinned/package-lock.json" "$folder/installed-lock.json"
 }
+
+# Also puts the gRPC libraries on the NODE_PATH of Node.js programs.
+need_node_grpc() {
+  export NODE_PATH=$cache/node-grpc/node_modules${NODE_PATH:+:$NODE_PATH}
+  from_npm node-grpc
+}
+
+need_node_http() { from_npm node-http; }
 
 # Copies gRPC's official interop client and server, with their dependencies, into the cache.
 need_grpc_interop() {
