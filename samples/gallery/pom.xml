@@ -17,6 +17,14 @@
     <test.jvm.shared>optional</test.jvm.shared>
   </properties>
 
+  <dependencies>
+    <dependency>
+      <groupId>io.actormesh</groupId>
+      <artifactId>actormesh-test-support</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
   <build>
     <finalName>gallery</finalName>
     <plugins>

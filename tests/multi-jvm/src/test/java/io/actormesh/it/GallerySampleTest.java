@@ -52,6 +52,7 @@ class GallerySampleTest {
                     "-cp",
                     classPath,
                     SOURCES.resolve("Gallery.java").toString(),
+                    SOURCES.resolve("TusServer.java").toString(),
                     SOURCES.resolve("GalleryApp.java").toString()))
         .isZero();
     node =

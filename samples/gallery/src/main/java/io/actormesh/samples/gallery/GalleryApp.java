@@ -25,6 +25,7 @@ public final class GalleryApp {
   }
 
   static MeshNodeBuilder declare(MeshNodeBuilder node, Path directory) {
+    new TusServer(directory, MAX_UPLOAD_BYTES).addTo(node);
     return node.config(ConfigFactory.parseString("actormesh.edition = 2027.1"))
         .hostWith(Gallery.CONTRACT, clients -> Gallery.create(directory, clients))
         .expose(Gallery.CONTRACT, GalleryApp::routes);
