@@ -18,6 +18,7 @@
     <module>storefront</module>
     <module>feed</module>
     <module>gallery</module>
+    <module>mcp</module>
     <module>conduit</module>
     <module>resilience</module>
     <module>overload</module>

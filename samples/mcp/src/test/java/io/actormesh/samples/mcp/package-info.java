@@ -1,0 +1,4 @@
+@NullMarked
+package io.actormesh.samples.mcp;
+
+import org.jspecify.annotations.NullMarked;
