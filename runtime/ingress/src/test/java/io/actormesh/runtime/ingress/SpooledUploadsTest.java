@@ -213,6 +213,13 @@ class SpooledUploadsTest {
   }
 
   @Test
+  void charsetMayFollowAStreamedFile() throws Exception {
+    String fields = PURPOSE + field("note", "é");
+    assertRead(post("/create", fields + file("x") + field("_charset_", "ISO-8859-1")), "x");
+    assertThat(received(Uploads.Create.class).note()).hasValue("é");
+  }
+
+  @Test
   void fileStreamsIfNoFieldCanFollow() throws Exception {
     try (Socket socket =
         Uploads.startUpload(

@@ -4,14 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.failure.FailureCode;
-import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.ingress.connection.ClientAddresses;
-import io.actormesh.runtime.ingress.form.BodyPart;
 import io.actormesh.runtime.ingress.form.FormParts;
 import io.actormesh.runtime.ingress.form.FormReader;
-import io.actormesh.runtime.ingress.form.PartReader;
-import io.actormesh.runtime.ingress.form.SpoolFile;
-import io.actormesh.runtime.ingress.form.StreamedFile;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.request.Cors;
@@ -24,21 +19,16 @@ import io.actormesh.runtime.ingress.request.RequestExchange;
 import io.actormesh.runtime.ingress.route.FieldKind;
 import io.actormesh.runtime.ingress.route.RequestContent;
 import io.actormesh.runtime.ingress.route.Route;
-import io.actormesh.runtime.ingress.stream.ClientStreamException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
-import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
-import org.apache.pekko.stream.Materializer;
-import org.apache.pekko.stream.SystemMaterializer;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 
@@ -51,23 +41,23 @@ final class FormRequests {
    */
   record Upload<C>(C message, Supplier<CompletionStage<?>> discard) {}
 
+  private final IngressContext context;
   private final RequestBody bodies;
   private final FormReader forms;
   private final RequestCompletion permits;
   private final RequestMessages messages;
   private final IngressSettings settings;
-  private final Materializer materializer;
   private final Ticker ticker;
   private final Cors cors;
   private final ClientAddresses proxies;
 
   FormRequests(IngressContext context, RequestMessages messages) {
+    this.context = context;
     this.bodies = context.bodies;
     this.forms = context.forms;
     this.permits = context.completion;
     this.messages = messages;
     this.settings = context.settings();
-    this.materializer = SystemMaterializer.get(context.system()).materializer();
     this.ticker = context.wiring().ticker();
     this.cors = new Cors(settings.security().cors());
     this.proxies = new ClientAddresses(settings.security().trustedProxies());
@@ -229,129 +219,7 @@ final class FormRequests {
       Map<String, List<String>> parameters,
       OpenStream stream,
       CompletableFuture<Object> bodyFailure) {
-    RequestContent content = route.request().content().orElseThrow();
-    Source<ByteString, NotUsed> body = bodies.limitedBytes(exchange, bodyLimit(route));
-    String file = route.operation().argumentName().orElseThrow();
-    BodyValues values = new BodyValues(route, exchange.request);
-    String type = exchange.client().contentType();
-    PartReader parts =
-        content.isForm()
-            ? PartReader.ofMultipart(body, requireNonNull(type), materializer)
-            : PartReader.ofRawBody(body, materializer);
-    CompletableFuture<Boolean> ended = new CompletableFuture<>();
-    Runnable discardRest =
-        () -> {
-          var unused =
-              parts
-                  .discard(bodies.maxDiscardedBytes(), settings.requests().bodyTimeout())
-                  .whenComplete((done, failure) -> ended.complete(true));
-        };
-    // The body has one reader. A second one would take chunks from the middle of the file.
-    AtomicBoolean claimed = new AtomicBoolean();
-    Supplier<CompletionStage<?>> discard =
-        () -> {
-          if (claimed.compareAndSet(false, true)) {
-            discardRest.run();
-          }
-          // Many clients lose a response that arrives while they are still sending.
-          return ended.isDone() || bodyFailure.isDone()
-              ? CompletableFuture.completedFuture(true)
-              : bodies.withinTimeout(ended).exceptionally(timeout -> false);
-        };
-    exchange.bodyConsumed = true;
-    SpoolFile spool = forms.spool().newFile();
-    // A service that has replied can read its file for as long as the rest of a body is awaited.
-    exchange.releaseWithBody(
-        () -> {
-          var unused = discard.get().whenComplete((done, failure) -> spool.close());
-        });
-    FormParts form =
-        new FormParts(
-            parts, spool, values::storageOf, size -> bodies.reserveFields(exchange, size));
-    StreamedFile streamed =
-        new StreamedFile(
-            parts,
-            spool,
-            form,
-            file,
-            late -> {
-              if (late.fileName() != null) {
-                values.unknownFiles.add(late.name());
-              }
-              return messages.ignoresField(route, values, parameters, late.name());
-            });
-    CompletionStage<BodyPart.Start> head =
-        content.isForm()
-            ? streamed.start(
-                part -> fieldsBefore(part, exchange, route, parameters, form),
-                () -> checkRoom(exchange, route))
-            : CompletableFuture.completedFuture(new BodyPart.Start(file, null, type));
-    Source<Object, NotUsed> chunks =
-        Source.<Object, StreamedFile>unfoldResourceAsync(
-                () ->
-                    claimed.compareAndSet(false, true)
-                        ? CompletableFuture.completedFuture(streamed)
-                        : CompletableFuture.failedFuture(
-                            new ClientStreamException(
-                                "The uploaded file is no longer available. Read it once, and reply afterward.")),
-                rest ->
-                    rest.nextChunk()
-                        .exceptionally(
-                            failure -> {
-                              throw report(failure, bodyFailure);
-                            })
-                        .thenApply(chunk -> chunk.map(bytes -> toElement(bytes, stream))),
-                rest -> {
-                  discardRest.run();
-                  return CompletableFuture.completedFuture(Done.done());
-                })
-            // Nothing blocks here, and the default dispatcher of this source would add a handoff.
-            .withAttributes(PartReader.NO_LOGGING)
-            .via(stream.throttle());
-    return head.thenApply(
-            part -> {
-              values.addAll(form);
-              values.describeFile(file, part.fileName(), part.mediaType());
-              return new Upload<>(messages.read(route, values, parameters, chunks), discard);
-            })
-        .exceptionallyCompose(
-            failure -> {
-              spool.close();
-              return discard.get().thenCompose(done -> CompletableFuture.failedFuture(failure));
-            });
-  }
-
-  private StreamedFile.Fields fieldsBefore(
-      BodyPart.Start file,
-      RequestExchange exchange,
-      Route<?> route,
-      Map<String, List<String>> parameters,
-      FormParts form) {
-    BodyValues values = new BodyValues(route, exchange.request);
-    values.addAll(form);
-    if (values.isFinal()) {
-      return StreamedFile.Fields.FINAL;
-    }
-    values.describeFile(file.name(), file.fileName(), file.mediaType());
-    try {
-      messages.read(route, values, parameters, Source.empty());
-      return StreamedFile.Fields.SUFFICIENT;
-    } catch (InvalidRequestException incomplete) {
-      return StreamedFile.Fields.INSUFFICIENT;
-    }
-  }
-
-  private static Object toElement(ByteString chunk, OpenStream stream) {
-    stream.recordElementReceived(chunk.size());
-    // The server has copied these bytes for this request alone.
-    return chunk.toArrayUnsafe();
-  }
-
-  /** Fails the request, and returns the failure of the service's stream. */
-  private static ClientStreamException report(
-      Throwable failure, CompletableFuture<Object> bodyFailure) {
-    InvalidRequestException invalid = (InvalidRequestException) StageFailures.unwrap(failure);
-    bodyFailure.completeExceptionally(invalid);
-    return new ClientStreamException("Client stream failed: " + invalid.problem().detail());
+    return new StreamedUpload<>(context, messages, exchange, route, parameters, bodyFailure)
+        .start(stream, () -> checkRoom(exchange, route));
   }
 }

@@ -1,0 +1,190 @@
+package io.actormesh.runtime.ingress.contract;
+
+import static java.util.Objects.requireNonNull;
+
+import io.actormesh.runtime.failure.StageFailures;
+import io.actormesh.runtime.ingress.contract.FormRequests.Upload;
+import io.actormesh.runtime.ingress.form.BodyPart;
+import io.actormesh.runtime.ingress.form.FormParts;
+import io.actormesh.runtime.ingress.form.PartReader;
+import io.actormesh.runtime.ingress.form.SpoolFile;
+import io.actormesh.runtime.ingress.form.StreamedFile;
+import io.actormesh.runtime.ingress.problem.InvalidRequestException;
+import io.actormesh.runtime.ingress.request.IngressContext;
+import io.actormesh.runtime.ingress.request.OpenStream;
+import io.actormesh.runtime.ingress.request.RequestExchange;
+import io.actormesh.runtime.ingress.route.Route;
+import io.actormesh.runtime.ingress.stream.ClientStreamException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.pekko.Done;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.stream.Materializer;
+import org.apache.pekko.stream.SystemMaterializer;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.util.ByteString;
+
+/** One request whose form or raw body supplies the stream of a message. */
+final class StreamedUpload<C> {
+  private final IngressContext context;
+  private final RequestMessages messages;
+  private final RequestExchange exchange;
+  private final Route<C> route;
+  private final Map<String, List<String>> parameters;
+  private final CompletableFuture<Object> bodyFailure;
+  private final PartReader reader;
+  private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
+
+  /**
+   * Whether the body has its reader. A second one would take chunks from the middle of the file.
+   */
+  private final AtomicBoolean claimed = new AtomicBoolean();
+
+  /**
+   * Creates an upload without reading it.
+   *
+   * @param bodyFailure completed exceptionally if the body turns out to be invalid after the call
+   */
+  StreamedUpload(
+      IngressContext context,
+      RequestMessages messages,
+      RequestExchange exchange,
+      Route<C> route,
+      Map<String, List<String>> parameters,
+      CompletableFuture<Object> bodyFailure) {
+    this.context = context;
+    this.messages = messages;
+    this.exchange = exchange;
+    this.route = route;
+    this.parameters = parameters;
+    this.bodyFailure = bodyFailure;
+    Source<ByteString, NotUsed> body =
+        context.bodies.limitedBytes(
+            exchange, route.request().bodyLimit(context.settings().requests().maxBody()));
+    Materializer materializer = SystemMaterializer.get(context.system()).materializer();
+    this.reader =
+        route.request().isForm()
+            ? PartReader.ofMultipart(
+                body, requireNonNull(exchange.client().contentType()), materializer)
+            : PartReader.ofRawBody(body, materializer);
+  }
+
+  /**
+   * Reads the request until its message is complete.
+   *
+   * @param checkRoom throws if the request is already known not to fit in the spool
+   */
+  CompletionStage<Upload<C>> start(OpenStream stream, Runnable checkRoom) {
+    exchange.bodyConsumed = true;
+    SpoolFile spool = context.forms.spool().newFile();
+    // A service that has replied can read its file for as long as the rest of a body is awaited.
+    exchange.releaseWithBody(
+        () -> {
+          var unused = discard().whenComplete((done, failure) -> spool.close());
+        });
+    String name = route.operation().argumentName().orElseThrow();
+    BodyValues values = new BodyValues(route, exchange.request);
+    FormParts form =
+        new FormParts(
+            reader, spool, values::storageOf, size -> context.bodies.reserveFields(exchange, size));
+    StreamedFile file = new StreamedFile(reader, spool, form, name, late -> ignores(late, values));
+    CompletionStage<BodyPart.Start> head =
+        route.request().isForm()
+            ? file.start(part -> fieldsBefore(part, form), checkRoom)
+            : CompletableFuture.completedFuture(
+                new BodyPart.Start(name, null, exchange.client().contentType()));
+    return head.thenApply(
+            part -> {
+              values.addAll(form);
+              values.describeFile(name, part.fileName(), part.mediaType());
+              return new Upload<>(
+                  messages.read(route, values, parameters, chunks(file, stream)), this::discard);
+            })
+        .exceptionallyCompose(
+            failure -> {
+              spool.close();
+              return discard().thenCompose(done -> CompletableFuture.failedFuture(failure));
+            });
+  }
+
+  private boolean ignores(BodyPart.Start late, BodyValues values) {
+    if (late.fileName() != null) {
+      values.unknownFiles.add(late.name());
+    }
+    return messages.ignoresField(route, values, parameters, late.name());
+  }
+
+  private StreamedFile.Fields fieldsBefore(BodyPart.Start file, FormParts form) {
+    BodyValues values = new BodyValues(route, exchange.request);
+    try {
+      // Even invalid text may become valid through a later _charset_.
+      values.addAll(form);
+      if (values.isFinal()) {
+        return StreamedFile.Fields.FINAL;
+      }
+      values.describeFile(file.name(), file.fileName(), file.mediaType());
+      messages.read(route, values, parameters, Source.empty());
+      return StreamedFile.Fields.SUFFICIENT;
+    } catch (InvalidRequestException incomplete) {
+      return StreamedFile.Fields.INSUFFICIENT;
+    }
+  }
+
+  private Source<Object, NotUsed> chunks(StreamedFile file, OpenStream stream) {
+    return Source.<Object, StreamedFile>unfoldResourceAsync(
+            () ->
+                claimed.compareAndSet(false, true)
+                    ? CompletableFuture.completedFuture(file)
+                    : CompletableFuture.failedFuture(
+                        new ClientStreamException(
+                            "The uploaded file is no longer available. Read it once, and reply afterward.")),
+            rest ->
+                rest.nextChunk()
+                    .exceptionally(
+                        failure -> {
+                          throw report(failure);
+                        })
+                    .thenApply(chunk -> chunk.map(bytes -> toElement(bytes, stream))),
+            rest -> {
+              discardRest();
+              return CompletableFuture.completedFuture(Done.done());
+            })
+        // Nothing blocks here, and the default dispatcher of this source would add a handoff.
+        .withAttributes(PartReader.NO_LOGGING)
+        .via(stream.throttle());
+  }
+
+  private CompletionStage<?> discard() {
+    if (claimed.compareAndSet(false, true)) {
+      discardRest();
+    }
+    // Many clients lose a response that arrives while they are still sending.
+    return ended.isDone() || bodyFailure.isDone()
+        ? CompletableFuture.completedFuture(true)
+        : context.bodies.withinTimeout(ended).exceptionally(timeout -> false);
+  }
+
+  private void discardRest() {
+    var unused =
+        reader
+            .discard(
+                context.bodies.maxDiscardedBytes(), context.settings().requests().bodyTimeout())
+            .whenComplete((done, failure) -> ended.complete(true));
+  }
+
+  private static Object toElement(ByteString chunk, OpenStream stream) {
+    stream.recordElementReceived(chunk.size());
+    // The server has copied these bytes for this request alone.
+    return chunk.toArrayUnsafe();
+  }
+
+  /** Fails the request, and returns the failure of the service's stream. */
+  private ClientStreamException report(Throwable failure) {
+    InvalidRequestException invalid = (InvalidRequestException) StageFailures.unwrap(failure);
+    bodyFailure.completeExceptionally(invalid);
+    return new ClientStreamException("Client stream failed: " + invalid.problem().detail());
+  }
+}
