@@ -282,6 +282,19 @@ class SpooledUploadsTest {
   }
 
   @Test
+  void stalledUploadTimesOutAndReleasesTheFile() throws Exception {
+    try (IngressFixture impatient = Uploads.start(directory, Duration.ofMillis(500), 1 << 30)) {
+      for (String path : List.of("/store", "/create")) {
+        try (Socket socket =
+            Uploads.startUpload(impatient.ingress.port(), path, file(content(70_000)))) {
+          assertThat(Uploads.status(socket)).isEqualTo(408);
+          await().until(() -> impatient.observer.spool.get().usedBytes() == 0);
+        }
+      }
+    }
+  }
+
+  @Test
   void failedCallReleasesAnUnreadFile() throws Exception {
     ingress.gateway.failWith(new CancellationException());
     assertThat(post("/store", file(LARGE) + field("title", "a")).statusCode()).isEqualTo(499);

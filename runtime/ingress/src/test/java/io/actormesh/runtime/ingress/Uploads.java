@@ -44,6 +44,9 @@ final class Uploads {
       ActorRef<Done> replyTo)
       implements Command {}
 
+  /** The tests pause uploads, which must not time out on a busy machine. */
+  private static final Duration PATIENT = Duration.ofMinutes(2);
+
   private static final long MAX_BODY = 8 << 20;
 
   static final ExposedService<Command> EXPOSED =
@@ -66,18 +69,21 @@ final class Uploads {
   private Uploads() {}
 
   static IngressFixture start(Path directory) throws Exception {
+    return start(directory, PATIENT, 1);
+  }
+
+  static IngressFixture start(Path directory, Duration bodyTimeout, long minReadRate)
+      throws Exception {
     String spool =
         "spool { max-size = 1 MiB, directory = "
             + ConfigUtil.quoteString(directory.toString())
             + " }";
     IngressSettings s = IngressFixture.withConfig(spool);
-    // The tests pause uploads, which must not time out on a busy machine.
-    Duration patient = Duration.ofMinutes(2);
     return new IngressFixture(
         new IngressSettings(
             s.listener(),
-            new IngressSettings.Requests(100, 1_000, patient, patient, patient, false),
-            new ConnectionLimits(100, patient, patient.multipliedBy(2), 1),
+            new IngressSettings.Requests(100, 1_000, bodyTimeout, PATIENT, PATIENT, false),
+            new ConnectionLimits(100, PATIENT, PATIENT.multipliedBy(2), minReadRate),
             s.drain(),
             s.stream(),
             s.security(),
@@ -127,6 +133,10 @@ final class Uploads {
   /** Sends the rest of a form, and returns the status of the response. */
   static int finishUpload(Socket socket) throws IOException {
     socket.getOutputStream().write(END.getBytes(ISO_8859_1));
+    return status(socket);
+  }
+
+  static int status(Socket socket) throws IOException {
     return Integer.parseInt(
         new String(socket.getInputStream().readNBytes(12), ISO_8859_1).substring(9));
   }
