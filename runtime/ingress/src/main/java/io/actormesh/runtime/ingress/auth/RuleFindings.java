@@ -128,7 +128,7 @@ public final class RuleFindings {
   private static String uncoveredCalls(String service) {
     return "The ingress rules for "
         + service
-        + " do not cover calls from plain handlers, Pekko HTTP routes or other clusters. To deny those calls, use"
+        + " do not cover calls from Pekko HTTP routes, other clusters or the clients of plain handlers. To deny those calls, use"
         + " services."
         + service
         + ".access.rules.";
