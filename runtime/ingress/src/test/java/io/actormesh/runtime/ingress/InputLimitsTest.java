@@ -3,12 +3,14 @@ package io.actormesh.runtime.ingress;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.actormesh.runtime.contract.FormFile;
 import io.actormesh.runtime.contract.ServiceContract;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.util.Base64;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.stream.javadsl.Source;
@@ -22,16 +24,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 class InputLimitsTest {
   private static final String NDJSON = "application/x-ndjson";
 
-  sealed interface Command {
+  sealed interface Command {}
+
+  sealed interface Streamed extends Command {
     Source<byte[], NotUsed> file();
   }
 
+  record Attach(FormFile file, ActorRef<Long> replyTo) implements Command {}
+
   record Upload(Optional<String> type, Source<byte[], NotUsed> file, ActorRef<Long> replyTo)
-      implements Command {}
+      implements Streamed {}
 
-  record Store(Source<byte[], NotUsed> file, ActorRef<Long> replyTo) implements Command {}
+  record Store(Source<byte[], NotUsed> file, ActorRef<Long> replyTo) implements Streamed {}
 
-  record Pipe(Source<byte[], NotUsed> file, ActorRef<Long> replyTo) implements Command {}
+  record Pipe(Source<byte[], NotUsed> file, ActorRef<Long> replyTo) implements Streamed {}
 
   private static final ExposedService<Command> EXPOSED =
       ExposedService.of(
@@ -40,6 +46,10 @@ class InputLimitsTest {
               http.put("/small", Upload.class, route -> image(route).maxBody(100))
                   .put("/large", Upload.class, route -> image(route).maxBody(300))
                   .put("/undeclared", Upload.class, InputLimitsTest::image)
+                  .put(
+                      "/attach",
+                      Attach.class,
+                      route -> route.rawBody("file", "image/*").maxBody(100))
                   .post("/lines", Upload.class)
                   .put("/store", Store.class, route -> route.rawBody("file", "*/*")));
 
@@ -54,10 +64,12 @@ class InputLimitsTest {
     IngressFixture started = new IngressFixture(IngressFixture.withConfig(config), EXPOSED);
     started.gateway.respondWith(
         message ->
-            ((Command) message)
-                .file()
-                .runFold(0L, (sum, chunk) -> sum + chunk.length, started.system)
-                .thenApply(sum -> sum));
+            message instanceof Attach attach
+                ? CompletableFuture.completedFuture(attach.file().size())
+                : ((Streamed) message)
+                    .file()
+                    .runFold(0L, (sum, chunk) -> sum + chunk.length, started.system)
+                    .thenApply(sum -> sum));
     return started;
   }
 
@@ -134,6 +146,23 @@ class InputLimitsTest {
         send(ingress, "POST", "/files/upload?type=text/html", NDJSON, element(1));
     assertThat(response.statusCode()).isEqualTo(415);
     assertThat(response.body()).contains("'type' (expected: image/*)");
+  }
+
+  private static int attach(String type, int size) throws Exception {
+    String json =
+        "{\"file\":{\"name\":\"a\",\"mediaType\":\""
+            + type
+            + "\",\"contents\":"
+            + element(size)
+            + "}}";
+    return send(ingress, "POST", "/files/attach", "application/json", json).statusCode();
+  }
+
+  @Test
+  void limitsApplyToAFileInAJsonBody() throws Exception {
+    assertThat(attach("image/png", 100)).isEqualTo(200);
+    assertThat(attach("image/png", 101)).isEqualTo(413);
+    assertThat(attach("text/html", 1)).isEqualTo(415);
   }
 
   @Test

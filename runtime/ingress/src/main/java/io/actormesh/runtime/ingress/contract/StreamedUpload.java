@@ -2,7 +2,6 @@ package io.actormesh.runtime.ingress.contract;
 
 import static java.util.Objects.requireNonNull;
 
-import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.ingress.contract.FormRequests.Upload;
 import io.actormesh.runtime.ingress.form.BodyPart;
 import io.actormesh.runtime.ingress.form.FormParts;
@@ -35,6 +34,7 @@ final class StreamedUpload<C> {
   private final Route<C> route;
   private final Map<String, List<String>> parameters;
   private final CompletableFuture<Object> bodyFailure;
+  private final Source<ByteString, NotUsed> body;
   private final PartReader reader;
   private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
 
@@ -61,7 +61,7 @@ final class StreamedUpload<C> {
     this.route = route;
     this.parameters = parameters;
     this.bodyFailure = bodyFailure;
-    Source<ByteString, NotUsed> body =
+    this.body =
         context.bodies.limitedBytes(
             exchange, route.request().bodyLimit(context.settings().requests().maxBody()));
     Materializer materializer = SystemMaterializer.get(context.system()).materializer();
@@ -134,27 +134,52 @@ final class StreamedUpload<C> {
   }
 
   private Source<Object, NotUsed> chunks(StreamedFile file, OpenStream stream) {
-    return Source.<Object, StreamedFile>unfoldResourceAsync(
+    return (route.request().isForm() ? partChunks(file) : rawChunks())
+        .map(bytes -> toElement(bytes, stream))
+        .via(stream.throttle());
+  }
+
+  private Source<ByteString, NotUsed> rawChunks() {
+    RawUpload upload =
+        new RawUpload(
+            context.bodies.maxDiscardedBytes(),
+            context.settings().requests().bodyTimeout(),
+            this::report,
+            () -> ended.complete(true));
+    return Source.<ByteString, NotUsed>fromMaterializer(
+            (materializer, attributes) ->
+                claimed.compareAndSet(false, true)
+                    ? PartReader.combined(body)
+                        .via(upload)
+                        .mapMaterializedValue(value -> NotUsed.getInstance())
+                    : Source.failed(unavailable()))
+        .addAttributes(PartReader.NO_LOGGING)
+        .mapMaterializedValue(value -> NotUsed.getInstance());
+  }
+
+  private Source<ByteString, NotUsed> partChunks(StreamedFile file) {
+    return Source.<ByteString, StreamedFile>unfoldResourceAsync(
             () ->
                 claimed.compareAndSet(false, true)
                     ? CompletableFuture.completedFuture(file)
-                    : CompletableFuture.failedFuture(
-                        new ClientStreamException(
-                            "The uploaded file is no longer available. Read it once, and reply afterward.")),
+                    : CompletableFuture.failedFuture(unavailable()),
             rest ->
                 rest.nextChunk()
                     .exceptionally(
                         failure -> {
                           throw report(failure);
-                        })
-                    .thenApply(chunk -> chunk.map(bytes -> toElement(bytes, stream))),
+                        }),
             rest -> {
               discardRest();
               return CompletableFuture.completedFuture(Done.done());
             })
         // Nothing blocks here, and the default dispatcher of this source would add a handoff.
-        .withAttributes(PartReader.NO_LOGGING)
-        .via(stream.throttle());
+        .withAttributes(PartReader.NO_LOGGING);
+  }
+
+  private static ClientStreamException unavailable() {
+    return new ClientStreamException(
+        "The uploaded file is no longer available. Read it once, and reply afterward.");
   }
 
   private CompletionStage<?> discard() {
@@ -183,7 +208,7 @@ final class StreamedUpload<C> {
 
   /** Fails the request, and returns the failure of the service's stream. */
   private ClientStreamException report(Throwable failure) {
-    InvalidRequestException invalid = (InvalidRequestException) StageFailures.unwrap(failure);
+    InvalidRequestException invalid = PartReader.translate(failure);
     bodyFailure.completeExceptionally(invalid);
     return new ClientStreamException("Client stream failed: " + invalid.problem().detail());
   }

@@ -93,12 +93,8 @@ public final class PartReader {
   /** Returns the next bytes, or empty at the end. The first call starts to read the body. */
   private synchronized CompletionStage<Optional<ByteString>> pull() {
     if (queue == null) {
-      // Combine the bytes that arrive while the reader is busy, because each element has a fixed
-      // cost.
       queue =
-          body.filter(ByteString::nonEmpty)
-              .batchWeighted(
-                  CHUNK_BYTES, chunk -> (long) chunk.size(), chunk -> chunk, ByteString::concat)
+          combined(body)
               .runWith(
                   Sink.<ByteString>queue().addAttributes(Attributes.inputBuffer(1, 1)),
                   materializer);
@@ -110,12 +106,26 @@ public final class PartReader {
             .thenCompose(last -> last.isEmpty() ? completedFuture(last) : started.pull())
             .exceptionally(
                 failure -> {
-                  Throwable cause = StageFailures.unwrap(failure);
-                  throw cause instanceof InvalidRequestException known
-                      ? known
-                      : new InvalidRequestException(BodyProblems.of(cause));
+                  throw translate(failure);
                 });
     return previous;
+  }
+
+  /**
+   * Combines the bytes that arrive while the reader is busy, because each element has a fixed cost.
+   */
+  public static Source<ByteString, ?> combined(Source<ByteString, ?> body) {
+    return body.filter(ByteString::nonEmpty)
+        .batchWeighted(
+            CHUNK_BYTES, chunk -> (long) chunk.size(), chunk -> chunk, ByteString::concat);
+  }
+
+  /** Returns the response to a failure of a body's stream. */
+  public static InvalidRequestException translate(Throwable failure) {
+    Throwable cause = StageFailures.unwrap(failure);
+    return cause instanceof InvalidRequestException known
+        ? known
+        : new InvalidRequestException(BodyProblems.of(cause));
   }
 
   /** Reads the rest of the body up to the limits, so that the client can receive its response. */
