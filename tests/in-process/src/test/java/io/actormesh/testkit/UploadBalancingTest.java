@@ -7,7 +7,9 @@ import static org.awaitility.Awaitility.await;
 import io.actormesh.router.cluster.Explanation;
 import io.actormesh.runtime.client.CallOptions;
 import io.actormesh.runtime.client.ServiceClient;
-import java.io.IOException;
+import io.actormesh.runtime.failure.DeadlineExceeded;
+import io.actormesh.test.CapturedLogs;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -82,16 +84,21 @@ class UploadBalancingTest {
   }
 
   @Test
-  void failedUploadEjectsNoEndpoint() {
-    CompletableFuture<byte[]> end = new CompletableFuture<>();
-    CompletableFuture<Long> reply = startUpload(end);
+  void uploadThatUsesUpItsDeadlineEjectsNoEndpoint() {
+    // The first stream loads many classes, which must not use up the short deadline.
+    assertThat(startUpload(CompletableFuture.completedFuture(new byte[1])))
+        .succeedsWithin(30, SECONDS);
+    try (var logs = CapturedLogs.of("io.actormesh.runtime.node").start()) {
+      CompletableFuture<Long> reply =
+          locker()
+              .withDeadline(Duration.ofSeconds(4))
+              .ask(to -> new Locker.Hang(true, Source.never(), to));
 
-    end.completeExceptionally(new IOException("The disk has failed."));
-
-    assertThat(reply).failsWithin(30, SECONDS);
-    assertThat(endpoints())
-        .extracting(Explanation.Candidate::excluded)
-        .hasSize(2)
-        .noneMatch(reason -> reason.contains("ejected"));
+      assertThat(reply)
+          .failsWithin(30, SECONDS)
+          .withThrowableThat()
+          .withCauseInstanceOf(DeadlineExceeded.class);
+      assertThat(logs.messages()).noneMatch(message -> message.startsWith("Ejected endpoint"));
+    }
   }
 }
