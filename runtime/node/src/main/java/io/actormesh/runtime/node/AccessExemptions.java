@@ -67,7 +67,11 @@ final class AccessExemptions {
                 plan.settings().ingress().security(),
                 ExposedService.guardedRoutes(plan.exposed(), plan.http().guardedHandlers()),
                 applicationRoutes)
-            .exemptions(plan.remoteClusters().exported().keySet(), external));
+            .exemptions(plan.remoteClusters().exported().keySet(), external, this::hasDenyRule));
+  }
+
+  private boolean hasDenyRule(String service) {
+    return !plan.policies().current(service).access().rules().stream().allMatch(AccessRule::allow);
   }
 
   private void checkStoredData() {

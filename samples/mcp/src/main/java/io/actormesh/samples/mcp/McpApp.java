@@ -9,16 +9,16 @@ public final class McpApp {
   private static final String CONFIG =
       """
       actormesh.edition = 2027.1
-      actormesh.services.tickets.instances = 1
+      actormesh.services.tickets {
+        instances = 1
+        access.rules = [{ deny = ["identity:assistant"], operations = [close, purge] }]
+      }
       actormesh.ingress {
         auth.required = on
         auth.api-keys.keys {
           assistant.environment = ASSISTANT_API_KEY
           operator.environment = OPERATOR_API_KEY
         }
-        access.rules = [
-          { deny = ["identity:assistant"], routes = ["tickets/close", "tickets/purge"] }
-        ]
       }
       """;
 

@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds the access rules of the ingress that cover less than they appear to. */
@@ -81,8 +82,10 @@ public final class RuleFindings {
    *
    * @param exported the services that other clusters can call
    * @param external the names of the external services
+   * @param guarded tests whether a service has deny rules of its own, which cover all its callers
    */
-  public List<String> exemptions(Set<String> exported, Set<String> external) {
+  public List<String> exemptions(
+      Set<String> exported, Set<String> external, Predicate<String> guarded) {
     List<RoutePattern> denied =
         rules.stream()
             .filter(rule -> !rule.allow())
@@ -100,7 +103,7 @@ public final class RuleFindings {
     }
     for (RoutePattern pattern : denied) {
       String service = pattern.text().split("/", 2)[0];
-      if (applicationRoutes && external.contains(service)) {
+      if (applicationRoutes && external.contains(service) && !guarded.test(service)) {
         sentences.add(uncoveredCalls(service));
       }
       for (GuardedRoute route : routes) {
@@ -117,6 +120,7 @@ public final class RuleFindings {
         } else if (!pattern.byPath()
             && !pattern.isCatchAll()
             && pattern.matchesDeclaration(route)
+            && !guarded.test(route.service())
             && (applicationRoutes || exported.contains(route.service()))) {
           sentences.add(uncoveredCalls(route.service()));
         }

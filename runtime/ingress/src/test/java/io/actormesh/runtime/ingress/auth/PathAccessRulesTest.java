@@ -145,7 +145,7 @@ class PathAccessRulesTest {
         .containsExactly(true, false);
     assertThat(
             new RuleFindings(security("allow", "deny", "/users/{id}"), USERS, false)
-                .exemptions(Set.of(), Set.of()))
+                .exemptions(Set.of(), Set.of(), service -> false))
         .singleElement()
         .asString()
         .contains("GET /users/me");
