@@ -20,9 +20,10 @@ final class ElementReader implements Flow.Subscriber<ByteBuf> {
 
   /**
    * The approximate maximum number of buffered bytes. Elements larger than this are requested one
-   * at a time.
+   * at a time. The 64 KiB chunks of a file are slightly larger when encoded, and several must fit,
+   * or each would wait for a round trip to the event loop.
    */
-  private static final int MAX_PREFETCH_BYTES = 128 * 1024;
+  private static final int MAX_PREFETCH_BYTES = 256 * 1024;
 
   private final AtomicReferenceArray<@Nullable ByteBuf> ring =
       new AtomicReferenceArray<>(MAX_PREFETCH);
