@@ -293,7 +293,7 @@ public enum FailureCode {
       415,
       NO,
       "Unsupported media type.",
-      "Use the Content-Type that the route expects, such as application/json for a JSON body, or application/x-ndjson for a stream."),
+      "Use the Content-Type that the problem details name. JSON routes expect application/json, or application/x-ndjson for a stream."),
   INGRESS_LIMIT(
       "MESH-INGRESS-LIMIT",
       503,

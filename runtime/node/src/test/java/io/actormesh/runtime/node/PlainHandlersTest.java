@@ -293,7 +293,8 @@ class PlainHandlersTest {
   @Test
   void otherSiteCanReadButNotWrite() throws Exception {
     String origin = "https://other.example";
-    assertThat(send(post("/hello", "Ann").header("Origin", origin)).statusCode()).isEqualTo(403);
+    assertThat(send(post("/hello", "Ann").header("Origin", origin)).body())
+        .contains("\"status\":403", "add its origin to actormesh.ingress.cors.origins");
     assertThat(send(as("ann", "/hello/Ann").header("Origin", origin)).statusCode()).isEqualTo(200);
   }
 
@@ -352,7 +353,8 @@ class PlainHandlersTest {
   @Test
   void bodyHasTheLimitThatTheHandlerChooses() throws Exception {
     assertThat(send(put("/length", 2_000_000)).body()).isEqualTo("2000000");
-    assertThat(send(put("/slow", 101)).statusCode()).isEqualTo(413);
+    assertThat(send(put("/slow", 101)).body())
+        .contains("\"status\":413", "raise the limit maxBytes");
     assertThat(send(post("/hello", "a".repeat(1_100_000))).body()).contains("ingress.max-body");
   }
 

@@ -114,10 +114,11 @@ final class RouteFailures {
         exchange.request.getUri().getPathString(),
         failure);
     return ProblemDetails.of(
-        FailureCode.SERVICE_FAILED,
-        "The route failed. For the cause, search the node's log for request ID "
-            + exchange.head.requestId()
-            + ".");
+            FailureCode.SERVICE_FAILED,
+            "The route failed. For the cause, search the node's log for request ID "
+                + exchange.head.requestId()
+                + ".")
+        .withFix("Check the node's log for the exception.");
   }
 
   /** Logs a failure that occurred after the response was determined, unless it is routine. */

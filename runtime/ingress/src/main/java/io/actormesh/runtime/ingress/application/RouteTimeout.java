@@ -101,7 +101,12 @@ final class RouteTimeout {
     long millis = (client == null ? timeout : client).toMillis();
     return ProblemDetails.of(
             FailureCode.DEADLINE, "The route did not respond within " + millis + " ms.")
-        .withLimit(client == null ? "ingress.request-timeout" : "deadline", millis);
+        .withLimit(client == null ? "ingress.request-timeout" : "deadline", millis)
+        .withFix(
+            "Make the route respond sooner, or raise "
+                + (client == null
+                    ? "actormesh.ingress.request-timeout."
+                    : "the request's Mesh-Deadline."));
   }
 
   /** Schedules the timer on the default dispatcher, because the routes may block their threads. */

@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param trailers the trailers of that status
  * @param fields the invalid fields of the request
  * @param error the declared error that the client may see, if any
+ * @param fix the advice that replaces that of the failure code, if any
  */
 public record ProblemDetails(
     FailureCode code,
@@ -51,7 +52,8 @@ public record ProblemDetails(
     @Nullable GrpcStatus chosenStatus,
     List<Map.Entry<String, String>> trailers,
     List<FieldError> fields,
-    @Nullable DeclaredError error) {
+    @Nullable DeclaredError error,
+    @Nullable String fix) {
 
   /** The name of a declared error, and its fields as a JSON object. */
   public record DeclaredError(String name, String json) {}
@@ -130,6 +132,10 @@ public record ProblemDetails(
     return with(builder -> builder.detail = newDetail);
   }
 
+  public ProblemDetails withFix(String advice) {
+    return with(builder -> builder.fix = advice);
+  }
+
   /** Returns a copy whose attempts name the service instead of their endpoints. */
   public ProblemDetails withoutEndpoints() {
     return with(
@@ -197,6 +203,7 @@ public record ProblemDetails(
     List<Map.Entry<String, String>> trailers = List.of();
     List<FieldError> fields = List.of();
     @Nullable DeclaredError error;
+    @Nullable String fix;
 
     Builder(FailureCode code, String detail) {
       this.code = code;
@@ -221,6 +228,7 @@ public record ProblemDetails(
       trailers = problem.trailers;
       fields = problem.fields;
       error = problem.error;
+      fix = problem.fix;
     }
 
     ProblemDetails build() {
@@ -240,7 +248,8 @@ public record ProblemDetails(
           chosenStatus,
           trailers,
           fields,
-          error);
+          error,
+          fix);
     }
   }
 }

@@ -3,6 +3,7 @@ package io.actormesh.runtime.ingress.problem;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.actormesh.runtime.failure.Attempt;
+import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.FieldError;
 import io.actormesh.runtime.failure.Started;
 import java.io.ByteArrayOutputStream;
@@ -69,15 +70,27 @@ public final class ProblemJson {
     json.writeStringField("requestId", requestId);
   }
 
-  /**
-   * Returns the advice of the failure code, unless it would invite a retry of a request that may
-   * have run.
-   */
+  /** Returns the most specific advice that invites no retry of a request that may have run. */
   private static String fix(ProblemDetails problem) {
-    return problem.status() == RetryStatuses.UNKNOWN_OUTCOME
-            && problem.code().started() == Started.NO
-        ? "The request may have taken effect. Check its outcome before you send it again."
-        : problem.code().fix();
+    FailureCode code = problem.code();
+    if (problem.status() == RetryStatuses.UNKNOWN_OUTCOME && code.started() == Started.NO) {
+      return "The request may have taken effect. Check its outcome before you send it again.";
+    }
+    if (problem.fix() != null) {
+      return problem.fix();
+    }
+    // The advice of these codes names only their most common limit.
+    String limit = problem.limit() == null ? "" : problem.limit().name();
+    if (code == FailureCode.BODY_TOO_LARGE && !code.fix().contains(limit)) {
+      return "Send a smaller body, or raise the limit " + limit + ".";
+    }
+    if (code == FailureCode.INGRESS_LIMIT && !code.fix().contains(limit)) {
+      return "Retry after the suggested delay, or "
+          + (limit.startsWith("memory.")
+              ? "give the node a larger heap."
+              : "raise the limit " + limit + ".");
+    }
+    return code.fix();
   }
 
   private static void writeErrors(ProblemDetails problem, JsonGenerator json) throws IOException {

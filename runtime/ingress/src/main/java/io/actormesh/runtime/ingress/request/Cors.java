@@ -112,13 +112,15 @@ public final class Cors {
     if (origin != null && !allows(origin) && !isSameOrigin(origin, request, proxies)) {
       throw new InvalidRequestException(
           ProblemDetails.of(
-              FailureCode.FORBIDDEN,
-              "Origin "
-                  + origin
-                  + " is not allowed to connect to "
-                  + header(request, "host")
-                  + ". "
-                  + advice(origin, header(request, FETCH_SITE) != null)));
+                  FailureCode.FORBIDDEN,
+                  "Origin "
+                      + origin
+                      + " is not allowed to connect to "
+                      + header(request, "host")
+                      + ". "
+                      + advice(origin, header(request, FETCH_SITE) != null))
+              .withFix(
+                  "Send the request from this site, or add its origin to actormesh.ingress.cors.origins."));
     }
   }
 
