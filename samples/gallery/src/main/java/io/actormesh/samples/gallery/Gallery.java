@@ -55,7 +55,13 @@ public final class Gallery {
    */
   public record Download(
       UUID id, long offset, ActorRef<StatusReply<Source<Chunk, NotUsed>>> replyTo)
-      implements Command {}
+      implements Command {
+    public Download {
+      if (offset < 0) {
+        throw new IllegalArgumentException("offset: " + offset + " (expected: >= 0)");
+      }
+    }
+  }
 
   /**
    * A part of an image.

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -34,6 +35,13 @@ class GalleryTest {
             .allSatisfy(file -> assertThat(file).hasBinaryContent(new byte[] {1, 2, 3}));
       }
     }
+  }
+
+  @Test
+  @SuppressWarnings("NullAway") // The rejected message needs no reply reference.
+  void downloadRejectsANegativeOffset() {
+    assertThatThrownBy(() -> new Gallery.Download(UUID.randomUUID(), -5, null))
+        .hasMessage("offset: -5 (expected: >= 0)");
   }
 
   private static CompletableFuture<String> upload(MeshCluster mesh, FormFile... images) {
