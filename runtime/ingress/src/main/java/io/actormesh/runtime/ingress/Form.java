@@ -15,8 +15,8 @@ import org.jetbrains.annotations.ApiStatus;
  * multipart/form-data} request. Immutable.
  *
  * <p>A part is a file if it has a file name, or a media type other than text, JSON or XML. A file
- * input in which the user has selected nothing is absent. Files are readable until the request
- * ends.
+ * input in which the user has selected nothing is absent, and so is an empty file without a name.
+ * Files are readable until the request ends.
  */
 public final class Form {
   private final Map<String, List<String>> fields = new LinkedHashMap<>();

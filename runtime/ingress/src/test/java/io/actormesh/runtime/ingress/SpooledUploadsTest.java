@@ -171,6 +171,40 @@ class SpooledUploadsTest {
   }
 
   @Test
+  void rawBodyThatCanNeverFitIsNotCalledAForm() throws Exception {
+    assertThat(send("/raw", "image/png", OVER_BUDGET, true).body())
+        .contains("The upload exceeds the node's disk budget");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void nextUploadCanUseTheSpaceOfACompletedOne(boolean chunked) throws Exception {
+    String file = content(700_000);
+    assertRead(send("/raw", "image/png", file, chunked), file);
+    assertRead(send("/raw", "image/png", file, chunked), file, file);
+  }
+
+  @Test
+  void emptyPartWithoutAFileNameIsNoFile() throws Exception {
+    String empty = field("file", "");
+    String typed = empty.replace("\r\n\r\n\r\n", "\r\nContent-Type: image/png\r\n\r\n\r\n");
+    assertRead(post("/store", field("title", "a") + empty + typed));
+    assertThat(received(Uploads.Store.class).file()).isEmpty();
+    assertThat(readForm(MULTIPART, empty + typed + END).join().files("file")).isEmpty();
+  }
+
+  @Test
+  void textWithoutAFileNameIsNoFile() throws Exception {
+    String text = field("file", "undefined");
+    HttpResponse<String> response = post("/store", field("title", "a") + text);
+    assertThat(response.statusCode()).isEqualTo(400);
+    assertThat(response.body()).contains("The part 'file' is text", "filename");
+    Form form = readForm(MULTIPART, text + END).join();
+    assertThat(form.file("file")).isEmpty();
+    assertThat(form.field("file")).hasValue("undefined");
+  }
+
+  @Test
   void formWithoutAFileMayBeUrlEncoded() throws Exception {
     assertRead(
         send(

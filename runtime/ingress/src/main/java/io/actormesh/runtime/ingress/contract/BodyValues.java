@@ -109,7 +109,7 @@ final class BodyValues {
     return componentOf(part) != null;
   }
 
-  /** Returns whether the part with this name becomes a {@link FormFile}. */
+  /** Returns whether a {@link FormFile} receives the part with this name. */
   private boolean isFile(String part) {
     return kindOf(componentOf(part)) == FieldKind.FILE;
   }
@@ -132,7 +132,7 @@ final class BodyValues {
 
   /** Returns the way in which the content of a part is needed. */
   FormParts.Storage storageOf(BodyPart.Start part) {
-    if (isFile(part.name())) {
+    if (isFile(part.name()) && part.isFile()) {
       return FormParts.Storage.FILE;
     }
     return isKnown(part.name()) || part.fileName() == null
@@ -168,6 +168,14 @@ final class BodyValues {
       }
       parts.bytes().put(component, part.bytes().toArrayUnsafe());
       describeFile(component, part.fileName(), part.mediaType());
+    } else if (isFile(part.name())) {
+      if (part.bytes().nonEmpty()) {
+        throw invalid(
+            "The part '"
+                + part.name()
+                + "' is text (expected: a file). Add a filename to its Content-Disposition, or omit"
+                + " the part if there is no file.");
+      }
     } else if (component == null && part.fileName() != null) {
       // An unknown file is rejected or ignored by its name, whatever it contains.
       unknownFiles.add(part.name());

@@ -12,7 +12,17 @@ public sealed interface BodyPart {
    * @param mediaType the {@code Content-Type} as the client sent it, or null if the part has none
    */
   record Start(String name, @Nullable String fileName, @Nullable String mediaType)
-      implements BodyPart {}
+      implements BodyPart {
+
+    /** Returns whether the part has a file name, or a media type other than text, JSON or XML. */
+    public boolean isFile() {
+      HeaderValue media = HeaderValue.parse(mediaType);
+      String type = media.type();
+      boolean text =
+          type.isEmpty() || type.startsWith("text/") || media.isJson() || type.matches(".*[/+]xml");
+      return fileName != null || !text;
+    }
+  }
 
   /** Bytes of the current part, at least one. */
   record Data(ByteString bytes) implements BodyPart {}

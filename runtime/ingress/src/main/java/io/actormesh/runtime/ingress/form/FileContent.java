@@ -17,25 +17,32 @@ import org.jspecify.annotations.Nullable;
 final class FileContent {
   private final SpoolFile spool;
   private final @Nullable MessageDigest digest;
+  private final boolean keepIfRejected;
   private final long offset;
   private final ByteArrayOutputStream tail = new ByteArrayOutputStream();
   private long spooled;
   private long consumed;
 
   /** Creates empty content. Only content with a digest can become a {@link FormFile}. */
-  private FileContent(SpoolFile spool, @Nullable MessageDigest digest) {
+  private FileContent(SpoolFile spool, @Nullable MessageDigest digest, boolean keepIfRejected) {
+    this.keepIfRejected = keepIfRejected;
     this.digest = digest;
     this.spool = spool;
     this.offset = spool.size();
   }
 
-  static FileContent forStream(SpoolFile spool) {
-    return new FileContent(spool, null);
+  /**
+   * Returns empty content that is read once.
+   *
+   * @param keepIfRejected whether the request continues if the spool rejects further bytes
+   */
+  static FileContent forStream(SpoolFile spool, boolean keepIfRejected) {
+    return new FileContent(spool, null, keepIfRejected);
   }
 
   static FileContent forFormFile(SpoolFile spool) {
     try {
-      return new FileContent(spool, MessageDigest.getInstance("SHA-256"));
+      return new FileContent(spool, MessageDigest.getInstance("SHA-256"), false);
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("Every JDK supports SHA-256", e);
     }
@@ -49,7 +56,7 @@ final class FileContent {
 
   private CompletionStage<?> flush() {
     return spool
-        .append(tail.toByteArray(), digest)
+        .append(tail.toByteArray(), digest, keepIfRejected)
         .thenRun(
             () -> {
               spooled += tail.size();

@@ -26,7 +26,10 @@ public final class FormParts {
   /** The way in which the content of a part is kept. */
   public enum Storage {
     MEMORY,
-    /** The part becomes a {@link FormFile}, which is spooled if it is large. */
+    /**
+     * The part becomes a {@link FormFile}, which is spooled if it is large. An empty part without a
+     * file name is omitted.
+     */
     FILE,
     /** The part is reported without its content. */
     NONE
@@ -95,7 +98,9 @@ public final class FormParts {
           .thenAccept(
               file -> {
                 fileMemory -= content.heldBytes();
-                files.add(Map.entry(part.name(), file));
+                if (file.size() > 0 || part.fileName() != null) {
+                  files.add(Map.entry(part.name(), file));
+                }
               });
     }
     // A copy, because a slice would retain the whole chunk in which it has arrived.

@@ -104,11 +104,7 @@ public final class FormReader {
   }
 
   private static FormParts.Storage storageOf(BodyPart.Start part) {
-    HeaderValue media = HeaderValue.parse(part.mediaType());
-    String type = media.type();
-    boolean text =
-        type.isEmpty() || type.startsWith("text/") || media.isJson() || type.matches(".*[/+]xml");
-    return part.fileName() == null && text ? FormParts.Storage.MEMORY : FormParts.Storage.FILE;
+    return part.isFile() ? FormParts.Storage.FILE : FormParts.Storage.MEMORY;
   }
 
   /** Reads the parts of a multipart form. */
@@ -136,7 +132,7 @@ public final class FormReader {
     FormParts parts = new FormParts(reader, file, any -> FormParts.Storage.FILE, reserve);
     return reading(
         reader,
-        completedFuture(new BodyPart.Start("", null, contentType))
+        completedFuture(new BodyPart.Start("", "", contentType))
             .thenCompose(parts::collect)
             .thenApply(end -> parts),
         file::close);

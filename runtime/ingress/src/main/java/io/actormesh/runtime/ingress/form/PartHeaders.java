@@ -95,12 +95,16 @@ final class PartHeaders {
     }
     String path = parameter(value, "filename");
     emptyFileName = "".equals(path);
-    // Some clients send a whole path (RFC 7578, section 4.2).
-    String fileName =
-        path == null
-            ? null
-            : path.substring(Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1);
-    return new BodyPart.Start(name, fileName, mediaType);
+    return new BodyPart.Start(name, path == null ? null : baseName(path), mediaType);
+  }
+
+  /**
+   * Returns the last segment of a path, which some clients send (RFC 7578, section 4.2). A dot
+   * segment names a directory, so it becomes the empty name.
+   */
+  private static String baseName(String path) {
+    String name = path.substring(Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1);
+    return name.equals(".") || name.equals("..") ? "" : name;
   }
 
   /** Returns whether the started part may be a file input in which nothing is selected. */
@@ -112,14 +116,24 @@ final class PartHeaders {
   private static @Nullable String parameter(HeaderValue value, String name) {
     String plain = value.parameter(name);
     String extended = value.parameter(name + "*");
-    String decoded = extended == null ? plain : decodeExtended(extended).orElse(plain);
-    if (extended != null && decoded == null) {
-      throw FormText.invalid(
-          "A part of the form has an invalid "
-              + name
-              + "* (expected: UTF-8''percent-encoded-text).");
+    if (extended == null) {
+      return plain;
     }
-    return decoded;
+    Optional<String> decoded = decodeExtended(extended);
+    if (decoded.isPresent() && decoded.get().chars().noneMatch(c -> c < ' ')) {
+      return decoded.get();
+    }
+    if (plain != null) {
+      return plain;
+    }
+    throw FormText.invalid(
+        "A part of the form has an invalid "
+            + name
+            + (decoded.isPresent()
+                ? "*: it contains a control character (%00 to %1F). Remove that character."
+                : "*: it cannot be decoded (expected: a supported charset, two apostrophes and"
+                    + " percent-encoded bytes that are valid in that charset, as in"
+                    + " UTF-8''%E2%82%AC.txt)."));
   }
 
   private static Optional<String> decodeExtended(String value) {
@@ -130,9 +144,7 @@ final class PartHeaders {
     try {
       String escaped = new String(pieces[2].replace("+", "%2B").getBytes(UTF_8), ISO_8859_1);
       return FormText.tryDecode(
-              URLDecoder.decode(escaped, ISO_8859_1).getBytes(ISO_8859_1),
-              Charset.forName(pieces[0]))
-          .filter(text -> text.chars().noneMatch(c -> c < ' '));
+          URLDecoder.decode(escaped, ISO_8859_1).getBytes(ISO_8859_1), Charset.forName(pieces[0]));
     } catch (IllegalArgumentException invalid) {
       return Optional.empty();
     }

@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,9 +22,11 @@ public final class Spool {
   private final Path directory;
   private final long maxBytes;
   private final Executor blocking;
-  private final AtomicLong used = new AtomicLong();
   private final LongAdder rejections = new LongAdder();
   private final AtomicBoolean failing = new AtomicBoolean();
+
+  /** Changes only under this object's monitor, which is never held during a file operation. */
+  private volatile long used;
 
   /**
    * Creates a spool without accessing the disk.
@@ -45,24 +46,54 @@ public final class Spool {
 
   /** Rejects a request before it is read if the given part of it does not fit at present. */
   public void checkRoom(long bytes) {
-    if (bytes > maxBytes - used.get()) {
+    if (bytes > maxBytes - used) {
       throw full(bytes);
     }
   }
 
   /**
-   * Reserves disk space, or rejects the request.
-   *
-   * @param held the bytes that the request has already reserved
+   * The share of the budget that one request holds. It grows as bytes arrive, because a slow client
+   * could otherwise hold the whole budget by declaring a length.
    */
-  void reserve(long bytes, long held) {
-    if (used.getAndUpdate(now -> now + bytes > maxBytes ? now : now + bytes) + bytes > maxBytes) {
-      throw full(held + bytes);
+  final class Reservation {
+    private long held;
+    private boolean released;
+
+    /**
+     * Reserves more space, or rejects the request. A rejection releases the reservation in the same
+     * atomic step, so that no other upload is rejected for the space of one that has failed.
+     *
+     * @param keepIfRejected whether the request still needs its earlier bytes after a rejection
+     */
+    void grow(long bytes, boolean keepIfRejected) {
+      synchronized (Spool.this) {
+        if (released) {
+          throw requestEnded();
+        }
+        long needed = held + bytes;
+        if (bytes > maxBytes - used) {
+          if (!keepIfRejected) {
+            release();
+          }
+          throw full(needed);
+        }
+        held = needed;
+        used += bytes;
+      }
+    }
+
+    void release() {
+      synchronized (Spool.this) {
+        used -= held;
+        held = 0;
+        released = true;
+      }
     }
   }
 
-  void release(long bytes) {
-    used.addAndGet(-bytes);
+  static InvalidRequestException requestEnded() {
+    return new InvalidRequestException(
+        ProblemDetails.of(FailureCode.CANCELLED, "The request has ended."));
   }
 
   private InvalidRequestException full(long needed) {
@@ -72,7 +103,7 @@ public final class Spool {
         needed > maxBytes
             ? ProblemDetails.of(
                 FailureCode.BODY_TOO_LARGE,
-                "The files of the form exceed" + budget + "Raise actormesh." + MAX_SIZE + ".")
+                "The upload exceeds" + budget + "Raise actormesh." + MAX_SIZE + ".")
             : ProblemDetails.of(
                 FailureCode.INGRESS_LIMIT,
                 "Concurrent uploads have exhausted"
@@ -111,6 +142,6 @@ public final class Spool {
   }
 
   public SpoolStats stats() {
-    return new SpoolStats(used.get(), maxBytes, rejections.sum());
+    return new SpoolStats(used, maxBytes, rejections.sum());
   }
 }

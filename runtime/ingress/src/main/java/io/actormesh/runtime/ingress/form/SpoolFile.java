@@ -3,9 +3,6 @@ package io.actormesh.runtime.ingress.form;
 import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.contract.SpooledContents;
-import io.actormesh.runtime.failure.FailureCode;
-import io.actormesh.runtime.ingress.problem.InvalidRequestException;
-import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
@@ -26,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class SpoolFile {
   private final Spool spool;
   private final Executor blocking;
+  private final Spool.Reservation reservation;
 
   /** Guards the fields that are not volatile. An event loop never takes it. */
   private final Object lock = new Object();
@@ -42,24 +40,27 @@ public final class SpoolFile {
   /** Changes only under the lock. */
   private volatile long size;
 
-  private long reserved;
-
   SpoolFile(Spool spool, Executor blocking) {
     this.spool = spool;
     this.blocking = blocking;
+    this.reservation = spool.new Reservation();
   }
 
   long size() {
     return size;
   }
 
-  /** Appends bytes. If that fails, the earlier bytes remain readable. */
-  CompletionStage<?> append(byte[] bytes, @Nullable MessageDigest digest) {
+  /**
+   * Appends bytes.
+   *
+   * @param keepIfRejected whether the earlier bytes are still read after a failure; otherwise the
+   *     caller must then close this file
+   */
+  CompletionStage<?> append(byte[] bytes, @Nullable MessageDigest digest, boolean keepIfRejected) {
     used = true;
     return run(
         () -> {
-          spool.reserve(bytes.length, reserved);
-          reserved += bytes.length;
+          reservation.grow(bytes.length, keepIfRejected);
           RandomAccessFile target = file == null ? open() : file;
           target.seek(size);
           target.write(bytes);
@@ -139,8 +140,7 @@ public final class SpoolFile {
         () -> {
           synchronized (lock) {
             if (closed.isDone()) {
-              throw new InvalidRequestException(
-                  ProblemDetails.of(FailureCode.CANCELLED, "The request has ended."));
+              throw Spool.requestEnded();
             }
             try {
               return operation.run();
@@ -152,8 +152,12 @@ public final class SpoolFile {
         blocking);
   }
 
-  /** Deletes the file and returns its space to the budget. It may be called more than once. */
+  /**
+   * Returns the space to the budget immediately, and deletes the file in the background. Deleting a
+   * large file can take longer than the client takes to send its next upload. Idempotent.
+   */
   public void close() {
+    reservation.release();
     closed.complete(true);
     if (used) {
       try {
@@ -176,8 +180,6 @@ public final class SpoolFile {
       } catch (IOException e) {
         var unused = spool.onFailure(e);
       }
-      spool.release(reserved);
-      reserved = 0;
     }
   }
 }

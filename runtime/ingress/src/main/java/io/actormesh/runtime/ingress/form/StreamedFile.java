@@ -86,7 +86,7 @@ public final class StreamedFile {
   }
 
   private CompletionStage<?> readAhead(Fields state, Runnable checkRoom) {
-    FileContent content = FileContent.forStream(spool);
+    FileContent content = FileContent.forStream(spool, state == Fields.SUFFICIENT);
     readAhead = content;
     return noteRejection(CompletableFuture.runAsync(checkRoom, Runnable::run))
         .thenCompose(fits -> form.readContent(bytes -> noteRejection(content.add(bytes))))

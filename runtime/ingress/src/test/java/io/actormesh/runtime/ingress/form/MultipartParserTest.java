@@ -99,6 +99,12 @@ class MultipartParserTest {
     assertThat(parse(form(FIELD + "; " + parameters))).isEqualTo("[f|" + name + "|null|x]");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"=\"..\"", "=\"a/..\"", "=a\\.", "*=UTF-8''%2E%2E"})
+  void dotSegmentBecomesTheEmptyName(String value) {
+    assertThat(parse(form(FIELD + "; filename" + value))).isEqualTo("[f||null|x]");
+  }
+
   @Test
   void nameThatIsNotUtf8LosesNoCharacter() {
     assertThat(parse(TYPE, form(FIELD + "; filename=é").getBytes(ISO_8859_1), () -> 1))
@@ -134,6 +140,9 @@ class MultipartParserTest {
     assertRejected(form(FIELD + "\r\ntext"), "has no colon");
     assertRejected(form(FIELD + "; filename=a\0.txt"), "control character");
     assertRejected(form(FIELD + "; filename*=a"), "invalid filename*");
+    assertRejected(form(FIELD + "; filename*=UTF-8''%FF"), "cannot be decoded");
+    assertRejected(
+        form(FIELD + "; filename*=UTF-8''..%2F%E2%82%AC%0A%00.txt"), "control character");
   }
 
   @Test
