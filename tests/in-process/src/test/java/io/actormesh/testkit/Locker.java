@@ -1,5 +1,7 @@
 package io.actormesh.testkit;
 
+import org.apache.pekko.http.javadsl.model.ContentTypes;
+import org.apache.pekko.http.javadsl.model.HttpEntities;
 import io.actormesh.runtime.contract.FormFile;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.ingress.RouteBuilder;
@@ -55,6 +57,17 @@ final class Locker {
     node.hostWith(
             CONTRACT, clients -> Behaviors.setup(context -> create(clients, context.getSystem())))
         .expose(CONTRACT, Locker::routes)
+        .route(
+            "GET /endless",
+            RouteHandler.async(
+                (request, clients) ->
+                    CompletableFuture.completedFuture(
+                        HttpResponse.create()
+                            .withEntity(
+                                HttpEntities.createChunked(
+                                    ContentTypes.APPLICATION_OCTET_STREAM,
+                                    Source.repeat(ByteString.fromString("x"))
+                                        .throttle(1, SlowClient.INTERVAL))))))
         .route(
             "POST /handler",
             RouteHandler.async(

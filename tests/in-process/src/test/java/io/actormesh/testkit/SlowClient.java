@@ -39,8 +39,15 @@ final class SlowClient implements AutoCloseable {
     }
   }
 
-  /** Returns the status line, headers and body of the response. */
-  String response() throws IOException {
+  /** Waits for {@code 100 Continue}, which shows that the server reads the body. */
+  void awaitContinue() throws IOException {
+    String head = head();
+    if (!head.contains(" 100 ")) {
+      throw new IOException("Expected 100 Continue, but received: " + head);
+    }
+  }
+
+  private String head() throws IOException {
     StringBuilder head = new StringBuilder();
     while (head.indexOf("\r\n\r\n") < 0) {
       int next = socket.getInputStream().read();
@@ -49,7 +56,13 @@ final class SlowClient implements AutoCloseable {
       }
       head.append((char) next);
     }
-    String length = head.toString().replaceAll("(?is).*content-length: (\\d+).*", "$1");
+    return head.toString();
+  }
+
+  /** Returns the status line, headers and body of the response. */
+  String response() throws IOException {
+    String head = head();
+    String length = head.replaceAll("(?is).*content-length: (\\d+).*", "$1");
     return head + new String(socket.getInputStream().readNBytes(Integer.parseInt(length)), UTF_8);
   }
 

@@ -1,5 +1,7 @@
 package io.actormesh.testkit;
 
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import java.util.ArrayList;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -271,22 +273,49 @@ class SlowTransfersTest {
   void drainReportsTheTransfersThatItAwaitsAndAborts() throws Exception {
     MeshNode node = mesh.start();
     mesh.awaitVisible("locker", 1);
-    long before = LOCKER.received.get();
+    String notStarted = "\"started\":\"no\"";
+    String maybeStarted = "\"started\":\"maybe\"";
+    Map<String, String> uploads =
+        Map.of(
+            "/relay", maybeStarted,
+            "/handler", maybeStarted,
+            "/store/count", maybeStarted,
+            "/spool", notStarted,
+            "/length", notStarted);
+    List<SlowClient> clients = new ArrayList<>();
     try (var logs = CapturedLogs.of("io.actormesh.runtime.ingress").withLevel(Level.INFO).start();
-        var client = new SlowClient(node, "/relay", RAW, 1_000_000)) {
-      var upload =
-          threads.submit(
-              () -> {
-                client.sendSlowly(PIECE, 500);
-                return true;
-              });
-      await().until(() -> LOCKER.received.get() > before);
+        InputStream download =
+            HTTP.send(
+                    HttpRequest.newBuilder(mesh.uri(node, "/endless")).build(),
+                    BodyHandlers.ofInputStream())
+                .body()) {
+      for (var upload : uploads.entrySet()) {
+        String path = upload.getKey();
+        String type = path.equals("/length") ? "text/plain" : RAW;
+        var client = new SlowClient(node, path, type, 1_000_000, "Expect: 100-continue");
+        clients.add(client);
+        client.awaitContinue();
+        var unused =
+            threads.submit(
+                () -> {
+                  client.sendSlowly(PIECE, 500);
+                  return true;
+                });
+        results.put(path, threads.submit(() -> (Object) client.response()));
+        String status = upload.getValue().equals(notStarted) ? " 503 " : " 520 ";
+        expectations.put(path, new String[] {status, "MESH-DRAINING", upload.getValue()});
+      }
 
       mesh.drain(node);
 
-      upload.cancel(true);
-      logs.awaitMessage("for uploads and downloads in progress: 1");
-      logs.awaitMessage("Aborting uploads and downloads", "drain.patience");
+      verify();
+      assertThatIOException().isThrownBy(download::readAllBytes);
+      logs.awaitMessage("for uploads and downloads in progress: 6");
+      logs.awaitMessage("Aborting uploads and downloads", "drain: 6", "drain.patience");
+    } finally {
+      for (SlowClient client : clients) {
+        client.close();
+      }
     }
   }
 

@@ -1,5 +1,9 @@
 package io.actormesh.runtime.ingress.application;
 
+import org.apache.pekko.util.ByteString;
+import org.apache.pekko.stream.javadsl.Flow;
+import org.apache.pekko.NotUsed;
+import io.actormesh.runtime.ingress.request.OpenStreams;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.client.RequestScope;
@@ -40,7 +44,7 @@ public final class ApplicationExchange {
 
   /** The parts of the ingress that all requests share. */
   record Shared(
-      IngressSettings settings, Ticker ticker, RequestBody bodies, RequestCompletion completion) {}
+      IngressSettings settings, Ticker ticker, RequestBody bodies, OpenStreams streams, RequestCompletion completion) {}
 
   /** A factory for the scopes of one request, whose deadline a route can change. */
   interface Scopes {
@@ -200,6 +204,11 @@ public final class ApplicationExchange {
       // The request continues without a permit. The memory budget bounds the number of such
       // requests.
     }
+  }
+
+  /** Returns a flow through which a drain counts and aborts the request body. */
+  Flow<ByteString, ByteString, NotUsed> uploadTransfer() {
+    return shared.streams().upload(exchange.request);
   }
 
   /** Discards a streamed body that the route has not read. */

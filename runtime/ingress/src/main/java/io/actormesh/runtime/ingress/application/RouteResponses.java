@@ -149,6 +149,8 @@ final class RouteResponses {
             .mapMaterializedValue(value -> NotUsed.getInstance());
     if (entity.getContentType().mediaType().equals(MediaTypes.TEXT_EVENT_STREAM)) {
       data = data.via(drain.flow());
+    } else {
+      data = data.via(streams.download(request.exchange.request));
     }
     Runnable discardLater = () -> system.executionContext().execute(() -> discard(response));
 

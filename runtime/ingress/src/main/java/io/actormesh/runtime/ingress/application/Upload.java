@@ -69,6 +69,7 @@ final class Upload extends GraphStage<FlowShape<ByteString, ByteString>> {
                     .getDataBytes()
                     .map(chunk -> chunk)
                     .addAttributes(Attributes.inputBuffer(2, 2)))
+        .via(request.uploadTransfer())
         .via(this)
         .mapMaterializedValue(value -> NotUsed.getInstance());
   }

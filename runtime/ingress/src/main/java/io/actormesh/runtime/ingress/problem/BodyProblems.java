@@ -9,8 +9,11 @@ public final class BodyProblems {
 
   private BodyProblems() {}
 
-  /** Returns the problem for a body stream that failed because of the client. */
+  /** Returns the problem for a body stream that failed because of the client or a drain. */
   public static ProblemDetails of(Throwable failure) {
+    if (failure instanceof InvalidRequestException known) {
+      return known.problem();
+    }
     return failure instanceof EntityStreamException malformed
         ? ProblemDetails.of(
             FailureCode.BAD_REQUEST, "Invalid HTTP request body: " + malformed.info().summary())

@@ -70,6 +70,11 @@ public final class OpenStream implements UnreadResponse {
     this.bytes = bytes;
   }
 
+  /** Returns the object that identifies the request of this stream. */
+  Object owner() {
+    return client == null ? this : client;
+  }
+
   boolean isFinite() {
     return finite;
   }

@@ -1,5 +1,12 @@
 package io.actormesh.runtime.ingress.request;
 
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.util.ByteString;
+import org.apache.pekko.stream.javadsl.Flow;
+import org.apache.pekko.NotUsed;
+import java.util.stream.Stream;
+import java.util.function.Supplier;
+import io.actormesh.runtime.ingress.http.TruncatedResponseException;
 import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.call.Ticker;
@@ -35,6 +42,7 @@ public final class OpenStreams {
   private final Ticker ticker;
   private final AtomicInteger count = new AtomicInteger();
   private final Map<OpenStream, Share> streams = new ConcurrentHashMap<>();
+  private final Map<Runnable, Object> bodies = new ConcurrentHashMap<>();
   private final CompletableFuture<Done> drained = new CompletableFuture<>();
   private final CompletableFuture<Done> abortStarted = new CompletableFuture<>();
   private volatile boolean aborting;
@@ -86,18 +94,40 @@ public final class OpenStreams {
     }
   }
 
-  /** Returns the number of transfers, which are the streams that end by themselves. */
-  long countFinite() {
-    return streams.keySet().stream().filter(OpenStream::isFinite).count();
+  /** Returns a flow that makes a request body a transfer. It does not count against the limit. */
+  public Flow<ByteString, ByteString, NotUsed> upload(HttpRequest request) {
+    return transfer(request, () -> new InvalidRequestException(transferProblem()));
   }
 
-  /** Aborts the finite streams that remain at the end of a drain. */
-  void abortFinite() {
-    ProblemDetails problem =
-        ProblemDetails.of(
-            FailureCode.DRAINING,
-            "The node is draining, and the request did not complete within drain.patience.");
-    streams.keySet().forEach(each -> each.abort(StreamEnd.DRAINED, problem));
+  /** Returns a flow that makes a response body without an {@link OpenStream} a transfer. */
+  public Flow<ByteString, ByteString, NotUsed> download(HttpRequest request) {
+    return transfer(request, TruncatedResponseException::new);
+  }
+
+  private Flow<ByteString, ByteString, NotUsed> transfer(
+      HttpRequest request, Supplier<Throwable> failure) {
+    RequestClient client = request.getAttribute(RequestClient.KEY).orElse(null);
+    return Flow.fromGraph(new TransferWatch(bodies, client == null ? request : client, failure));
+  }
+
+  /** Returns the number of requests that have a transfer: a finite stream or a running body. */
+  long countTransfers() {
+    Stream<Object> finite =
+        streams.keySet().stream().filter(OpenStream::isFinite).map(OpenStream::owner);
+    return Stream.concat(finite, bodies.values().stream()).distinct().count();
+  }
+
+  /** Aborts the transfers that remain at the end of a drain. */
+  void abortTransfers() {
+    // Streams come first, because their problem states that the call may have started.
+    streams.keySet().forEach(each -> each.abort(StreamEnd.DRAINED, transferProblem()));
+    bodies.keySet().forEach(Runnable::run);
+  }
+
+  private static ProblemDetails transferProblem() {
+    return ProblemDetails.of(
+        FailureCode.DRAINING,
+        "The node is draining, and the request did not complete within drain.patience.");
   }
 
   /**

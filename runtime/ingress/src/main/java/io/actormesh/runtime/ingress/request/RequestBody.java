@@ -65,6 +65,7 @@ public final class RequestBody {
 
   private final MemoryBudget budget;
   private final RequestCompletion permits;
+  private final OpenStreams streams;
   private final Ticker ticker;
 
   public RequestBody(
@@ -72,7 +73,9 @@ public final class RequestBody {
       Materializer materializer,
       MemoryBudget budget,
       RequestCompletion permits,
+      OpenStreams streams,
       Ticker ticker) {
+    this.streams = streams;
     this.ticker = ticker;
     this.budget = budget;
     this.permits = permits;
@@ -174,12 +177,7 @@ public final class RequestBody {
    */
   public Source<ByteString, NotUsed> limitedBytes(
       RequestExchange exchange, OptionalLong routeLimit) {
-    return exchange
-        .request
-        .entity()
-        .withoutSizeLimit()
-        .getDataBytes()
-        .mapMaterializedValue(value -> NotUsed.getInstance())
+    return upload(exchange.request)
         .via(pace(exchange, false))
         .via(BodyCoding.decompressionFlow(exchange.head))
         .limitWeighted(
@@ -187,6 +185,16 @@ public final class RequestBody {
         .mapError(
             StreamLimitReachedException.class,
             reached -> new InvalidRequestException(fileTooLarge(routeLimit)));
+  }
+
+  /** Returns the bytes of a body as a transfer, which fails at the end of a drain. */
+  private Source<ByteString, NotUsed> upload(HttpRequest request) {
+    return request
+        .entity()
+        .withoutSizeLimit()
+        .getDataBytes()
+        .mapMaterializedValue(value -> NotUsed.getInstance())
+        .via(streams.upload(request));
   }
 
   private Flow<ByteString, ByteString, NotUsed> pace(RequestExchange exchange, boolean lines) {
@@ -302,11 +310,7 @@ public final class RequestBody {
   }
 
   private CompletionStage<byte[]> collect(RequestExchange exchange, BodyReservation reservation) {
-    return exchange
-        .request
-        .entity()
-        .withoutSizeLimit()
-        .getDataBytes()
+    return upload(exchange.request)
         .via(ByteLimit.flow(maxDiscardedBytes()))
         .runWith(
             Sink.fromGraph(
@@ -346,10 +350,7 @@ public final class RequestBody {
   }
 
   private CompletionStage<Done> drop(HttpRequest request) {
-    return request
-        .entity()
-        .withoutSizeLimit()
-        .getDataBytes()
+    return upload(request)
         .via(ByteLimit.flow(maxDiscardedBytes()))
         .completionTimeout(settings.requests().bodyTimeout())
         .runWith(Sink.ignore(), materializer);

@@ -54,20 +54,14 @@ public final class StreamShutdown {
    * @return a stage that completes with the unused part of the timeout
    */
   public CompletionStage<Duration> end(Duration timeout) {
-    if (streams.count() == 0) {
+    long transfers = streams.countTransfers();
+    if (streams.count() == 0 && transfers == 0) {
       return CompletableFuture.completedFuture(timeout);
     }
     long startNanos = ticker.nowNanos();
     Duration half = timeout.dividedBy(2);
     Duration delivery = half.compareTo(FAILURE_DELIVERY) < 0 ? half : FAILURE_DELIVERY;
-    CompletableFuture<Done> finished = new CompletableFuture<>();
-    schedule(timeout.minus(delivery), streams::abortAll);
-    var unused =
-        streams
-            .drained()
-            .thenRun(() -> schedule(FLUSH_DELAY, () -> finished.complete(Done.done())));
     Duration transferTimeout = timeout.minus(delivery.dividedBy(4));
-    long transfers = streams.countFinite();
     if (transfers > 0) {
       LOG.info(
           "Waiting up to {} ms (drain.patience) for uploads and downloads in progress: {}",
@@ -75,20 +69,30 @@ public final class StreamShutdown {
           transfers);
     }
     schedule(transferTimeout, this::abortTransfers);
+    if (streams.count() == 0) {
+      // Only uploads remain, and the server itself waits for requests that have no response.
+      return CompletableFuture.completedFuture(timeout);
+    }
+    CompletableFuture<Done> finished = new CompletableFuture<>();
+    schedule(timeout.minus(delivery), streams::abortAll);
+    var unused =
+        streams
+            .drained()
+            .thenRun(() -> schedule(FLUSH_DELAY, () -> finished.complete(Done.done())));
     schedule(timeout.minus(delivery.dividedBy(8)), () -> finished.complete(Done.done()));
     return finished.thenApply(
         done -> nonNegative(timeout.minusNanos(ticker.nowNanos() - startNanos)));
   }
 
   private void abortTransfers() {
-    long transfers = streams.countFinite();
+    long transfers = streams.countTransfers();
     if (transfers > 0) {
       LOG.warn(
           "Aborting uploads and downloads that did not complete during the drain: {}. To give them"
               + " more time, raise actormesh.drain.patience",
           transfers);
     }
-    streams.abortFinite();
+    streams.abortTransfers();
   }
 
   private static Duration nonNegative(Duration duration) {

@@ -1,0 +1,80 @@
+package io.actormesh.runtime.ingress.request;
+
+import java.util.Map;
+import java.util.function.Supplier;
+import org.apache.pekko.stream.Attributes;
+import org.apache.pekko.stream.FlowShape;
+import org.apache.pekko.stream.Inlet;
+import org.apache.pekko.stream.Outlet;
+import org.apache.pekko.stream.stage.AbstractInOutHandler;
+import org.apache.pekko.stream.stage.AsyncCallback;
+import org.apache.pekko.stream.stage.GraphStage;
+import org.apache.pekko.stream.stage.GraphStageLogic;
+import org.apache.pekko.util.ByteString;
+
+/** Registers a body as a transfer while it runs, so that a drain can count and abort it. */
+final class TransferWatch extends GraphStage<FlowShape<ByteString, ByteString>> {
+
+  private final Inlet<ByteString> in = Inlet.create("TransferWatch.in");
+  private final Outlet<ByteString> out = Outlet.create("TransferWatch.out");
+  private final FlowShape<ByteString, ByteString> shape = FlowShape.of(in, out);
+  private final Map<Runnable, Object> transfers;
+  private final Object client;
+  private final Supplier<Throwable> failure;
+
+  /**
+   * Creates the stage for one body.
+   *
+   * @param transfers the clients of the running bodies, by the action that aborts the body
+   * @param failure creates the exception with which an aborted body fails
+   */
+  TransferWatch(Map<Runnable, Object> transfers, Object client, Supplier<Throwable> failure) {
+    this.transfers = transfers;
+    this.client = client;
+    this.failure = failure;
+  }
+
+  @Override
+  public FlowShape<ByteString, ByteString> shape() {
+    return shape;
+  }
+
+  @Override
+  public GraphStageLogic createLogic(Attributes attributes) {
+    return new Logic();
+  }
+
+  private final class Logic extends GraphStageLogic {
+
+    private final AsyncCallback<Throwable> onAbort = createAsyncCallback(this::failStage);
+    private final Runnable abort = () -> onAbort.invoke(failure.get());
+
+    Logic() {
+      super(shape);
+      setHandlers(
+          in,
+          out,
+          new AbstractInOutHandler() {
+            @Override
+            public void onPull() {
+              pull(in);
+            }
+
+            @Override
+            public void onPush() {
+              push(out, grab(in));
+            }
+          });
+    }
+
+    @Override
+    public void preStart() {
+      transfers.put(abort, client);
+    }
+
+    @Override
+    public void postStop() {
+      transfers.remove(abort);
+    }
+  }
+}
