@@ -33,6 +33,9 @@ final class Locker {
 
   record Post(Source<byte[], NotUsed> file, ActorRef<Long> replyTo) implements Command {}
 
+  /** Blocks its thread until the file has ended. */
+  record Block(Source<byte[], NotUsed> file, ActorRef<Long> replyTo) implements Command {}
+
   /** Passes a file on to {@link Post}. */
   record Relay(Source<byte[], NotUsed> file, ActorRef<Long> replyTo) implements Command {}
 
@@ -50,7 +53,7 @@ final class Locker {
 
   record Get(int chunks, ActorRef<Source<byte[], NotUsed>> replyTo) implements Command {}
 
-  /** The number of bytes that {@link Post} has read. */
+  /** The number of bytes that {@link Post} and {@link Block} have read. */
   final AtomicLong received = new AtomicLong();
 
   void declare(MeshNodeBuilder node) {
@@ -111,15 +114,8 @@ final class Locker {
         .onAsync(
             Post.class,
             Post::replyTo,
-            (post, unused) ->
-                post.file()
-                    .runFold(
-                        0L,
-                        (bytes, chunk) -> {
-                          received.addAndGet(chunk.length);
-                          return bytes + chunk.length;
-                        },
-                        system))
+            (post, unused) -> count(post.file(), system))
+        .on(Block.class, Block::replyTo, (block, unused) -> count(block.file(), system).toCompletableFuture().join())
         .onAsync(
             Relay.class,
             Relay::replyTo,
@@ -143,6 +139,16 @@ final class Locker {
             Get::replyTo,
             (get, unused) -> Source.range(1, get.chunks()).map(index -> new byte[CHUNK_BYTES]))
         .build();
+  }
+
+  private CompletionStage<Long> count(Source<byte[], NotUsed> file, ActorSystem<?> system) {
+    return file.runFold(
+        0L,
+        (bytes, chunk) -> {
+          received.addAndGet(chunk.length);
+          return bytes + chunk.length;
+        },
+        system);
   }
 
   private static CompletionStage<Long> echo(ServiceClients bound, long number) {

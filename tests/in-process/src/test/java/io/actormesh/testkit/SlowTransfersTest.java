@@ -1,5 +1,7 @@
 package io.actormesh.testkit;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import java.util.ArrayList;
 import static java.util.concurrent.TimeUnit.SECONDS;
@@ -319,8 +321,9 @@ class SlowTransfersTest {
     }
   }
 
-  @Test
-  void drainOfTheServicesNodeFailsAnUploadThatOutlastsIt() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void drainOfTheServicesNodeFailsAnUploadThatOutlastsIt(boolean blocking) throws Exception {
     Locker locker = new Locker();
     try (MeshCluster own =
             MeshCluster.builder()
@@ -331,7 +334,7 @@ class SlowTransfersTest {
                 .start();
         var logs = CapturedLogs.of("io.actormesh.runtime.host").withLevel(Level.INFO).start()) {
       Source<byte[], NotUsed> endless = Source.repeat(new byte[1]).throttle(1, SlowClient.INTERVAL);
-      CompletableFuture<Long> reply = locker(own.node(0)).ask(to -> new Locker.Post(endless, to));
+      CompletableFuture<Long> reply = locker(own.node(0)).ask(to -> blocking ? new Locker.Block(endless, to) : new Locker.Post(endless, to));
       await().until(() -> locker.received.get() > 0);
 
       own.drain(own.node(1));

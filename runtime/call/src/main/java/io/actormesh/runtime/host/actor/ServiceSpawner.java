@@ -142,6 +142,7 @@ public final class ServiceSpawner {
   }
 
   private void stop(ServedService<?> served) {
+    served.instances().forEach(instance -> instance.streams().failUploads());
     ActorRef<Command> supervisor = supervisors.get(served);
     if (supervisor != null) {
       supervisor.tell(ServiceSupervisor.Stop.NOW);

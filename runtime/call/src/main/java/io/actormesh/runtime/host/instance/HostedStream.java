@@ -1,5 +1,7 @@
 package io.actormesh.runtime.host.instance;
 
+import io.actormesh.throttle.Limiter;
+import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.link.StreamFailure;
 import io.actormesh.runtime.link.StreamFault;
@@ -91,6 +93,14 @@ public final class HostedStream implements StreamObserver {
     lifecycle.abort(
         new StreamFailure(
             StreamFault.CANCELLED, "the call that carries the stream has already ended"));
+  }
+
+  /** Fails the call that reads this request stream, if any, and with it the stream. */
+  void failReader(Refusal refusal) {
+    HostedCall<?> call = reader;
+    if (call != null) {
+      call.fail(refusal, Limiter.Outcome.IGNORED);
+    }
   }
 
   /** Starts the subscription timeout, unless this stream has already started or terminated. */

@@ -149,6 +149,14 @@ public final class InstanceStreams {
     stream.lifecycle().abort(drainingFailure());
   }
 
+  /**
+   * Fails the calls that are still reading a request stream. A handler that blocks on its stream
+   * would otherwise keep its actor from stopping until it is interrupted.
+   */
+  public void failUploads() {
+    open.keySet().forEach(stream -> stream.failReader(RefusalMessages.stopped()));
+  }
+
   private StreamFailure drainingFailure() {
     return new StreamFailure(
         StreamFault.DRAINING, "the node that serves " + service.name() + " is draining");
