@@ -1,7 +1,5 @@
 package io.actormesh.testkit;
 
-import org.apache.pekko.http.javadsl.model.ContentTypes;
-import org.apache.pekko.http.javadsl.model.HttpEntities;
 import io.actormesh.runtime.contract.FormFile;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.ingress.RouteBuilder;
@@ -16,6 +14,8 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.http.javadsl.model.ContentTypes;
+import org.apache.pekko.http.javadsl.model.HttpEntities;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
@@ -111,11 +111,11 @@ final class Locker {
                     .mapAsync(1, chunk -> echo(bound, chunk.length))
                     .runFold(0L, Long::sum, system)
                     .thenCompose(bytes -> echo(bound, bytes)))
-        .onAsync(
-            Post.class,
-            Post::replyTo,
-            (post, unused) -> count(post.file(), system))
-        .on(Block.class, Block::replyTo, (block, unused) -> count(block.file(), system).toCompletableFuture().join())
+        .onAsync(Post.class, Post::replyTo, (post, unused) -> count(post.file(), system))
+        .on(
+            Block.class,
+            Block::replyTo,
+            (block, unused) -> count(block.file(), system).toCompletableFuture().join())
         .onAsync(
             Relay.class,
             Relay::replyTo,

@@ -1,11 +1,8 @@
 package io.actormesh.testkit;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import static org.assertj.core.api.Assertions.assertThatIOException;
-import java.util.ArrayList;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
@@ -20,6 +17,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.WebSocket;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +33,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests transfers that outlast every timeout. Node 1 hosts the service, so each case runs locally
@@ -46,7 +46,7 @@ class SlowTransfersTest {
       """
       actormesh.services.locker.deadline = 4 s
       actormesh.external.store.endpoints = [{ address = "127.0.0.1:%d" }]
-      actormesh.drain { quiet-period = 0 s, patience = 3 s, stream-patience = 1 s }
+      actormesh.drain { quiet-period = 0 s, patience = 6 s, stream-patience = 1 s }
       actormesh.ingress {
         body-timeout = 4 s, max-deadline = 4 s, request-timeout = 5 s, idle-timeout = 6 s
         min-read-rate = 1 KiB
@@ -284,6 +284,7 @@ class SlowTransfersTest {
             "/store/count", maybeStarted,
             "/spool", notStarted,
             "/length", notStarted);
+    int proxied = store.requests.size();
     List<SlowClient> clients = new ArrayList<>();
     try (var logs = CapturedLogs.of("io.actormesh.runtime.ingress").withLevel(Level.INFO).start();
         InputStream download =
@@ -307,6 +308,7 @@ class SlowTransfersTest {
         String status = upload.getValue().equals(notStarted) ? " 503 " : " 520 ";
         expectations.put(path, new String[] {status, "MESH-DRAINING", upload.getValue()});
       }
+      await().until(() -> store.requests.size() > proxied);
 
       mesh.drain(node);
 
@@ -334,7 +336,9 @@ class SlowTransfersTest {
                 .start();
         var logs = CapturedLogs.of("io.actormesh.runtime.host").withLevel(Level.INFO).start()) {
       Source<byte[], NotUsed> endless = Source.repeat(new byte[1]).throttle(1, SlowClient.INTERVAL);
-      CompletableFuture<Long> reply = locker(own.node(0)).ask(to -> blocking ? new Locker.Block(endless, to) : new Locker.Post(endless, to));
+      CompletableFuture<Long> reply =
+          locker(own.node(0))
+              .ask(to -> blocking ? new Locker.Block(endless, to) : new Locker.Post(endless, to));
       await().until(() -> locker.received.get() > 0);
 
       own.drain(own.node(1));

@@ -1,12 +1,12 @@
 package io.actormesh.runtime.host.instance;
 
-import io.actormesh.throttle.Limiter;
-import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.failure.MeshFailure;
+import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.StreamFailure;
 import io.actormesh.runtime.link.StreamFault;
 import io.actormesh.runtime.stream.StreamLifecycle;
 import io.actormesh.runtime.stream.StreamObserver;
+import io.actormesh.throttle.Limiter;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.Cancellable;

@@ -1,9 +1,5 @@
 package io.actormesh.runtime.ingress.application;
 
-import org.apache.pekko.util.ByteString;
-import org.apache.pekko.stream.javadsl.Flow;
-import org.apache.pekko.NotUsed;
-import io.actormesh.runtime.ingress.request.OpenStreams;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.client.RequestScope;
@@ -15,6 +11,7 @@ import io.actormesh.runtime.ingress.problem.Responses;
 import io.actormesh.runtime.ingress.request.BodyCollector;
 import io.actormesh.runtime.ingress.request.BodyReservation;
 import io.actormesh.runtime.ingress.request.IngressSettings;
+import io.actormesh.runtime.ingress.request.OpenStreams;
 import io.actormesh.runtime.ingress.request.RequestBody;
 import io.actormesh.runtime.ingress.request.RequestCompletion;
 import io.actormesh.runtime.ingress.request.RequestExchange;
@@ -26,9 +23,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.apache.pekko.Done;
+import org.apache.pekko.NotUsed;
 import org.apache.pekko.http.javadsl.model.AttributeKey;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.stream.javadsl.Flow;
+import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,7 +44,11 @@ public final class ApplicationExchange {
 
   /** The parts of the ingress that all requests share. */
   record Shared(
-      IngressSettings settings, Ticker ticker, RequestBody bodies, OpenStreams streams, RequestCompletion completion) {}
+      IngressSettings settings,
+      Ticker ticker,
+      RequestBody bodies,
+      OpenStreams streams,
+      RequestCompletion completion) {}
 
   /** A factory for the scopes of one request, whose deadline a route can change. */
   interface Scopes {

@@ -65,7 +65,8 @@ final class RouteRunner {
             new RouteResponses(context.system(), settings, context.streams, ticker),
             new RouteFailures(settings, plain));
     this.shared =
-        new ApplicationExchange.Shared(settings, ticker, context.bodies, context.streams, context.completion);
+        new ApplicationExchange.Shared(
+            settings, ticker, context.bodies, context.streams, context.completion);
     this.queued = new ConcurrencyLimiter("ingress.max-in-flight", new FixedLimit(maxWaiting));
   }
 

@@ -1,17 +1,11 @@
 package io.actormesh.runtime.ingress.request;
 
-import org.apache.pekko.http.javadsl.model.HttpRequest;
-import org.apache.pekko.util.ByteString;
-import org.apache.pekko.stream.javadsl.Flow;
-import org.apache.pekko.NotUsed;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
-import io.actormesh.runtime.ingress.http.TruncatedResponseException;
 import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.connection.RequestClient;
+import io.actormesh.runtime.ingress.http.TruncatedResponseException;
 import io.actormesh.runtime.ingress.observe.IngressObserver.RouteObserver;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
@@ -24,7 +18,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.pekko.Done;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.stream.javadsl.Flow;
+import org.apache.pekko.util.ByteString;
 
 /** Counts and limits the open streams of the ingress. Thread-safe. */
 public final class OpenStreams {

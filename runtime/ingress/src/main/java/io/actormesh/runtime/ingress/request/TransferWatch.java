@@ -47,7 +47,7 @@ final class TransferWatch extends GraphStage<FlowShape<ByteString, ByteString>> 
   private final class Logic extends GraphStageLogic {
 
     private final AsyncCallback<Throwable> onAbort = createAsyncCallback(this::failStage);
-    private final Runnable abort = () -> onAbort.invoke(failure.get());
+    private final Runnable abortAction = this::abort;
 
     Logic() {
       super(shape);
@@ -67,14 +67,18 @@ final class TransferWatch extends GraphStage<FlowShape<ByteString, ByteString>> 
           });
     }
 
+    private void abort() {
+      onAbort.invoke(failure.get());
+    }
+
     @Override
     public void preStart() {
-      transfers.put(abort, client);
+      transfers.put(abortAction, client);
     }
 
     @Override
     public void postStop() {
-      transfers.remove(abort);
+      transfers.remove(abortAction);
     }
   }
 }

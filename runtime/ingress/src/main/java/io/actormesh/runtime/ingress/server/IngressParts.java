@@ -172,7 +172,8 @@ final class IngressParts {
 
   private IngressContext newContext(IngressSettings current) {
     var completion = new RequestCompletion(limiter, wiring, current);
-    var bodies = new RequestBody(current, materializer(), bodyBudget, completion, streams, wiring.ticker());
+    var bodies =
+        new RequestBody(current, materializer(), bodyBudget, completion, streams, wiring.ticker());
     var guarded = handlers.stream().map(handler -> handler.route().guarded()).toList();
     return new IngressContext(
         system, current, wiring, services, guarded, limiter, completion, bodies, streams, spool);
