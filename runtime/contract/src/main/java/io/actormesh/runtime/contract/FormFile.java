@@ -63,7 +63,9 @@ public final class FormFile {
     return new FormFile(name, mediaType, contents);
   }
 
-  /** Returns the file's name, which may be empty. The client chooses it, so it is no safe path. */
+  /**
+   * Returns the file's name, which may be empty. The client chooses it, so never use it as a path.
+   */
   public String name() {
     return name;
   }

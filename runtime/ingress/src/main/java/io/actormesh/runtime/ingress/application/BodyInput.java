@@ -15,8 +15,8 @@ import org.apache.pekko.stream.javadsl.SinkQueueWithCancel;
 import org.apache.pekko.util.ByteString;
 
 /**
- * A request body as a blocking stream. Unlike Pekko's converter, it has no timeout of its own,
- * because {@link Upload} ends a stalled body. Only {@link #close} is thread-safe.
+ * A request body as a blocking stream. Unlike Pekko's converter, it has no read timeout, because
+ * {@link Upload} ends a stalled body. Only {@link #close} is thread-safe.
  */
 final class BodyInput extends InputStream {
   private final SinkQueueWithCancel<ByteString> chunks;

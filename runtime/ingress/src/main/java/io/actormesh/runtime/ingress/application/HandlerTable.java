@@ -14,7 +14,10 @@ public final class HandlerTable {
   /** A handler with the values of its path parameters. */
   public record Match(PlainHandler handler, Map<String, String> parameters) {}
 
-  /** The handlers, with the most specific first, and those for HEAD before those for GET. */
+  /**
+   * The handlers by descending specificity. A HEAD handler precedes an equally specific GET
+   * handler.
+   */
   private final List<PlainHandler> handlers;
 
   public HandlerTable(List<PlainHandler> declared) {

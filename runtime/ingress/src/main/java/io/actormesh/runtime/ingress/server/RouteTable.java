@@ -143,7 +143,8 @@ final class RouteTable {
     if (isPage) {
       return handler.isLiteral();
     }
-    // A tie is a handler for HEAD beside a route for GET, or else a rest that is empty.
+    // With equal segments, a HEAD handler precedes a GET route, but a template with {*rest} does
+    // not.
     return exposed
         .template(request.method(), path)
         .map(handler.template()::compareSpecificity)
