@@ -41,7 +41,6 @@
 
     <kryo.version>5.6.2</kryo.version>
     <pekko-persistence-jdbc.version>1.1.1</pekko-persistence-jdbc.version>
-    <lz4.version>1.14.1</lz4.version>
     <hikari.version>7.1.0</hikari.version>
     <h2.version>2.4.240</h2.version>
     <postgresql.version>42.7.15</postgresql.version>
@@ -133,11 +132,6 @@
         <groupId>com.esotericsoftware</groupId>
         <artifactId>kryo</artifactId>
         <version>${kryo.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>at.yawk.lz4</groupId>
-        <artifactId>lz4-java</artifactId>
-        <version>${lz4.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.pekko</groupId>

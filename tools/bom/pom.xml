@@ -35,6 +35,7 @@
     <!-- The native epoll transport must have the same version. -->
     <netty.version>4.2.21.Final</netty.version>
     <jackson.version>2.21.9</jackson.version>
+    <lz4.version>1.14.1</lz4.version>
   </properties>
 
   <dependencyManagement>
@@ -203,6 +204,17 @@
         <groupId>org.apache.pekko</groupId>
         <artifactId>pekko-lease-kubernetes_${scala.binary.version}</artifactId>
         <version>${pekko-management.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>at.yawk.lz4</groupId>
+        <artifactId>lz4-java</artifactId>
+        <version>${lz4.version}</version>
+      </dependency>
+      <!-- This version is a relocation to the fork above, so an application gets only one copy of the classes. -->
+      <dependency>
+        <groupId>org.lz4</groupId>
+        <artifactId>lz4-java</artifactId>
+        <version>1.8.1</version>
       </dependency>
       <dependency>
         <groupId>io.netty</groupId>
