@@ -27,7 +27,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
-import java.time.InstantSource;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,6 +60,10 @@ public final class IngressFixture implements AutoCloseable {
   public final FakeGateway gateway = new FakeGateway();
   public final RecordingObserver observer = new RecordingObserver();
   final IngressWiring wiring;
+
+  /** The time by which the ingress's wall clock is ahead. */
+  volatile Duration clockOffset = Duration.ZERO;
+
   public final Ingress ingress;
   public final HttpClient client =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -91,7 +95,7 @@ public final class IngressFixture implements AutoCloseable {
             gateway,
             observer,
             Ticker.system(),
-            InstantSource.system(),
+            () -> Instant.now().plus(clockOffset),
             (RandomGenerator) () -> ThreadLocalRandom.current().nextLong(),
             () -> new PropagatedNames(Set.of("x-tenant"), Set.of(), ""),
             any -> SessionPolicy.NONE,

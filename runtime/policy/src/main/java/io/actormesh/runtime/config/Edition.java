@@ -44,6 +44,8 @@ public final class Edition {
                   "2 min",
                   "actormesh.discovery.outsider",
                   "wait",
+                  "actormesh.ingress.auth.recheck-streams",
+                  "on",
                   "actormesh.ingress.limit-file-streams",
                   "on",
                   "actormesh.node.interrupt-functions-after",

@@ -101,7 +101,13 @@ final class IngressSecurityReader {
           "Configure auth.api-keys or auth.jwt, or call MeshNodeBuilder.authenticator");
     }
     boolean isRequired = required.equals("on") || (required.equals("auto") && prod && configured);
-    return new IngressSecurity.Auth(isRequired, keys, jwt, browser(auth, configured), application);
+    return new IngressSecurity.Auth(
+        isRequired,
+        keys,
+        jwt,
+        browser(auth, configured),
+        application,
+        auth.flag("recheck-streams"));
   }
 
   private static IngressSecurity.BrowserTokens browser(StrictConfig auth, boolean configured) {

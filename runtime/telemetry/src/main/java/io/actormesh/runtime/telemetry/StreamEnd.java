@@ -17,7 +17,16 @@ public enum StreamEnd {
   /** The client did not read any data within the write timeout. */
   STALLED,
   /** The stream was closed because this node was draining. */
-  DRAINED;
+  DRAINED,
+  /** The client's token expired. */
+  EXPIRED,
+  /** The client's credentials were revoked, or new access rules deny the client. */
+  REVOKED;
+
+  /** Returns whether the stream ended because its client is no longer authorized. */
+  public boolean isUnauthorized() {
+    return this == EXPIRED || this == REVOKED;
+  }
 
   /** Returns the value of the {@code outcome} label in metrics. */
   public String label() {

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.ingress.application;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.ingress.connection.ReadDeadline;
@@ -25,6 +26,7 @@ import org.apache.pekko.stream.stage.GraphStage;
 import org.apache.pekko.stream.stage.GraphStageLogic;
 import org.apache.pekko.stream.stage.TimerGraphStageLogic;
 import org.apache.pekko.util.ByteString;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The stage through which a streamed response body passes. It counts the body as an open stream,
@@ -47,6 +49,7 @@ final class Download extends GraphStage<FlowShape<ByteString, ByteString>>
   private final ReadDeadline deadline;
   private final Ticker ticker;
   private final Runnable onAbandoned;
+  private volatile @Nullable StreamEnd aborted;
 
   private Download(
       ApplicationExchange request,
@@ -102,10 +105,15 @@ final class Download extends GraphStage<FlowShape<ByteString, ByteString>>
     onAbandoned.run();
   }
 
+  /** Sets the outcome to record when the body ends, because an earlier stage has aborted it. */
+  void onAborted(StreamEnd outcome) {
+    aborted = outcome;
+  }
+
   private void end(StreamEnd outcome) {
     if (ended.compareAndSet(false, true)) {
       streams.release(permit);
-      observer.streamEnd(outcome);
+      observer.streamEnd(requireNonNullElse(aborted, outcome));
       onEnd.run();
     }
   }

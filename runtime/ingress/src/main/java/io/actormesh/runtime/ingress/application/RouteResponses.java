@@ -4,6 +4,7 @@ import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.ingress.request.IngressSettings;
 import io.actormesh.runtime.ingress.request.OpenStreams;
 import io.actormesh.runtime.ingress.request.RequestExchange;
+import io.actormesh.runtime.ingress.stream.OpenEndedBody;
 import io.actormesh.runtime.time.LogThrottle;
 import java.util.ArrayList;
 import java.util.List;
@@ -154,7 +155,23 @@ final class RouteResponses {
     }
     Runnable discardLater = () -> system.executionContext().execute(() -> discard(response));
 
-    data = data.via(Download.open(request, streams, length, settings, ticker, discardLater));
+    Download download = Download.open(request, streams, length, settings, ticker, discardLater);
+    OpenEndedBody openEnded =
+        length.isPresent()
+            ? null
+            : OpenEndedBody.of(
+                entity.getContentType().toString(), name -> response.getHeader(name).isPresent());
+    if (openEnded != null) {
+      data =
+          data.via(
+              new GuardedBody(
+                  request.exchange,
+                  streams.guard(),
+                  openEnded,
+                  settings.stream().retry(),
+                  download::onAborted));
+    }
+    data = data.via(download);
     return length.isPresent()
         ? HttpEntities.create(entity.getContentType(), length.getAsLong(), data)
         : HttpEntities.createChunked(entity.getContentType(), data);

@@ -5,8 +5,18 @@ import java.util.concurrent.CompletionStage;
 /** The result of authenticating a request. */
 public sealed interface AuthenticationResult {
 
-  /** The caller has been identified, possibly as anonymous. */
-  record Identified(AuthenticatedCaller caller) implements AuthenticationResult {}
+  /**
+   * The caller has been identified, possibly as anonymous.
+   *
+   * @param expiresAtMillis the time since the epoch from which the credentials are rejected
+   */
+  record Identified(AuthenticatedCaller caller, long expiresAtMillis)
+      implements AuthenticationResult {
+    /** Creates the result for credentials without a known expiration time. */
+    public Identified(AuthenticatedCaller caller) {
+      this(caller, Long.MAX_VALUE);
+    }
+  }
 
   /** The credentials were rejected. */
   record Rejected(CredentialRejection reason) implements AuthenticationResult {}

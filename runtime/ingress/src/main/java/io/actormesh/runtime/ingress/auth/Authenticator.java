@@ -40,6 +40,9 @@ public final class Authenticator {
   private final @Nullable SigningKeys signingKeys;
   private final List<String> challenges;
   private final Duration refreshInterval;
+  private @Nullable ApiKeyTable seenApiKeys;
+  private @Nullable Jwks seenSigningKeys;
+  private long revision;
 
   private Authenticator(
       IngressSecurity.Auth settings,
@@ -200,6 +203,27 @@ public final class Authenticator {
       signingKeys.warning().ifPresent(all::add);
     }
     return all;
+  }
+
+  /**
+   * Returns a number that changes when accepted credentials may have been revoked: after a reload
+   * of the API keys, or the withdrawal of a signing key.
+   */
+  @SuppressWarnings("ReferenceEquality") // A reload replaces the immutable key sets.
+  public synchronized long revision() {
+    ApiKeyTable table = apiKeys == null ? null : apiKeys.table();
+    Jwks keys = signingKeys == null ? null : signingKeys.current();
+    boolean withdrawn =
+        seenSigningKeys != null
+            && keys != null
+            && keys != seenSigningKeys
+            && !keys.retainsKeysOf(seenSigningKeys);
+    if (withdrawn || table != seenApiKeys) {
+      revision++;
+    }
+    seenApiKeys = table;
+    seenSigningKeys = keys;
+    return revision;
   }
 
   /** Returns the name of the header that contains the API key. Compare it case-insensitively. */

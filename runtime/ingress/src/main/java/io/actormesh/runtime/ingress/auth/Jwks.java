@@ -18,6 +18,7 @@ import java.text.ParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import javax.crypto.SecretKey;
@@ -109,6 +110,26 @@ final class Jwks {
 
   boolean isEmpty() {
     return signers.isEmpty();
+  }
+
+  /** Returns whether this set verifies every token that an earlier set verified. */
+  boolean retainsKeysOf(Jwks earlier) {
+    return signers.stream()
+        .map(Jwks::identityOf)
+        .toList()
+        .containsAll(earlier.signers.stream().map(Jwks::identityOf).toList());
+  }
+
+  private static List<Object> identityOf(Signer signer) {
+    Object key = signer.verifier();
+    if (key instanceof RSASSAVerifier rsa) {
+      key = rsa.getPublicKey();
+    } else if (key instanceof ECDSAVerifier ec) {
+      key = ec.getPublicKey();
+    } else if (key instanceof MACVerifier mac) {
+      key = mac.getSecretKey();
+    }
+    return List.of(Optional.ofNullable(signer.id()), signer.algorithm(), key);
   }
 
   /** Returns whether any key matches the algorithm and key ID in the token's header. */

@@ -120,7 +120,8 @@ final class JwtVerifier {
     Set<String> scopes = Claims.names(claims.getClaim("scope"));
     scopes.addAll(Claims.names(claims.getClaim("scp")));
     return new AuthenticationResult.Identified(
-        new AuthenticatedCaller(name, roles(claims), scopes));
+        new AuthenticatedCaller(name, roles(claims), scopes),
+        claims.getExpirationTime().getTime() + settings.clockSkew().toMillis());
   }
 
   private Set<String> roles(JWTClaimsSet claims) {

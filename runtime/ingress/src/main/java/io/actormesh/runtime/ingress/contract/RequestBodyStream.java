@@ -41,6 +41,11 @@ final class RequestBodyStream {
         .elements(
             exchange,
             (json, number) -> {
+              // A client can continue to send after the reply stream has ended.
+              OpenStream.Abort abort = stream.abortReason();
+              if (abort != null && abort.end().isUnauthorized()) {
+                throw new InvalidRequestException(abort.problem());
+              }
               Object element = messages.readElement(route, json, "Line " + number);
               stream.recordElementReceived(json.length);
               return limit.apply(element);

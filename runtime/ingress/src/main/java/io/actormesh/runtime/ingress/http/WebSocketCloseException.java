@@ -17,6 +17,9 @@ public final class WebSocketCloseException extends RuntimeException {
    */
   public static final int INVALID_PAYLOAD = 1007;
 
+  /** The close code for a client that is no longer authorized. */
+  public static final int POLICY_VIOLATION = 1008;
+
   public static final int MESSAGE_TOO_BIG = 1009;
   public static final int INTERNAL_ERROR = 1011;
 

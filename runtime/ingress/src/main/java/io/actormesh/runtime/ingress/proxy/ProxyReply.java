@@ -12,6 +12,7 @@ import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.request.AttachedRequest;
 import io.actormesh.runtime.ingress.request.OpenStream;
+import io.actormesh.runtime.ingress.stream.OpenEndedBody;
 import io.actormesh.runtime.telemetry.StreamEnd;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.util.concurrent.EventExecutor;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +39,7 @@ final class ProxyReply implements ResponseRelay.Listener {
   private @Nullable OpenStream stream;
   private @Nullable StreamTimeouts timeouts;
   private @Nullable ResponseRelay relay;
+  private @Nullable OpenEndedBody openEnded;
   private boolean ended;
 
   ProxyReply(ProxyRoute route, AttachedRequest request, String operation, EventExecutor loop) {
@@ -136,6 +139,15 @@ final class ProxyReply implements ResponseRelay.Listener {
     if (ProxyResponses.isEndless(result)) {
       stream.markEndless();
     }
+    if (ProxyResponses.isUpgrade(result)) {
+      openEnded = OpenEndedBody.webSocket();
+    } else if (expectedBytes < 0) {
+      HttpHeaders headers = result.headers();
+      openEnded = OpenEndedBody.of(headers.get("content-type", ""), headers::contains);
+    }
+    if (openEnded != null) {
+      stream.watchCredentials();
+    }
     response.complete(
         request.respond(
             ProxyResponses.isUpgrade(result) && requestBody != null
@@ -151,7 +163,11 @@ final class ProxyReply implements ResponseRelay.Listener {
   }
 
   @Override
-  public void onResponseChunk(int bytes) {
+  public void onResponseChunk(ByteString chunk) {
+    int bytes = chunk.size();
+    if (openEnded != null) {
+      openEnded.onChunk(chunk);
+    }
     if (stream != null && timeouts != null) {
       stream.recordBytesSent(bytes);
       stream.recordElementsSent(1);
@@ -203,6 +219,15 @@ final class ProxyReply implements ResponseRelay.Listener {
     // A client that stops reading a stream is not an error, and needs no status.
     ProblemDetails reported = outcome == StreamEnd.CANCELLED ? null : request.failStream(failure);
     end(outcome);
+    ByteString last =
+        reported != null && openEnded != null && outcome.isUnauthorized()
+            ? openEnded.lastChunk(
+                reported, request.exchange.head.requestId(), route.ingress.stream().retry())
+            : null;
+    if (last != null) {
+      relay.endWith(last);
+      return;
+    }
     relay.end(
         reported != null && route.settings.grpc() && outcome != StreamEnd.STALLED
             ? GrpcResponses.trailers(reported, route.isIdempotent(operation))

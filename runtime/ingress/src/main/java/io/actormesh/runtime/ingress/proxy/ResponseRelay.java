@@ -23,7 +23,7 @@ final class ResponseRelay implements Publisher<ByteString>, Subscriber<ByteStrin
   /** The receiver of the body's events, on the client's event loop. */
   interface Listener {
 
-    void onResponseChunk(int bytes);
+    void onResponseChunk(ByteString chunk);
 
     void onResponseEnd(HttpHeaders trailers);
 
@@ -85,6 +85,16 @@ final class ResponseRelay implements Publisher<ByteString>, Subscriber<ByteStrin
     signalEnd();
   }
 
+  /** Ends the response with a last chunk, or aborts it if the client is not reading. */
+  void endWith(ByteString last) {
+    Subscriber<? super ByteString> receiver = demand > 0 ? client : null;
+    if (receiver != null) {
+      demand--;
+      receiver.onNext(last);
+    }
+    end(receiver == null ? null : List.of());
+  }
+
   private void signalEnd() {
     Subscriber<? super ByteString> receiver = client;
     client = null;
@@ -143,7 +153,7 @@ final class ResponseRelay implements Publisher<ByteString>, Subscriber<ByteStrin
             listener.onLengthMismatch();
           } else if (client != null) {
             demand--;
-            listener.onResponseChunk(chunk.size());
+            listener.onResponseChunk(chunk);
             client.onNext(chunk);
           }
         });

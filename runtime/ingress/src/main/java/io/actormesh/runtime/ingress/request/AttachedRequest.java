@@ -22,6 +22,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.jspecify.annotations.Nullable;
@@ -126,6 +127,8 @@ public final class AttachedRequest {
       throw new InvalidRequestException(
           ProblemDetails.of(FailureCode.FORBIDDEN, CredentialRejection.FORBIDDEN.message()));
     }
+    exchange.equivalents =
+        Stream.concat(exchange.equivalents.stream(), Stream.of(equivalent)).toList();
   }
 
   /** Sets the entity key of the call. */

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param gateway the gateway for calling services
  * @param observer the observer that records request metrics
  * @param ticker the time source for deadlines and latencies
- * @param clock the wall clock for checking the validity of certificates
+ * @param clock the wall clock for checking the validity of certificates and tokens
  * @param random the source of trace IDs and request IDs; must be thread-safe
  * @param baggage supplies the current names of the request headers to propagate with calls
  * @param sessions returns the sticky session policy for a service name

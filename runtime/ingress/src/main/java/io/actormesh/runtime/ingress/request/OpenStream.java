@@ -36,10 +36,12 @@ public final class OpenStream implements UnreadResponse {
 
   private final OpenStreams streams;
   private final RouteObserver observer;
+  private final RequestExchange exchange;
   private final @Nullable RequestClient client;
   private final @Nullable CallerBytes bytes;
   private final Runnable onEnd;
   private volatile boolean finite;
+  private @Nullable Runnable stopWatching;
   private volatile int closeCode = WebSocketCloseException.INTERNAL_ERROR;
   private final AtomicBoolean claimed = new AtomicBoolean();
   private final AtomicBoolean ended = new AtomicBoolean();
@@ -50,24 +52,17 @@ public final class OpenStream implements UnreadResponse {
   /**
    * Creates a stream.
    *
-   * @param client the client that will read the stream, or null if it is unknown
-   * @param bytes the client's bandwidth limit, or null if it is unlimited
-   * @param onEnd runs once when the stream has ended
    * @param finite whether a drain waits for the stream as it does for any request
    */
   OpenStream(
-      OpenStreams streams,
-      RouteObserver observer,
-      @Nullable RequestClient client,
-      @Nullable CallerBytes bytes,
-      Runnable onEnd,
-      boolean finite) {
+      OpenStreams streams, RouteObserver observer, RequestExchange exchange, boolean finite) {
     this.finite = finite;
-    this.onEnd = onEnd;
+    this.exchange = exchange;
+    this.onEnd = exchange.retainBodyMemory();
     this.streams = streams;
     this.observer = observer;
-    this.client = client;
-    this.bytes = bytes;
+    this.client = exchange.request.getAttribute(RequestClient.KEY).orElse(null);
+    this.bytes = exchange.callerBytes;
   }
 
   /** Returns the object that identifies the request of this stream. */
@@ -85,6 +80,21 @@ public final class OpenStream implements UnreadResponse {
   public void markEndless() {
     finite = false;
     streams.abortIfDraining(this);
+    watchCredentials();
+  }
+
+  /** Makes the stream end when its credentials expire or are revoked. Idempotent. */
+  public synchronized void watchCredentials() {
+    if (stopWatching == null && !ended.get()) {
+      stopWatching =
+          streams.guard().watch(exchange, reason -> abort(reason.end(), reason.problem()));
+    }
+  }
+
+  private synchronized void unwatchCredentials() {
+    if (stopWatching != null) {
+      stopWatching.run();
+    }
   }
 
   /** Returns a flow that throttles elements to the client's bandwidth limit. */
@@ -133,7 +143,10 @@ public final class OpenStream implements UnreadResponse {
 
   /** Returns the WebSocket close code for a stream that did not complete. */
   public int closeCode() {
-    return closeCode;
+    Abort reason = abort.get();
+    return reason != null && reason.end().isUnauthorized()
+        ? WebSocketCloseException.POLICY_VIOLATION
+        : closeCode;
   }
 
   /** Returns the reason why the stream was aborted, or null if it was not aborted. */
@@ -205,6 +218,7 @@ public final class OpenStream implements UnreadResponse {
   public void end(StreamEnd outcome) {
     if (ended.compareAndSet(false, true)) {
       abortHandler.set(null);
+      unwatchCredentials();
       onEnd.run();
       streams.onStreamEnded(this);
       observer.streamEnd(outcome);

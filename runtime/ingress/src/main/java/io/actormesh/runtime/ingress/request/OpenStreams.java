@@ -40,6 +40,7 @@ public final class OpenStreams {
 
   private final SharedLimit limit;
   private final Ticker ticker;
+  private final StreamGuard guard;
   private final AtomicInteger count = new AtomicInteger();
   private final Map<OpenStream, Share> streams = new ConcurrentHashMap<>();
   private final Map<Runnable, Object> bodies = new ConcurrentHashMap<>();
@@ -47,7 +48,8 @@ public final class OpenStreams {
   private final CompletableFuture<Done> abortStarted = new CompletableFuture<>();
   private volatile boolean aborting;
 
-  public OpenStreams(SharedLimit limit, Ticker ticker) {
+  public OpenStreams(SharedLimit limit, Ticker ticker, StreamGuard guard) {
+    this.guard = guard;
     this.limit = limit;
     this.ticker = ticker;
   }
@@ -74,18 +76,21 @@ public final class OpenStreams {
   private OpenStream register(RequestExchange exchange, Share share, boolean finite) {
     RouteObserver observer =
         exchange.routeObserver == null ? RouteObserver.NONE : exchange.routeObserver;
-    OpenStream stream =
-        new OpenStream(
-            this,
-            observer,
-            exchange.request.getAttribute(RequestClient.KEY).orElse(null),
-            exchange.callerBytes,
-            exchange.retainBodyMemory(),
-            finite);
+    OpenStream stream = new OpenStream(this, observer, exchange, finite);
     streams.put(stream, share);
     observer.streamBegin();
     abortIfDraining(stream);
+    if (!finite) {
+      stream.watchCredentials();
+    }
     return stream;
+  }
+
+  /**
+   * Returns the guard with which an open-ended response without an {@link OpenStream} registers.
+   */
+  public StreamGuard guard() {
+    return guard;
   }
 
   void abortIfDraining(OpenStream stream) {

@@ -21,6 +21,7 @@ import io.actormesh.runtime.failure.Phase;
 import io.actormesh.runtime.failure.Started;
 import io.actormesh.runtime.grpc.GrpcStatus;
 import io.actormesh.runtime.ingress.auth.AuthenticatedCaller;
+import io.actormesh.runtime.ingress.auth.GuardedRequest;
 import io.actormesh.runtime.ingress.connection.ClientAddresses;
 import io.actormesh.runtime.ingress.connection.RequestClient;
 import io.actormesh.runtime.ingress.http.RequestLine;
@@ -134,6 +135,15 @@ public final class RequestExchange implements Claimant {
 
   /** The authenticated caller with its roles and scopes, or null if the client is anonymous. */
   public @Nullable AuthenticatedCaller caller;
+
+  /** The time since the epoch at which the client's token expires, including the clock skew. */
+  public long expiresAtMillis = Long.MAX_VALUE;
+
+  /** Whether the application's authenticator has identified the caller. */
+  public boolean identifiedByApplication;
+
+  /** The equivalent requests whose access rules have also been applied to this request. */
+  public List<GuardedRequest> equivalents = List.of();
 
   /**
    * A response that replaces the error response, such as an error event for an {@code EventSource},

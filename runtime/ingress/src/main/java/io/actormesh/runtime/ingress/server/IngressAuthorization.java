@@ -5,7 +5,6 @@ import io.actormesh.runtime.ingress.auth.Authenticator;
 import io.actormesh.runtime.ingress.request.IngressContext;
 import io.actormesh.runtime.ingress.request.IngressWiring;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -39,8 +38,7 @@ final class IngressAuthorization {
 
   private static Authenticator open(
       ActorSystem<?> system, IngressSecurity security, IngressWiring wiring) {
-    return Authenticator.open(
-        security.auth(), InstantSource.system(), wiring.ticker(), blocking(system));
+    return Authenticator.open(security.auth(), wiring.clock(), wiring.ticker(), blocking(system));
   }
 
   /** Returns the authorizer, or null if authentication and access control are disabled. */

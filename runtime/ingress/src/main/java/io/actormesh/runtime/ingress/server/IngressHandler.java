@@ -14,7 +14,9 @@ import io.actormesh.runtime.ingress.request.IngressWiring;
 import io.actormesh.runtime.ingress.request.RequestCompletion;
 import io.actormesh.runtime.ingress.request.RequestExchange;
 import io.actormesh.runtime.ingress.request.RequestHead;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
@@ -83,6 +85,34 @@ final class IngressHandler {
       return reject(exchange, routes.explain(exchange, invalid));
     } catch (Throwable failure) {
       return reject(exchange, failure);
+    }
+  }
+
+  /**
+   * Returns the check of open streams against this handler's keys and rules, or null if it has
+   * none.
+   */
+  StreamCredentials.@Nullable Check streamCheck() {
+    RequestAuthorizer current = authorizer;
+    return current == null
+        ? null
+        : new StreamCredentials.Check(
+            List.of(this, current.revision()),
+            current.hasApplicationAuthenticator(),
+            (exchange, callApplication) ->
+                current.recheck(exchange, currentRoute(exchange), callApplication));
+  }
+
+  /**
+   * Returns this handler's version of a running request's route, because a route may have cached
+   * the access rules from before a reload. A request keeps a route that has been removed.
+   */
+  private IngressRoute currentRoute(RequestExchange running) {
+    try {
+      IngressRoute found = route(newExchange(running.request));
+      return Objects.equals(found.label(), running.route.label()) ? found : running.route;
+    } catch (InvalidRequestException removed) {
+      return running.route;
     }
   }
 

@@ -27,10 +27,12 @@ import io.actormesh.runtime.ingress.request.IngressWiring;
 import io.actormesh.runtime.ingress.request.OpenStreams;
 import io.actormesh.runtime.ingress.request.RequestBody;
 import io.actormesh.runtime.ingress.request.RequestCompletion;
+import io.actormesh.runtime.ingress.request.StreamGuard;
 import io.actormesh.runtime.memory.BufferBudget;
 import io.actormesh.runtime.memory.DefaultLimits;
 import io.actormesh.runtime.memory.MemoryBudget;
 import io.actormesh.runtime.memory.ResourceLimits;
+import io.actormesh.runtime.time.Timers;
 import io.actormesh.throttle.share.SharedLimit;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -104,7 +106,7 @@ final class IngressParts {
     clients =
         new ClientConnections(
             settings.connections(), capacity, buffers, wiring.observer(), wiring.ticker());
-    streams = new OpenStreams(streamLimit, wiring.ticker());
+    streams = new OpenStreams(streamLimit, wiring.ticker(), newStreamGuard());
     this.services = List.copyOf(services);
     this.applicationRoutes = applicationRoutes;
     this.handlers = List.copyOf(handlers);
@@ -140,6 +142,16 @@ final class IngressParts {
         serverContext(
             clusters == null ? this::handle : clusters.withHealthChecks(this::handle),
             tls.<Supplier<SSLEngine>>map(loaded -> loaded::newEngine).orElse(null));
+  }
+
+  private StreamGuard newStreamGuard() {
+    return settings.security().auth().recheckStreams()
+        ? new StreamCredentials(
+            () -> handler.streamCheck(),
+            wiring.clock(),
+            Timers.system(),
+            system.dispatchers().lookup(DispatcherSelector.blocking()))
+        : StreamGuard.NONE;
   }
 
   private CompletionStage<HttpResponse> handle(HttpRequest request) {

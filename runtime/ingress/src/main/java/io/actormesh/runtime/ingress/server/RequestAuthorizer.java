@@ -1,5 +1,7 @@
 package io.actormesh.runtime.ingress.server;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.AuthenticationScheme;
 import io.actormesh.runtime.ingress.auth.AccessRules;
@@ -13,6 +15,7 @@ import io.actormesh.runtime.ingress.observe.IngressObserver;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.request.IngressContext;
+import io.actormesh.runtime.ingress.request.IngressRoute;
 import io.actormesh.runtime.ingress.request.RequestExchange;
 import io.actormesh.runtime.time.Timers;
 import java.net.http.HttpHeaders;
@@ -20,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
@@ -92,14 +96,92 @@ final class RequestAuthorizer {
             .check(headersForApplication(exchange), exchange.head.requestId())
             .thenCompose(
                 own -> {
-                  AuthenticationResult result =
-                      own.equals(AuthenticationResult.ANONYMOUS)
-                          ? authenticate(exchange)
-                          : authenticator.rejectIfApiKeyIdentity(own);
-                  return result instanceof AuthenticationResult.Pending pending
-                      ? pending.result()
-                      : CompletableFuture.completedFuture(result);
+                  if (own.equals(AuthenticationResult.ANONYMOUS)) {
+                    return resolve(authenticate(exchange));
+                  }
+                  if (own instanceof AuthenticationResult.Identified) {
+                    exchange.identifiedByApplication = true;
+                  }
+                  return resolve(authenticator.rejectIfApiKeyIdentity(own));
                 }));
+  }
+
+  private static CompletionStage<AuthenticationResult> resolve(AuthenticationResult result) {
+    return result instanceof AuthenticationResult.Pending pending
+        ? pending.result()
+        : CompletableFuture.completedFuture(result);
+  }
+
+  /** Returns a number that changes when API keys or signing keys may have been revoked. */
+  long revision() {
+    return authenticator.revision();
+  }
+
+  boolean hasApplicationAuthenticator() {
+    return application != null;
+  }
+
+  /**
+   * Authorizes the request of an open stream again, with the current keys and access rules.
+   *
+   * @param route the stream's route in the current route table
+   * @param callApplication whether to call the application's authenticator. If false, its earlier
+   *     result stands
+   * @return a stage with the reason to end the stream, or empty if the stream may continue
+   */
+  CompletionStage<Optional<ProblemDetails>> recheck(
+      RequestExchange exchange, IngressRoute route, boolean callApplication) {
+    RouteAccess applicable = route.access(rules, exchange.request);
+    if (applicable == null) {
+      return CompletableFuture.completedFuture(Optional.empty());
+    }
+    AuthenticatedCaller before = requireNonNullElse(exchange.caller, AuthenticatedCaller.ANONYMOUS);
+    AuthenticationResult result;
+    if (application != null && callApplication) {
+      result = authenticate(exchange, application);
+    } else if (exchange.identifiedByApplication) {
+      result = new AuthenticationResult.Identified(before);
+    } else {
+      result = authenticate(exchange);
+    }
+    return resolve(result).thenApply(now -> denial(exchange, applicable, before, now));
+  }
+
+  private Optional<ProblemDetails> denial(
+      RequestExchange exchange,
+      RouteAccess applicable,
+      AuthenticatedCaller before,
+      AuthenticationResult result) {
+    if (result instanceof AuthenticationResult.Rejected rejected) {
+      // An outage of the issuer or of the application's authenticator is not a revocation.
+      return Optional.of(problem(rejected.reason())).filter(problem -> problem.status() < 500);
+    }
+    AuthenticatedCaller caller = ((AuthenticationResult.Identified) result).caller();
+    if (!applicable.allows(caller)
+        || !exchange.equivalents.stream().allMatch(other -> rules.of(other).allows(caller))) {
+      return Optional.of(
+          problem(isMissing(caller) ? CredentialRejection.MISSING : CredentialRejection.FORBIDDEN));
+    }
+    // The service still acts on the identity and the authorities with which the stream started.
+    boolean retained =
+        !before.authenticated()
+            || (caller.identity().equals(before.identity())
+                && caller.roles().containsAll(before.roles())
+                && caller.scopes().containsAll(before.scopes()));
+    return retained
+        ? Optional.empty()
+        : Optional.of(
+            ProblemDetails.of(
+                FailureCode.BAD_CREDENTIALS,
+                "The credentials no longer grant the same identity, roles and scopes."));
+  }
+
+  private boolean isMissing(AuthenticatedCaller caller) {
+    return !caller.authenticated() && !challenges.isEmpty();
+  }
+
+  static ProblemDetails problem(CredentialRejection reason) {
+    return ProblemDetails.of(failureCode(reason), reason.message());
   }
 
   private HttpHeaders headersForApplication(RequestExchange exchange) {
@@ -134,6 +216,7 @@ final class RequestAuthorizer {
       RequestExchange exchange, RouteAccess applicable, AuthenticationResult result) {
 
     if (result instanceof AuthenticationResult.Identified known) {
+      exchange.expiresAtMillis = known.expiresAtMillis();
       checkAccess(exchange, applicable, known.caller());
     } else if (result instanceof AuthenticationResult.Rejected rejected) {
       throw reject(exchange, rejected.reason());
@@ -150,8 +233,7 @@ final class RequestAuthorizer {
       exchange.caller = caller;
     }
     if (!applicable.allows(caller)) {
-      boolean couldAuthenticate = !challenges.isEmpty();
-      boolean missing = !caller.authenticated() && couldAuthenticate;
+      boolean missing = isMissing(caller);
       boolean streaming = exchange.route.isBrowserStream();
       if (missing && streaming && browserTokens.hasCrossSiteCookie(exchange.request)) {
         throw reject(exchange, CredentialRejection.CROSS_SITE);
@@ -162,11 +244,11 @@ final class RequestAuthorizer {
 
   private InvalidRequestException reject(RequestExchange exchange, CredentialRejection reason) {
     observer.onRejected(reason.label());
-    FailureCode code = failureCode(reason);
-    if (code.httpStatus() == 401) {
+    ProblemDetails problem = problem(reason);
+    if (problem.status() == 401) {
       addChallenges(exchange, reason);
     }
-    return new InvalidRequestException(ProblemDetails.of(code, reason.message()));
+    return new InvalidRequestException(problem);
   }
 
   private void addChallenges(RequestExchange exchange, CredentialRejection reason) {

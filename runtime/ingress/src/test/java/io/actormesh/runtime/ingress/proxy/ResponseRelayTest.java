@@ -76,7 +76,7 @@ class ResponseRelayTest extends PublisherContract<ByteString> {
 
   private final class Events implements ResponseRelay.Listener {
     @Override
-    public void onResponseChunk(int bytes) {}
+    public void onResponseChunk(ByteString chunk) {}
 
     @Override
     public void onResponseEnd(HttpHeaders trailers) {
