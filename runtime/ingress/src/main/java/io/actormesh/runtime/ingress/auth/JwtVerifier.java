@@ -121,7 +121,7 @@ final class JwtVerifier {
     scopes.addAll(Claims.names(claims.getClaim("scp")));
     return new AuthenticationResult.Identified(
         new AuthenticatedCaller(name, roles(claims), scopes),
-        claims.getExpirationTime().getTime() + settings.clockSkew().toMillis());
+        claims.getExpirationTime().toInstant().toEpochMilli() + settings.clockSkew().toMillis());
   }
 
   private Set<String> roles(JWTClaimsSet claims) {

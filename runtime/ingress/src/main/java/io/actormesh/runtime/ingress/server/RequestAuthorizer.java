@@ -143,6 +143,10 @@ final class RequestAuthorizer {
       result = new AuthenticationResult.Identified(before);
     } else {
       result = authenticate(exchange);
+      if (result instanceof AuthenticationResult.Pending) {
+        // The key has verified this token before, so the issuer has withdrawn it since.
+        result = AuthenticationResult.rejected(CredentialRejection.UNKNOWN_SIGNER);
+      }
     }
     return resolve(result).thenApply(now -> denial(exchange, applicable, before, now));
   }
