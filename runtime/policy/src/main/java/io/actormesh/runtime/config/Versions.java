@@ -9,7 +9,9 @@ final class Versions {
 
   static boolean isValid(String text) {
     try {
-      return !text.isBlank() && new Version(text).parse().version().equals(text);
+      // Pekko parses a version when it is first compared.
+      int unused = new Version(text).compareTo(Version.Zero());
+      return !text.isBlank();
     } catch (IllegalArgumentException invalid) {
       return false;
     }
