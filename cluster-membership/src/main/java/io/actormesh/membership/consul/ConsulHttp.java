@@ -1,5 +1,6 @@
 package io.actormesh.membership.consul;
 
+import io.actormesh.membership.logging.Untraced;
 import io.actormesh.membership.secrets.CredentialFile;
 import io.actormesh.membership.secrets.CredentialFileException;
 import io.actormesh.membership.secrets.ReloadingFile;
@@ -80,7 +81,7 @@ final class ConsulHttp {
       return CompletableFuture.failedFuture(e);
     }
     CompletableFuture<HttpResponse<String>> exchange =
-        client.get().sendAsync(request, BodyHandlers.ofString());
+        Untraced.call(() -> client.get().sendAsync(request, BodyHandlers.ofString()));
     // The request timeout covers only the response headers, so the body needs a separate timeout.
     return Timers.system()
         .orTimeout(exchange.copy(), timeout.plus(settings.timeout()))

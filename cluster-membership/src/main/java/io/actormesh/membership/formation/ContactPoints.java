@@ -1,6 +1,7 @@
 package io.actormesh.membership.formation;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.actormesh.membership.logging.Untraced;
 import io.actormesh.runtime.time.Timers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -48,11 +49,13 @@ final class ContactPoints {
     String uri = "http://" + admin + "/" + BootstrapRoute.PATH + "/seed-nodes";
     Http http = Http.get(system);
     CompletionStage<Address> address =
-        http.singleRequest(
-                HttpRequest.create(uri),
-                http.defaultClientHttpsContext(),
-                noRetrySettings(),
-                Adapter.toClassic(system).log())
+        Untraced.call(
+                () ->
+                    http.singleRequest(
+                        HttpRequest.create(uri),
+                        http.defaultClientHttpsContext(),
+                        noRetrySettings(),
+                        Adapter.toClassic(system).log()))
             .thenCompose(
                 response ->
                     response.entity().withSizeLimit(MAX_BYTES).toStrict(TIMEOUT.toMillis(), system))

@@ -1,5 +1,6 @@
 package io.actormesh.membership.formation;
 
+import io.actormesh.membership.logging.Untraced;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Comparator;
@@ -34,7 +35,7 @@ final class DiscoveredAddresses implements Supplier<CompletionStage<List<HostPor
 
   @Override
   public CompletionStage<List<HostPort>> get() {
-    return discovery.lookup(lookup, TIMEOUT).thenApply(this::addresses);
+    return Untraced.call(() -> discovery.lookup(lookup, TIMEOUT)).thenApply(this::addresses);
   }
 
   private static Lookup lookup(DiscoveredNodes nodes) {

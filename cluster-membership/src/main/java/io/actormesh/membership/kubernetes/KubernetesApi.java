@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.actormesh.membership.MembershipException;
+import io.actormesh.membership.logging.Untraced;
 import io.actormesh.membership.secrets.CredentialFile;
 import io.actormesh.membership.secrets.CredentialFileException;
 import io.actormesh.membership.secrets.ReloadingFile;
@@ -174,7 +175,8 @@ final class KubernetesApi {
             .header("Accept", accept)
             .timeout(timeout)
             .build();
-    CompletableFuture<HttpResponse<String>> exchange = client().sendAsync(request, body);
+    CompletableFuture<HttpResponse<String>> exchange =
+        Untraced.call(() -> client().sendAsync(request, body));
     // The request timeout covers only the response headers, so the body needs a separate timeout.
     return Timers.system()
         .orTimeout(exchange.copy(), timeout)

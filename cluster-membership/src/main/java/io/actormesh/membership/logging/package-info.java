@@ -1,4 +1,4 @@
-/** Logging for code that must not wait for an appender. */
+/** Logging that does not wait for an appender, and I/O that tracing agents do not record. */
 @ApiStatus.Internal
 @NullMarked
 package io.actormesh.membership.logging;

@@ -1,5 +1,6 @@
 package io.actormesh.state;
 
+import io.actormesh.membership.logging.Untraced;
 import io.actormesh.membership.secrets.CredentialFile;
 import io.actormesh.membership.secrets.CredentialFileException;
 import io.actormesh.membership.secrets.ReloadingFile;
@@ -76,7 +77,9 @@ public final class StateDriver implements Driver {
     }
     Connection connection;
     try {
-      connection = DriverManager.getConnection(url, properties);
+      connection =
+          UntracedConnection.wrap(
+              Untraced.call(() -> DriverManager.getConnection(url, properties)));
     } catch (SQLException e) {
       throw ConnectFailures.translate(url, e);
     }

@@ -46,6 +46,10 @@ final class Collector implements AutoCloseable {
     return "http://127.0.0.1:" + server.getAddress().getPort() + "/v1/traces";
   }
 
+  List<ReceivedSpan> spans() {
+    return List.copyOf(spans);
+  }
+
   List<ReceivedSpan> spansOfTrace(String traceId) {
     return spans.stream().filter(span -> span.traceId().equals(traceId)).toList();
   }

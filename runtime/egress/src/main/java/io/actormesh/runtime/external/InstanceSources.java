@@ -7,6 +7,7 @@ import io.actormesh.membership.consul.ConsulWatch;
 import io.actormesh.membership.formation.DiscoveredNodes;
 import io.actormesh.membership.formation.HostPort;
 import io.actormesh.membership.kubernetes.EndpointSlices;
+import io.actormesh.membership.logging.Untraced;
 import io.actormesh.runtime.config.ExternalSettings;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -62,7 +63,9 @@ final class InstanceSources {
         environment
             .timers()
             .orTimeout(
-                discovery.lookup(settings.lookup(), LOOKUP_TIMEOUT).toCompletableFuture().copy(),
+                Untraced.call(() -> discovery.lookup(settings.lookup(), LOOKUP_TIMEOUT))
+                    .toCompletableFuture()
+                    .copy(),
                 LOOKUP_TIMEOUT.multipliedBy(2))
             .thenApply(
                 resolved ->

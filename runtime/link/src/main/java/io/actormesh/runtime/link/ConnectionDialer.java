@@ -1,5 +1,6 @@
 package io.actormesh.runtime.link;
 
+import io.actormesh.membership.logging.Untraced;
 import io.actormesh.runtime.link.frame.CloseReason;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
@@ -131,16 +132,18 @@ final class ConnectionDialer {
     long timeout = Math.max(1, TimeUnit.NANOSECONDS.toMillis(remainingNanos()));
     schedule(remainingNanos(), () -> onTimeout(timeout));
     var unused =
-        new Bootstrap()
-            .group(resources.loop())
-            .channel(context.environment().loops().channel())
-            .option(ChannelOption.TCP_NODELAY, true)
-            .option(ChannelOption.SO_KEEPALIVE, true)
-            .option(ChannelOption.ALLOCATOR, context.allocator())
-            .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) timeout)
-            .option(ChannelOption.WRITE_BUFFER_WATER_MARK, waterMark(context.limits()))
-            .handler(pipeline(peer, timeout))
-            .connect(peer.linkHost(), peer.linkPort())
+        Untraced.call(
+                () ->
+                    new Bootstrap()
+                        .group(resources.loop())
+                        .channel(context.environment().loops().channel())
+                        .option(ChannelOption.TCP_NODELAY, true)
+                        .option(ChannelOption.SO_KEEPALIVE, true)
+                        .option(ChannelOption.ALLOCATOR, context.allocator())
+                        .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) timeout)
+                        .option(ChannelOption.WRITE_BUFFER_WATER_MARK, waterMark(context.limits()))
+                        .handler(pipeline(peer, timeout))
+                        .connect(peer.linkHost(), peer.linkPort()))
             .addListener((ChannelFuture done) -> onConnectComplete(done));
   }
 

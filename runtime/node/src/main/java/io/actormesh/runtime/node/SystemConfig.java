@@ -64,6 +64,7 @@ final class SystemConfig {
       // The agent carries a trace only through Pekko's own scheduler, which it knows by name.
       config.values.put(
           "pekko.scheduler.implementation", "org.apache.pekko.actor.LightArrayRevolverScheduler");
+      config.values.put("actormesh.dispatchers.admin.type", UntracedDispatcher.class.getName());
     }
     return ConfigFactory.parseMap(config.values, "actormesh node settings")
         .withFallback(plan.state().persistenceConfig(plan.settings()))

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.tracing;
 
+import io.actormesh.membership.logging.Untraced;
 import io.actormesh.runtime.telemetry.BatchWorker;
 import io.actormesh.runtime.telemetry.OutputStats;
 import io.opentelemetry.api.common.Attributes;
@@ -113,8 +114,7 @@ public final class SpanExport implements SpanProcessor {
 
   private void export(List<ReadableSpan> spans) {
     CompletableResultCode result =
-        exporter
-            .export(spans.stream().map(ReadableSpan::toSpanData).toList())
+        Untraced.call(() -> exporter.export(spans.stream().map(ReadableSpan::toSpanData).toList()))
             .join(timeout.toMillis(), TimeUnit.MILLISECONDS);
     if (result.isSuccess()) {
       stats.written(spans.size());

@@ -18,6 +18,11 @@ public final class TracingAgent {
     return ACTIVE;
   }
 
+  /** Returns whether the thread's current span is sampled and has not ended. */
+  public static boolean isInSpan() {
+    return Span.current().isRecording();
+  }
+
   /** Runs a task in a trace, or in none if it is null. A current span of that trace is kept. */
   public static <T extends @Nullable Object> T runIn(
       @Nullable TraceContext trace, Supplier<T> task) {

@@ -2,6 +2,7 @@ package io.actormesh.runtime.external.http;
 
 import static java.util.Objects.requireNonNull;
 
+import io.actormesh.membership.logging.Untraced;
 import io.actormesh.runtime.external.http.UpstreamFailure.Kind;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.PooledByteBufAllocator;
@@ -88,19 +89,22 @@ final class Connector {
     boolean last = index == addresses.size() - 1;
     int port = proxy == null ? settings.port() : proxy.port();
     ChannelFuture connected =
-        new Bootstrap()
-            .group(pool.loop())
-            .channel(pool.upstream().loops().channel())
-            .disableResolver()
-            .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, last ? 0 : (int) Math.max(250, share))
-            .option(ChannelOption.TCP_NODELAY, true)
-            .option(ChannelOption.SO_KEEPALIVE, true)
-            // Use the ingress's allocator, so that shared code sees only one ByteBuf class.
-            .option(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
-            // A failed write must not discard an early response that has not been read yet.
-            .option(ChannelOption.AUTO_CLOSE, false)
-            .handler(new ChannelInboundHandlerAdapter())
-            .connect(new InetSocketAddress(addresses.get(index), port));
+        Untraced.call(
+            () ->
+                new Bootstrap()
+                    .group(pool.loop())
+                    .channel(pool.upstream().loops().channel())
+                    .disableResolver()
+                    .option(
+                        ChannelOption.CONNECT_TIMEOUT_MILLIS, last ? 0 : (int) Math.max(250, share))
+                    .option(ChannelOption.TCP_NODELAY, true)
+                    .option(ChannelOption.SO_KEEPALIVE, true)
+                    // Use the ingress's allocator, so that shared code sees only one ByteBuf class.
+                    .option(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
+                    // A failed write must not discard an early response that has not been read yet.
+                    .option(ChannelOption.AUTO_CLOSE, false)
+                    .handler(new ChannelInboundHandlerAdapter())
+                    .connect(new InetSocketAddress(addresses.get(index), port)));
     Channel socket = connected.channel();
     channel = socket;
     dialed =

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.external.http;
 
 import io.actormesh.runtime.external.http.UpstreamFailure.Kind;
+import io.actormesh.runtime.link.AgentHandlers;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -65,6 +66,7 @@ final class Http1Connection extends ChannelInboundHandlerAdapter implements Pool
   static Http1Connection install(ConnectionPool pool, Channel channel, String origin) {
     Http1Connection connection = new Http1Connection(pool, channel, origin);
     channel.pipeline().addLast(new HttpRequestEncoder(), connection.decoder, connection);
+    AgentHandlers.removeFrom(channel.pipeline());
     return connection;
   }
 

@@ -3,6 +3,7 @@ package io.actormesh.runtime.ingress.http;
 import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
+import io.actormesh.runtime.link.AgentHandlers;
 import io.actormesh.runtime.memory.BufferClaim;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -169,6 +170,7 @@ final class Http1Requests extends ChannelInboundHandlerAdapter {
     FramingGuard framing = context().pipeline().get(FramingGuard.class);
     if (state == State.HEAD && framing != null && !framing.hasPartialHead()) {
       context().pipeline().replace(HttpRequestDecoder.class, null, connection.newRequestDecoder());
+      AgentHandlers.removeFrom(context().pipeline());
       largeHead.resize(0);
     }
   }

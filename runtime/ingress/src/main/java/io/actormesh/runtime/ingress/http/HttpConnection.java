@@ -2,6 +2,7 @@ package io.actormesh.runtime.ingress.http;
 
 import io.actormesh.runtime.ingress.connection.ClientConnection;
 import io.actormesh.runtime.ingress.connection.ConnectionAdmission;
+import io.actormesh.runtime.link.AgentHandlers;
 import io.actormesh.runtime.memory.BufferClaim;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelPipeline;
@@ -162,6 +163,7 @@ final class HttpConnection implements ConnectionAdmission.PendingConnection {
     add(new FramingGuard(context, newClaim()));
     add(newRequestDecoder());
     add(new HttpResponseEncoder());
+    AgentHandlers.removeFrom(channel.pipeline());
     add(new Http1Requests(this, clientAddress));
   }
 
