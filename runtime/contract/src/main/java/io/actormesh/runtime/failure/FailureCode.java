@@ -345,8 +345,8 @@ public enum FailureCode {
       503,
       NO,
       "The issuer's signing keys (JWKS) are unavailable.",
-      "Retry after the suggested delay. Check the node's log to see why"
-          + " actormesh.ingress.auth.jwt.jwks could not be loaded."),
+      "Retry after the suggested delay. If the error persists, check the node's log to see why"
+          + " the keys could not be loaded."),
   HEADERS_TOO_LARGE(
       "MESH-HEADERS-TOO-LARGE",
       431,

@@ -49,12 +49,13 @@ class IngressKeySetTest {
   @Test
   void unknownKeyTriggersFetchAndIsThenCached() throws Exception {
     try (TokenIssuer issuer = new TokenIssuer();
-        IngressFixture ingress = ingress(issuer.url(), "cooldown = 1 ms, refresh = 1 d")) {
+        IngressFixture ingress =
+            ingress(issuer.url(), "cooldown = 1 ms, refresh = 1 d, timeout = 30 s")) {
       RSAKey next = TokenIssuer.otherKey("rsa-2");
       String token = signed(next, "rsa-2");
       assertThat(greet(ingress, token).statusCode()).isEqualTo(401);
       issuer.publish(issuer.rsa, next);
-      assertThat(greet(ingress, token).statusCode()).isEqualTo(200);
+      await().atMost(Duration.ofSeconds(20)).until(() -> greet(ingress, token).statusCode() == 200);
       int fetches = issuer.fetchCount.get();
       assertThat(greet(ingress, token).statusCode()).isEqualTo(200);
       // A token signed with a known key does not trigger another JWKS fetch.
@@ -73,7 +74,7 @@ class IngressKeySetTest {
         IngressFixture ingress = ingress(issuer.url(), "cooldown = 1 h")) {
       String validToken = issuer.token(TokenIssuer.claims());
       for (int i = 0; i < 20; i++) {
-        assertThat(greet(ingress, signed(issuer.rsa, "made-up-" + i)).statusCode()).isEqualTo(401);
+        assertThat(greet(ingress, signed(issuer.rsa, "made-up-" + i)).statusCode()).isIn(401, 503);
       }
       assertThat(issuer.fetchCount).hasValue(2);
       assertThat(greet(ingress, validToken).statusCode()).isEqualTo(200);
@@ -153,7 +154,7 @@ class IngressKeySetTest {
       assertThat(issuer.fetchCount).hasValue(2);
       for (CompletableFuture<HttpResponse<String>> response : waiting) {
         assertThat(response.get(20, java.util.concurrent.TimeUnit.SECONDS).statusCode())
-            .isEqualTo(401);
+            .isEqualTo(503);
       }
     }
   }

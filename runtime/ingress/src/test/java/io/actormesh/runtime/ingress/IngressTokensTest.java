@@ -29,7 +29,7 @@ class IngressTokensTest {
             IngressFixture.withConfig(
                 """
                 auth.required = on
-                auth.jwt { jwks = "%s", issuer = "%s", audience = [shop-api], cooldown = 1 h
+                auth.jwt { jwks = "%s", issuer = "%s", audience = [shop-api], cooldown = 1 ms, timeout = 30 s
                            max-token = 4 KiB }
                 access.rules = [
                   { allow = ["scope:orders:write"], routes = ["PUT /orders/*"] }

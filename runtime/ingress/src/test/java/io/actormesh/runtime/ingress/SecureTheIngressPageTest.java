@@ -54,17 +54,17 @@ class SecureTheIngressPageTest {
   void tokenExampleAuthenticates() throws Exception {
     String section = section("JSON Web Tokens");
     try (TokenIssuer issuer = new TokenIssuer()) {
+      String name = issuer.serveDiscovery("/shop");
       String settings =
-          settings(section)
-              .replace("https://login.example.org/.well-known/jwks.json", issuer.url())
-              .replace("https://login.example.org", TokenIssuer.NAME);
+          settings(section).replace("https://login.example.org", name)
+              + "\nauth.jwt.timeout = 30 s";
       try (IngressFixture ingress = new IngressFixture(IngressFixture.withConfig(settings))) {
         ingress.gateway.replyWith(new Shop.Order(7, List.of()));
         String curl = command(section, "curl");
 
-        String token = issuer.token(TokenIssuer.claims());
+        String token = issuer.token(TokenIssuer.claims().issuer(name));
         assertThat(status(ingress, "token=" + token, curl)).isEqualTo("200");
-        String other = issuer.token(TokenIssuer.claims().audience("somebody-else"));
+        String other = issuer.token(TokenIssuer.claims().issuer(name).audience("somebody-else"));
         assertThat(status(ingress, "token=" + other, curl)).isEqualTo("401");
       }
     }

@@ -75,6 +75,33 @@ final class TokenIssuer implements AutoCloseable {
     server.start();
   }
 
+  /** Returns the URL of a path on this issuer's server. */
+  String url(String path) {
+    return "http://127.0.0.1:" + server.getAddress().getPort() + path;
+  }
+
+  /** Serves a document, such as a discovery document, at a path that has none yet. */
+  void serve(String path, String json) {
+    server.createContext(
+        path,
+        exchange -> {
+          byte[] bytes = json.getBytes(StandardCharsets.UTF_8);
+          exchange.sendResponseHeaders(200, bytes.length);
+          exchange.getResponseBody().write(bytes);
+          exchange.close();
+        });
+  }
+
+  /** Serves the discovery document of an issuer at a path of this server, and returns its name. */
+  String serveDiscovery(String path) {
+    serve(path + "/.well-known/openid-configuration", discoveryDocument(url(path), url()));
+    return url(path);
+  }
+
+  static String discoveryDocument(String issuer, String keys) {
+    return "{\"issuer\":\"%s\",\"jwks_uri\":\"%s\"}".formatted(issuer, keys);
+  }
+
   /**
    * Returns the 2048-bit key whose primes lie the given distances below 2^1024. The key is not
    * secret. Searching for random primes would take seconds of CPU time in a test JVM.
@@ -112,7 +139,7 @@ final class TokenIssuer implements AutoCloseable {
   }
 
   String url() {
-    return "http://127.0.0.1:" + server.getAddress().getPort() + "/keys";
+    return url("/keys");
   }
 
   void publish(JWK... keys) {

@@ -171,7 +171,10 @@ class TokenOptionsTest {
 
       assertThat(log.messages())
           .anySatisfy(line -> assertThat(line).contains("https://x/", TokenIssuer.NAME))
-          .anySatisfy(line -> assertThat(line).contains("[other]", "[shop-api]"));
+          .anySatisfy(
+              line ->
+                  assertThat(line)
+                      .contains("[other]", "[shop-api]", "audience mapper", "Do not accept"));
     }
   }
 

@@ -139,8 +139,8 @@ public record IngressSecurity(
   /**
    * The settings for JWT authentication.
    *
-   * @param keys the location of the issuer's key set (JWKS), as a {@code file:} or {@code https:}
-   *     URI
+   * @param keys the location of the issuer's key set (JWKS) or of a discovery document that names
+   *     it, as a {@code file:} or {@code https:} URI
    * @param issuer the required value of the {@code iss} claim
    * @param audiences the accepted values of the {@code aud} claim
    * @param algorithms the accepted signature algorithms
@@ -159,6 +159,10 @@ public record IngressSecurity(
    *     audiences optional
    * @param secretFile a file with shared keys, which replaces {@code secret}
    * @param requiredClaims the accepted values of further claims, by the claim's name or path
+   * @param allowIdTokens whether a token that declares itself an ID token is accepted
+   * @param allowBoundTokens whether a token that is bound to a key is accepted without a proof
+   * @param discovery the issuer's OpenID discovery document, if the keys or the login need it
+   * @param loginClientId the OAuth client with which the documentation page logs users in
    * @hidden
    */
   public record Jwt(
@@ -178,7 +182,11 @@ public record IngressSecurity(
       String scheme,
       Optional<SecretKey> secret,
       Optional<Path> secretFile,
-      Map<String, List<String>> requiredClaims) {
+      Map<String, List<String>> requiredClaims,
+      boolean allowIdTokens,
+      boolean allowBoundTokens,
+      Optional<URI> discovery,
+      Optional<String> loginClientId) {
 
     public Jwt {
       requiredClaims = Map.copyOf(requiredClaims);
@@ -189,6 +197,15 @@ public record IngressSecurity(
     /** Returns whether tokens are signed with a shared secret instead of the issuer's key. */
     public boolean hasSecret() {
       return secret.isPresent() || secretFile.isPresent();
+    }
+
+    /**
+     * Returns whether a discovery document may refer to keys at this URL. A document that was
+     * protected by TLS may not refer to plain HTTP, not even on a loopback address.
+     */
+    public boolean allowsKeysAt(URI url) {
+      return JwtKeys.isSecure(url)
+          && (url.getScheme().equals("https") || keys.getScheme().equals("http"));
     }
 
     /** Returns the secrets of the secret file, one for each line. */

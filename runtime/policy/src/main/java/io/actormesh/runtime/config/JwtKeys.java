@@ -39,26 +39,36 @@ final class JwtKeys {
           "authority-file",
           "algorithms",
           "identity-claim",
-          "roles-claim");
+          "roles-claim",
+          "login-client-id");
 
   /** The limit on the secrets in a file, because a forged token is checked against each. */
   private static final int MAX_SECRETS = 10;
 
+  private static final String DISCOVERY_PATH = "/.well-known/openid-configuration";
+
   private JwtKeys() {}
 
   static Optional<IngressSecurity.Jwt> read(StrictConfig jwt) {
-    Optional<URI> keys =
+    Optional<URI> jwks =
         Protection.read(jwt, "jwks", TextRule.PATH, "secret", "secret-file")
             .flatMap(text -> parseJwksUri(jwt, text));
     Optional<SecretKey> secret =
         Protection.read(jwt, "secret", SECRET, "jwks", "secret-file").map(JwtKeys::toKey);
     Optional<Path> secretFile = Protection.file(jwt, "secret-file", "jwks", "secret");
     boolean shared = secret.isPresent() || secretFile.isPresent();
+    String issuer = Protection.read(jwt, "issuer", TextRule.LINE, "jwks").orElse("");
+    Optional<String> loginClientId = jwt.optionalString("login-client-id", TextRule.LINE);
+    boolean discoversKeys = !issuer.isEmpty() && SOURCES.stream().noneMatch(jwt::isSet);
+    boolean offersLogin = loginClientId.isPresent() && (jwks.isPresent() || shared);
+    Optional<URI> discovery =
+        discoversKeys || offersLogin ? discoveryUri(jwt, issuer, discoversKeys) : Optional.empty();
+    Optional<URI> keys = discoversKeys ? discovery : jwks;
     Set<String> algorithms = Set.copyOf(jwt.stringList("algorithms", ALGORITHM));
     IngressSecurity.Jwt settings =
         new IngressSecurity.Jwt(
             keys.orElse(URI.create("file:///none")),
-            Protection.read(jwt, "issuer", TextRule.LINE, "jwks").orElse(""),
+            issuer,
             Set.copyOf(jwt.stringList("audience", TextRule.LINE)),
             shared && algorithms.equals(DEFAULT_ALGORITHMS) ? Set.of("HS256") : algorithms,
             jwt.string("identity-claim", TextRule.LINE),
@@ -73,7 +83,11 @@ final class JwtKeys {
             jwt.string("scheme", SCHEME),
             secret,
             secretFile,
-            requiredClaims(jwt));
+            requiredClaims(jwt),
+            jwt.flag("allow-id-tokens"),
+            jwt.flag("allow-bound-tokens"),
+            discovery,
+            loginClientId);
     List<String> sources = SOURCES.stream().filter(key -> Protection.hasValue(jwt, key)).toList();
     if (sources.size() > 1) {
       jwt.reject(
@@ -103,11 +117,12 @@ final class JwtKeys {
    * Reports settings that remain after the source of keys has been lost, as with an unset variable.
    */
   private static void checkUnused(StrictConfig jwt) {
-    if (SOURCES.stream().allMatch(key -> jwt.isValid(key) && !Protection.isNone(jwt, key))) {
+    if (jwt.isValid("issuer")
+        && SOURCES.stream().allMatch(key -> jwt.isValid(key) && !Protection.isNone(jwt, key))) {
       Protection.rejectUnused(
           jwt,
           OPTIONS,
-          "this setting is for JWT authentication, but jwks, secret and secret-file are all missing",
+          "this setting is for JWT authentication, but issuer, jwks, secret and secret-file are all missing",
           "Set one of them, or set jwks = none to disable JWT authentication");
     }
   }
@@ -194,10 +209,9 @@ final class JwtKeys {
         && !settings.hasSecret()) {
       jwt.reject(
           "audience",
-          "an audience is required when jwks is set, so that tokens issued for other APIs are"
-              + " rejected",
-          "Set it to the aud claim of the tokens issued for this mesh, or enable"
-              + " allow-missing-audience if the tokens have no aud claim");
+          "an audience is required, so that tokens issued for other APIs are rejected",
+          "Choose a name that only this API has, and configure the issuer to add it to the aud claim."
+              + " If the issuer's tokens have no aud claim, enable allow-missing-audience");
     }
     if (settings.hasSecret()
         && jwt.isSet("audience")
@@ -211,8 +225,14 @@ final class JwtKeys {
     if (settings.authorities().isPresent() && !"https".equals(settings.keys().getScheme())) {
       jwt.reject(
           "authority-file",
-          "authority-file can only be used when jwks is an https URL",
+          "authority-file can only be used when the keys come from an https URL",
           "Remove it");
+    }
+    if (settings.loginClientId().isPresent() && !settings.scheme().equalsIgnoreCase("Bearer")) {
+      jwt.reject(
+          "login-client-id",
+          "an OpenID login needs the scheme Bearer",
+          "Remove login-client-id or scheme");
     }
     if (settings.algorithms().isEmpty()) {
       jwt.reject(
@@ -226,14 +246,9 @@ final class JwtKeys {
     if (!text.contains("://")) {
       return Optional.of(Path.of(text).toAbsolutePath().toUri());
     }
-    try {
-      URI uri = URI.create(text);
-      boolean loopbackHttp = "http".equals(uri.getScheme()) && HostNames.isLoopback(uri.getHost());
-      if (uri.getHost() != null && ("https".equals(uri.getScheme()) || loopbackHttp)) {
-        return Optional.of(uri);
-      }
-    } catch (IllegalArgumentException invalid) {
-      // A malformed URI is reported below, like any other invalid JWKS location.
+    Optional<URI> url = secureUrl(text);
+    if (url.isPresent()) {
+      return url;
     }
     jwt.reject(
         "jwks",
@@ -241,5 +256,36 @@ final class JwtKeys {
         "Use a file path or an https URL. Plain http is allowed only for loopback addresses,"
             + " because an attacker who replaces the keys in transit could forge tokens");
     return Optional.empty();
+  }
+
+  /** Returns the URL of the issuer's metadata (OpenID Connect Discovery 1.0, section 4). */
+  private static Optional<URI> discoveryUri(StrictConfig jwt, String issuer, boolean forKeys) {
+    Optional<URI> url =
+        secureUrl(issuer.replaceFirst("/$", "") + DISCOVERY_PATH)
+            .filter(uri -> uri.getUserInfo() == null && uri.getPath().endsWith(DISCOVERY_PATH));
+    if (url.isEmpty() || issuer.contains("/.well-known/")) {
+      jwt.reject(
+          "issuer",
+          "invalid issuer for OpenID discovery (expected: an https URL without credentials, a query"
+              + " or /.well-known; plain http only for a loopback address)",
+          "Set it to the iss claim of the tokens. If that is no such URL, "
+              + (forKeys ? "also set jwks, secret or secret-file" : "remove login-client-id"));
+      return Optional.empty();
+    }
+    return url;
+  }
+
+  private static Optional<URI> secureUrl(String text) {
+    try {
+      return Optional.of(URI.create(text)).filter(JwtKeys::isSecure);
+    } catch (IllegalArgumentException malformed) {
+      return Optional.empty();
+    }
+  }
+
+  static boolean isSecure(URI url) {
+    return url.getHost() != null
+        && ("https".equals(url.getScheme())
+            || ("http".equals(url.getScheme()) && HostNames.isLoopback(url.getHost())));
   }
 }

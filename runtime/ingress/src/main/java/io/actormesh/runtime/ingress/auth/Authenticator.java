@@ -1,6 +1,7 @@
 package io.actormesh.runtime.ingress.auth;
 
 import com.nimbusds.jose.KeySourceException;
+import com.nimbusds.jose.util.JSONObjectUtils;
 import io.actormesh.membership.secrets.CredentialFile;
 import io.actormesh.membership.secrets.CredentialFileException;
 import io.actormesh.membership.tls.CredentialFiles;
@@ -9,6 +10,7 @@ import io.actormesh.membership.tls.TlsFileException;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.IngressSecurity;
+import io.actormesh.runtime.time.Timers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -79,7 +81,7 @@ public final class Authenticator {
       if (jwt == null) {
         return new Authenticator(settings, keys, null, null);
       }
-      SigningKeys signingKeys = new SigningKeys(jwt, clock, blocking);
+      SigningKeys signingKeys = new SigningKeys(jwt, clock, Timers.system(), blocking);
       return new Authenticator(
           settings, keys, new JwtVerifier(jwt, signingKeys, clock, ticker), signingKeys);
     } catch (IOException e) {
@@ -129,7 +131,8 @@ public final class Authenticator {
       CredentialFile file =
           CredentialFile.read(path.startsWith(directory) ? directory.relativize(path) : path);
       try {
-        if (!Jwks.of(Jwks.parse(file.content()), jwt.algorithms()).isEmpty()) {
+        if (!Jwks.of(Jwks.parse(JSONObjectUtils.parse(file.content())), jwt.algorithms())
+            .isEmpty()) {
           return Optional.empty();
         }
       } catch (ParseException | KeySourceException malformed) {
@@ -169,7 +172,7 @@ public final class Authenticator {
    * even if the attempt fails.
    */
   public CompletionStage<Boolean> warmUp() {
-    return signingKeys == null ? CompletableFuture.completedFuture(true) : signingKeys.reload();
+    return signingKeys == null ? CompletableFuture.completedFuture(true) : signingKeys.refresh();
   }
 
   /** Returns the interval at which {@link #refresh} should be called. */
@@ -186,7 +189,7 @@ public final class Authenticator {
       apiKeys.refresh();
     }
     if (signingKeys != null) {
-      signingKeys.refresh();
+      var unused = signingKeys.refresh();
     }
   }
 

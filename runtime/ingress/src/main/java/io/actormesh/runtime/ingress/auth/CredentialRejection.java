@@ -35,13 +35,18 @@ public enum CredentialRejection {
   /** The token's {@code iss} claim does not match the configured issuer. */
   ISSUER("issuer", "The token has an invalid issuer (iss claim)."),
   /** The token's {@code aud} claim contains none of the configured audiences. */
-  AUDIENCE("audience", "The token has an invalid audience (aud claim)."),
-  /** The token's identity claim is missing, is invalid or belongs to an API key. */
+  AUDIENCE(
+      "audience",
+      "The token has an invalid audience (aud claim). Request a token that is issued for this API."),
+  /** The token declares a type that does not grant access, such as an ID token. */
+  TOKEN_TYPE("token-type", "The token is not an access token. Send the issuer's access token."),
+  /** The token is bound to a key, whose possession the ingress does not verify. */
+  BOUND("bound", "The token is bound to a key (cnf claim). Send a bearer token."),
+  /** The token does not match the configured {@code required-claims}. */
   CLAIM("claim", "The token lacks a required claim value."),
+  /** The token's identity claim is missing, is invalid or belongs to an API key. */
   IDENTITY("identity", "The token's identity claim is missing or invalid."),
-  /**
-   * The token cannot be verified because the issuer's keys have never been fetched successfully.
-   */
+  /** The token's key is unknown, and the key set could not be refreshed in time. */
   KEYS_UNAVAILABLE("keys-unavailable", "The issuer's signing keys (JWKS) are unavailable."),
   /** The application's authenticator has rejected the credentials. */
   APPLICATION("application", "The credentials are invalid."),

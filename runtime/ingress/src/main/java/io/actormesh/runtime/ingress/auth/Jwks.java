@@ -91,8 +91,8 @@ final class Jwks {
   }
 
   /** Parses a key set, and skips the keys that are invalid or unsupported (RFC 7517, section 5). */
-  static JWKSet parse(String json) throws ParseException {
-    List<Object> members = JSONObjectUtils.getJSONArray(JSONObjectUtils.parse(json), "keys");
+  static JWKSet parse(Map<String, Object> json) throws ParseException {
+    List<Object> members = JSONObjectUtils.getJSONArray(json, "keys");
     if (members == null) {
       throw new ParseException("The member \"keys\" is missing", 0);
     }

@@ -1,15 +1,22 @@
 package io.actormesh.runtime.ingress.auth;
 
+import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.util.DefaultResourceRetriever;
+import com.nimbusds.jose.util.JSONObjectUtils;
+import io.actormesh.membership.logging.Untraced;
+import io.actormesh.membership.secrets.CredentialFile;
 import io.actormesh.membership.tls.CredentialFiles;
 import io.actormesh.membership.tls.Credentials;
 import io.actormesh.membership.tls.TlsFileException;
 import io.actormesh.runtime.config.IngressSecurity.Jwt;
 import io.actormesh.runtime.time.Timers;
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.net.HttpURLConnection;
+import java.net.URI;
 import java.net.URL;
 import java.nio.file.Path;
+import java.text.ParseException;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -18,9 +25,9 @@ import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 
 /**
- * A JWKS retriever that differs from the Nimbus default in three ways: it does not follow
- * redirects, it limits the total duration of a download, and it can trust a private certificate
- * authority.
+ * Downloads a key set, directly or through a discovery document. Unlike the Nimbus default, it does
+ * not follow redirects, it limits the total duration of each request, and it can trust a private
+ * certificate authority.
  */
 final class JwksRetriever extends DefaultResourceRetriever {
 
@@ -34,6 +41,69 @@ final class JwksRetriever extends DefaultResourceRetriever {
     this.settings = settings;
     this.clock = clock;
     setHeaders(Map.of("Accept", List.of("application/jwk-set+json, application/json")));
+  }
+
+  /** Downloads the key set. This method blocks. */
+  JWKSet download() throws IOException, ParseException {
+    Map<String, Object> document = fetchConfigured();
+    boolean isKeySet = document.containsKey("keys") || !document.containsKey("jwks_uri");
+    return Jwks.parse(isKeySet && !discoversKeys() ? document : fetch(keysUrl(document)));
+  }
+
+  private boolean discoversKeys() {
+    return settings.discovery().filter(settings.keys()::equals).isPresent();
+  }
+
+  private Map<String, Object> fetchConfigured() throws IOException, ParseException {
+    try {
+      return fetch(settings.keys());
+    } catch (FileNotFoundException missing) {
+      if (!discoversKeys()) {
+        throw missing;
+      }
+    }
+    // RFC 8414, section 3.1, inserts the well-known path before the issuer's path.
+    URI issuer = URI.create(settings.issuer());
+    String path = issuer.getRawPath().replaceFirst("/$", "");
+    try {
+      return fetch(issuer.resolve("/.well-known/oauth-authorization-server" + path));
+    } catch (FileNotFoundException missing) {
+      throw new IOException(
+          "The issuer has no discovery document (HTTP 404). Correct "
+              + SigningKeys.SECTION
+              + ".issuer, or set jwks to the URL of its keys",
+          missing);
+    }
+  }
+
+  /** Validates a discovery document (OpenID Connect Discovery 1.0, section 4.3). */
+  private URI keysUrl(Map<String, Object> document) throws IOException, ParseException {
+    if (!settings.issuer().equals(document.get("issuer"))) {
+      throw new IOException(
+          "The discovery document names the issuer '"
+              + JwtVerifier.loggable(document.get("issuer"))
+              + "' (expected: exactly '"
+              + settings.issuer()
+              + "'). Set "
+              + SigningKeys.SECTION
+              + ".issuer to the iss claim of your issuer's tokens. If the node needs another URL to"
+              + " reach the issuer, also set jwks");
+    }
+    URI url = JSONObjectUtils.getURI(document, "jwks_uri");
+    if (url == null || !settings.allowsKeysAt(url)) {
+      throw new IOException(
+          "The discovery document needs an https URL as its jwks_uri. Correct the issuer's public"
+              + " URL, or set "
+              + SigningKeys.SECTION
+              + ".jwks to the URL of its keys. The value is "
+              + JwtVerifier.loggable(url));
+    }
+    return url;
+  }
+
+  private Map<String, Object> fetch(URI url) throws IOException, ParseException {
+    String content = Untraced.call(() -> retrieveResource(url.toURL())).getContent();
+    return JSONObjectUtils.parse(new CredentialFile(Path.of("jwks"), content).content());
   }
 
   @Override

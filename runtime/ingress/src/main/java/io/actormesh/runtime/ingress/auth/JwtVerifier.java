@@ -1,5 +1,6 @@
 package io.actormesh.runtime.ingress.auth;
 
+import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import io.actormesh.runtime.call.Identity;
@@ -20,21 +21,26 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Verifies JSON Web Tokens (RFC 7519) according to RFC 8725: only the configured algorithms are
- * allowed, and the expiration time and the configured issuer and audience are checked. The
+ * allowed, and the type, the expiration time, the issuer and the audience are checked. The
  * signature is verified before the claims, so that a forged token reveals nothing about the
- * expected claims.
+ * expected claims, except for the issuer, which is public.
  */
 final class JwtVerifier {
 
   private static final Logger LOG = LoggerFactory.getLogger(JwtVerifier.class);
   private static final int MAX_LOGGED_LENGTH = 256;
   private static final String DEFAULT_ROLES_CLAIM = "roles";
+  private static final String AUDIENCE_ADVICE =
+      ". If the client may call this API, configure the issuer to add the expected audience to its"
+          + " access tokens, in Keycloak with an audience mapper. Do not accept an audience that"
+          + " other APIs share, such as Keycloak's 'account', because that admits their tokens";
 
   private final Ticker ticker;
   private final LogThrottle issuerLog;
   private final LogThrottle audienceLog;
   private final LogThrottle claimLog;
   private final LogThrottle rolesLog;
+  private final LogThrottle typeLog;
   private final Jwt settings;
   private final SigningKeys keys;
   private final InstantSource clock;
@@ -51,6 +57,7 @@ final class JwtVerifier {
     this.audienceLog = LogThrottle.oncePerMinute(ticker.nowNanos());
     this.claimLog = LogThrottle.oncePerMinute(ticker.nowNanos());
     this.rolesLog = LogThrottle.oncePerMinute(ticker.nowNanos());
+    this.typeLog = LogThrottle.oncePerMinute(ticker.nowNanos());
     this.settings = settings;
     this.keys = keys;
     this.clock = clock;
@@ -74,20 +81,33 @@ final class JwtVerifier {
     if (keySet != null && keySet.hasKeyFor(token.getHeader())) {
       return verify(token, keySet);
     }
+    if (keySet != null && isForeignOrExpired(token)) {
+      return AuthenticationResult.rejected(CredentialRejection.UNKNOWN_SIGNER);
+    }
     return new AuthenticationResult.Pending(
-        keys.reload().thenApply(reloaded -> checkAfterReload(token)));
+        keys.refreshFor(token).thenApply(conclusive -> checkAfterRefresh(token, conclusive)));
   }
 
-  private AuthenticationResult checkAfterReload(SignedJWT token) {
+  /** Returns whether the unverified claims show that no new key could make the token valid. */
+  private boolean isForeignOrExpired(SignedJWT token) {
+    try {
+      JWTClaimsSet claims = token.getJWTClaimsSet();
+      Date expiry = claims.getExpirationTime();
+      return !settings.issuer().equals(claims.getIssuer())
+          || expiry == null
+          || clock.instant().minus(settings.clockSkew()).isAfter(expiry.toInstant());
+    } catch (ParseException | RuntimeException | StackOverflowError malformed) {
+      return true;
+    }
+  }
+
+  private AuthenticationResult checkAfterRefresh(SignedJWT token, boolean conclusive) {
     Jwks keySet = keys.current();
-    return keySet != null && keySet.hasKeyFor(token.getHeader())
-        ? verify(token, keySet)
-        : rejectUnknownKey(keySet);
-  }
-
-  private static AuthenticationResult rejectUnknownKey(@Nullable Jwks keySet) {
+    if (keySet != null && keySet.hasKeyFor(token.getHeader())) {
+      return verify(token, keySet);
+    }
     return AuthenticationResult.rejected(
-        keySet == null ? CredentialRejection.KEYS_UNAVAILABLE : CredentialRejection.UNKNOWN_SIGNER);
+        conclusive ? CredentialRejection.UNKNOWN_SIGNER : CredentialRejection.KEYS_UNAVAILABLE);
   }
 
   private AuthenticationResult verify(SignedJWT token, Jwks keySet) {
@@ -95,7 +115,10 @@ final class JwtVerifier {
       return AuthenticationResult.rejected(CredentialRejection.SIGNATURE);
     }
     try {
-      return authenticate(token.getJWTClaimsSet());
+      CredentialRejection rejection = validateType(token.getHeader(), token.getJWTClaimsSet());
+      return rejection != null
+          ? AuthenticationResult.rejected(rejection)
+          : authenticate(token.getJWTClaimsSet());
     } catch (ParseException | RuntimeException | StackOverflowError e) {
       return AuthenticationResult.rejected(CredentialRejection.MALFORMED);
     }
@@ -139,6 +162,36 @@ final class JwtVerifier {
       rolesSeen = true;
     }
     return Claims.names(claim);
+  }
+
+  private @Nullable CredentialRejection validateType(JWSHeader header, JWTClaimsSet claims) {
+    TokenType type = TokenType.of(header, claims.getClaims());
+    if (type == TokenType.OTHER) {
+      return CredentialRejection.TOKEN_TYPE;
+    }
+    if (type == TokenType.ID && !settings.allowIdTokens()) {
+      logDisallowed("an ID token", "allow-id-tokens", "the issuer offers no JWT access tokens");
+      return CredentialRejection.TOKEN_TYPE;
+    }
+    if (claims.getClaim("cnf") != null && !settings.allowBoundTokens()) {
+      logDisallowed(
+          "a token that is bound to a key (cnf claim)",
+          "allow-bound-tokens",
+          "a proxy verifies the DPoP proof or the client certificate");
+      return CredentialRejection.BOUND;
+    }
+    return null;
+  }
+
+  private void logDisallowed(String token, String key, String condition) {
+    if (typeLog.isDue(ticker.nowNanos())) {
+      LOG.warn(
+          "Rejected {}. Clients must send a bearer access token. Enable {}.{} only if {}",
+          token,
+          SigningKeys.SECTION,
+          key,
+          condition);
+    }
   }
 
   private @Nullable CredentialRejection validateClaims(JWTClaimsSet claims) {
@@ -189,12 +242,13 @@ final class JwtVerifier {
       LogThrottle limiter, String claim, @Nullable Object actual, String key, Object expected) {
     if (limiter.isDue(ticker.nowNanos())) {
       LOG.warn(
-          "Rejected a token whose {} claim is '{}', because {}.{} is '{}'",
+          "Rejected a token whose {} claim is '{}', because {}.{} is '{}'{}",
           claim,
           loggable(actual),
           SigningKeys.SECTION,
           key,
-          expected);
+          expected,
+          key.equals("audience") ? AUDIENCE_ADVICE : "");
     }
   }
 
@@ -217,7 +271,7 @@ final class JwtVerifier {
     }
   }
 
-  private static String loggable(@Nullable Object value) {
+  static String loggable(@Nullable Object value) {
     String text = String.valueOf(value).replaceAll("\\p{Cntrl}", "?");
     return text.substring(0, Math.min(text.length(), MAX_LOGGED_LENGTH));
   }

@@ -1,65 +1,62 @@
 package io.actormesh.runtime.ingress.auth;
 
 import com.nimbusds.jose.KeySourceException;
-import com.nimbusds.jose.jwk.JWKMatcher;
-import com.nimbusds.jose.jwk.JWKSelector;
-import com.nimbusds.jose.jwk.JWKSet;
-import com.nimbusds.jose.jwk.source.JWKSetCacheRefreshEvaluator;
-import com.nimbusds.jose.jwk.source.JWKSetSource;
-import com.nimbusds.jose.jwk.source.JWKSource;
-import com.nimbusds.jose.jwk.source.JWKSourceBuilder;
-import com.nimbusds.jose.proc.SecurityContext;
-import io.actormesh.membership.secrets.CredentialFile;
+import com.nimbusds.jwt.SignedJWT;
 import io.actormesh.membership.secrets.CredentialFileException;
 import io.actormesh.membership.secrets.ReloadingFile;
 import io.actormesh.runtime.config.IngressSecurity.Jwt;
 import io.actormesh.runtime.config.SecretValues;
 import io.actormesh.runtime.time.Timers;
 import java.io.IOException;
-import java.net.URL;
-import java.nio.file.Path;
 import java.text.ParseException;
 import java.time.InstantSource;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The signing keys of the token issuer. The Nimbus library downloads and caches the keys, and
- * rate-limits the downloads. The Nimbus API blocks, so it is called on an executor, and event loops
- * only read the last valid key set. Thread-safe.
+ * The signing keys of the token issuer. Downloads run on an executor, and event loops only read the
+ * last valid key set. Thread-safe.
  */
 final class SigningKeys {
 
   static final String SECTION = "actormesh.ingress.auth.jwt";
 
   private static final Logger LOG = LoggerFactory.getLogger(SigningKeys.class);
-  private static final JWKSelector ANY_KEY = new JWKSelector(new JWKMatcher.Builder().build());
-
-  /**
-   * A selector that matches no key. It forces a reload, because Nimbus downloads the key set again
-   * when no cached key matches.
-   */
-  private static final JWKSelector NO_KEY =
-      new JWKSelector(new JWKMatcher.Builder().keySize(1).build());
+  private static final int MAX_REMEMBERED_TOKENS = 1024;
+  private static final int FINGERPRINT_LENGTH = 64;
 
   private final Jwt settings;
-  private final Executor blocking;
+  private final Timers timers;
   private final String location;
   private final @Nullable ReloadingFile<Jwks> secretFile;
-  private final JWKSource<SecurityContext> source;
+  private final JwksRetriever retriever;
+  private final KeyDownloads downloads;
+
+  /** For recent tokens with an unknown key, the number of downloads before they first arrived. */
+  private final Map<String, Long> arrivals = new LinkedHashMap<>();
+
   private volatile @Nullable Jwks current;
   private volatile @Nullable String failure;
-  private CompletableFuture<Boolean> download = CompletableFuture.completedFuture(true);
 
-  SigningKeys(Jwt settings, InstantSource clock, Executor blocking) throws IOException {
+  /** The key set before the last withdrawal of a key. Its keys are known not to be new. */
+  private volatile @Nullable Jwks superseded;
+
+  /** The number of the last successful download. */
+  private volatile long lastSuccess;
+
+  SigningKeys(Jwt settings, InstantSource clock, Timers timers, Executor blocking)
+      throws IOException {
     this.settings = settings;
-    this.blocking = blocking;
+    this.timers = timers;
     this.location = SecretValues.redactUrl(settings.keys().toString());
     ReloadingFile.Parser<Jwks> parser =
         file -> Jwks.ofSecrets(settings.secretsOf(file), settings.algorithms());
@@ -75,15 +72,8 @@ final class SigningKeys {
                 .secret()
                 .map(secret -> Jwks.ofSecrets(List.of(secret), settings.algorithms()))
                 .orElse(null);
-    long timeToLive = settings.refresh().toMillis();
-
-    this.source =
-        JWKSourceBuilder.create(
-                new PublishingSource(settings.keys().toURL(), new JwksRetriever(settings, clock)))
-            .cache(timeToLive, Math.min(timeToLive, settings.timeout().toMillis()))
-            .refreshAheadCache(false)
-            .rateLimited(Math.min(settings.cooldown().toMillis(), timeToLive - 1))
-            .build();
+    this.retriever = new JwksRetriever(settings, clock);
+    this.downloads = new KeyDownloads(settings, timers, blocking, this::download);
   }
 
   /** Returns the last valid key set, or null if no download has succeeded yet. */
@@ -116,76 +106,85 @@ final class SigningKeys {
   }
 
   /**
-   * Downloads the keys if the cached keys have expired or the last download failed. This method
-   * blocks.
-   */
-  void refresh() {
-    var unused = query(failure == null ? ANY_KEY : NO_KEY);
-  }
-
-  /**
-   * Downloads the keys unless the download rate limit has been reached. Concurrent callers share
-   * one download.
+   * Reads the secret file, or starts a download if the keys are due or the last download failed.
    *
    * @return a stage that completes normally when the download finishes or times out
    */
-  synchronized CompletionStage<Boolean> reload() {
-    if (download.isDone()) {
-      download =
-          CompletableFuture.supplyAsync(() -> query(current == null ? ANY_KEY : NO_KEY), blocking);
+  CompletionStage<Boolean> refresh() {
+    if (!settings.hasSecret()) {
+      return withTimeout(
+          failure == null ? downloads.ifOlderThan(settings.refresh()) : downloads.routine());
     }
-    return Timers.system().completeOnTimeout(download.copy(), false, settings.timeout());
-  }
-
-  private boolean query(JWKSelector selector) {
     try {
       if (secretFile != null) {
         current = secretFile.read();
-      } else if (!settings.hasSecret()) {
-        source.get(selector, null);
       }
-      return true;
-    } catch (KeySourceException | CredentialFileException | RuntimeException failedOrRateLimited) {
-      return false;
+      return CompletableFuture.completedFuture(true);
+    } catch (CredentialFileException | RuntimeException reportedAsWarning) {
+      return CompletableFuture.completedFuture(false);
     }
   }
 
   /**
-   * A key source that validates each downloaded key set before Nimbus caches it, and makes a valid
-   * set the current set.
+   * Refreshes the keys for a token whose key is unknown, as far as the download limit allows.
+   *
+   * @return a stage that completes within the timeout, with true if the issuer has withdrawn the
+   *     key, or if the current keys were downloaded after the token first arrived. Only then does a
+   *     missing key show that the token is invalid.
    */
-  private final class PublishingSource implements JWKSetSource<SecurityContext> {
+  CompletionStage<Boolean> refreshFor(SignedJWT token) {
+    long arrival = firstArrival(token);
+    BooleanSupplier conclusive = () -> lastSuccess > arrival || hasKey(superseded, token);
+    // A stale token still causes routine downloads, because a cache may have hidden its key.
+    CompletableFuture<Void> download =
+        conclusive.getAsBoolean()
+            ? downloads.routine()
+            : downloads
+                .latest()
+                .thenCompose(
+                    done ->
+                        conclusive.getAsBoolean() || hasKey(current, token)
+                            ? CompletableFuture.completedFuture(null)
+                            : downloads.urgent());
+    return withTimeout(download).thenApply(finished -> conclusive.getAsBoolean());
+  }
 
-    private final URL url;
-    private final JwksRetriever retriever;
+  private static boolean hasKey(@Nullable Jwks keys, SignedJWT token) {
+    return keys != null && keys.hasKeyFor(token.getHeader());
+  }
 
-    PublishingSource(URL url, JwksRetriever retriever) {
-      this.url = url;
-      this.retriever = retriever;
+  /** Identifies tokens by signature, since anyone could announce a predictable key ID too early. */
+  private synchronized long firstArrival(SignedJWT token) {
+    String signature = token.getSignature().toString();
+    String fingerprint = signature.substring(0, Math.min(signature.length(), FINGERPRINT_LENGTH));
+    long arrival = arrivals.computeIfAbsent(fingerprint, absent -> downloads.count());
+    if (arrivals.size() > MAX_REMEMBERED_TOKENS) {
+      arrivals.remove(arrivals.keySet().iterator().next());
     }
+    return arrival;
+  }
 
-    @Override
-    public JWKSet getJWKSet(
-        JWKSetCacheRefreshEvaluator evaluator, long nowMillis, SecurityContext context)
-        throws KeySourceException {
-      try {
-        String content = retriever.retrieveResource(url).getContent();
-        JWKSet downloaded = Jwks.parse(new CredentialFile(Path.of("jwks"), content).content());
-        current = Jwks.of(downloaded, settings.algorithms());
-        if (failure != null) {
-          LOG.info("The key set at {} is available again", location);
-        }
-        failure = null;
-        warning().ifPresent(text -> LOG.warn("{}", text));
-        return downloaded;
-      } catch (IOException | ParseException | KeySourceException | RuntimeException e) {
-        failure = SecretValues.redactUrl(String.valueOf(e.getMessage()));
-        warning().ifPresent(text -> LOG.warn("{}", text));
-        throw new KeySourceException(e);
+  private CompletableFuture<Boolean> withTimeout(CompletableFuture<Void> download) {
+    return timers.completeOnTimeout(
+        download.thenApply(done -> failure == null), false, settings.timeout());
+  }
+
+  private void download(long number) {
+    try {
+      Jwks previous = current;
+      Jwks downloaded = Jwks.of(retriever.download(), settings.algorithms());
+      if (previous != null && !downloaded.retainsKeysOf(previous)) {
+        superseded = previous;
       }
+      current = downloaded;
+      lastSuccess = number;
+      if (failure != null) {
+        LOG.info("The key set at {} is available again", location);
+      }
+      failure = null;
+    } catch (IOException | ParseException | KeySourceException | RuntimeException e) {
+      failure = SecretValues.redactUrl(String.valueOf(e.getMessage()));
     }
-
-    @Override
-    public void close() {}
+    warning().ifPresent(text -> LOG.warn("{}", text));
   }
 }

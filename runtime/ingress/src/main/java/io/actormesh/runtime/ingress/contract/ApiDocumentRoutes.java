@@ -15,6 +15,7 @@ import io.actormesh.runtime.ingress.request.IngressWiring;
 import io.actormesh.runtime.ingress.route.Route;
 import io.actormesh.runtime.ingress.route.RouteMethod;
 import io.actormesh.runtime.ingress.route.RouteStream;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -73,8 +74,9 @@ public final class ApiDocumentRoutes {
           List.of());
     }
     if (api.docs()) {
+      List<HttpHeader> headers = docsHeaders(settings.security().auth());
       DocsPage.PATHS.forEach(
-          path -> add(path, contentType(path), () -> DocsPage.content(path), docsHeaders()));
+          path -> add(path, contentType(path), () -> DocsPage.content(path), headers));
     }
   }
 
@@ -130,6 +132,11 @@ public final class ApiDocumentRoutes {
     boolean bearer = auth.jwt().filter(jwt -> jwt.scheme().equalsIgnoreCase("Bearer")).isPresent();
     if (bearer) {
       schemes.add(new ApiSecurity("bearer", ApiSecurity.Kind.JWT, ""));
+      IngressSecurity.Jwt jwt = auth.jwt().orElseThrow();
+      jwt.discovery()
+          .map(URI::toASCIIString)
+          .map(url -> new ApiSecurity("openId", ApiSecurity.Kind.OPEN_ID, url, jwt.loginClientId()))
+          .ifPresent(schemes::add);
     } else if ((auth.application() && declared.isEmpty()) || auth.jwt().isPresent()) {
       // Client generators know only the registered schemes, so the client supplies the whole
       // header.
@@ -154,9 +161,13 @@ public final class ApiDocumentRoutes {
         route.operationId());
   }
 
-  private static List<HttpHeader> docsHeaders() {
+  private static List<HttpHeader> docsHeaders(IngressSecurity.Auth auth) {
+    Optional<URI> login =
+        auth.jwt()
+            .filter(jwt -> jwt.loginClientId().isPresent())
+            .flatMap(IngressSecurity.Jwt::discovery);
     return List.of(
-        RawHeader.create("Content-Security-Policy", DocsPage.POLICY),
+        RawHeader.create("Content-Security-Policy", DocsPage.policy(login)),
         RawHeader.create("Referrer-Policy", "no-referrer"));
   }
 

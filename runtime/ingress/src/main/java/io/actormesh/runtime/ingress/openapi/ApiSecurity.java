@@ -1,13 +1,23 @@
 package io.actormesh.runtime.ingress.openapi;
 
+import java.util.Optional;
+
 /**
  * An authentication scheme in the OpenAPI document.
  *
  * @param name the name of the scheme in the document
  * @param kind the type of credential
- * @param header the name of the header, the cookie or the HTTP scheme; ignored for {@link Kind#JWT}
+ * @param header the name of the header, the cookie or the HTTP scheme; ignored for {@link
+ *     Kind#JWT}; the URL of the discovery document for {@link Kind#OPEN_ID}
+ * @param clientId the OAuth client of the documentation page, for {@link Kind#OPEN_ID}
  */
-public record ApiSecurity(String name, Kind kind, String header) {
+public record ApiSecurity(String name, Kind kind, String header, Optional<String> clientId) {
+
+  /** Creates a scheme without an OAuth client. */
+  public ApiSecurity(String name, Kind kind, String header) {
+    this(name, kind, header, Optional.empty());
+  }
+
   /** The type of credential that a client sends. */
   public enum Kind {
     /** An API key in a dedicated header. */
@@ -17,6 +27,8 @@ public record ApiSecurity(String name, Kind kind, String header) {
     /** An API key or a session in a cookie. */
     COOKIE,
     /** A scheme of the {@code Authorization} header. */
-    HTTP
+    HTTP,
+    /** An access token from a login at an OpenID provider. */
+    OPEN_ID
   }
 }

@@ -3,24 +3,19 @@ package io.actormesh.runtime.ingress.openapi;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Provides the files of the interactive API documentation page. */
 public final class DocsPage {
-  /**
-   * The page's Content Security Policy. The page may load only its own files, and may send requests
-   * only to the ingress that served it.
-   */
-  public static final String POLICY =
-      "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; img-src data:;"
-          + " base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
-
   private static final Map<String, String> FILES =
       Map.of(
           "/docs", "docs.html",
           "/docs/docs.css", "docs.css",
           "/docs/main.js", "main.js",
+          "/docs/login.js", "login.js",
           "/docs/dom.js", "dom.js",
           "/docs/schema.js", "schema.js",
           "/docs/tryit.js", "tryit.js",
@@ -31,6 +26,16 @@ public final class DocsPage {
   public static final Set<String> PATHS = FILES.keySet();
 
   private DocsPage() {}
+
+  /**
+   * Returns the page's Content Security Policy. The page may load only its own files, and may send
+   * requests only to the ingress that served it and to the origin of the login.
+   */
+  public static String policy(Optional<URI> login) {
+    return "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'"
+        + login.map(url -> " " + url.getScheme() + "://" + url.getRawAuthority()).orElse("")
+        + "; img-src data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+  }
 
   /**
    * Returns the content of the file at the given path.

@@ -101,6 +101,10 @@ public final class OpenApi {
       ObjectNode scheme = JsonTrees.object();
       switch (security.kind()) {
         case JWT -> scheme.put("type", "http").put("scheme", "bearer").put("bearerFormat", "JWT");
+        case OPEN_ID -> {
+          scheme.put("type", "openIdConnect").put("openIdConnectUrl", security.header());
+          security.clientId().ifPresent(id -> scheme.put("x-client-id", id));
+        }
         case HTTP -> scheme.put("type", "http").put("scheme", security.header());
         case API_KEY ->
             scheme.put("type", "apiKey").put("in", "header").put("name", security.header());

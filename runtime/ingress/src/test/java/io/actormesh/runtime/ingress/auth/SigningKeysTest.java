@@ -9,8 +9,10 @@ import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.jwk.Curve;
 import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import io.actormesh.runtime.ingress.IngressFixture;
+import io.actormesh.test.VirtualTime;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.stream.Stream;
@@ -29,6 +31,7 @@ class SigningKeysTest {
    */
   private List<String> keysAfter(String replacement) throws Exception {
     Path file = Files.writeString(folder.resolve("jwks"), "{\"keys\":[" + key("old") + "]}");
+    VirtualTime time = new VirtualTime();
     SigningKeys keys =
         new SigningKeys(
             IngressFixture.withConfig(
@@ -38,10 +41,12 @@ class SigningKeysTest {
                 .jwt()
                 .orElseThrow(),
             InstantSource.system(),
+            time,
             Runnable::run);
-    keys.refresh();
+    keys.refresh().toCompletableFuture().join();
     Files.writeString(file, replacement);
-    keys.reload().toCompletableFuture().join();
+    time.advance(Duration.ofMinutes(5));
+    keys.refresh().toCompletableFuture().join();
     return Stream.of("old", "new")
         .filter(
             id ->

@@ -1,4 +1,5 @@
 import { el, lazyDetails, paragraph } from './dom.js';
+import { offerLogin } from './login.js';
 import { resolve, schemaTree, typeName } from './schema.js';
 import { tryIt } from './tryit.js';
 
@@ -9,7 +10,10 @@ async function start() {
   try {
     const response = await fetch('openapi.json');
     if (!response.ok) throw new Error(`HTTP status ${response.status}`);
-    show(await response.json());
+    const api = await response.json();
+    // A login restores the URL fragment before it first waits, so the page opens the same operation again.
+    offerLogin(api, document.querySelector('header .bar'));
+    show(api);
   } catch (failure) {
     state.textContent = `Failed to load openapi.json: ${failure.message}`;
   }

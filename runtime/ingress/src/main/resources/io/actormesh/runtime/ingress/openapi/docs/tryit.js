@@ -1,4 +1,5 @@
 import { el, uniqueId } from './dom.js';
+import { authorization } from './login.js';
 import { resolve } from './schema.js';
 import { build, curl } from './request.js';
 import { isStream, read } from './stream.js';
@@ -23,6 +24,9 @@ export function tryIt(api, method, path, operation) {
     event.preventDefault();
     const request = build(BASE, method, path, inputs.map((field) => field.read()));
     Object.assign(request.headers, readExtra(form));
+    if (!Object.keys(request.headers).some((name) => name.toLowerCase() === 'authorization')) {
+      Object.assign(request.headers, authorization());
+    }
     if (accept) {
       request.headers.Accept = accept.read();
       request.streams = true;

@@ -1,0 +1,93 @@
+package io.actormesh.runtime.ingress;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.nimbusds.jose.JOSEObjectType;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.crypto.MACSigner;
+import com.nimbusds.jose.util.JSONObjectUtils;
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.SignedJWT;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.config.Edition;
+import io.actormesh.runtime.ingress.auth.AuthenticationResult;
+import io.actormesh.runtime.ingress.auth.Authenticator;
+import java.time.InstantSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests that only access tokens grant access. */
+class TokenTypesTest {
+
+  private static final String SECRET = "0123456789abcdef0123456789abcdef";
+  private static final Authenticator EDITION_2027 = ofEdition("2027");
+  private static final Authenticator EDITION_2027_1 = ofEdition("2027.1");
+
+  private static Authenticator ofEdition(String edition) {
+    Config jwt =
+        Edition.resolved(
+                ConfigFactory.parseString("actormesh.edition = " + edition)
+                    .withFallback(ConfigFactory.defaultReference()))
+            .getConfig("actormesh.ingress.auth.jwt");
+    String settings =
+        "auth.jwt { secret = \"%s\", allow-id-tokens = %s, allow-bound-tokens = %s }"
+            .formatted(
+                SECRET, jwt.getString("allow-id-tokens"), jwt.getString("allow-bound-tokens"));
+    return Authenticator.open(
+        IngressFixture.withConfig(settings).security().auth(),
+        InstantSource.system(),
+        Ticker.system(),
+        Runnable::run);
+  }
+
+  private static String outcome(Authenticator authenticator, SignedJWT token) {
+    return authenticator.checkBrowserToken(token.serialize())
+            instanceof AuthenticationResult.Rejected rejected
+        ? rejected.reason().label()
+        : "accepted";
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          JWT                      | {}                                   | accepted   | accepted
+          at+jwt                   | {"token_use":"access"}               | accepted   | accepted
+          JWT                      | {"typ":"Bearer","at_hash":"x"}       | accepted   | accepted
+          JWT                      | {"events":["a:b"],"type":"offline"}  | accepted   | accepted
+          JWT                      | {"events":{"concert":1},"typ":[7]}   | accepted   | accepted
+          logout+jwt               | {}                                   | token-type | token-type
+          Application/SecEvent+JWT | {}                                   | token-type | token-type
+          token-introspection+jwt  | {}                                   | token-type | token-type
+          rt+jwt                   | {}                                   | token-type | token-type
+          JWT                      | {"events":{"urn:example:logout":{}}} | token-type | token-type
+          JWT                      | {"typ":"Logout"}                     | token-type | token-type
+          JWT                      | {"typ":"Offline"}                    | token-type | token-type
+          at+jwt                   | {"typ":"Refresh"}                    | token-type | token-type
+          id_token+jwt             | {"token_type":"refresh"}             | token-type | token-type
+          JWT                      | {"type":"refresh"}                   | token-type | token-type
+          JWT                      | {"tokenName":"refresh_token"}        | token-type | token-type
+          JWT                      | {"typ":"ID"}                         | accepted   | token-type
+          JWT                      | {"token_use":"id"}                   | accepted   | token-type
+          id_token+jwt             | {}                                   | accepted   | token-type
+          JWT                      | {"typ":"DPoP","cnf":{"jkt":"x"}}     | accepted   | bound
+          at+jwt                   | {"cnf":{"x5t#S256":"x"}}             | accepted   | bound
+          """)
+  void declaredTypeDecides(String type, String json, String in2027, String in20271)
+      throws Exception {
+    JWTClaimsSet.Builder claims = TokenIssuer.claims();
+    JSONObjectUtils.parse(json).forEach(claims::claim);
+    SignedJWT token =
+        new SignedJWT(
+            new JWSHeader.Builder(JWSAlgorithm.HS256).type(new JOSEObjectType(type)).build(),
+            claims.build());
+    token.sign(new MACSigner(SECRET));
+
+    assertThat(outcome(EDITION_2027, token)).isEqualTo(in2027);
+    assertThat(outcome(EDITION_2027_1, token)).isEqualTo(in20271);
+  }
+}
