@@ -2,6 +2,7 @@ package io.actormesh.runtime.codec;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
+import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.Shape;
 import java.io.ByteArrayOutputStream;
@@ -170,11 +171,14 @@ public final class JsonMessages {
    * @throws CodecException if the value cannot be encoded; the message names the field
    */
   public byte[] writeValue(Shape shape, Object value) {
+    return write(replyCodec(shape), value);
+  }
+
+  private JacksonValue replyCodec(Shape shape) {
     JacksonValue type = codecsByShape.get(shape);
-    if (type == null) {
-      type = codecsByShape.computeIfAbsent(shape, new JsonValues(JsonTarget.REPLY)::of);
-    }
-    return write(type, value);
+    return type != null
+        ? type
+        : codecsByShape.computeIfAbsent(shape, new JsonValues(JsonTarget.REPLY)::of);
   }
 
   /**
@@ -201,13 +205,54 @@ public final class JsonMessages {
     if (type == null) {
       throw toJsonProblem(FieldProblem.unreadable("the operation has no streamed argument"));
     }
+    Object element = read(type, json);
+    try {
+      return codecsFor(operation).elementCheck().require(element);
+    } catch (RuntimeException thrown) {
+      throw toJsonProblem(thrown);
+    }
+  }
+
+  /**
+   * Reads the result of {@link #writeReply} or {@link #writeElement}, and skips unknown fields.
+   *
+   * @throws JsonProblem if the JSON is not a value of the operation's type
+   */
+  public Object readReply(Operation<?> operation, byte[] json) {
+    JsonCodecs codecs = codecsFor(operation);
+    JacksonValue type = operation.streamsReply() ? codecs.replyElement() : codecs.reply();
+    if (type == null) {
+      throw toJsonProblem(FieldProblem.unreadable("the operation is one-way"));
+    }
+    return read(type, json);
+  }
+
+  /**
+   * Recreates a declared error. Unknown fields are skipped, and missing ones get default values.
+   *
+   * @param shape the shape of the error, whose last component is the message
+   * @param fields the JSON of the error's fields, by their Java names
+   * @throws JsonProblem if a field is invalid
+   */
+  public Throwable readError(CompositeShape shape, String message, Map<String, byte[]> fields) {
+    @Nullable Object[] values = new @Nullable Object[shape.components().size()];
+    for (int i = 0; i < values.length - 1; i++) {
+      Shape field = shape.components().get(i).shape();
+      byte[] json = fields.get(shape.components().get(i).name());
+      values[i] = json == null ? AbsentValues.defaultValue(field) : read(replyCodec(field), json);
+    }
+    values[values.length - 1] = message;
+    return (Throwable) shape.create(values);
+  }
+
+  private static Object read(JacksonValue type, byte[] json) {
     try (JsonParser in = StrictJson.parser(json)) {
       in.nextToken();
-      Object element = type.read(in);
+      Object value = type.read(in);
       if (in.nextToken() != null) {
         throw FieldProblem.unreadable("unexpected trailing content after the JSON value");
       }
-      return codecsFor(operation).elementCheck().require(element);
+      return value;
     } catch (IOException | RuntimeException thrown) {
       throw toJsonProblem(thrown);
     }
@@ -230,12 +275,7 @@ public final class JsonMessages {
   static byte[] requestSample(Shape shape, Object value) {
     JacksonValue type = new JsonValues(JsonTarget.REQUEST).of(shape);
     byte[] written = write(type, value);
-    try (JsonParser in = StrictJson.parser(written)) {
-      in.nextToken();
-      type.read(in);
-    } catch (IOException | RuntimeException thrown) {
-      throw toJsonProblem(thrown);
-    }
+    read(type, written);
     return written;
   }
 

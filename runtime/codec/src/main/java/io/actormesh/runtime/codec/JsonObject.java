@@ -25,6 +25,7 @@ final class JsonObject extends JacksonValue {
   private final DiscardedFields discarded;
   private JacksonValue[] values = {};
   private boolean ignoresUnknown;
+  private boolean readsReplies;
   private @Nullable JsonFieldWriter writer;
 
   JsonObject(ObjectMapping mapping) {
@@ -40,6 +41,11 @@ final class JsonObject extends JacksonValue {
     values =
         Stream.of(components).map(each -> codecs.of(each.shape())).toArray(JacksonValue[]::new);
     ignoresUnknown = codecs.ignoresUnknown;
+    readsReplies = codecs.readsReplies;
+    if (readsReplies) {
+      byName.clear();
+      Stream.of(components).filter(this::isRead).forEach(field -> byName.put(field.name(), field));
+    }
     writer = new JsonFieldWriter(mapping, codecs, target);
   }
 
@@ -62,7 +68,7 @@ final class JsonObject extends JacksonValue {
     @Nullable Object[] fields = newFieldArray();
     applyDefaults(fields, readFields(in, fields));
     try {
-      return shape.create(fields);
+      return readsReplies ? shape.restore(fields) : shape.create(fields);
     } catch (RuntimeException e) {
       throw FieldProblem.rejectedBy(shape, e);
     }
@@ -88,7 +94,7 @@ final class JsonObject extends JacksonValue {
     for (String name = in.nextFieldName(); name != null; name = in.nextFieldName()) {
       JsonField field = find(name, next);
       try {
-        if (field != null && field.inRequests()) {
+        if (field != null && isRead(field)) {
           readField(in, fields, field.component(), name);
           next = field.component() + 1;
         } else {
@@ -121,10 +127,30 @@ final class JsonObject extends JacksonValue {
     throw problems;
   }
 
+  private boolean isRead(JsonField field) {
+    return readsReplies ? field.inReplies() : field.inRequests();
+  }
+
+  /** Returns whether a document must contain the component. A reply can omit it by annotation. */
+  private boolean isRequired(int i) {
+    JsonField field = components[i];
+    return readsReplies
+        ? field.inReplies()
+            && !field.inclusion().mayOmitValues()
+            && shape.components().get(i).required()
+            && AbsentValues.defaultValue(field.shape()) == null
+        : field.required();
+  }
+
+  private @Nullable Object missingInReply(int i) {
+    Object value = AbsentValues.missingValue(shape, i, components[i].inclusion().mayOmitValues());
+    return CompositeShape.isMissing(value) ? value : shape.missing(value);
+  }
+
   private @Nullable JsonField find(String name, int next) {
     // Fast path: fields almost always arrive in declaration order.
     return next < components.length
-            && components[next].inRequests()
+            && isRead(components[next])
             && components[next].name().equals(name)
         ? components[next]
         : byName.get(name);
@@ -132,7 +158,7 @@ final class JsonObject extends JacksonValue {
 
   private void skip(JsonParser in, String name, @Nullable JsonField field) throws IOException {
     boolean rejected = field == null || field.input() == JsonField.Input.REJECTED;
-    if (rejected && !ignoresUnknown && !mapping.ignores(name)) {
+    if (rejected && !readsReplies && !ignoresUnknown && !mapping.ignores(name)) {
       String problem = field != null && field.inReplies() ? "read-only field" : "unknown field";
       throw FieldProblem.unreadable(problem).inField(FieldProblem.sanitize(name));
     }
@@ -173,11 +199,11 @@ final class JsonObject extends JacksonValue {
     FieldProblem problems = earlier;
     for (int i = 0; i < fields.length; i++) {
       if (fields[i] == RecordFields.UNREAD) {
-        if (components[i].required()) {
+        if (isRequired(i)) {
           problems =
               FieldProblem.unreadable("missing").inField(components[i].name()).after(problems);
         }
-        fields[i] = ExternalValues.missingValue(shape, i);
+        fields[i] = readsReplies ? missingInReply(i) : ExternalValues.missingValue(shape, i);
       }
     }
     if (problems != null) {

@@ -1,8 +1,11 @@
 package io.actormesh.runtime.codec;
 
-/** The kind of JSON document that a codec writes. It has no effect on reading. */
+/** The kind of JSON document that a codec writes and reads. */
 enum JsonTarget {
-  /** A reply to an HTTP client, without ignored, write-only and private fields. */
+  /**
+   * A reply to an HTTP client, without ignored, write-only and private fields. Reading skips
+   * unknown fields, which a newer server may send.
+   */
   REPLY,
   /** An example request, with the fields that a client can set. */
   REQUEST,

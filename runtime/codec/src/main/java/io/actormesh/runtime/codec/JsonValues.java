@@ -19,6 +19,9 @@ final class JsonValues {
   /** Whether the decoders skip the fields that they do not know. */
   final boolean ignoresUnknown;
 
+  /** Whether the decoders read the fields of replies instead of those of requests. */
+  final boolean readsReplies;
+
   private final boolean converts;
 
   JsonValues(JsonTarget target) {
@@ -29,6 +32,7 @@ final class JsonValues {
     this.ignoresUnknown = rules == InputRules.IGNORING;
     this.converts = rules.converts();
     this.target = target;
+    this.readsReplies = target == JsonTarget.REPLY;
   }
 
   JacksonValue of(Shape shape) {
