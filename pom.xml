@@ -731,6 +731,7 @@
               </additionalDependencies>
               <!-- The packages that contain API. ApiBoundaryTest compares this list with the annotations. -->
               <sourceFileIncludes>
+                <include>io/actormesh/client/*.java</include>
                 <include>io/actormesh/grpc/client/*.java</include>
                 <include>io/actormesh/grpc/metadata/*.java</include>
                 <include>io/actormesh/grpc/proto/*.java</include>

@@ -32,6 +32,7 @@
     <module>state</module>
     <module>grpc</module>
     <module>validation</module>
+    <module>client</module>
     <module>spring-boot</module>
   </modules>
 

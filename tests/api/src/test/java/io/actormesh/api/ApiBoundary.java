@@ -24,6 +24,7 @@ final class ApiBoundary {
           .withImportOption(location -> !location.contains("/tests/support/"))
           .withImportOption(location -> !location.contains("actormesh-test-support"))
           .importPackages(
+              "io.actormesh.client",
               "io.actormesh.grpc",
               "io.actormesh.membership",
               "io.actormesh.meshctl",

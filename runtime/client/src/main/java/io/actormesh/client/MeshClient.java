@@ -1,0 +1,127 @@
+package io.actormesh.client;
+
+import static java.util.Objects.requireNonNull;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.time.Timers;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.stream.javadsl.Source;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A client that calls the exposed services of a mesh over HTTP, without joining the cluster. It is
+ * thread-safe and should be reused. It has only daemon threads, and does not need to be closed.
+ */
+public final class MeshClient {
+
+  private final Transport transport;
+  private final Map<String, String> headers;
+
+  private MeshClient(Transport transport, Map<String, String> headers) {
+    this.transport = transport;
+    this.headers = headers;
+  }
+
+  /**
+   * Returns a builder for a client of the given ingresses. Calls go to the first URL, and a URL
+   * that fails moves to the end of the list.
+   *
+   * @param ingresses HTTP or HTTPS URLs of the same mesh, each with an optional path prefix
+   */
+  public static Builder builder(URI... ingresses) {
+    return new Builder(List.of(ingresses));
+  }
+
+  /** Returns a client for a service. It is cheap to create. */
+  public <C> HttpServiceClient<C> client(ServiceContract<C> contract) {
+    return new HttpServiceClient<>(transport, requireNonNull(contract), headers, null, null, null);
+  }
+
+  /**
+   * Returns the elements of a streamed reply as a blocking stream, which needs no actor system. The
+   * stream throws a {@link MeshFailure} if the reply fails or is cut off. Close it to cancel the
+   * rest of the reply.
+   *
+   * @param reply an unmodified reply of an {@link HttpServiceClient}, which can be read only once
+   */
+  public static <T> Stream<T> toStream(Source<T, NotUsed> reply) {
+    return ReplyStream.toStream(reply);
+  }
+
+  /** A builder of a {@link MeshClient}. */
+  public static final class Builder {
+    private final List<URI> urls;
+    private Map<String, String> headers = Map.of();
+    private @Nullable Supplier<String> tokens;
+    private @Nullable HttpClient http;
+
+    private Builder(List<URI> urls) {
+      if (urls.isEmpty() || !urls.stream().allMatch(Builder::isValid)) {
+        // The message omits the URLs, which may contain credentials.
+        throw new IllegalArgumentException(
+            "Invalid ingress URLs (expected: one or more URLs such as https://host:8080, without a user, a query or a fragment)");
+      }
+      this.urls = urls;
+    }
+
+    private static boolean isValid(URI url) {
+      return url.getHost() != null
+          && url.getPort() <= 0xffff
+          && url.toString().matches("(?i)https?://[^@/?#]+(/[^?#]*)?");
+    }
+
+    /**
+     * Sets the source of the bearer token. The supplier is called before each attempt, concurrently
+     * and on threads of the client, so it should cache its token. It may block. If the ingress
+     * reports that a token has expired, the call is repeated once with the supplier's next token.
+     */
+    @CanIgnoreReturnValue
+    public Builder token(Supplier<String> supplier) {
+      tokens = requireNonNull(supplier);
+      return this;
+    }
+
+    /**
+     * Adds a header, such as {@code X-API-Key}, to all calls; see {@link
+     * HttpServiceClient#withHeader}.
+     */
+    @CanIgnoreReturnValue
+    public Builder header(String name, String value) {
+      headers = RequestHeaders.with(headers, name, value);
+      return this;
+    }
+
+    /**
+     * Sets the HTTP client, for example to configure TLS or a proxy.
+     *
+     * @throws IllegalArgumentException if it follows redirects, which could reveal credentials
+     */
+    @CanIgnoreReturnValue
+    public Builder httpClient(HttpClient client) {
+      if (client.followRedirects() != HttpClient.Redirect.NEVER) {
+        throw new IllegalArgumentException(
+            "followRedirects: "
+                + client.followRedirects()
+                + " (expected: NEVER, because a redirect could send the credentials to another server)");
+      }
+      http = client;
+      return this;
+    }
+
+    /** Creates the client, which connects on its first call. */
+    public MeshClient build() {
+      return build(Timers.system());
+    }
+
+    MeshClient build(Timers timers) {
+      return new MeshClient(new Transport(urls, http, tokens, timers), headers);
+    }
+  }
+}
