@@ -268,7 +268,7 @@ final class JwtKeys {
           "issuer",
           "invalid issuer for OpenID discovery (expected: an https URL without credentials, a query"
               + " or /.well-known; plain http only for a loopback address)",
-          "Set it to the iss claim of the tokens. If that is no such URL, "
+          "Set it to the iss claim of the tokens. If the claim is not an https URL, "
               + (forKeys ? "also set jwks, secret or secret-file" : "remove login-client-id"));
       return Optional.empty();
     }
