@@ -331,7 +331,8 @@ public enum FailureCode {
       401,
       NO,
       "The token has expired.",
-      "Obtain a new token. If the token is new, check for clock skew between the issuer and the"
+      "Obtain a new token, and reconnect if a stream has ended."
+          + " If the token is new, check for clock skew between the issuer and the"
           + " node."),
   FORBIDDEN(
       "MESH-FORBIDDEN",
