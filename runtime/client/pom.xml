@@ -20,7 +20,7 @@
   </properties>
 
   <dependencies>
-    <!-- The client uses only the JSON codec. -->
+    <!-- The client uses only the JSON codec, whose scalars link against the CBOR module. -->
     <dependency>
       <groupId>io.actormesh</groupId>
       <artifactId>actormesh-codec</artifactId>
@@ -33,34 +33,17 @@
           <groupId>com.esotericsoftware</groupId>
           <artifactId>kryo</artifactId>
         </exclusion>
-        <exclusion>
-          <groupId>com.fasterxml.jackson.dataformat</groupId>
-          <artifactId>jackson-dataformat-cbor</artifactId>
-        </exclusion>
       </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-annotations</artifactId>
     </dependency>
     <dependency>
       <groupId>io.opentelemetry</groupId>
       <artifactId>opentelemetry-api</artifactId>
       <optional>true</optional>
     </dependency>
-    <!-- The test nodes need the excluded codecs. -->
+    <!-- The test nodes need the excluded codec. -->
     <dependency>
       <groupId>com.esotericsoftware</groupId>
       <artifactId>kryo</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.dataformat</groupId>
-      <artifactId>jackson-dataformat-cbor</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -243,6 +243,11 @@ final class HttpCall {
       }
     } catch (MeshFailure failure) {
       onFailure(exchange, failure);
+    } catch (RuntimeException | LinkageError e) {
+      onFailure(
+          exchange,
+          replies.failure(
+              FailureCode.INTERNAL, Started.MAYBE, "Failed to read the response: " + e));
     }
     if (response.body() instanceof ReplyStream stream) {
       stream.close();

@@ -144,7 +144,7 @@ public final class HttpServiceClient<C> {
    * streamed reply starts. The default is the operation's deadline in the contract, or 10 seconds.
    */
   public HttpServiceClient<C> withDeadline(Duration deadline) {
-    if (deadline.toMillis() < 1 || deadline.compareTo(MAX_DEADLINE) > 0) {
+    if (deadline.compareTo(Duration.ofMillis(1)) < 0 || deadline.compareTo(MAX_DEADLINE) > 0) {
       throw new IllegalArgumentException("deadline: " + deadline + " (expected: 1 ms to 1 day)");
     }
     return new HttpServiceClient<>(
