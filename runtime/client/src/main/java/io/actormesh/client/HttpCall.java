@@ -133,8 +133,16 @@ final class HttpCall {
   synchronized CompletableFuture<Object> start() {
     schedule(request.deadline(), this::onDeadline);
     var unused = result.whenComplete((reply, failure) -> finish(FailureCode.CANCELLED));
-    attempt(transport.urls().get(0));
+    if (transport.admit(this)) {
+      begin();
+    }
     return result;
+  }
+
+  synchronized void begin() {
+    if (!done) {
+      attempt(transport.urls().get(0));
+    }
   }
 
   private Duration elapsed() {
@@ -233,6 +241,10 @@ final class HttpCall {
                   Started.NO,
                   "Failed to connect to " + exchange.url + ": " + cause));
       return;
+    }
+    if (response.headers().firstValue("connection").orElse("").equalsIgnoreCase("close")) {
+      // A draining node announces its stop in this way. A later request could be cut off.
+      transport.demote(exchange.url);
     }
     try {
       Object reply = replies.read(response);
@@ -355,12 +367,13 @@ final class HttpCall {
   }
 
   private void onDeadline() {
-    boolean unsent = inFlight.values().stream().allMatch(exchange -> exchange.response == null);
-    String message =
-        "No reply within "
-            + request.deadline().toMillis()
-            + " ms"
-            + (unsent && !inFlight.isEmpty() ? ", while waiting for the token supplier" : "");
+    String message = "No reply within " + request.deadline().toMillis() + " ms";
+    if (inFlight.isEmpty() && attempts.isEmpty()) {
+      message +=
+          ", while " + Transport.MAX_ACTIVE_CALLS + " other calls of the MeshClient were in flight";
+    } else if (inFlight.values().stream().anyMatch(exchange -> exchange.response == null)) {
+      message += ", while waiting for the token supplier";
+    }
     finish(FailureCode.DEADLINE);
     deliver(
         new DeadlineExceeded(
@@ -403,11 +416,14 @@ final class HttpCall {
 
   /** Cancels the timers and the attempts in flight. Returns false if the call has already ended. */
   private synchronized boolean finish(FailureCode reason) {
-    boolean first = !done;
+    if (done) {
+      return false;
+    }
     done = true;
+    transport.release(this);
     timers.forEach(Timers.Timer::cancel);
     inFlight.values().forEach(exchange -> record(exchange, reason, exchange.abort()));
     inFlight.clear();
-    return first;
+    return true;
   }
 }

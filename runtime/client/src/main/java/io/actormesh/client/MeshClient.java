@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A client that calls the exposed services of a mesh over HTTP, without joining the cluster. It is
  * thread-safe and should be reused. It has only daemon threads, and does not need to be closed.
+ *
+ * <p>At most 256 calls are in flight, not counting streams that have started. Further calls wait in
+ * order, and their deadlines include the wait.
  */
 public final class MeshClient {
 

@@ -6,7 +6,9 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
@@ -24,6 +26,9 @@ final class Transport {
             return thread;
           });
 
+  /** Each call needs a connection, and the ingress resets connections that arrive in a flood. */
+  static final int MAX_ACTIVE_CALLS = 256;
+
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
 
   final JsonMessages json = new JsonMessages();
@@ -37,6 +42,8 @@ final class Transport {
   volatile long maxDeadlineMillis = Long.MAX_VALUE;
 
   private final List<String> urls = new ArrayList<>();
+  private final Set<HttpCall> waiting = new LinkedHashSet<>();
+  private int active;
 
   Transport(
       List<URI> urls, @Nullable HttpClient http, @Nullable Supplier<String> tokens, Timers timers) {
@@ -50,6 +57,27 @@ final class Transport {
             : HttpClient.newBuilder().connectTimeout(CONNECT_TIMEOUT).executor(EXECUTOR).build();
     this.tokens = tokens;
     this.timers = timers;
+  }
+
+  /** Returns whether a call may begin now. Otherwise it begins when an active call has ended. */
+  synchronized boolean admit(HttpCall call) {
+    if (active == MAX_ACTIVE_CALLS) {
+      waiting.add(call);
+      return false;
+    }
+    active++;
+    return true;
+  }
+
+  /** Removes a waiting or active call. Must be called once for each call. */
+  synchronized void release(HttpCall call) {
+    if (waiting.isEmpty()) {
+      active--;
+    } else if (!waiting.remove(call)) {
+      HttpCall next = waiting.iterator().next();
+      waiting.remove(next);
+      EXECUTOR.execute(next::begin);
+    }
   }
 
   /** Returns the URLs in order of preference: the one that failed most recently is the last. */

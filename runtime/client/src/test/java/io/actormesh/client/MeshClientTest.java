@@ -32,6 +32,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.stream.javadsl.Source;
@@ -65,11 +66,11 @@ class MeshClientTest {
           .operation(Read.class, operation -> operation.idempotent())
           .operation(Pay.class, operation -> operation.deduplicated(Duration.ofDays(1)))
           .build();
-  private static final HttpClient HTTP = HttpClient.newHttpClient();
   private static final Duration BACKOFF = Duration.ofSeconds(3);
   private static final Duration SILENCE = Duration.ofSeconds(4);
   private static final Duration DEADLINE = Duration.ofSeconds(10);
 
+  private final HttpClient http = HttpClient.newHttpClient();
   private final ManualTimers time = new ManualTimers();
   private final ScriptedIngress a = new ScriptedIngress();
   private final ScriptedIngress b = new ScriptedIngress();
@@ -79,7 +80,7 @@ class MeshClientTest {
   MeshClientTest() throws IOException {}
 
   private HttpServiceClient<Command> client(MeshClient.Builder builder) {
-    return builder.httpClient(HTTP).build(time).client(CONTRACT);
+    return builder.httpClient(http).build(time).client(CONTRACT);
   }
 
   @AfterEach
@@ -122,6 +123,34 @@ class MeshClientTest {
     var next = two.ask(Write::new);
     b.next().reply("\"next\"");
     assertThat(reply(next)).isEqualTo("next");
+  }
+
+  @Test
+  void ingressThatClosesItsConnectionsIsAvoidedBeforeItStops() throws Exception {
+    var call = two.ask(Write::new);
+    a.next().respond(200, "\"ok\"", "Content-Type: application/json", "Connection: close");
+    assertThat(reply(call)).isEqualTo("ok");
+    var next = two.ask(Write::new);
+    b.next().reply("\"next\"");
+    assertThat(reply(next)).isEqualTo("next");
+  }
+
+  @Test
+  void callsBeyondTheLimitWaitWithinTheirDeadlines() throws Exception {
+    var token = new CompletableFuture<String>();
+    var client = client(MeshClient.builder(a.url()).token(token::join));
+    var active =
+        Stream.generate(() -> client.ask(Write::new)).limit(Transport.MAX_ACTIVE_CALLS).toList();
+    var impatient = client.withDeadline(Duration.ofSeconds(1)).ask(Write::new);
+    time.runNext(BACKOFF);
+    MeshFailure failure = failure(impatient);
+    assertThat(failure.started()).isEqualTo(Started.NO);
+    assertThat(failure).hasMessageContaining("256 other calls");
+    var waiting = client.ask(Write::new);
+    active.forEach(call -> call.cancel(false));
+    token.complete("token");
+    a.next().reply("\"ok\"");
+    assertThat(reply(waiting)).isEqualTo("ok");
   }
 
   @Test

@@ -37,6 +37,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -377,6 +378,16 @@ class NodeParityTest {
   void cancelingASourceCancelsItsProducer() throws Exception {
     assertThat(reply(run(reply(outside.ask(Endless::new)).take(3)))).hasSize(3);
     assertThat(EVENTS.poll(60, TimeUnit.SECONDS)).isEqualTo("canceled");
+  }
+
+  @Test
+  void burstOfCallsDoesNotExceedTheConnectionLimits() throws Exception {
+    var guests = mesh.client(GUESTS).withDeadline(Duration.ofMinutes(1));
+    var calls =
+        IntStream.range(0, 3000).mapToObj(n -> guests.ask(Greet::new, "g" + n % 10)).toList();
+    for (var call : calls) {
+      assertThat(reply(call)).startsWith("g");
+    }
   }
 
   private <T> CompletableFuture<List<T>> run(Source<T, NotUsed> source) {

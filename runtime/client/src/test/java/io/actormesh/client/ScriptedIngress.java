@@ -11,6 +11,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -20,14 +21,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** A server whose responses the test writes byte by byte. Each request has its own connection. */
+/** A server whose responses the test writes byte by byte. */
 final class ScriptedIngress implements AutoCloseable {
   private final ServerSocket server =
       new ServerSocket(0, 50, InetAddress.getByAddress(new byte[] {127, 0, 0, 1}));
   private final List<Socket> sockets = new ArrayList<>();
 
   ScriptedIngress() throws IOException {
-    server.setSoTimeout(60_000);
+    server.setSoTimeout(2);
   }
 
   /** A request that awaits its response. */
@@ -40,7 +41,7 @@ final class ScriptedIngress implements AutoCloseable {
       write(
           "HTTP/1.1 "
               + status
-              + " X\r\nConnection: close\r\nContent-Length: "
+              + " X\r\nContent-Length: "
               + body.getBytes(UTF_8).length
               + Stream.of(headers).map(each -> "\r\n" + each).reduce("", String::concat)
               + "\r\n\r\n"
@@ -60,7 +61,7 @@ final class ScriptedIngress implements AutoCloseable {
 
     void startStream(String lines) throws IOException {
       write(
-          "HTTP/1.1 200 X\r\nConnection: close\r\nContent-Type: application/x-ndjson\r\nTransfer-Encoding: chunked\r\n\r\n");
+          "HTTP/1.1 200 X\r\nContent-Type: application/x-ndjson\r\nTransfer-Encoding: chunked\r\n\r\n");
       chunk(lines);
     }
 
@@ -85,9 +86,24 @@ final class ScriptedIngress implements AutoCloseable {
     return URI.create("http://127.0.0.1:" + server.getLocalPort());
   }
 
+  /** Waits for a request on a new or an existing connection. */
   Request next() throws IOException {
-    Socket socket = server.accept();
-    sockets.add(socket);
+    for (int polls = 0; polls < 30_000; polls++) {
+      for (Socket socket : sockets) {
+        if (!socket.isClosed() && socket.getInputStream().available() > 0) {
+          return read(socket);
+        }
+      }
+      try {
+        sockets.add(server.accept());
+      } catch (SocketTimeoutException none) {
+        // The request may arrive on an existing connection.
+      }
+    }
+    throw new AssertionError("No request has arrived");
+  }
+
+  private static Request read(Socket socket) throws IOException {
     socket.setSoTimeout(60_000);
     var in =
         new BufferedReader(
