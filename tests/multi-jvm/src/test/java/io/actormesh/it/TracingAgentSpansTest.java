@@ -39,7 +39,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -58,6 +57,7 @@ class TracingAgentSpansTest {
       """
       actormesh.cluster.arbiter = postgresql
       actormesh.services.default.health.interval = 1 s
+      actormesh.ingress.auth.jwt { issuer = "http://127.0.0.1:%1$d", audience = [shop], refresh = 1 s }
       actormesh.external {
         billing { endpoints = [{ address = "127.0.0.1:%1$d" }], health-check = "/health" }
         absent.endpoints = [{ address = "127.0.0.1:%2$d" }]
@@ -126,7 +126,7 @@ class TracingAgentSpansTest {
   }
 
   private final Map<String, String> traceparents = new ConcurrentHashMap<>();
-  private final AtomicInteger healthChecks = new AtomicInteger();
+  private final Map<String, Integer> requests = new ConcurrentHashMap<>();
 
   @Test
   @Timeout(value = 10, unit = TimeUnit.MINUTES)
@@ -162,8 +162,12 @@ class TracingAgentSpansTest {
       assertTraced(http2, node, collector, traces.get(1));
 
       // Several rounds of every poll and probe pass. Their spans would precede the last trace.
-      int checks = healthChecks.get();
-      await().atMost(TIMEOUT).until(() -> node.ready() && healthChecks.get() > checks + 5);
+      for (String path : List.of("/health", "/keys")) {
+        int before = requests.getOrDefault(path, 0);
+        await()
+            .atMost(TIMEOUT)
+            .until(() -> node.ready() && requests.getOrDefault(path, 0) > before + 3);
+      }
       http1.send(
           HttpRequest.newBuilder(node.adminUri("/metrics")).build(), BodyHandlers.discarding());
       assertTraced(http2, node, collector, traces.get(2));
@@ -221,6 +225,7 @@ class TracingAgentSpansTest {
         .toList();
   }
 
+  /** Starts a server that is both an external service and an OpenID issuer. */
   private HttpServer startBilling() throws IOException {
     HttpServer server =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -229,12 +234,15 @@ class TracingAgentSpansTest {
         exchange -> {
           try (exchange) {
             String path = requireNonNull(exchange.getRequestURI().getPath());
-            if (path.equals("/health")) {
-              healthChecks.incrementAndGet();
-            }
+            requests.merge(path, 1, Integer::sum);
             traceparents.put(
                 path, String.valueOf(exchange.getRequestHeaders().getFirst("traceparent")));
-            byte[] body = "ok".getBytes(StandardCharsets.UTF_8);
+            String url = "http://127.0.0.1:" + server.getAddress().getPort();
+            String json =
+                path.equals("/keys")
+                    ? "{\"keys\":[]}"
+                    : "{\"issuer\":\"%1$s\",\"jwks_uri\":\"%1$s/keys\"}".formatted(url);
+            byte[] body = json.getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(200, body.length);
             exchange.getResponseBody().write(body);
           }
