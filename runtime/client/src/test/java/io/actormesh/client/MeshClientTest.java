@@ -292,6 +292,13 @@ class MeshClientTest {
   }
 
   @Test
+  void unrelatedObjectIsNotAReply() throws Exception {
+    var call = one.ask(Read::new);
+    a.next().reply("{\"message\":\"failed\"}");
+    assertThat(failure(call).code()).isEqualTo(FailureCode.REPLY_NOT_READABLE);
+  }
+
+  @Test
   void unknownCodeOfANewerServerKeepsItsOutcome() throws Exception {
     var call = one.ask(Write::new);
     a.next()

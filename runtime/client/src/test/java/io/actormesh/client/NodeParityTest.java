@@ -30,6 +30,7 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -125,7 +126,18 @@ class NodeParityTest {
     }
   }
 
+  public record Loose(
+      String name,
+      List<String> tags,
+      @JsonInclude(JsonInclude.Include.ALWAYS) String explicit,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) String label,
+      Map<String, Object> any,
+      double ratio,
+      Float limit) {}
+
   public sealed interface Command {}
+
+  public record Peek(ActorRef<Loose> replyTo) implements Command {}
 
   public record Echo(Order order, ActorRef<Order> replyTo) implements Command {}
 
@@ -199,6 +211,7 @@ class NodeParityTest {
         .build();
   }
 
+  @SuppressWarnings("NullAway") // A service can reply with nulls that its types do not declare.
   private static Behavior<Command> handle(Command command) {
     if (command instanceof Echo echo) {
       echo.replyTo().tell(echo.order());
@@ -211,6 +224,17 @@ class NodeParityTest {
       bean.count = 3;
       bean.tags.set(0, "changed");
       load.replyTo().tell(bean);
+    } else if (command instanceof Peek peek) {
+      peek.replyTo()
+          .tell(
+              new Loose(
+                  null,
+                  Arrays.asList("a", null),
+                  null,
+                  "",
+                  Map.of("a", List.of(1, "b")),
+                  Double.NaN,
+                  Float.NEGATIVE_INFINITY));
     } else if (command instanceof Note note) {
       EVENTS.add(note.text());
     } else if (command instanceof Guarded guarded) {
@@ -267,6 +291,7 @@ class NodeParityTest {
       assertThat(reply(outside.ask(Find::new, value)))
           .isEqualTo(reply(inside.ask(Find::new, value)));
     }
+    assertThat(reply(outside.ask(Peek::new))).isEqualTo(reply(inside.ask(Peek::new)));
     assertThat(reply(outside.ask(Load::new)))
         .usingRecursiveComparison()
         .isEqualTo(reply(inside.ask(Load::new)));

@@ -90,6 +90,7 @@ final class JsonObject extends JacksonValue {
     expect(in, JsonToken.START_OBJECT, "an object");
     int next = 0;
     FieldProblem problems = null;
+    boolean unknown = false;
     JsonStreamContext object = in.getParsingContext();
     for (String name = in.nextFieldName(); name != null; name = in.nextFieldName()) {
       JsonField field = find(name, next);
@@ -98,6 +99,7 @@ final class JsonObject extends JacksonValue {
           readField(in, fields, field.component(), name);
           next = field.component() + 1;
         } else {
+          unknown = true;
           skip(in, name, field);
         }
       } catch (FieldProblem problem) {
@@ -106,6 +108,14 @@ final class JsonObject extends JacksonValue {
       }
     }
     expect(in, JsonToken.END_OBJECT, "a field name");
+    if (readsReplies
+        && unknown
+        && next == 0
+        && problems == null
+        && byName.values().stream().anyMatch(JsonField::required)) {
+      // An unrelated object, such as a custom error with status 200, must not become a reply.
+      throw FieldProblem.unreadable("the object has none of the fields of " + shape);
+    }
     return problems;
   }
 
@@ -131,19 +141,14 @@ final class JsonObject extends JacksonValue {
     return readsReplies ? field.inReplies() : field.inRequests();
   }
 
-  /** Returns whether a document must contain the component. A reply can omit it by annotation. */
-  private boolean isRequired(int i) {
-    JsonField field = components[i];
-    return readsReplies
-        ? field.inReplies()
-            && !field.inclusion().mayOmitValues()
-            && shape.components().get(i).required()
-            && AbsentValues.defaultValue(field.shape()) == null
-        : field.required();
-  }
-
+  /** Returns the value of a component that a reply omits, or that an older server lacks. */
   private @Nullable Object missingInReply(int i) {
-    Object value = AbsentValues.missingValue(shape, i, components[i].inclusion().mayOmitValues());
+    JsonField field = components[i];
+    boolean filtered = field.inclusion().mayOmitValues();
+    Object value = AbsentValues.missingValue(shape, i, filtered);
+    if (value == null && filtered && field.required() && field.shape().rawType() == String.class) {
+      value = "";
+    }
     return CompositeShape.isMissing(value) ? value : shape.missing(value);
   }
 
@@ -183,6 +188,9 @@ final class JsonObject extends JacksonValue {
   }
 
   private @Nullable Object valueForNull(int i) {
+    if (readsReplies) {
+      return AbsentValues.defaultValue(components[i].shape());
+    }
     if (shape.components().get(i).required()
         || shape.declaration(i).nonNull()
         || AbsentValues.defaultValue(components[i].shape()) != null) {
@@ -199,7 +207,7 @@ final class JsonObject extends JacksonValue {
     FieldProblem problems = earlier;
     for (int i = 0; i < fields.length; i++) {
       if (fields[i] == RecordFields.UNREAD) {
-        if (isRequired(i)) {
+        if (!readsReplies && components[i].required()) {
           problems =
               FieldProblem.unreadable("missing").inField(components[i].name()).after(problems);
         }

@@ -37,7 +37,8 @@ final class JsonValues {
 
   JacksonValue of(Shape shape) {
     if (shape instanceof Shape.Scalar scalar) {
-      return converts ? LenientScalar.of(scalar) : JacksonScalars.of(scalar, JSON);
+      JacksonValue value = converts ? LenientScalar.of(scalar) : JacksonScalars.of(scalar, JSON);
+      return readsReplies ? JsonReplyFloat.of(scalar, value) : value;
     }
     if (shape instanceof Shape.Constants constants) {
       return target == JsonTarget.DIAGNOSTIC
@@ -47,11 +48,14 @@ final class JsonValues {
     if (shape instanceof Shape.Maybe maybe) {
       return new JacksonOptional(of(maybe.value()));
     }
+    // The format affects only reading. Like a reply from a node, one in JSON can have null
+    // elements.
+    JacksonFormat elements = readsReplies ? JacksonFormat.WIRE : JSON;
     if (shape instanceof Shape.Items items) {
-      return new JacksonCollection(items, of(items.element()), JSON);
+      return new JacksonCollection(items, of(items.element()), elements);
     }
     if (shape instanceof Shape.Entries entries) {
-      return new JacksonMap(keys(entries.key()), of(entries.value()), JSON);
+      return new JacksonMap(keys(entries.key()), of(entries.value()), elements);
     }
     if (target == JsonTarget.DIAGNOSTIC && Shapes.isFile(shape)) {
       return new JacksonFile(FileAddresses.UNSUPPORTED, JSON);
