@@ -155,6 +155,20 @@ need_grpc_interop() {
     cp "$pom" "$folder/installed-pom.xml"
 }
 
+need_gradle() { [ -x "$cache/gradle/bin/gradle" ] || from_conda gradle --no-deps gradle=9.3.1; }
+
+# The class Keycloak in tests/multi-jvm names the same directory.
+need_keycloak() {
+  local version=26.7.3
+  local folder=$cache/keycloak-$version
+  [ ! -d "$folder" ] || return 0
+  echo "Fetching Keycloak"
+  rm -rf "$folder.new" && mkdir -p "$folder.new" || return
+  (cd "$folder.new" && quietly "$folder.log" mvn -B org.apache.maven.plugins:maven-dependency-plugin:3.9.0:copy \
+    "-Dartifact=org.keycloak:keycloak-quarkus-dist:$version:tar.gz" -DoutputDirectory=. &&
+    tar -xzf ./*.tar.gz --strip-components=1 && rm ./*.tar.gz) && mv "$folder.new" "$folder"
+}
+
 # Sets jdk to the home directory of a JDK.
 # Usage: need_jdk <major version>
 need_jdk() {
