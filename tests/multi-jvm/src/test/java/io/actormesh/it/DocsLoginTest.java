@@ -133,7 +133,7 @@ class DocsLoginTest {
       page.navigate(docs() + "#exhibits_count");
       page.locator("#scopes").fill("openid orders:write");
       page.locator("#login").click();
-      page.locator("#login-status:text('Logged in')").waitFor();
+      page.waitForSelector("#login-status:text('Logged in')");
       Locator count = page.locator("#exhibits_count");
       count.locator("button[type=submit]").click();
 
