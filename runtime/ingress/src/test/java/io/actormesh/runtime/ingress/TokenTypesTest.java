@@ -63,6 +63,7 @@ class TokenTypesTest {
           logout+jwt               | {}                                   | token-type | token-type
           Application/SecEvent+JWT | {}                                   | token-type | token-type
           token-introspection+jwt  | {}                                   | token-type | token-type
+          dpop+jwt                 | {}                                   | token-type | token-type
           rt+jwt                   | {}                                   | token-type | token-type
           JWT                      | {"events":{"urn:example:logout":{}}} | token-type | token-type
           JWT                      | {"typ":"Logout"}                     | token-type | token-type
@@ -73,6 +74,7 @@ class TokenTypesTest {
           JWT                      | {"tokenName":"refresh_token"}        | token-type | token-type
           JWT                      | {"typ":"ID"}                         | accepted   | token-type
           JWT                      | {"token_use":"id"}                   | accepted   | token-type
+          JWT                      | {"type":"id_token"}                  | accepted   | token-type
           id_token+jwt             | {}                                   | accepted   | token-type
           JWT                      | {"typ":"DPoP","cnf":{"jkt":"x"}}     | accepted   | bound
           at+jwt                   | {"cnf":{"x5t#S256":"x"}}             | accepted   | bound
@@ -89,5 +91,25 @@ class TokenTypesTest {
 
     assertThat(outcome(EDITION_2027, token)).isEqualTo(in2027);
     assertThat(outcome(EDITION_2027_1, token)).isEqualTo(in20271);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Refresh, token-type", "Bearer, algorithm"})
+  void typeIsReportedBeforeADisallowedAlgorithm(String type, String reason) throws Exception {
+    Authenticator restricted =
+        Authenticator.open(
+            IngressFixture.withConfig(
+                    "auth.jwt { secret = \"%s\", algorithms = [HS256] }".formatted(SECRET))
+                .security()
+                .auth(),
+            InstantSource.system(),
+            Ticker.system(),
+            Runnable::run);
+    SignedJWT token =
+        new SignedJWT(
+            new JWSHeader(JWSAlgorithm.HS512), TokenIssuer.claims().claim("typ", type).build());
+    token.sign(new MACSigner(SECRET.repeat(2)));
+
+    assertThat(outcome(restricted, token)).isEqualTo(reason);
   }
 }

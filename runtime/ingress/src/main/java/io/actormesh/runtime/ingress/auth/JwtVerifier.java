@@ -75,7 +75,11 @@ final class JwtVerifier {
           isUnsigned(text) ? CredentialRejection.ALGORITHM : CredentialRejection.MALFORMED);
     }
     if (!settings.algorithms().contains(token.getHeader().getAlgorithm().getName())) {
-      return AuthenticationResult.rejected(CredentialRejection.ALGORITHM);
+      // Keycloak signs refresh tokens with HMAC. Naming the algorithm would suggest allowing it.
+      return AuthenticationResult.rejected(
+          declaresOtherType(token)
+              ? CredentialRejection.TOKEN_TYPE
+              : CredentialRejection.ALGORITHM);
     }
     Jwks keySet = keys.current();
     if (keySet != null && keySet.hasKeyFor(token.getHeader())) {
@@ -86,6 +90,15 @@ final class JwtVerifier {
     }
     return new AuthenticationResult.Pending(
         keys.refreshFor(token).thenApply(conclusive -> checkAfterRefresh(token, conclusive)));
+  }
+
+  private static boolean declaresOtherType(SignedJWT token) {
+    try {
+      return TokenType.of(token.getHeader(), token.getJWTClaimsSet().getClaims())
+          == TokenType.OTHER;
+    } catch (ParseException | RuntimeException | StackOverflowError malformed) {
+      return false;
+    }
   }
 
   /** Returns whether the unverified claims show that no new key could make the token valid. */

@@ -31,8 +31,12 @@ enum TokenType {
     if (isSecurityEvent(claims.get("events")) || normalize(claims.get("type")).equals("refresh")) {
       return OTHER;
     }
+    // The header marks a DPoP proof, whereas Keycloak's claim marks a bound access token.
+    if (normalize(header.getType()).equals("dpop")) {
+      return OTHER;
+    }
     return Stream.concat(
-            Stream.ofNullable(header.getType()),
+            Stream.of(header.getType(), "id_token".equals(claims.get("type")) ? "id" : ""),
             Stream.of("typ", "token_use", "token_type", "tokenName").map(claims::get))
         .map(TokenType::named)
         .max(Comparator.naturalOrder())
