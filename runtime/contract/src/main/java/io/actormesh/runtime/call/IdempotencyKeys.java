@@ -1,5 +1,6 @@
 package io.actormesh.runtime.call;
 
+import java.util.Locale;
 import java.util.UUID;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -38,9 +39,9 @@ public final class IdempotencyKeys {
   public static String require(String key) {
     if (!isWellFormed(key) || isSupplied(key)) {
       throw new IllegalArgumentException(
-          "Invalid idempotency key of "
-              + key.length()
-              + " characters (expected: 1 to "
+          "Invalid idempotency key "
+              + describeDefect(key)
+              + " (expected: 1 to "
               + MAX_LENGTH
               + " printable ASCII characters, such as a UUID, without a leading or trailing space"
               + " and without the prefix "
@@ -48,6 +49,16 @@ public final class IdempotencyKeys {
               + ")");
     }
     return key;
+  }
+
+  private static String describeDefect(String key) {
+    for (int i = 0; i < key.length(); i++) {
+      int c = key.codePointAt(i);
+      if (c < ' ' || c > '~' || (c == ' ' && (i == 0 || i == key.length() - 1))) {
+        return String.format(Locale.ROOT, "with the character U+%04X at index %d", c, i);
+      }
+    }
+    return isSupplied(key) ? "with a reserved prefix" : "of " + key.length() + " characters";
   }
 
   /** Returns the key that protects the retries of one call, given 128 random bits. */
