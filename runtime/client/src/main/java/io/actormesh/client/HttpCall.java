@@ -1,5 +1,7 @@
 package io.actormesh.client;
 
+import static java.util.Objects.requireNonNull;
+
 import io.actormesh.runtime.SuppressForbidden;
 import io.actormesh.runtime.failure.Attempt;
 import io.actormesh.runtime.failure.DeadlineExceeded;
@@ -15,6 +17,8 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.channels.UnresolvedAddressException;
+import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,7 +26,7 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
@@ -30,6 +34,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.pekko.pattern.StatusReply;
 import org.jspecify.annotations.Nullable;
 
@@ -70,6 +75,10 @@ final class HttpCall {
       new ExponentialBackoff(Duration.ofMillis(100), Duration.ofSeconds(2));
   private static final Duration MAX_SILENCE = Duration.ofSeconds(10);
   private static final int MAX_REPORTED_ATTEMPTS = 10;
+  private static final String CHECK_URL =
+      "Check the URL's host and port, and that the ingress is running and reachable.";
+  private static final String CHECK_OUTCOME =
+      "Repeat the call only with the same idempotency key, or check first whether it took effect.";
 
   /**
    * The time that is reserved for a response. The ingress can then report the phase of a timeout.
@@ -90,6 +99,10 @@ final class HttpCall {
 
   private final List<Attempt> attempts = new ArrayList<>();
   private Started started = Started.NO;
+
+  /** The failure of the latest call of the token supplier, or null if it returned a token. */
+  private @Nullable MeshFailure tokenFailure;
+
   private int failures;
   private boolean tokenRenewed;
   private boolean done;
@@ -104,6 +117,9 @@ final class HttpCall {
 
     /** Whether the ingress received less than the remaining time as its deadline. */
     boolean capped;
+
+    /** Whether the URL appears to be misconfigured, so that the call must not try it again. */
+    boolean unusable;
 
     Exchange(String url) {
       this.url = url;
@@ -171,19 +187,15 @@ final class HttpCall {
   private void authorize(Exchange exchange) {
     Supplier<String> tokens =
         request.headers().containsKey(RequestHeaders.AUTHORIZATION) ? null : transport.tokens;
-    String token = "";
+    String token;
     try {
-      if (tokens != null) {
-        token = Optional.ofNullable(tokens.get()).orElse("").strip();
-        if (token.isEmpty() || !RequestHeaders.isPrintable(token)) {
-          throw new IllegalArgumentException("Invalid token (expected: one line of ASCII text)");
-        }
-      }
+      token = tokens == null ? "" : Objects.toString(tokens.get(), "").strip();
     } catch (Throwable e) {
-      onFailure(
-          exchange,
-          replies.failure(
-              FailureCode.UNAUTHENTICATED, Started.NO, "The token supplier failed: " + e));
+      onTokenFailure(exchange, e.toString(), e);
+      return;
+    }
+    if (tokens != null && (token.isEmpty() || !RequestHeaders.isPrintable(token))) {
+      onTokenFailure(exchange, "Invalid token (expected: one line of ASCII text)", null);
       return;
     }
     try {
@@ -193,11 +205,31 @@ final class HttpCall {
     }
   }
 
+  /** Retries if the supplier threw an exception. No URL has been tried, so none is demoted. */
+  private synchronized void onTokenFailure(
+      Exchange exchange, String reason, @Nullable Throwable cause) {
+    if (!inFlight.remove(exchange.url, exchange)) {
+      return;
+    }
+    MeshFailure failure =
+        replies.failure(
+            FailureCode.UNAUTHENTICATED,
+            Started.NO,
+            "The token supplier failed: " + reason,
+            "Check the supplier and its token endpoint.",
+            cause);
+    tokenFailure = failure;
+    if (cause == null || !retryAfter(backoff(), transport.urls())) {
+      fail(failure, "");
+    }
+  }
+
   private synchronized void send(Exchange exchange, String token) {
     if (done) {
       return;
     }
     exchange.token = token;
+    tokenFailure = null;
     long remaining = request.deadline().minus(elapsed()).toMillis();
     long millis = Math.max(1, remaining - Math.min(MARGIN_MILLIS, remaining / 10));
     exchange.capped = millis > transport.maxDeadlineMillis;
@@ -228,18 +260,7 @@ final class HttpCall {
   private void onResponse(
       Exchange exchange, @Nullable HttpResponse<Object> response, @Nullable Throwable error) {
     if (response == null) {
-      String cause = String.valueOf(error == null ? null : StageFailures.unwrap(error));
-      onFailure(
-          exchange,
-          exchange.body.seal()
-              ? replies.failure(
-                  FailureCode.ENDPOINT_LOST,
-                  Started.MAYBE,
-                  "The connection to " + exchange.url + " was lost: " + cause)
-              : replies.failure(
-                  FailureCode.NO_ROUTE,
-                  Started.NO,
-                  "Failed to connect to " + exchange.url + ": " + cause));
+      onFailure(exchange, connectionFailure(exchange, StageFailures.unwrap(requireNonNull(error))));
       return;
     }
     if (response.headers().firstValue("connection").orElse("").equalsIgnoreCase("close")) {
@@ -248,7 +269,13 @@ final class HttpCall {
     }
     try {
       Object reply = replies.read(response);
-      if (finish(FailureCode.CANCELLED)
+      if (reply == null) {
+        MeshFailure failure = replies.foreign(exchange.url, response);
+        // Other errors may be the service's own in a custom format, which every URL would repeat.
+        exchange.unusable = response.statusCode() < 400 || failure.code() == FailureCode.NOT_FOUND;
+        transport.demote(exchange.url);
+        onFailure(exchange, failure);
+      } else if (finish(FailureCode.CANCELLED)
           && result.complete(request.keepsStatus() ? StatusReply.success(reply) : reply)) {
         // The caller now owns a streamed reply.
         return;
@@ -259,11 +286,38 @@ final class HttpCall {
       onFailure(
           exchange,
           replies.failure(
-              FailureCode.INTERNAL, Started.MAYBE, "Failed to read the response: " + e));
+              FailureCode.INTERNAL,
+              Started.MAYBE,
+              "Failed to read the response: " + e,
+              CHECK_OUTCOME,
+              e));
     }
     if (response.body() instanceof ReplyStream stream) {
       stream.close();
     }
+  }
+
+  private MeshFailure connectionFailure(Exchange exchange, Throwable error) {
+    if (exchange.body.seal()) {
+      return replies.failure(
+          FailureCode.ENDPOINT_LOST,
+          Started.MAYBE,
+          "The connection to " + exchange.url + " was lost: " + error,
+          CHECK_OUTCOME);
+    }
+    List<Throwable> causes =
+        Stream.iterate(error, Objects::nonNull, Throwable::getCause).limit(10).toList();
+    exchange.unusable = causes.stream().anyMatch(CertificateException.class::isInstance);
+    // The JDK reports an unknown host as a ConnectException without a message.
+    boolean unknownHost = causes.stream().anyMatch(UnresolvedAddressException.class::isInstance);
+    return replies.failure(
+        FailureCode.NO_ROUTE,
+        Started.NO,
+        "Failed to connect to " + exchange.url + ": " + (unknownHost ? "unknown host" : error),
+        exchange.unusable
+            ? "Check that the certificate is valid for this host. For a private certificate authority, pass an httpClient whose SSLContext trusts it."
+            : CHECK_URL,
+        error);
   }
 
   /**
@@ -280,7 +334,10 @@ final class HttpCall {
       onFailure(
           exchange,
           replies.failure(
-              FailureCode.NO_ROUTE, Started.NO, "Timed out while connecting to " + exchange.url));
+              FailureCode.NO_ROUTE,
+              Started.NO,
+              "Timed out while connecting to " + exchange.url,
+              CHECK_URL));
     } else if (repeatable) {
       var unused = retry();
     }
@@ -296,7 +353,7 @@ final class HttpCall {
       return;
     }
     FailureCode code = failure.code();
-    boolean local = LOCAL.contains(code);
+    boolean local = exchange.unusable || LOCAL.contains(code);
     if (local) {
       transport.demote(exchange.url);
     }
@@ -307,15 +364,22 @@ final class HttpCall {
             || code == FailureCode.IDEMPOTENCY_KEY_IN_USE
             || (code == FailureCode.DEADLINE && exchange.capped);
     if (temporary && (repeatable || failure.started() == Started.NO)) {
-      Duration next = elapsed().plus(failure.retryAfter().orElse(Duration.ZERO)).plus(backoff());
-      for (String url : local ? List.of(exchange.url) : transport.urls()) {
-        notBefore.merge(url, next, (a, b) -> a.compareTo(b) > 0 ? a : b);
-      }
-      if (retry() || !inFlight.isEmpty()) {
+      Duration delay =
+          exchange.unusable
+              ? request.deadline()
+              : failure.retryAfter().orElse(Duration.ZERO).plus(backoff());
+      if (retryAfter(delay, local ? List.of(exchange.url) : transport.urls())) {
         return;
       }
     }
     fail(failure, exchange.token);
+  }
+
+  /** Avoids the URLs for the given time, and returns whether the call continues. */
+  private boolean retryAfter(Duration delay, List<String> urls) {
+    Duration next = elapsed().plus(delay);
+    urls.forEach(url -> notBefore.merge(url, next, (a, b) -> a.compareTo(b) > 0 ? a : b));
+    return retry() || !inFlight.isEmpty();
   }
 
   /** Returns whether the request can succeed with a new token, or with the maximum deadline. */
@@ -375,10 +439,19 @@ final class HttpCall {
       message += ", while waiting for the token supplier";
     }
     finish(FailureCode.DEADLINE);
+    if (tokenFailure != null && started == Started.NO) {
+      deliver(tokenFailure, "");
+      return;
+    }
+    String advice =
+        started == Started.NO
+            ? "Repeat the call, or allow more time with withDeadline."
+            : CHECK_OUTCOME;
     deliver(
         new DeadlineExceeded(
-            replies.failure(FailureCode.DEADLINE, started, message).detail(),
-            started == Started.NO ? Phase.UNSENT : Phase.SENT),
+                replies.failure(FailureCode.DEADLINE, started, message, advice).detail(),
+                started == Started.NO ? Phase.UNSENT : Phase.SENT)
+            .withAdvice(advice, null),
         "");
   }
 
@@ -422,7 +495,9 @@ final class HttpCall {
     done = true;
     transport.release(this);
     timers.forEach(Timers.Timer::cancel);
-    inFlight.values().forEach(exchange -> record(exchange, reason, exchange.abort()));
+    inFlight.values().stream()
+        .filter(exchange -> exchange.response != null)
+        .forEach(exchange -> record(exchange, reason, exchange.abort()));
     inFlight.clear();
     return true;
   }

@@ -1,6 +1,7 @@
 package io.actormesh.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.call.IdempotencyKeys;
 import io.actormesh.runtime.codec.CodecException;
@@ -159,7 +160,12 @@ public final class HttpServiceClient<C> {
    */
   public HttpServiceClient<C> withIdempotencyKey(String key) {
     return new HttpServiceClient<>(
-        transport, contract, headers, deadline, entityKey, IdempotencyKeys.require(key));
+        transport,
+        contract,
+        headers,
+        deadline,
+        entityKey,
+        IdempotencyKeys.require(requireNonNull(key, "key")));
   }
 
   /**
@@ -184,6 +190,7 @@ public final class HttpServiceClient<C> {
    * entityKey("key")} and without options that change the request or the reply.
    */
   public HttpServiceClient<C> forKey(String key) {
+    requireNonNull(key, "key");
     // Proxies resolve dot segments, which would select another route.
     if (key.matches("\\.{0,2}") || !UTF_8.newEncoder().canEncode(key)) {
       throw new IllegalArgumentException(
@@ -206,7 +213,8 @@ public final class HttpServiceClient<C> {
           replies.failure(
               FailureCode.BAD_REQUEST,
               Started.NO,
-              "The call has an idempotency key, but the operation is not deduplicated (expected: an operation with deduplicated(retention) or forwardIdempotencyKey(), or no key)"));
+              "The call has an idempotency key, but the operation is not deduplicated",
+              "Declare it with deduplicated(retention) or forwardIdempotencyKey(), or omit the key."));
     }
     byte[] body;
     try {
@@ -214,7 +222,10 @@ public final class HttpServiceClient<C> {
     } catch (CodecException e) {
       return CompletableFuture.failedFuture(
           replies.failure(
-              FailureCode.NOT_SERIALIZABLE, Started.NO, String.valueOf(e.getMessage())));
+              FailureCode.NOT_SERIALIZABLE,
+              Started.NO,
+              String.valueOf(e.getMessage()),
+              FailureCode.NOT_SERIALIZABLE.fix()));
     }
     String entity =
         entityKey == null ? "" : URLEncoder.encode(entityKey, UTF_8).replace("+", "%20") + "/";

@@ -66,24 +66,31 @@ public final class MeshClient {
     private @Nullable HttpClient http;
 
     private Builder(List<URI> urls) {
-      if (urls.isEmpty() || !urls.stream().allMatch(Builder::isValid)) {
-        // The message omits the URLs, which may contain credentials.
-        throw new IllegalArgumentException(
-            "Invalid ingress URLs (expected: one or more URLs such as https://host:8080, without a user, a query or a fragment)");
+      if (urls.isEmpty()) {
+        throw new IllegalArgumentException("No ingress URL (expected: one or more URLs)");
       }
+      urls.forEach(Builder::check);
       this.urls = urls;
     }
 
-    private static boolean isValid(URI url) {
-      return url.getHost() != null
-          && url.getPort() <= 0xffff
-          && url.toString().matches("(?i)https?://[^@/?#]+(/[^?#]*)?");
+    private static void check(URI url) {
+      String text = url.toString();
+      if (url.getHost() == null
+          || url.getPort() > 0xffff
+          || !text.matches("(?i)https?://[^@/?#]+(/[^?#]*)?")) {
+        // The user information, the query and the fragment may contain credentials.
+        throw new IllegalArgumentException(
+            "Invalid ingress URL: "
+                + text.replaceFirst("^(\\w+://)?.*@", "$1***@").replaceFirst("([?#]).*", "$1***")
+                + " (expected: a URL such as https://host:8080, without a user, a query or a fragment)");
+      }
     }
 
     /**
      * Sets the source of the bearer token. The supplier is called before each attempt, concurrently
-     * and on threads of the client, so it should cache its token. It may block. If the ingress
-     * reports that a token has expired, the call is repeated once with the supplier's next token.
+     * and on threads of the client, so it should cache its token. It may block. If it throws an
+     * exception, it is called again with a backoff until the deadline. If the ingress reports that
+     * a token has expired, the supplier is called again and the call is repeated once.
      */
     @CanIgnoreReturnValue
     public Builder token(Supplier<String> supplier) {

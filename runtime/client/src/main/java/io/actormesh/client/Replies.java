@@ -46,8 +46,8 @@ record Replies(String service, Operation<?> operation, JsonMessages json) {
             HttpResponse.BodySubscribers.ofByteArray(), bytes -> bytes);
   }
 
-  /** Returns the reply in a response, or throws its {@link MeshFailure}. */
-  Object read(HttpResponse<Object> response) {
+  /** Returns the reply in a response, throws its problem, or returns null if it has neither. */
+  @Nullable Object read(HttpResponse<Object> response) {
     if (response.body() instanceof ReplyStream stream) {
       return stream.toSource();
     }
@@ -64,15 +64,24 @@ record Replies(String service, Operation<?> operation, JsonMessages json) {
         && hasType(response.headers(), JSON)) {
       return decode(body);
     }
-    Duration retryAfter = retryAfter(response.headers());
-    throw problem(ProblemJson.of(body), retryAfter).orElseGet(() -> foreign(response, retryAfter));
+    var problem = problem(ProblemJson.of(body), retryAfter(response.headers()));
+    if (problem.isPresent()) {
+      throw problem.get();
+    }
+    return null;
   }
 
   Object decode(byte[] value) {
     try {
       return json.readReply(operation, value);
     } catch (JsonProblem e) {
-      throw failure(FailureCode.REPLY_NOT_READABLE, Started.YES, String.valueOf(e.getMessage()));
+      throw failure(
+          FailureCode.REPLY_NOT_READABLE,
+          Started.YES,
+          String.valueOf(e.getMessage()),
+          e.problem().contains("exceeds the maximum")
+              ? "Return a smaller value, or stream it in parts. The service has already processed the call."
+              : FailureCode.REPLY_NOT_READABLE.fix());
     }
   }
 
@@ -142,29 +151,31 @@ record Replies(String service, Operation<?> operation, JsonMessages json) {
    * Returns the failure for a response of a proxy or of {@code errorResponses}, which can use any
    * status after the call has run. The message omits the body, which may quote credentials.
    */
-  private MeshFailure foreign(HttpResponse<?> response, @Nullable Duration retryAfter) {
+  MeshFailure foreign(String url, HttpResponse<?> response) {
     int status = response.statusCode();
     boolean refused =
         status == 307
             || status == 308
             || (status == 401 && response.headers().firstValue("www-authenticate").isPresent());
-    String message =
-        "HTTP status "
-            + status
-            + " without the expected reply or a problem document. "
-            + (status / 100 == 3
-                ? "Redirects are not followed, so configure the final URL"
-                : "Check the URL and any proxy. If the node uses errorResponses, return defaultResponse() to requests that accept "
-                    + PROBLEM);
     return MeshFailure.of(
-        new FailureDetail(
-            codeOf(status),
-            service,
-            operation.name(),
-            message,
-            List.of(),
-            refused ? Started.NO : Started.MAYBE,
-            retryAfter));
+            new FailureDetail(
+                codeOf(status),
+                service,
+                operation.name(),
+                url
+                    + " returned HTTP status "
+                    + status
+                    + " without the expected reply or a problem document",
+                List.of(),
+                refused ? Started.NO : Started.MAYBE,
+                retryAfter(response.headers())))
+        .withAdvice(
+            status / 100 == 3
+                ? "Redirects are not followed, so configure the final URL."
+                : "Check the URL and any proxy. If the node uses errorResponses, return defaultResponse() to requests that accept "
+                    + PROBLEM
+                    + ".",
+            null);
   }
 
   private static FailureCode codeOf(int status) {
@@ -204,9 +215,16 @@ record Replies(String service, Operation<?> operation, JsonMessages json) {
     return headers.firstValue("content-type").orElse("").toLowerCase(Locale.ROOT).startsWith(type);
   }
 
-  MeshFailure failure(FailureCode code, Started started, String message) {
+  /** Returns a failure that the client has detected. The advice replaces that of the code. */
+  MeshFailure failure(FailureCode code, Started started, String message, String advice) {
+    return failure(code, started, message, advice, null);
+  }
+
+  MeshFailure failure(
+      FailureCode code, Started started, String message, String advice, @Nullable Throwable cause) {
     return MeshFailure.of(
-        new FailureDetail(code, service, operation.name(), message, List.of(), started, null));
+            new FailureDetail(code, service, operation.name(), message, List.of(), started, null))
+        .withAdvice(advice, cause);
   }
 
   /**
@@ -219,19 +237,20 @@ record Replies(String service, Operation<?> operation, JsonMessages json) {
     String message =
         token.isEmpty() ? detail.message() : detail.message().replace(token, "<token>");
     return create(
-        new FailureDetail(
-            last.code(),
-            last.service(),
-            last.operation(),
-            message,
-            attempts,
-            started,
-            detail.retryAfterOrNull(),
-            null,
-            detail.limitOrNull()),
-        last instanceof DeadlineExceeded exceeded ? exceeded.phase() : Phase.SENT,
-        last instanceof InvalidRequest invalid ? invalid.fieldErrors() : List.of(),
-        last.getCause());
+            new FailureDetail(
+                last.code(),
+                last.service(),
+                last.operation(),
+                message,
+                attempts,
+                started,
+                detail.retryAfterOrNull(),
+                null,
+                detail.limitOrNull()),
+            last instanceof DeadlineExceeded exceeded ? exceeded.phase() : Phase.SENT,
+            last instanceof InvalidRequest invalid ? invalid.fieldErrors() : List.of(),
+            last.getCause())
+        .withAdvice(last.advice(), last.getCause());
   }
 
   private static MeshFailure create(

@@ -43,6 +43,8 @@ final class ReplyStream implements HttpResponse.BodySubscriber<Object> {
   /** The ingress sends heartbeats, so a connection that is silent for this long has been lost. */
   private static final Duration MIN_IDLE_TIMEOUT = Duration.ofMinutes(1);
 
+  private static final String RESTART =
+      "A stream is not resumed, so repeat the call if you need the remaining elements.";
   private static final byte[] PROBLEM = "{\"mesh:problem\":".getBytes(UTF_8);
 
   private final Replies replies;
@@ -141,7 +143,8 @@ final class ReplyStream implements HttpResponse.BodySubscriber<Object> {
     } catch (InterruptedException e) {
       close();
       Thread.currentThread().interrupt();
-      throw replies.failure(FailureCode.CANCELLED, Started.YES, "The reader was interrupted");
+      throw replies.failure(
+          FailureCode.CANCELLED, Started.YES, "The reader was interrupted", RESTART);
     }
   }
 
@@ -210,7 +213,8 @@ final class ReplyStream implements HttpResponse.BodySubscriber<Object> {
   }
 
   void close() {
-    abort(replies.failure(FailureCode.CANCELLED, Started.YES, "The stream has been closed"));
+    abort(
+        replies.failure(FailureCode.CANCELLED, Started.YES, "The stream has been closed", RESTART));
   }
 
   private void abort(MeshFailure reason) {
@@ -230,7 +234,10 @@ final class ReplyStream implements HttpResponse.BodySubscriber<Object> {
 
   private MeshFailure lost(Object reason) {
     return replies.failure(
-        FailureCode.ENDPOINT_LOST, Started.YES, "The streamed reply was cut off: " + reason);
+        FailureCode.ENDPOINT_LOST,
+        Started.YES,
+        "The streamed reply was cut off: " + reason,
+        RESTART);
   }
 
   @Override

@@ -40,7 +40,13 @@ final class RequestHeaders {
       throw new IllegalArgumentException(
           "The header "
               + name
-              + " is reserved. For a deadline or a key, use withDeadline or withIdempotencyKey");
+              + " is reserved. "
+              + switch (lowerCase) {
+                case DEADLINE -> "Use withDeadline";
+                case IDEMPOTENCY_KEY -> "Use withIdempotencyKey";
+                default ->
+                    "Omit it, because the client chooses the format of requests and responses";
+              });
     }
     HttpRequest.newBuilder().header(name, "");
     if (!isPrintable(value)) {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.actormesh.runtime.codec.JsonMessages;
+import io.actormesh.runtime.contract.PlaceholderRef;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.MeshFailure;
@@ -18,11 +19,15 @@ import io.opentelemetry.api.trace.TraceState;
 import io.opentelemetry.context.Context;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.ProxySelector;
 import java.net.Socket;
+import java.net.SocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
+import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -30,7 +35,9 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Flow;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.apache.pekko.NotUsed;
@@ -39,7 +46,6 @@ import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -164,23 +170,23 @@ class MeshClientTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "502,MAYBE",
-    "503,MAYBE",
-    "429,MAYBE",
-    "404,MAYBE",
-    "200,MAYBE",
-    "303,MAYBE",
-    "308,NO"
-  })
-  void foreignResponseIsNeitherRepeatedNorQuoted(int status, Started started) throws Exception {
+  @ValueSource(ints = {502, 503, 429, 404, 200, 303})
+  void foreignResponseIsNeitherRepeatedNorQuoted(int status) throws Exception {
     var call = two.ask(Write::new);
     a.next().respond(status, "<html>secret</html>", "Location: " + b.url());
     MeshFailure failure = failure(call);
-    assertThat(failure.started()).isEqualTo(started);
+    assertThat(failure.started()).isEqualTo(Started.MAYBE);
     assertThat(failure)
         .hasMessageContaining("HTTP status " + status)
         .hasMessageNotContaining("secret");
+  }
+
+  @Test
+  void writeFailsOverFromARedirectThatHasNotRunIt() throws Exception {
+    var call = two.ask(Write::new);
+    a.next().respond(308, "", "Location: " + a.url() + "/moved");
+    b.next().reply("\"ok\"");
+    assertThat(reply(call)).isEqualTo("ok");
   }
 
   @Test
@@ -280,6 +286,147 @@ class MeshClientTest {
             failure(client(MeshClient.builder(a.url()).token(() -> "secret\nx")).ask(Write::new)))
         .hasMessageContaining("Invalid token")
         .hasMessageNotContaining("secret");
+  }
+
+  @Test
+  void failingTokenSupplierIsRetried() throws Exception {
+    var count = new AtomicInteger();
+    var call =
+        client(
+                MeshClient.builder(a.url(), b.url())
+                    .token(
+                        () -> {
+                          if (count.incrementAndGet() < 3) {
+                            throw new IllegalStateException("down");
+                          }
+                          return "token";
+                        }))
+            .ask(Write::new);
+    time.runNext(BACKOFF);
+    time.runNext(BACKOFF);
+    a.next().reply("\"ok\"");
+    assertThat(reply(call)).isEqualTo("ok");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void exceptionOfTheTokenSupplierIsTheCause(boolean blockedAtDeadline) throws Exception {
+    var down = new IllegalStateException("down");
+    var calls = new CountDownLatch(2);
+    var token = new CompletableFuture<String>();
+    var client =
+        client(
+            MeshClient.builder(a.url())
+                .token(
+                    () -> {
+                      calls.countDown();
+                      if (calls.getCount() > 0) {
+                        throw down;
+                      }
+                      return token.join();
+                    }));
+    // The first backoff takes at least 50 ms, so the short deadline leaves no time for a retry.
+    var call =
+        client.withDeadline(blockedAtDeadline ? DEADLINE : Duration.ofMillis(60)).ask(Write::new);
+    if (blockedAtDeadline) {
+      time.runNext(BACKOFF);
+      assertThat(calls.await(60, TimeUnit.SECONDS)).isTrue();
+      time.runNext(DEADLINE);
+    }
+    MeshFailure failure = failure(call);
+    token.complete("late");
+    assertThat(failure.started()).isEqualTo(Started.NO);
+    assertThat(failure.getCause()).isSameAs(down);
+    assertThat(failure)
+        .hasMessageContaining("The token supplier failed")
+        .hasMessageNotContainingAny("Tried", "API key");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {200, 301, 404, 500})
+  void urlOfAnotherServerIsAvoidedAfterAWrite(int status) throws Exception {
+    var call = two.ask(Write::new);
+    a.next().respond(status, "<html>");
+    assertThat(failure(call))
+        .hasMessageContaining(a.url() + " returned")
+        .hasMessageNotContaining(failure(call).code().fix());
+    var next = two.ask(Write::new);
+    b.next().reply("\"next\"");
+    assertThat(reply(next)).isEqualTo("next");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {200, 301, 404})
+  void repeatableCallTriesEachUrlOfAnotherServerOnce(int status) throws Exception {
+    var call = two.ask(Pay::new);
+    a.next().respond(status, "<html>");
+    b.next().respond(status, "<html>");
+    assertThat(failure(call).attempts()).hasSize(2);
+  }
+
+  @Test
+  void callFailsOnceEveryCertificateIsInvalid() throws Exception {
+    // The selector fails each connection before it exists, as a handshake would, but without keys.
+    var untrusted =
+        new ProxySelector() {
+          @Override
+          public List<Proxy> select(URI url) {
+            throw new IllegalStateException(new CertificateException("untrusted"));
+          }
+
+          @Override
+          public void connectFailed(URI url, SocketAddress address, IOException error) {}
+        };
+    var mesh =
+        MeshClient.builder(a.url(), b.url())
+            .httpClient(HttpClient.newBuilder().proxy(untrusted).build())
+            .build(time);
+    MeshFailure failure = failure(mesh.client(CONTRACT).ask(Write::new));
+    assertThat(failure.started()).isEqualTo(Started.NO);
+    assertThat(failure.attempts()).hasSize(2);
+    assertThat(failure).hasMessageContainingAll("untrusted", "httpClient");
+  }
+
+  @Test
+  void refusedConnectionNamesTheUrlInsteadOfTheEndpoints() throws Exception {
+    try (Socket closed = new Socket()) {
+      closed.bind(new InetSocketAddress(a.address(), 0));
+      var url = URI.create("http://127.0.0.1:" + closed.getLocalPort());
+      var call =
+          client(MeshClient.builder(url)).withDeadline(Duration.ofMillis(60)).ask(Write::new);
+      assertThat(failure(call))
+          .hasMessageContainingAll("connect to " + url, "host and port")
+          .hasMessageNotContaining("/mesh/v1");
+    }
+  }
+
+  @Test
+  void oversizedStringIsNotBlamedOnTheContract() {
+    var replies =
+        new Replies(
+            "shop",
+            CONTRACT.operationOf(new Write(PlaceholderRef.INSTANCE.unsafeUpcast())),
+            new JsonMessages());
+    byte[] json = new byte[20_000_003];
+    Arrays.fill(json, (byte) 'x');
+    json[0] = '"';
+    json[json.length - 1] = '"';
+    assertThatThrownBy(() -> replies.decode(json))
+        .hasMessageContainingAll("20000000", "smaller value")
+        .hasMessageNotContaining("versions");
+  }
+
+  @Test
+  @SuppressWarnings("NullAway") // Passes null deliberately.
+  void invalidArgumentsAreNamed() {
+    assertThatThrownBy(() -> MeshClient.builder(a.url(), URI.create("http://me:secret@b?secret")))
+        .hasMessageContaining("URL: http://***@b?*** (");
+    assertThatThrownBy(() -> one.withIdempotencyKey("1-Überweisung"))
+        .hasMessageContaining("U+00DC at index 2");
+    assertThatThrownBy(() -> one.withHeader("Accept-Encoding", "gzip"))
+        .hasMessageContaining("Omit it");
+    assertThatThrownBy(() -> one.withIdempotencyKey(null)).hasMessage("key");
+    assertThatThrownBy(() -> one.forKey(null)).hasMessage("key");
   }
 
   @Test

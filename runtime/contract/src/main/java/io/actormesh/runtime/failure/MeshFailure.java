@@ -3,6 +3,8 @@ package io.actormesh.runtime.failure;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The base class of all call failures. The subclasses represent the categories that a caller may
@@ -27,9 +29,11 @@ public abstract sealed class MeshFailure extends RuntimeException
   private static final long serialVersionUID = 1L;
 
   private final transient FailureDetail detail;
+  private transient @Nullable String advice;
+  private transient @Nullable Throwable origin;
 
   MeshFailure(FailureDetail detail) {
-    super(describe(detail), null, false, false);
+    super(describe(detail, detail.code().fix()), null, false, false);
     this.detail = detail;
   }
 
@@ -72,6 +76,39 @@ public abstract sealed class MeshFailure extends RuntimeException
   /** Returns the delay that the server suggests before a retry, if any. */
   public final Optional<Duration> retryAfter() {
     return detail.retryAfter();
+  }
+
+  @Override
+  public @Nullable String getMessage() {
+    return advice == null ? super.getMessage() : describe(detail, advice);
+  }
+
+  @Override
+  public synchronized @Nullable Throwable getCause() {
+    return origin;
+  }
+
+  /**
+   * Returns the suggested fix with which the message ends.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public final String advice() {
+    return advice == null ? code().fix() : advice;
+  }
+
+  /**
+   * Replaces the error code's suggested fix, which assumes that a node detected the failure, and
+   * sets the cause. Returns this failure, which must not have been shared yet.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public final MeshFailure withAdvice(String advice, @Nullable Throwable cause) {
+    this.advice = advice;
+    this.origin = cause;
+    return this;
   }
 
   /** Creates a failure of the subclass that corresponds to the error code in {@code detail}. */
@@ -136,7 +173,7 @@ public abstract sealed class MeshFailure extends RuntimeException
     };
   }
 
-  private static String describe(FailureDetail detail) {
+  private static String describe(FailureDetail detail, String advice) {
     StringBuilder text = new StringBuilder(160).append(detail.code().code()).append(": ");
     if (!detail.service().isEmpty()) {
       text.append(detail.service());
@@ -165,6 +202,6 @@ public abstract sealed class MeshFailure extends RuntimeException
       }
       text.append('.');
     }
-    return text.append(' ').append(detail.code().fix()).toString();
+    return text.append(' ').append(advice).toString();
   }
 }

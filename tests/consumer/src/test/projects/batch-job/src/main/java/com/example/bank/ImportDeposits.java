@@ -36,6 +36,9 @@ public final class ImportDeposits {
           System.err.println(fields[1] + ": " + e.getCause().getMessage());
           failures++;
         }
+      } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+        System.err.println("Invalid line '" + line + "': " + e.getMessage());
+        failures++;
       }
     }
     System.exit(failures == 0 ? 0 : 1);

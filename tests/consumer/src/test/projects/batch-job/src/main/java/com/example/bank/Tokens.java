@@ -17,6 +17,8 @@ final class Tokens implements Supplier<String> {
   private final String form;
   private String token = "";
   private Instant renewal = Instant.MIN;
+  private Instant expiry = Instant.MIN;
+  private IOException failure;
 
   Tokens(URI endpoint, String clientId, String secret) {
     this.endpoint = endpoint;
@@ -28,9 +30,14 @@ final class Tokens implements Supplier<String> {
     if (Instant.now().isAfter(renewal)) {
       try {
         renew();
+        failure = null;
       } catch (IOException e) {
-        throw new UncheckedIOException(e);
+        failure = e;
+        renewal = Instant.now().plusSeconds(5);
       }
+    }
+    if (failure != null && Instant.now().isAfter(expiry)) {
+      throw new UncheckedIOException(failure);
     }
     return token;
   }
@@ -47,6 +54,7 @@ final class Tokens implements Supplier<String> {
           token = json.getText();
         } else if (json.currentToken().isScalarValue() && "expires_in".equals(json.currentName())) {
           renewal = Instant.now().plusSeconds(json.getValueAsLong() / 2);
+          expiry = Instant.now().plusSeconds(json.getValueAsLong());
         }
       }
     }
