@@ -21,10 +21,12 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import org.apache.pekko.Done;
 import org.apache.pekko.actor.BootstrapSetup;
 import org.apache.pekko.actor.setup.ActorSystemSetup;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -121,7 +123,14 @@ final class TestNode implements AutoCloseable {
   @Override
   public void close() {
     system.terminate();
-    await(system.getWhenTerminated());
+    CompletableFuture<Done> terminated = system.getWhenTerminated().toCompletableFuture().copy();
+    // Pekko sometimes keeps an outbound TLS stream open until the peer closes the connection. A
+    // real
+    // node also stops waiting for its actor system after 5 s.
+    if (system.settings().config().getString("pekko.remote.artery.transport").equals("tls-tcp")) {
+      var unused = terminated.completeOnTimeout(Done.done(), 5, TimeUnit.SECONDS);
+    }
+    await(terminated);
   }
 
   static <T> T await(CompletionStage<T> stage) {
