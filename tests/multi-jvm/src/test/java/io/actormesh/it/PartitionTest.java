@@ -92,7 +92,8 @@ class PartitionTest {
     callUntil(healthy, actors, () -> restarted.log().contains(waiting));
     assertThat(restarted.log().lines().filter(line -> line.contains(waiting)))
         .anyMatch(line -> unreached.stream().map(JvmNode::name).allMatch(line::contains));
-    // The first reply to a new incarnation can be so late that the node starts without a majority.
+    // During a simulated partition, Pekko drops the handshake responses of every unknown peer. The
+    // node then waits up to 30 s for its peer's next handshake, and may start without a majority.
     if (restarted.ready()) {
       assertThat(restarted.log()).contains("starting its stateless services without a majority");
     }
