@@ -4,6 +4,7 @@ import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.test.EarlierRelease;
+import io.actormesh.test.Needs;
 import io.actormesh.test.StartsJvms;
 import io.actormesh.test.UsesRelease;
 import java.io.IOException;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * it here with that fault.
  */
 @Tag("full")
+@Needs("node_grpc")
 @StartsJvms
 class PreviousReleaseProgramsTest {
 
