@@ -1,8 +1,10 @@
 package io.actormesh.gateway;
 
 import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.config.ConfigurationException;
 import io.actormesh.runtime.config.SecretValues;
+import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.StartException;
 import java.io.File;
@@ -60,6 +62,7 @@ public final class Gateway {
     HangupSignal.handle(reloader::request);
     WatchedFiles watched = new WatchedFiles();
     GatewayFile settings = GatewayFile.read(file, watched::add);
+    MeshNode.builder().config(settings.settings()).trainIfRequested(ConfigFactory.empty());
     MeshNodeBuilder node = settings.node();
     settings.requireAccessRules();
     settings

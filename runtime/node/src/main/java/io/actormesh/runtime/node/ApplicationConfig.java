@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigResolveOptions;
 import io.actormesh.runtime.config.ConfigurationException;
 import io.actormesh.runtime.config.Finding;
+import io.actormesh.runtime.config.LoadedSettings;
 import io.actormesh.runtime.config.MissingReferenceConf;
 import io.actormesh.runtime.config.SecretValues;
 import io.actormesh.runtime.config.StraySettings;
@@ -102,6 +103,31 @@ final class ApplicationConfig {
       // first, so that the root cause is reported.
       requireDefaults(ConfigFactory.defaultReferenceUnresolved());
       throw new ConfigurationException(List.of(toFinding(e)));
+    }
+  }
+
+  /**
+   * Returns whether a training run is requested. Unlike {@link #load}, this method tolerates
+   * unresolved substitutions, because a build lacks the secrets of production.
+   */
+  boolean requestsTraining(Config overrides, Map<String, String> environment) {
+    try {
+      Config base = complete;
+      Config own =
+          overrides.withFallback(
+              base == null
+                  ? ConfigFactory.defaultOverrides()
+                      .withFallback(settings)
+                      .withFallback(ConfigFactory.defaultApplication())
+                  : settings.withFallback(base));
+      Config visible =
+          own.isResolved()
+              ? own
+              : own.withFallback(ConfigFactory.defaultReferenceUnresolved())
+                  .resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true));
+      return LoadedSettings.requestsTraining(visible, environment);
+    } catch (ConfigException reportedByLoad) {
+      return LoadedSettings.requestsTraining(ConfigFactory.empty(), environment);
     }
   }
 

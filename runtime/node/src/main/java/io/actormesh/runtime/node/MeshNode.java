@@ -62,6 +62,10 @@ public final class MeshNode implements ServiceClients, AutoCloseable {
     return new MeshNodeBuilder();
   }
 
+  NodeParts parts() {
+    return parts;
+  }
+
   /** Returns the name of this node. */
   public String name() {
     return parts.name();

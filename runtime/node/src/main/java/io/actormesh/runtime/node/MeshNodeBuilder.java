@@ -2,6 +2,7 @@ package io.actormesh.runtime.node;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.SuppressForbidden;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.VersionCheck;
@@ -481,6 +482,9 @@ public final class MeshNodeBuilder {
    * Starts the node, and blocks until it has joined the cluster and its services are known to every
    * reachable node.
    *
+   * <p>If {@code actormesh.training} is on, this method and {@link #startAsync} do not return. They
+   * run an isolated node for a class archive or an AOT cache, and then exit the JVM.
+   *
    * @throws StartException if the node fails to start or to join the cluster; the message lists the
    *     problems and how to fix them
    * @throws io.actormesh.runtime.config.ConfigurationException if the configuration is invalid; the
@@ -504,6 +508,7 @@ public final class MeshNodeBuilder {
    * configuration is invalid, this method throws the exception instead of returning a failed stage.
    */
   public CompletionStage<MeshNode> startAsync() {
+    trainIfRequested(ConfigFactory.empty());
     requireCompatibleLibraries();
     ClassPreloader preloader = ClassPreloader.start();
     try {
@@ -514,6 +519,20 @@ public final class MeshNodeBuilder {
       // Preloading is no longer useful, because the synchronous part of startup has either
       // completed or failed.
       preloader.stop();
+    }
+  }
+
+  /**
+   * Performs a training run and exits the JVM if {@code actormesh.training} is on. Launchers call
+   * this method before they resolve the configuration, which can fail without production secrets.
+   *
+   * @param overrides settings that take precedence over all but the environment variables
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public void trainIfRequested(Config overrides) {
+    if (application.requestsTraining(overrides, environment)) {
+      TrainingRun.runAndExit(contracts(), hostings);
     }
   }
 

@@ -43,7 +43,8 @@ public final class EchoService {
 
   public record Item(String name, int count, double price) {}
 
-  static Behavior<Command> create() {
+  /** Creates the behavior of an instance or of a key. */
+  public static Behavior<Command> create() {
     return Behaviors.receive(Command.class)
         .onMessage(
             Echo.class,

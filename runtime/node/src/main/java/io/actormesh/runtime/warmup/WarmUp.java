@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -82,6 +83,9 @@ public final class WarmUp {
    */
   private static final int RECOVERY_INTERVAL = 3;
 
+  private static final int TRAINING_ROUNDS = 12;
+  private static final int REQUESTS_PER_TRAINING_ROUND = 1000;
+
   /**
    * The node components that the warm-up requests pass through.
    *
@@ -108,7 +112,7 @@ public final class WarmUp {
   private int rounds;
   private int directRequests;
   private int completedRequests;
-  private boolean recoveryFailed;
+  private @Nullable Exception recoveryFailure;
   private volatile boolean stopped;
   private volatile Predicate<Duration> stopCondition = elapsed -> false;
 
@@ -133,6 +137,25 @@ public final class WarmUp {
         .lookup(DispatcherSelector.blocking())
         .execute(() -> warmUp.run(maxDuration, ingress));
     return warmUp;
+  }
+
+  /**
+   * Runs a fixed amount of the warm-up on the calling thread, so that the result does not depend on
+   * the speed of the machine.
+   *
+   * @param ingress a supplier of the node's ingress settings, or null if the node has no ingress
+   * @throws Exception if a request fails
+   */
+  public static void train(Node node, @Nullable Supplier<IngressSettings> ingress)
+      throws Exception {
+    WarmUp warmUp = new WarmUp(node);
+    for (int round = 0; round < TRAINING_ROUNDS; round++) {
+      int target = warmUp.completedRequests + REQUESTS_PER_TRAINING_ROUND;
+      warmUp.runRound(requests -> requests < target, ingress);
+      if (warmUp.recoveryFailure != null) {
+        throw warmUp.recoveryFailure;
+      }
+    }
   }
 
   /**
@@ -161,8 +184,9 @@ public final class WarmUp {
     try {
       CompilerActivity compilers = CompilerActivity.forCurrentJvm(ticker.nowNanos());
       do {
-        runRound(
-            Math.min(maxDuration.toNanos(), elapsed().plus(ROUND_DURATION).toNanos()), ingress);
+        long deadlineNanos =
+            Math.min(maxDuration.toNanos(), elapsed().plus(ROUND_DURATION).toNanos());
+        runRound(requests -> shouldContinue(deadlineNanos), ingress);
       } while (shouldContinue(maxDuration.toNanos())
           && !stopCondition.test(elapsed())
           && !compilers.isIdle(ticker.nowNanos()));
@@ -179,22 +203,23 @@ public final class WarmUp {
     }
   }
 
-  private void runRound(long deadlineNanos, @Nullable Supplier<IngressSettings> ingress)
+  /** Runs a round for as long as {@code proceed} accepts the total number of completed requests. */
+  private void runRound(IntPredicate proceed, @Nullable Supplier<IngressSettings> ingress)
       throws Exception {
     int round = rounds++;
     if (round % RECOVERY_INTERVAL == RECOVERY_INTERVAL - 1
-        && !recoveryFailed
+        && recoveryFailure == null
         && node.canRecover().getAsBoolean()) {
-      recoverEntities(deadlineNanos);
+      recoverEntities(proceed);
       return;
     }
     LoopbackMesh mesh = new LoopbackMesh(node, node.keyed() && round % 2 == 0);
     try {
       await(mesh.serve(key -> EchoService.create()));
       if (ingress == null) {
-        repeat(deadlineNanos, () -> newDirectRequester(mesh, KEY_COUNT));
+        repeat(proceed, () -> newDirectRequester(mesh, KEY_COUNT));
       } else {
-        sendHttpRequests(deadlineNanos, mesh, ingress.get());
+        sendHttpRequests(proceed, mesh, ingress.get());
       }
     } finally {
       await(mesh.close());
@@ -204,7 +229,7 @@ public final class WarmUp {
   /**
    * Starts durable entities for new keys. They store nothing, so each costs the database a lookup.
    */
-  private void recoverEntities(long deadlineNanos) throws Exception {
+  private void recoverEntities(IntPredicate proceed) throws Exception {
     LoopbackMesh mesh = new LoopbackMesh(node, true);
     try {
       await(mesh.serve(node.durableEcho()));
@@ -212,10 +237,10 @@ public final class WarmUp {
           Collections.nCopies(BURST_SIZE, newDirectRequester(mesh, Integer.MAX_VALUE));
       do {
         send(burst);
-      } while (shouldContinue(deadlineNanos));
+      } while (proceed.test(completedRequests));
     } catch (ExecutionException | TimeoutException e) {
       // The node's health check reports the database, and the other rounds do not need it.
-      recoveryFailed = true;
+      recoveryFailure = e;
       LOG.debug("The warm-up continues without durable entities", e);
     } finally {
       await(mesh.close());
@@ -232,20 +257,20 @@ public final class WarmUp {
     };
   }
 
-  private void sendHttpRequests(long deadlineNanos, LoopbackMesh mesh, IngressSettings settings)
+  private void sendHttpRequests(IntPredicate proceed, LoopbackMesh mesh, IngressSettings settings)
       throws Exception {
     LoopbackIngress ingress = await(LoopbackIngress.open(node, settings, mesh));
     try {
-      repeat(deadlineNanos, ingress::client);
+      repeat(proceed, ingress::client);
     } finally {
       await(ingress.close());
     }
   }
 
-  private void repeat(long deadlineNanos, Supplier<Requester> requesterFactory) throws Exception {
+  private void repeat(IntPredicate proceed, Supplier<Requester> requesterFactory) throws Exception {
     List<Requester> requesters = Stream.generate(requesterFactory).limit(BURST_SIZE).toList();
     try {
-      for (int iteration = 1; iteration == 1 || shouldContinue(deadlineNanos); iteration++) {
+      for (int iteration = 1; iteration == 1 || proceed.test(completedRequests); iteration++) {
         send(iteration % BURST_INTERVAL == 0 ? requesters : requesters.subList(0, 1));
       }
     } finally {

@@ -36,6 +36,7 @@ final class Environment {
           Map.entry("MESH_SERVICES", "actormesh.node.services"),
           Map.entry("MESH_POLICIES_DIR", "actormesh.policies.directory"),
           Map.entry("MESH_PROFILE", "actormesh.profile"),
+          Map.entry("MESH_TRAINING", LoadedSettings.TRAINING),
           Map.entry("MESH_STATE_URL", "actormesh.state.url"),
           Map.entry("MESH_STATE_USER", "actormesh.state.user"),
           Map.entry("MESH_STATE_PASSWORD", "actormesh.state.password"),

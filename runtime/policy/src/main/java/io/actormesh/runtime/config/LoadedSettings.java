@@ -14,6 +14,20 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public record LoadedSettings(NodeSettings settings, FeatureSettings features, Config config) {
 
+  /** The key that replaces the start of a node with a training run. */
+  public static final String TRAINING = "actormesh.training";
+
+  /**
+   * Returns whether {@link #TRAINING} is on, regardless of errors in other settings. Returns false
+   * for an invalid value, which {@link #load} reports.
+   */
+  public static boolean requestsTraining(Config config, Map<String, String> environment) {
+    Findings ignored = new Findings();
+    Config merged = Environment.applyOverrides(config.withOnlyPath(TRAINING), environment, ignored);
+    return merged.hasPath(TRAINING)
+        && StrictConfig.of(merged, "actormesh", ignored).flag("training");
+  }
+
   /** Reads the settings. The result must not be used if an error was added to the findings. */
   public static LoadedSettings load(
       Config config, Map<String, String> environment, Findings findings) {

@@ -71,6 +71,7 @@ final class NodeSettingsReader {
     root.delegate("services");
     root.delegate("groups"); // The policy reader handles services and groups.
     root.delegate("dispatchers"); // Pekko reads this section.
+    var unused = root.flag("training"); // Only an invalid value or "off" reaches a node.
     StrictConfig cluster = root.section("cluster");
 
     NodeSettings.Profile profile = root.choice("profile", NodeSettings.Profile.class);

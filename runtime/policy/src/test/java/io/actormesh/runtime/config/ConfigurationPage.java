@@ -40,7 +40,7 @@ final class ConfigurationPage {
       List.of(
           new Section(2, "Profiles", "profile"),
           new Section(2, "Edition", "edition"),
-          new Section(2, "Node", "node|warm-up|context"),
+          new Section(2, "Node", "node|warm-up|training|context"),
           new Section(2, "Cluster", "cluster"),
           new Section(2, "Discovery", "discovery"),
           new Section(2, "Consul", "consul"),

@@ -1,6 +1,8 @@
 package io.actormesh.spring.autoconfigure;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import io.actormesh.runtime.config.LoadedSettings;
 import io.actormesh.runtime.context.Framework;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
@@ -14,6 +16,7 @@ import io.actormesh.spring.settings.SpringSettings;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.servlet.ServletContext;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,6 +64,10 @@ public final class MeshAutoConfiguration {
         node -> customizers.forEach(each -> each.customize(node));
     MeshNodeBuilder builder = MeshNode.builder();
     declarations.accept(builder);
+    String training = context.getEnvironment().getProperty(LoadedSettings.TRAINING);
+    builder.trainIfRequested(
+        ConfigFactory.parseMap(
+            training == null ? Map.of() : Map.of(LoadedSettings.TRAINING, training)));
     ClientBeans.define(beans, builder.contracts());
 
     NodeLauncher launcher = launchers.getIfAvailable(() -> new NodeLauncher() {});
