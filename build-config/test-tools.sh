@@ -180,6 +180,8 @@ need_jdk() {
   return 1
 }
 
+need_jdk_25() { need_jdk 25; }
+
 # Provides the given tools. In CI, it exits at once if one is unavailable, because the tests would fail much later.
 # Usage: need_test_tools <name of a need_ function without the prefix>...
 need_test_tools() {

@@ -11,8 +11,10 @@ import io.actormesh.runtime.durable.store.StoreVerifier;
 import io.actormesh.runtime.node.FeatureHooks.Phase;
 import io.actormesh.runtime.node.StartedParts.StopPhase;
 import io.actormesh.runtime.time.Timers;
+import io.actormesh.runtime.warmup.StartupCache;
 import io.actormesh.runtime.warmup.WarmUp;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -79,6 +81,7 @@ final class NodeStart {
           "This node has no edition, so it keeps the defaults of earlier releases. Run meshctl check to see what {} would change",
           Edition.SETTING);
     }
+    checkStartupCache(plan);
     NodeStart start = new NodeStart(assemble(plan, parts), parts);
     CompletableFuture<Done> run = start.run();
     // Abort startup if the node terminates before it is ready, for example because it receives
@@ -91,6 +94,15 @@ final class NodeStart {
     return run.handle(
             (done, failure) -> failure == null ? start.onStarted() : start.onStartFailed(failure))
         .thenCompose(stage -> stage);
+  }
+
+  private static void checkStartupCache(NodePlan plan) {
+    StartupCache cache = StartupCache.current();
+    Optional<String> outdated = cache.outdatedClasses();
+    if (outdated.isPresent()) {
+      throw new StartException("The node failed to start.", List.of(outdated.get()), null);
+    }
+    cache.log(plan.settings().profile() == Profile.PROD);
   }
 
   @SuppressForbidden("blocking is acceptable because newly started components stop quickly")

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
 import io.actormesh.runtime.SuppressForbidden;
+import io.actormesh.runtime.config.Edition;
 import io.actormesh.runtime.config.SpringFiles;
 import io.actormesh.runtime.state.StateStore;
 import io.actormesh.runtime.warmup.EchoService;
@@ -11,10 +12,12 @@ import io.actormesh.runtime.warmup.EchoService.Echo;
 import io.actormesh.runtime.warmup.EchoService.Echoed;
 import io.actormesh.runtime.warmup.EchoService.Item;
 import io.actormesh.runtime.warmup.WarmUp;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.concurrent.TimeUnit;
+import javax.net.SocketFactory;
 
 /**
  * The isolated node of a training run. It is built from the libraries' defaults and receives
@@ -22,8 +25,11 @@ import java.util.concurrent.TimeUnit;
  */
 final class TrainingNode {
 
+  private static final boolean HAS_INGRESS = OptionalModule.INGRESS.isPresent();
   private static final int CALLS = 1000;
   private static final int KEYS = 100;
+  private static final int PROBES = 10;
+  private static final int PROXIED_REQUESTS = 500;
 
   /** The overrides. Some repeat a default, because an application can have a reference.conf. */
   private static final String ISOLATION =
@@ -36,7 +42,7 @@ final class TrainingNode {
         cluster { host = "127.0.0.1", port = 0, bind-host = "", bind-port = "", arbiter = none }
         cluster.tls.enabled = off
         link { port = 0, bind-port = "" }
-        ingress { bind-host = "127.0.0.1", proxy = [], auth.jwt { jwks = none, issuer = none } }
+        ingress { bind-host = "127.0.0.1", auth.jwt { jwks = none, issuer = none } }
         admin { port = 0, bind-host = "127.0.0.1" }
         discovery { method = self, seeds = [] }
         consul.publish = off
@@ -51,33 +57,53 @@ final class TrainingNode {
   private TrainingNode() {}
 
   /** Starts the node, sends a fixed number of requests through it, and drains it. */
-  @SuppressForbidden("a training run blocks the main thread")
   static void run() throws Exception {
     hideApplicationConfig();
-    boolean ingress = OptionalModule.INGRESS.isPresent();
-    MeshNodeBuilder builder = MeshNode.builder().environment(Map.of()).config(config(ingress));
+    try (TrainingCertificate tls = TrainingCertificate.create();
+        TrainingHttp http = new TrainingHttp();
+        MeshNode node = start(config(tls, http.upstreamAddress()))) {
+      callService(node);
+      sendHttpRequests(node, tls);
+      NodeParts parts = node.parts();
+      WarmUp.train(parts.warmUp(), HAS_INGRESS ? () -> IngressStart.settings(parts.plan()) : null);
+    }
+  }
+
+  private static MeshNode start(Config config) {
+    MeshNodeBuilder builder = MeshNode.builder().environment(Map.of()).config(config);
     if (hasEmbeddedDatabase()) {
       builder.host(WarmUpEntity.storing(), Placement.keyed("name"));
     } else {
       builder.host(EchoService.CONTRACT, Placement.keyed("name"), key -> EchoService.create());
     }
-    if (ingress) {
+    if (HAS_INGRESS) {
       builder.expose(EchoService.CONTRACT);
     }
+    return builder.start();
+  }
 
-    try (MeshNode node = builder.start()) {
-      var client = node.client(EchoService.CONTRACT).asService();
-      List<Item> items = List.of(new Item("one", 1, 0.5));
-      for (int call = 0; call < CALLS; call++) {
-        String key = "training-" + call % KEYS;
-        var unused =
-            client
-                .<Echoed>ask(replyTo -> new Echo(key, items, replyTo))
-                .toCompletableFuture()
-                .get(1, TimeUnit.MINUTES);
+  @SuppressForbidden("a training run blocks the main thread")
+  private static void callService(MeshNode node) throws Exception {
+    var client = node.client(EchoService.CONTRACT).asService();
+    List<Item> items = List.of(new Item("one", 1, 0.5));
+    for (int call = 0; call < CALLS; call++) {
+      String key = "training-" + call % KEYS;
+      var unused =
+          client
+              .<Echoed>ask(replyTo -> new Echo(key, items, replyTo))
+              .toCompletableFuture()
+              .get(1, TimeUnit.MINUTES);
+    }
+  }
+
+  private static void sendHttpRequests(MeshNode node, TrainingCertificate tls) throws IOException {
+    for (int i = 0; i < PROBES && OptionalModule.ADMIN.isPresent(); i++) {
+      for (String path : List.of("/health/startup", "/health/live", "/metrics")) {
+        TrainingHttp.get(tls.clients(), node.adminPort(), path);
       }
-      NodeParts parts = node.parts();
-      WarmUp.train(parts.warmUp(), ingress ? () -> IngressStart.settings(parts.plan()) : null);
+    }
+    for (int i = 0; i < PROXIED_REQUESTS && HAS_INGRESS; i++) {
+      TrainingHttp.get(SocketFactory.getDefault(), node.httpPort().orElseThrow(), "/proxy/" + i);
     }
   }
 
@@ -90,10 +116,11 @@ final class TrainingNode {
     ConfigFactory.invalidateCaches();
   }
 
-  private static Config config(boolean ingress) {
+  private static Config config(TrainingCertificate tls, String upstream) {
     Config config =
-        ConfigFactory.parseString(ISOLATION)
-            .withValue("actormesh.ingress.port", ConfigValueFactory.fromAnyRef(ingress ? "0" : ""))
+        ConfigFactory.parseString(ISOLATION + Edition.SETTING)
+            .withValue(
+                "actormesh.ingress.port", ConfigValueFactory.fromAnyRef(HAS_INGRESS ? "0" : ""))
             .withValue(SpringFiles.STARTER_KEY, ConfigValueFactory.fromAnyRef(true))
             .withFallback(ConfigFactory.defaultReferenceUnresolved())
             .resolve();
@@ -101,7 +128,14 @@ final class TrainingNode {
       String path = "actormesh." + section;
       config = config.withValue(path, config.getObject(path).withOnlyKey("default"));
     }
-    return config;
+    Map<String, Object> route = Map.of("prefix", "/proxy", "service", "upstream");
+    return ConfigFactory.parseMap(
+            Map.of(
+                "actormesh.admin.certificate-file", tls.certificate().toString(),
+                "actormesh.admin.key-file", tls.key().toString(),
+                "actormesh.external.upstream.endpoints", List.of(Map.of("address", upstream)),
+                "actormesh.ingress.proxy", HAS_INGRESS ? List.of(route) : List.of()))
+        .withFallback(config);
   }
 
   private static boolean hasEmbeddedDatabase() {

@@ -2,6 +2,7 @@ package io.actormesh.runtime.node;
 
 import io.actormesh.runtime.SuppressForbidden;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.warmup.StartupCache;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -32,6 +33,8 @@ final class TrainingRun {
       TrainingNode.run();
       contracts.forEach(TrainingCodecs::exercise);
       hostings.forEach(TrainingCodecs::exerciseStoredTypes);
+      TrainingClasses.load();
+      StartupCache.recordJars();
       report(
           "The training run is complete. Contracts: "
               + contracts.stream().map(ServiceContract::name).toList());

@@ -8,6 +8,9 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The AOT cache or application class archive of this JVM. The JVM has no API that reports whether
@@ -16,6 +19,8 @@ import java.util.List;
  * @param file the file that the JVM's options name, or an empty string
  */
 public record StartupCache(State state, String file) {
+
+  private static final Logger LOG = LoggerFactory.getLogger(StartupCache.class);
 
   /** The use that the JVM makes of a cache. */
   public enum State {
@@ -33,13 +38,80 @@ public record StartupCache(State state, String file) {
 
   private static final class Current {
     // The node's health checks load java.lang.management in any case. No MBean server is started.
-    static final StartupCache INSTANCE =
-        detect(ManagementFactory.getRuntimeMXBean().getInputArguments());
+    static final List<String> OPTIONS = ManagementFactory.getRuntimeMXBean().getInputArguments();
+    static final StartupCache INSTANCE = detect(OPTIONS);
   }
 
   /** Returns the cache of this JVM. */
   public static StartupCache current() {
     return Current.INSTANCE;
+  }
+
+  /** Records the jars of a training run, if the JVM creates an AOT cache when it exits. */
+  public static void recordJars() throws IOException {
+    String cache = lastValue(Current.OPTIONS, "-XX:AOTCacheOutput=");
+    if (!cache.isEmpty()) {
+      TrainedJars.write(cache, System.getProperty("java.class.path", ""));
+    }
+  }
+
+  /** Returns the reason not to start, if the JVM runs outdated classes from its AOT cache. */
+  public Optional<String> outdatedClasses() {
+    if (state != State.AOT_CACHE) {
+      return Optional.empty();
+    }
+    return TrainedJars.findChanged(file, System.getProperty("java.class.path", ""))
+        .map(
+            jar ->
+                "The AOT cache "
+                    + file
+                    + " is outdated, because the classes in "
+                    + jar
+                    + " have changed. This JVM has accepted it and would run the old classes"
+                    + " (JDK-8377932). Delete the cache, or create it again with "
+                    + trainingCommand());
+  }
+
+  /**
+   * Logs a warning if the JVM cannot use its file.
+   *
+   * @param recommend whether to recommend a file if the JVM has none
+   */
+  public void log(boolean recommend) {
+    String kind = usesAot() ? "AOT cache" : "class archive";
+    if (state == State.MISSING) {
+      LOG.warn(
+          "The {} {} does not exist, so this node starts more slowly. Create it for this jar with {}",
+          kind,
+          file,
+          trainingCommand());
+    } else if (state == State.REJECTED) {
+      LOG.warn(
+          "The JVM has rejected the {} {}, so this node starts more slowly. It is outdated or"
+              + " damaged, or does not match this JVM's collector, heap size, agents or module"
+              + " options. Create it again with this JDK, jar and options: {}",
+          kind,
+          file,
+          trainingCommand());
+    } else if (state == State.NONE && recommend) {
+      LOG.info(
+          "This node has no {}, which would shorten its startup. Create one with {}. See"
+              + " docs/operations/sizing.md#class-archives",
+          kind,
+          trainingCommand());
+    }
+  }
+
+  private boolean usesAot() {
+    return file.isEmpty()
+        ? Runtime.version().feature() >= 25
+        : file.equals(lastValue(Current.OPTIONS, "-XX:AOTCache="));
+  }
+
+  private String trainingCommand() {
+    String option = usesAot() ? "AOTCacheOutput" : "ArchiveClassesAtExit";
+    String target = !file.isEmpty() ? file : usesAot() ? "app.aot" : "app.jsa";
+    return "\"MESH_TRAINING=on java -XX:" + option + "=" + target + " ...\"";
   }
 
   private static StartupCache detect(List<String> options) {
