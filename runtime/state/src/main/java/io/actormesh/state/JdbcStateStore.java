@@ -18,7 +18,6 @@ import io.actormesh.runtime.state.StateStore;
 import io.actormesh.runtime.state.StoreMarkers;
 import java.sql.Driver;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -190,10 +189,9 @@ public final class JdbcStateStore implements StateStore {
   }
 
   @Override
-  public CompletionStage<Done> warmUp(
-      ActorSystem<?> system, StateSettings settings, Duration duration) {
+  public CompletionStage<Done> warmUp(ActorSystem<?> system, StateSettings settings) {
     String warmUpId = WarmUp.id();
-    return WarmUp.run(system, warmUpId, duration)
+    return WarmUp.run(system, warmUpId)
         .thenApplyAsync(
             done -> {
               new Tables(url(settings), settings).discard(warmUpId);

@@ -1,7 +1,5 @@
 package io.actormesh.state;
 
-import io.actormesh.runtime.call.Ticker;
-import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -27,18 +25,10 @@ final class WarmUp extends EventSourcedBehavior<String, String, String> {
   private static final String NAME = "actormesh-warm-up";
 
   /**
-   * The minimum number of runs. The third run is the first that both loads a snapshot and replays
-   * an event, so three runs cover the whole recovery path.
+   * The number of runs. The third run is the first that both loads a snapshot and replays an event,
+   * so three runs cover the whole recovery path.
    */
-  private static final int MIN_RUNS = 3;
-
-  /**
-   * The maximum number of runs. The JIT compiler compiles a method after about 200 invocations, so
-   * more runs than this would only add load on the database.
-   */
-  private static final int MAX_RUNS = 300;
-
-  private static final int SNAPSHOT_EVERY = 10;
+  private static final int RUNS = 3;
 
   private final CompletableFuture<Boolean> stored;
 
@@ -52,32 +42,19 @@ final class WarmUp extends EventSourcedBehavior<String, String, String> {
     return NAME + "|" + UUID.randomUUID();
   }
 
-  /**
-   * Runs the warm-up. The stage completes when enough runs have finished, the time limit has been
-   * reached, or the store has failed.
-   *
-   * @param maxDuration the time limit, excluding the first runs, which load the classes
-   */
-  static CompletionStage<Done> run(ActorSystem<?> system, String id, Duration maxDuration) {
-    return run(system, id, 1, maxDuration.toNanos());
+  /** Runs the warm-up. The stage completes when all runs have finished or the store has failed. */
+  static CompletionStage<Done> run(ActorSystem<?> system, String id) {
+    return run(system, id, 1);
   }
 
-  private static CompletionStage<Done> run(
-      ActorSystem<?> system, String id, int runNumber, long remainingNanos) {
-    long startNanos = Ticker.system().nowNanos();
+  private static CompletionStage<Done> run(ActorSystem<?> system, String id, int runNumber) {
     CompletableFuture<Boolean> stored = new CompletableFuture<>();
     system.systemActorOf(new WarmUp(id, stored), NAME + "-" + runNumber, Props.empty()).tell(NAME);
     return stored.thenCompose(
-        succeeded -> {
-          boolean isInitialRun = runNumber < MIN_RUNS;
-          long nextRemainingNanos =
-              isInitialRun
-                  ? remainingNanos
-                  : remainingNanos - (Ticker.system().nowNanos() - startNanos);
-          return succeeded && (isInitialRun || nextRemainingNanos > 0) && runNumber < MAX_RUNS
-              ? run(system, id, runNumber + 1, nextRemainingNanos)
-              : CompletableFuture.completedFuture(Done.getInstance());
-        });
+        succeeded ->
+            succeeded && runNumber < RUNS
+                ? run(system, id, runNumber + 1)
+                : CompletableFuture.completedFuture(Done.getInstance()));
   }
 
   @Override
@@ -109,7 +86,7 @@ final class WarmUp extends EventSourcedBehavior<String, String, String> {
 
   @Override
   public boolean shouldSnapshot(String state, String event, long sequenceNumber) {
-    return sequenceNumber % SNAPSHOT_EVERY == 1;
+    return sequenceNumber == 1;
   }
 
   @Override

@@ -19,8 +19,6 @@ import io.actormesh.runtime.state.StateSerializer;
 import io.actormesh.runtime.state.StateStore;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -36,14 +34,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NodePersistence {
 
-  /** The maximum duration of the JIT warm-up of the database access code. */
-  private static final Duration MAX_WARM_UP = Duration.ofSeconds(10);
-
-  /**
-   * The time added to the warm-up duration to obtain its timeout. The first iterations can overrun
-   * the duration because they load classes.
-   */
-  private static final Duration WARM_UP_MARGIN = Duration.ofSeconds(10);
+  /** The time after which the node starts its services although the store's warm-up still runs. */
+  private static final Duration WARM_UP_TIMEOUT = Duration.ofSeconds(10);
 
   private final DurableNode node;
   private final StoredDataAccess access;
@@ -138,12 +130,10 @@ public final class NodePersistence {
   }
 
   private CompletionStage<Done> warmUp(StateStore store) {
-    Duration duration = Collections.min(List.of(node.settings().warmUp(), MAX_WARM_UP));
     CompletableFuture<Done> ended =
-        store.warmUp(node.system(), node.settings().state(), duration).toCompletableFuture();
+        store.warmUp(node.system(), node.settings().state()).toCompletableFuture();
     var unused = ended.thenRun(() -> warmedUp = true);
-    return node.timers()
-        .completeOnTimeout(ended, Done.getInstance(), WARM_UP_MARGIN.plus(duration));
+    return node.timers().completeOnTimeout(ended, Done.getInstance(), WARM_UP_TIMEOUT);
   }
 
   /**

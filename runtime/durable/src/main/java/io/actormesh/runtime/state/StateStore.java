@@ -6,7 +6,6 @@ import io.actormesh.membership.database.AnnouncementStore;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.StateSettings;
 import io.actormesh.runtime.controller.PolicyArchive;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -45,11 +44,9 @@ public interface StateStore {
    * Exercises the store in the same way as actors do, so that the first actors are not delayed by
    * class loading and initialization.
    *
-   * @param time the maximum time to spend repeating store operations in order to trigger JIT
-   *     compilation
    * @return a stage that completes when the warm-up has finished or failed
    */
-  CompletionStage<Done> warmUp(ActorSystem<?> system, StateSettings settings, Duration time);
+  CompletionStage<Done> warmUp(ActorSystem<?> system, StateSettings settings);
 
   /** Returns direct access to the database of an actor system that uses this store. Blocks. */
   StateDatabase database(ActorSystem<?> system, StateSettings settings);

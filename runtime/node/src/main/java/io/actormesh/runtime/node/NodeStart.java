@@ -37,13 +37,6 @@ final class NodeStart {
    */
   private static final Duration BIND_TIMEOUT = Duration.ofSeconds(60);
 
-  /**
-   * The duration to which the warm-up is shortened if the mesh urgently needs this node's capacity.
-   * It is long enough to load the classes on the request path and compile them with the C1
-   * compiler.
-   */
-  private static final Duration URGENT_WARM_UP = Duration.ofSeconds(3);
-
   private final NodeAssembly assembly;
   private final NodeParts node;
   private final StartedParts parts;
@@ -132,7 +125,7 @@ final class NodeStart {
     node.deploymentWarnings().forEach(warning -> LOG.warn("{}", warning));
     assembly.lifecycle().install();
     assembly.periodicTasks().start();
-    Supplier<CompletionStage<Done>> awaitWarmUp = startWarmUp();
+    CompletionStage<Done> warmedUp = startWarmUp();
     // Open the admin port first, so that health probes get a response while the node is joining.
     return withBindTimeout(runStep("open the admin port", assembly.admin()::open))
         .thenCompose(
@@ -146,7 +139,7 @@ final class NodeStart {
         .thenCompose(done -> startGuardian())
         .thenCompose(done -> runPhase(Phase.OPENING))
         .thenCompose(done -> awaitContainer())
-        .thenCompose(done -> runStep("warm up", awaitWarmUp))
+        .thenCompose(done -> runStep("warm up", () -> warmedUp))
         .thenCompose(
             done ->
                 majoritySteps.run(
@@ -193,35 +186,17 @@ final class NodeStart {
     return Timers.system().orTimeout(opened.toCompletableFuture().copy(), BIND_TIMEOUT);
   }
 
-  /**
-   * Starts the warm-up in the background, because it is the slowest startup step. Returns a
-   * supplier of the stage that completes when the warm-up has finished.
-   */
-  private Supplier<CompletionStage<Done>> startWarmUp() {
+  /** Starts the warm-up in the background, and returns a stage that completes when it has ended. */
+  private CompletionStage<Done> startWarmUp() {
     Duration time = node.settings().warmUp();
     if (time.isZero()) {
-      return () -> CompletableFuture.completedFuture(Done.getInstance());
+      return CompletableFuture.completedFuture(Done.getInstance());
     }
     boolean ingress = node.settings().ingress().port().isPresent();
     WarmUp warmUp =
-        parts.add(
-            "warm-up",
-            StopPhase.CALLER,
-            WarmUp.start(
-                node.warmUp(), time, ingress ? () -> IngressStart.settings(node.plan()) : null),
-            WarmUp::stop);
-    return () -> {
-      if (node.settings().warmUpIsDefault()) {
-        warmUp.stopWhen(elapsed -> elapsed.compareTo(URGENT_WARM_UP) >= 0 && isUrgentlyNeeded());
-      }
-      return warmUp.whenDone();
-    };
-  }
-
-  private boolean isUrgentlyNeeded() {
-    return WarmUpUrgency.isUrgent(
-        node.membership().registry().snapshot(),
-        node.plan().hostings().stream().map(hosting -> hosting.contract().name()).toList());
+        WarmUp.start(
+            node.warmUp(), time, ingress ? () -> IngressStart.settings(node.plan()) : null);
+    return parts.add("warm-up", StopPhase.CALLER, warmUp, WarmUp::stop).whenDone();
   }
 
   private CompletionStage<MembershipView> join() {

@@ -24,7 +24,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
@@ -39,8 +38,9 @@ import org.slf4j.LoggerFactory;
  * Sends synthetic requests through a starting node while it joins the cluster. Without a warm-up,
  * the first request in a JVM takes about 100 times as long as later requests, because of class
  * loading and JIT compilation. The requests follow the regular call path through the ingress,
- * client, link and host to an actor. The warm-up ends when that code is compiled or the time limit
- * is reached.
+ * client, link and host to an actor. The number of requests is fixed and small, because real
+ * traffic compiles the code as well as synthetic requests do, and nodes that start together share
+ * their CPUs.
  */
 public final class WarmUp {
 
@@ -52,13 +52,15 @@ public final class WarmUp {
    */
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
+  /** The number of rounds that includes every kind of request. */
+  private static final int MIN_ROUNDS = 3;
+
   /**
-   * The duration of one warm-up round. Each round creates a new loopback mesh, so that the branches
-   * taken only by the first request are profiled too. Compiled code would otherwise be deoptimized
-   * when it reaches those branches. Rounds are short because the JVM profiles a method only briefly
-   * before compiling it.
+   * The number of requests in a round, which is the number of invocations after which the C1
+   * compiler compiles a method. Each round creates a new loopback mesh, so that the branches taken
+   * only by the first request are profiled too.
    */
-  private static final Duration ROUND_DURATION = Duration.ofMillis(300);
+  private static final int REQUESTS_PER_ROUND = 200;
 
   /**
    * The number of concurrent requests in a burst. Bursts exercise the branches that queue requests.
@@ -114,7 +116,6 @@ public final class WarmUp {
   private int completedRequests;
   private @Nullable Exception recoveryFailure;
   private volatile boolean stopped;
-  private volatile Predicate<Duration> stopCondition = elapsed -> false;
 
   private WarmUp(Node node) {
     this.node = node;
@@ -124,7 +125,7 @@ public final class WarmUp {
   }
 
   /**
-   * Starts the warm-up.
+   * Starts a warm-up of one round per second of its maximum duration, but at least three rounds.
    *
    * @param maxDuration the maximum duration of the warm-up
    * @param ingress a supplier of the node's ingress settings, or null if the node has no ingress
@@ -166,14 +167,6 @@ public final class WarmUp {
     return done;
   }
 
-  /**
-   * Sets a condition that stops the warm-up early. The condition is evaluated after each round and
-   * receives the time since the warm-up started.
-   */
-  public void stopWhen(Predicate<Duration> condition) {
-    stopCondition = condition;
-  }
-
   /** Stops the warm-up early and returns a stage that completes when it has ended. */
   public CompletionStage<Done> stop() {
     stopped = true;
@@ -182,14 +175,11 @@ public final class WarmUp {
 
   private void run(Duration maxDuration, @Nullable Supplier<IngressSettings> ingress) {
     try {
-      CompilerActivity compilers = CompilerActivity.forCurrentJvm(ticker.nowNanos());
+      long maxRounds = Math.max(MIN_ROUNDS, maxDuration.toSeconds());
       do {
-        long deadlineNanos =
-            Math.min(maxDuration.toNanos(), elapsed().plus(ROUND_DURATION).toNanos());
-        runRound(requests -> shouldContinue(deadlineNanos), ingress);
-      } while (shouldContinue(maxDuration.toNanos())
-          && !stopCondition.test(elapsed())
-          && !compilers.isIdle(ticker.nowNanos()));
+        int target = completedRequests + REQUESTS_PER_ROUND;
+        runRound(requests -> requests < target && shouldContinue(maxDuration), ingress);
+      } while (rounds < maxRounds && shouldContinue(maxDuration));
       LOG.info("Warmed up with {} requests in {} ms", completedRequests, elapsed().toMillis());
     } catch (Throwable t) {
       // Throwable is caught so that a LinkageError from an incompatible library does not fail the
@@ -291,8 +281,8 @@ public final class WarmUp {
     }
   }
 
-  private boolean shouldContinue(long nanosSinceStart) {
-    return !stopped && elapsed().toNanos() < nanosSinceStart;
+  private boolean shouldContinue(Duration maxDuration) {
+    return !stopped && elapsed().compareTo(maxDuration) < 0;
   }
 
   private Duration elapsed() {

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import com.typesafe.config.ConfigFactory;
+import io.actormesh.runtime.ingress.request.IngressSettings;
 import io.actormesh.runtime.time.Timers;
+import io.actormesh.runtime.warmup.EchoService;
 import io.actormesh.runtime.warmup.WarmUp;
 import io.actormesh.test.CapturedLogs;
 import java.net.URI;
@@ -15,7 +17,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -50,109 +53,61 @@ class WarmUpTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void warmUpSucceedsOnNodeWithKeyedService(boolean http) throws Exception {
-    Map<String, String> freePorts = Map.of("MESH_PORT", "0", "MESH_ADMIN_PORT", "0");
-    StartedParts started = new StartedParts(Timers.system(), part -> {});
-    NodePlan plan =
-        NodePlan.of(
-            new ApplicationConfig(),
-            freePorts,
-            List.of(),
-            Map.of(),
-            List.of(),
-            List.of(),
-            List.of(),
-            Map.of(),
-            null);
-    try {
-      WarmUp.Node plain = new NodeParts(plan, started).warmUp();
-      WarmUp.Node keyed =
-          new WarmUp.Node(
-              plain.system(),
-              plain.loops(),
-              plain.dispatchers(),
-              plain.streams(),
-              plain.clients(),
-              true,
-              () -> false,
-              WarmUpEntity::create);
-      WarmUp warmUp =
-          WarmUp.start(keyed, Duration.ofHours(1), http ? () -> IngressStart.settings(plan) : null);
-      AtomicInteger rounds = new AtomicInteger();
-      warmUp.stopWhen(elapsed -> rounds.incrementAndGet() > 2);
+  void warmUpEndsAfterAFixedNumberOfRequests(boolean http) throws Exception {
+    NodePlan plan = plan();
 
-      warmUp.whenDone().toCompletableFuture().get(30, TimeUnit.SECONDS);
-    } finally {
-      started.stop().toCompletableFuture().get(30, TimeUnit.SECONDS);
-    }
-    assertThat(log.events()).singleElement().asString().contains("Warmed up");
+    warmUp(plan, Duration.ofSeconds(20), http ? () -> IngressStart.settings(plan) : null);
+
+    // A round ends with the first request or burst that reaches its 200 requests.
+    assertThat(completedRequests()).isBetween(20 * 200, 20 * 211);
+  }
+
+  @Test
+  void warmUpEndsAtItsTimeLimit() throws Exception {
+    warmUp(plan(), Duration.ofNanos(1), null);
+
+    assertThat(completedRequests()).isOne();
   }
 
   @Test
   void failedWarmUpLogsWarningWithoutFailingStart() throws Exception {
-    Map<String, String> freePorts = Map.of("MESH_PORT", "0", "MESH_ADMIN_PORT", "0");
-    StartedParts started = new StartedParts(Timers.system(), part -> {});
-    NodePlan plan =
-        NodePlan.of(
-            new ApplicationConfig(),
-            freePorts,
-            List.of(),
-            Map.of(),
-            List.of(),
-            List.of(),
-            List.of(),
-            Map.of(),
-            null);
-    try {
-      WarmUp.start(
-              new NodeParts(plan, started).warmUp(),
-              Duration.ofSeconds(1),
-              () -> {
-                throw new NoClassDefFoundError("com/acme/Http");
-              })
-          .whenDone()
-          .toCompletableFuture()
-          .get(30, TimeUnit.SECONDS);
-    } finally {
-      started.stop().toCompletableFuture().get(30, TimeUnit.SECONDS);
-    }
+    warmUp(
+        plan(),
+        Duration.ofSeconds(1),
+        () -> {
+          throw new NoClassDefFoundError("com/acme/Http");
+        });
+
     assertThat(log.events())
         .singleElement()
         .asString()
         .contains("WARN", "failed after 0 requests", "may be slow");
   }
 
-  @Test
-  void warmUpStopsEarlyWhenNodeIsNeeded() throws Exception {
-    Map<String, String> freePorts = Map.of("MESH_PORT", "0", "MESH_ADMIN_PORT", "0");
+  private int completedRequests() {
+    assertThat(log.events()).singleElement().asString().contains("Warmed up");
+    return (int) log.events().get(0).getArgumentArray()[0];
+  }
+
+  private static NodePlan plan() {
+    return MeshNode.builder()
+        .environment(Map.of("MESH_PORT", "0", "MESH_ADMIN_PORT", "0"))
+        .host(EchoService.CONTRACT, Placement.keyed("name"), key -> EchoService.create())
+        .plan();
+  }
+
+  private static void warmUp(
+      NodePlan plan, Duration maxDuration, @Nullable Supplier<IngressSettings> ingress)
+      throws Exception {
     StartedParts started = new StartedParts(Timers.system(), part -> {});
-    NodePlan plan =
-        NodePlan.of(
-            new ApplicationConfig(),
-            freePorts,
-            List.of(),
-            Map.of(),
-            List.of(),
-            List.of(),
-            List.of(),
-            Map.of(),
-            null);
     try {
-      WarmUp warmUp =
-          WarmUp.start(
-              new NodeParts(plan, started).warmUp(),
-              Duration.ofHours(1),
-              () -> IngressStart.settings(plan));
-      AtomicInteger rounds = new AtomicInteger();
-
-      // Several rounds are allowed to run, so that every kind of request is sent.
-      warmUp.stopWhen(elapsed -> rounds.incrementAndGet() > 4);
-
-      warmUp.whenDone().toCompletableFuture().get(30, TimeUnit.SECONDS);
+      WarmUp.start(new NodeParts(plan, started).warmUp(), maxDuration, ingress)
+          .whenDone()
+          .toCompletableFuture()
+          .get(30, TimeUnit.SECONDS);
     } finally {
       started.stop().toCompletableFuture().get(30, TimeUnit.SECONDS);
     }
-    assertThat(log.events()).singleElement().asString().contains("Warmed up");
   }
 
   private static String page(MeshNode node, String path) throws Exception {

@@ -24,14 +24,12 @@ import org.jetbrains.annotations.ApiStatus;
  * The validated, immutable settings of a node, read from {@code actormesh { … }} and the {@code
  * MESH_*} environment variables. {@code docs/reference/configuration.md} describes every key.
  *
- * @param warmUpIsDefault whether the duration of the warm-up is the default of the profile
  * @hidden
  */
 @ApiStatus.Internal
 public record NodeSettings(
     Profile profile,
     Duration warmUp,
-    boolean warmUpIsDefault,
     Node node,
     Cluster cluster,
     Link link,

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 /** Reads {@link NodeSettings} from the configuration. {@code reference.conf} documents each key. */
 final class NodeSettingsReader {
 
-  private static final Duration DEFAULT_WARM_UP = Duration.ofSeconds(30);
+  private static final Duration DEFAULT_WARM_UP = Duration.ofSeconds(3);
 
   private static final long KIB = 1024;
   private static final long MIB = 1024 * KIB;
@@ -82,7 +82,6 @@ final class NodeSettingsReader {
     return new NodeSettings(
         profile,
         warmUp(profile),
-        root.isBlank("warm-up"),
         node,
         clusterSettings,
         link(root.section("link")),
