@@ -18,7 +18,11 @@ import scala.concurrent.ExecutionContextExecutor;
 final class JoinOrFormProcess {
 
   private static final NonBlockingLogger LOG = NonBlockingLogger.of(JoinOrFormProcess.class);
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+
+  /** The first interval. A join takes several rounds, most of which wait only for one reply. */
+  private static final long MIN_POLL_MILLIS = 20;
+
+  private static final long MAX_POLL_MILLIS = 250;
 
   private final ActorSystem<?> system;
   private final FormationDecider decider;
@@ -26,6 +30,7 @@ final class JoinOrFormProcess {
   private final BooleanSupplier isDone;
   private final ExecutionContextExecutor executor;
   private final SeedJoin seeds;
+  private volatile long pollMillis = MIN_POLL_MILLIS;
 
   /**
    * Creates the process without starting it.
@@ -66,6 +71,8 @@ final class JoinOrFormProcess {
     if (verdict instanceof Verdict.Join join) {
       seeds.through(join.members().stream().map(decider::address).toList());
     }
-    var unused = system.scheduler().scheduleOnce(POLL_INTERVAL, this::poll, executor);
+    Duration delay = Duration.ofMillis(pollMillis);
+    pollMillis = Math.min(MAX_POLL_MILLIS, delay.toMillis() * 5 / 4);
+    var unused = system.scheduler().scheduleOnce(delay, this::poll, executor);
   }
 }

@@ -10,6 +10,7 @@ import io.actormesh.membership.arbiter.ArbiterRequest;
 import io.actormesh.membership.arbiter.ArbiterRow;
 import io.actormesh.membership.arbiter.ArbiterRow.State;
 import io.actormesh.membership.arbiter.ArbiterStatus;
+import io.actormesh.membership.arbiter.ProbedAddresses;
 import io.actormesh.membership.lease.Confirmation.Deadline;
 import java.time.Instant;
 import java.util.List;
@@ -100,6 +101,12 @@ final class Arbiter {
         voters.quorum().needsArbiter() && end > now && end < FOREVER
             ? Optional.of(clock.toWallTime(end))
             : Optional.empty();
+  }
+
+  /** Records a round of probes. The first one advances the next request, which can be a claim. */
+  void onNoMeshFound(ProbedAddresses round, long now) {
+    urgent |= !claim.hasProbed();
+    claim.onNoMeshFound(round, now);
   }
 
   /** Returns the time of the next renewal. */

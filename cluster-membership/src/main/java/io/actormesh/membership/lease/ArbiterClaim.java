@@ -63,6 +63,10 @@ final class ArbiterClaim {
     probedAt = now;
   }
 
+  boolean hasProbed() {
+    return probedAt != NEVER;
+  }
+
   /** Records the processes that held this node's directory before it. */
   void onPredecessors(Set<NodeId> processes) {
     predecessors = processes;

@@ -123,7 +123,8 @@ public final class LeaseProtocol {
    * Lets this node claim the arbiter for a new mesh, once the former members' leases have ended.
    */
   public void onNoMeshFound(ProbedAddresses round) {
-    arbiter.claim.onNoMeshFound(round, clock.now());
+    arbiter.onNoMeshFound(round, clock.now());
+    tickWithin(0);
   }
 
   /** Records that this node has found a mesh, which its row must state before it joins. */
