@@ -36,6 +36,7 @@ record KeyedFeature(NodePersistence persistence, KeyedServices keyed) implements
   public void install(FeatureHooks hooks) {
     hooks.started.add(
         "reminder store", StopPhase.DEFAULT, persistence.reminders(), NodeReminders::whenClosed);
+    keyed.startReplicators();
     hooks.readiness("state", persistence.health()::notReadyReason);
     hooks.warnings("state", persistence.health()::warnings);
     hooks.databaseProblem = persistence.health()::outage;

@@ -136,6 +136,11 @@ public final class KeyedServices {
     this.memory = EntityMemory.ofJvm(node.timers());
   }
 
+  /** Starts replicating the allocation of each service. Call it before the node joins. Blocks. */
+  public void startReplicators() {
+    node.services().forEach(service -> ShardingInternals.startReplicator(node, service.name()));
+  }
+
   public EntityMemory memory() {
     return memory;
   }

@@ -4,6 +4,7 @@ import io.actormesh.membership.pekko.PekkoDefaults;
 import io.actormesh.runtime.durable.DurableNode;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.InternalActorRef;
@@ -17,7 +18,7 @@ import org.apache.pekko.dispatch.sysmsg.Watch;
  * The operations on Cluster Sharding that need its internal actor paths or messages, because Pekko
  * has no API or setting for them.
  */
-public final class ShardingInternals {
+final class ShardingInternals {
 
   private static final Duration RESOLVE_TIMEOUT = Duration.ofSeconds(1);
 
@@ -66,27 +67,28 @@ public final class ShardingInternals {
 
   /**
    * Replicates the shard coordinator's state on a node that does not host the service yet. The
-   * coordinator writes to a majority of the members with the service's role, so members without a
-   * replicator can block all partition moves. This method blocks.
+   * coordinator reads from and writes to a majority of the members with the service's role, so
+   * members without a replicator delay the first allocation and can block all partition moves. This
+   * method blocks.
    *
-   * <p>Pekko starts the replicator of a role only with an entity type, so this method starts an
-   * unused type and stops its other actors. The service's shard region can use the replicator
-   * later.
+   * <p>Pekko starts the replicator of a role only with an entity type. This method starts an unused
+   * type under the actor name of a temporary proxy, so Pekko creates neither a shard region nor a
+   * coordinator for it. The service's shard region uses the replicator later.
    */
-  public static void startReplicator(DurableNode node, String service) {
+  static void startReplicator(DurableNode node, String service) {
     ActorSystem system = node.system().classicSystem();
     var config = PekkoDefaults.section(node.application(), "pekko.cluster.sharding");
     String type = "actormesh-replica-" + service;
-    ActorRef region =
-        ClusterSharding.get(system)
-            .start(
-                type,
-                Props.empty(),
-                ClusterShardingSettings.create(config).withRole(KeyedServices.role(service)),
-                new KeyedServices.PartitionExtractor());
-    region.tell(PoisonPill.getInstance(), ActorRef.noSender());
-    system
-        .actorSelection(region.path().parent().child(region.path().name() + "Coordinator"))
-        .tell(PoisonPill.getInstance(), ActorRef.noSender());
+    String role = KeyedServices.role(service);
+    var extractor = new KeyedServices.PartitionExtractor();
+    ClusterSharding sharding = ClusterSharding.get(system);
+    ActorRef proxy = sharding.startProxy(type, Optional.of(role), extractor);
+    var unused =
+        sharding.start(
+            proxy.path().name(),
+            Props.empty(),
+            ClusterShardingSettings.create(config).withRole(role),
+            extractor);
+    proxy.tell(PoisonPill.getInstance(), ActorRef.noSender());
   }
 }

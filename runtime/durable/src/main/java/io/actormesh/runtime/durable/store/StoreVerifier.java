@@ -7,7 +7,6 @@ import io.actormesh.membership.registry.PeerActors;
 import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.config.StartRejectedException;
 import io.actormesh.runtime.durable.DurableNode;
-import io.actormesh.runtime.durable.partition.ShardingInternals;
 import io.actormesh.runtime.durable.store.StoreRequest.Reply;
 import io.actormesh.runtime.durable.store.StoreRequest.Status;
 import io.actormesh.runtime.durable.store.Verdict.Kind;
@@ -52,7 +51,6 @@ public final class StoreVerifier implements AutoCloseable {
   private volatile Verdict verdict = Verdict.UNDECIDED;
   private volatile boolean waitedForOutage;
   private volatile boolean startedAlone;
-  private volatile boolean replicating;
   private volatile boolean closed;
 
   /**
@@ -149,10 +147,6 @@ public final class StoreVerifier implements AutoCloseable {
     if (mustStop(initial)) {
       reject(verdict.message());
       return;
-    }
-    if (initial && !verdict.message().isEmpty() && !replicating) {
-      replicating = true;
-      node.services().forEach(service -> ShardingInternals.startReplicator(node, service.name()));
     }
     node.timers().schedule(RETRY_INTERVAL, () -> node.blocking().execute(this::attempt));
   }
