@@ -21,7 +21,7 @@ public final class ColdBenchmark {
   /**
    * Enables the warm-up that a node in the {@code prod} profile performs when it joins a cluster.
    */
-  private static final String WARM_UP = "-Dactormesh.warm-up=30s";
+  private static final String WARM_UP = "-Dactormesh.warm-up=3s";
 
   private static final int COLD_SECONDS = 10;
   private static final int NORMAL_LOAD_SECONDS = 30;

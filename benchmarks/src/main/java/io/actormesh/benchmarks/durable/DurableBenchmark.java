@@ -41,7 +41,7 @@ public final class DurableBenchmark {
               "prod",
               "Actormesh, with warm-up (prod)",
               MeshServer.class,
-              List.of("-Dactormesh.warm-up=30s")),
+              List.of("-Dactormesh.warm-up=3s")),
           new Contender(
               "c1",
               "Actormesh, dev, C1 compiler only",

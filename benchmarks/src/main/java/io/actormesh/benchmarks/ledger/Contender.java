@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Locale;
 
 /** An implementation of the ledger, which runs with its production defaults. */
-enum Contender {
+public enum Contender {
   SPRING("entry") {
     @Override
-    void createTables(EventStore database) throws SQLException {
+    public void createTables(EventStore database) throws SQLException {
       database.execute(
           """
           CREATE TABLE account (id int PRIMARY KEY, balance bigint NOT NULL);
@@ -22,7 +22,7 @@ enum Contender {
     }
 
     @Override
-    List<String> arguments(EventStore database, List<Integer> ports, Path directory) {
+    public List<String> arguments(EventStore database, List<Integer> ports, Path directory) {
       return List.of(
           "-jar",
           "benchmarks/spring-ledger/target/spring-ledger.jar",
@@ -32,7 +32,7 @@ enum Contender {
     }
 
     @Override
-    String readinessUrl(List<Integer> ports) {
+    public String readinessUrl(List<Integer> ports) {
       return "http://127.0.0.1:" + ports.get(0) + "/actuator/health";
     }
   },
@@ -46,7 +46,7 @@ enum Contender {
     this.entries = entries;
   }
 
-  void createTables(EventStore database) throws SQLException {
+  public void createTables(EventStore database) throws SQLException {
     // The nodes create their tables.
   }
 
@@ -54,7 +54,7 @@ enum Contender {
    * Returns the arguments of a JVM. Its ports are those for HTTP, administration, the cluster and
    * links.
    */
-  List<String> arguments(EventStore database, List<Integer> ports, Path directory) {
+  public List<String> arguments(EventStore database, List<Integer> ports, Path directory) {
     return List.of(
         "-Dactormesh.edition=2027.1",
         "-Dactormesh.profile=prod",
@@ -77,7 +77,7 @@ enum Contender {
         toString());
   }
 
-  String readinessUrl(List<Integer> ports) {
+  public String readinessUrl(List<Integer> ports) {
     return "http://127.0.0.1:" + ports.get(1) + "/health/ready";
   }
 

@@ -6,14 +6,14 @@ import java.util.SplittableRandom;
 import java.util.function.Supplier;
 
 /** A seeded sequence of HTTP requests to a range of accounts. Not thread-safe. */
-final class Postings implements Supplier<byte[]> {
+public final class Postings implements Supplier<byte[]> {
   private final SplittableRandom random = new SplittableRandom(1);
   private final int firstAccount;
   private final int accounts;
   private final double writeShare;
   private long writes;
 
-  Postings(int firstAccount, int accounts, double writeShare) {
+  public Postings(int firstAccount, int accounts, double writeShare) {
     this.firstAccount = firstAccount;
     this.accounts = accounts;
     this.writeShare = writeShare;

@@ -16,9 +16,9 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** The two JVMs of a contender. */
-final class Replicas implements AutoCloseable {
+public final class Replicas implements AutoCloseable {
   /** A name for the loopback address, which the {@code prod} profile would reject. */
-  static final String HOST = "ledger.test";
+  public static final String HOST = "ledger.test";
 
   private static final long START_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(120);
 
@@ -86,7 +86,7 @@ final class Replicas implements AutoCloseable {
   }
 
   /** Returns free ports. The JVMs start concurrently, so they cannot report their ports. */
-  private static List<Integer> freePorts(int count) throws IOException {
+  public static List<Integer> freePorts(int count) throws IOException {
     Set<Integer> ports = new LinkedHashSet<>();
     while (ports.size() < count) {
       try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
