@@ -152,7 +152,7 @@ class ReplacedNodesTest {
 
   private JvmNodeBuilder productionNode(JvmMesh mesh, String name, PostgresServer database) {
     return SingleWriterTest.node(mesh, name, database)
-        .jvm("-cp", classPath)
+        .jvm("-cp", classPath, "-Dactormesh.warm-up=3s")
         .jvm("-Dpekko.remote.artery.advanced.test-mode=off")
         .jvm(GC_THREAD_PRIORITY)
         .jvm(SHORT_GC_PAUSES);
