@@ -2,11 +2,13 @@ package io.actormesh.benchmarks.ledger;
 
 import io.actormesh.benchmarks.application.HttpLoad;
 import io.actormesh.benchmarks.calls.ProcessMeter;
+import io.actormesh.benchmarks.calls.Wakeups;
 import io.actormesh.benchmarks.durable.EventStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -14,7 +16,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Runs a ledger on two replicas and PostgreSQL, and prints a Markdown table. The contenders run one
+ * Runs a ledger on two replicas and PostgreSQL, and prints Markdown tables. The contenders run one
  * after the other on empty tables. CPU time covers both JVMs and the database. Requires Linux.
  *
  * <p>Arguments: the seconds of warm-up (default 60), then the contenders and any JVM options.
@@ -24,6 +26,7 @@ public final class LedgerBenchmark {
 
   private final EventStore database = new EventStore();
   private final Map<Load, Result> spring = new HashMap<>();
+  private final Map<Contender, WriteCounts> counts = new EnumMap<>(Contender.class);
 
   private LedgerBenchmark() {}
 
@@ -41,14 +44,32 @@ public final class LedgerBenchmark {
     Path directory =
         Files.createTempDirectory(Path.of("benchmarks/target"), "ledger").toAbsolutePath();
     System.out.println(
-        "| Contender | Load | Responses/s | Ratio | CPU µs per request | Ratio | p50 ms | p99 ms | Failed |");
-    System.out.println("|---|---|---|---|---|---|---|---|---|");
+        "| Contender | Load | Responses/s | Ratio | CPU µs per request | Ratio | Wake-ups | p50 ms | p99 ms | Failed |");
+    System.out.println("|---|---|---|---|---|---|---|---|---|---|");
     LedgerBenchmark benchmark = new LedgerBenchmark();
     for (Contender contender : Contender.values()) {
       if (chosen.isEmpty() || chosen.contains(contender.toString())) {
         benchmark.run(contender, loads, options, directory);
       }
     }
+    benchmark.printCounts();
+  }
+
+  private void printCounts() {
+    System.out.println();
+    System.out.println(
+        "| Contender | Thread changes, local | Remote | Statements per write | To a new account |");
+    System.out.println("|---|---|---|---|---|");
+    counts.forEach(
+        (contender, count) ->
+            System.out.printf(
+                Locale.ROOT,
+                "| %s | %.1f | %.1f | %.2f | %.2f |%n",
+                contender,
+                count.localChanges(),
+                count.remoteChanges(),
+                count.statements(),
+                count.newAccountStatements()));
   }
 
   private void run(Contender contender, List<Load> loads, List<String> options, Path directory)
@@ -61,6 +82,10 @@ public final class LedgerBenchmark {
             "ALTER SYSTEM SET commit_siblings = " + (load.commitDelayMicros() > 0 ? 0 : 5));
         database.execute("ALTER SYSTEM SET commit_delay = " + load.commitDelayMicros());
         database.execute("SELECT pg_reload_conf()");
+        if (load.drains()) {
+          // The counts need both replicas.
+          counts.put(contender, WriteCounts.measure(replicas, database));
+        }
         measure(contender, replicas, load);
       }
     }
@@ -71,6 +96,7 @@ public final class LedgerBenchmark {
     Postings postings = new Postings(load.firstAccount(), load.accounts(), load.writeShare());
     long rowsBefore = database.countRows(contender.entries);
     long server = database.serverPid();
+    Wakeups wakeupsBefore = replicas.wakeups();
     if (load.drains()) {
       replicas.drainFirst();
     }
@@ -80,6 +106,7 @@ public final class LedgerBenchmark {
       run = load.run(generator);
     }
     double cpu = replicas.cpuSeconds() + ProcessMeter.cpuSecondsWithChildren(server) - cpuBefore;
+    double wakeups = load.drains() ? Double.NaN : replicas.wakeups().since(wakeupsBefore).total();
     long stored = database.countRows(contender.entries) - rowsBefore;
     if (stored > postings.writes() || stored < postings.writes() - run.failures()) {
       throw new IllegalStateException(
@@ -103,13 +130,14 @@ public final class LedgerBenchmark {
     System.out.println(
         String.format(
                 Locale.ROOT,
-                "| %s | %s | %,.0f | %.2f | %,.0f | %.2f | %.1f | %.0f | %,d |",
+                "| %s | %s | %,.0f | %.2f | %,.0f | %.2f | %.1f | %.1f | %.0f | %,d |",
                 contender,
                 load.title(),
                 result.perSecond(),
                 result.perSecond() / baseline.perSecond(),
                 result.cpuMicros(),
                 result.cpuMicros() / baseline.cpuMicros(),
+                wakeups / responses,
                 run.latencyNanos().getValueAtPercentile(50) / 1e6,
                 run.latencyNanos().getValueAtPercentile(99) / 1e6,
                 run.failures())

@@ -1,6 +1,7 @@
 package io.actormesh.benchmarks.ledger;
 
 import io.actormesh.benchmarks.calls.ProcessMeter;
+import io.actormesh.benchmarks.calls.Wakeups;
 import io.actormesh.benchmarks.durable.EventStore;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -109,6 +110,10 @@ public final class Replicas implements AutoCloseable {
   @Override
   public void close() {
     processes.forEach(process -> process.destroyForcibly().onExit().join());
+  }
+
+  Wakeups wakeups() {
+    return Wakeups.of(processes.stream().filter(Process::isAlive).map(Process::pid).toList());
   }
 
   /** Returns the CPU time of the running JVMs, including their JIT compilers. */
