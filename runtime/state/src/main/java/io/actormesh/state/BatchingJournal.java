@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorRef;
@@ -52,6 +55,9 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
 
   private static final Logger LOG = LoggerFactory.getLogger(BatchingJournal.class);
 
+  private static final CompletionStage<List<ExtraRow>> NO_EXTRA_ROWS =
+      CompletableFuture.completedFuture(List.of());
+
   /**
    * An event to insert.
    *
@@ -73,6 +79,21 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
     }
   }
 
+  /**
+   * An actor's request to write.
+   *
+   * @param ended completes when the write can no longer change the journal
+   */
+  private record Write(
+      String id,
+      ActorRef actor,
+      @Nullable EventOrigin origin,
+      Seq<AtomicWrite> messages,
+      CompletableFuture<Void> ended) {}
+
+  /** The rows of a write, and whether each of its atomic parts was accepted. */
+  private record Serialized(List<Insert> rows, Seq<Try<BoxedUnit>> results) {}
+
   final Serialization serialization = SerializationExtension.get(context().system());
   final PooledStatements statements = new PooledStatements(db());
   final int pageSize;
@@ -90,13 +111,14 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
   private final RetentionSteps retention;
   private final EventPages pages;
   private final RecoveringActors recovering = new RecoveringActors();
-  private final PacedReplays replays = new PacedReplays(context().dispatcher());
+  private final Executor conversions = PluginDispatcher.conversions(context());
+  private final PacedReplays replays = new PacedReplays(conversions);
 
   /**
    * The in-flight writes by persistence ID. A restarted actor must not recover until the write of
    * its previous incarnation has completed.
    */
-  private final Map<String, CompletableFuture<?>> writesInFlight = new ConcurrentHashMap<>();
+  private final Map<String, CompletableFuture<Void>> writesInFlight = new ConcurrentHashMap<>();
 
   /**
    * The highest stored sequence number of each actor whose next write is allowed to skip sequence
@@ -121,6 +143,15 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
             rows -> statements.run(connection -> insert(connection, rows)),
             section.getInt("parallelism"),
             section.getInt("batchSize"));
+    // Pekko applies the adapters in this actor, where they would block another entity's thread.
+    if (!hasEventAdapters(section)) {
+      PluginDispatcher.runOnCallers(context());
+    }
+  }
+
+  static boolean hasEventAdapters(Config section) {
+    return section.hasPath("event-adapter-bindings")
+        && !section.getObject("event-adapter-bindings").isEmpty();
   }
 
   /** Inserts the events atomically and returns the number of inserted events. */
@@ -141,32 +172,81 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
   @Override
   public final Future<Seq<Try<BoxedUnit>>> asyncWriteMessages(Seq<AtomicWrite> messages) {
     String id = messages.head().persistenceId();
+    ActorRef actor = context().sender();
+    Write write = new Write(id, actor, origins.take(actor), messages, new CompletableFuture<>());
+    writesInFlight.put(id, write.ended());
+    return PooledStatements.asScala(
+            CompletableFuture.supplyAsync(
+                    () -> serialize(write), isPrepared(messages) ? Runnable::run : conversions)
+                .thenCompose(
+                    serialized ->
+                        (serialized.rows().isEmpty() ? NO_EXTRA_ROWS : keys.extraRows(actor))
+                            .thenApply(extraRows -> submit(write, serialized, extraRows)))
+                .whenComplete(
+                    (submitted, failure) -> {
+                      if (failure != null) {
+                        end(write);
+                      }
+                    }))
+        .flatMap(outcome -> outcome, ExecutionContext.parasitic$.MODULE$);
+  }
+
+  /** Returns whether the entity has serialized all events, so that no serializer has to run. */
+  private static boolean isPrepared(Seq<AtomicWrite> messages) {
+    return messages.forall(
+        write ->
+            write
+                .payload()
+                .forall(
+                    event ->
+                        event.payload() instanceof PreparedEvent && event.metadata().isEmpty()));
+  }
+
+  private Serialized serialize(Write write) {
+    String id = write.id();
     Long beforeGap = highestBeforeGap.remove(id);
-    long expected = beforeGap == null ? messages.head().lowestSequenceNr() - 1 : beforeGap;
-    EventOrigin origin = origins.take(context().sender());
+    long expected = beforeGap == null ? write.messages().head().lowestSequenceNr() - 1 : beforeGap;
     List<Insert> rows = new ArrayList<>();
     List<Try<BoxedUnit>> results = new ArrayList<>();
-    for (AtomicWrite write : asJava(messages)) {
+    for (AtomicWrite events : asJava(write.messages())) {
       // A serialization error is reported to Pekko as a rejection rather than a failure. Unlike a
       // failure, a rejection guarantees to the actor that the event was not stored.
-      results.add(Try.apply(() -> serialize(write, origin, expected, rows)));
+      results.add(Try.apply(() -> addRows(write, events, expected, rows)));
     }
     if (results.get(results.size() - 1).isFailure()) {
       highestBeforeGap.put(
           id, rows.isEmpty() ? expected : rows.get(rows.size() - 1).row().sequenceNumber());
     }
-    Seq<Try<BoxedUnit>> accepted = CollectionConverters.asScala(results).toSeq();
+    return new Serialized(rows, CollectionConverters.asScala(results).toSeq());
+  }
+
+  /** Stores the rows, and ends the write when its statement ends, which can be after a timeout. */
+  private Future<Seq<Try<BoxedUnit>>> submit(
+      Write write, Serialized serialized, List<ExtraRow> extraRows) {
+    List<Insert> rows = serialized.rows();
     if (rows.isEmpty()) {
-      return Future.successful(accepted);
+      end(write);
+      return Future.successful(serialized.results());
     }
-    return PooledStatements.<List<ExtraRow>>asScala(
-            keys.extraRows(context().sender()).toCompletableFuture())
-        .flatMap(
-            extraRows -> {
-              rows.set(0, rows.get(0).plus(extraRows));
-              return reportOutcome(extraRows, breaker.run(() -> write(id, rows, accepted)));
-            },
-            ExecutionContext.parasitic$.MODULE$);
+    rows.set(0, rows.get(0).plus(extraRows));
+    AtomicBoolean started = new AtomicBoolean();
+    Future<Seq<Try<BoxedUnit>>> outcome =
+        breaker.run(
+            () -> {
+              CompletableFuture<?> stored = store(write, rows);
+              started.set(true);
+              return PooledStatements.asScala(stored.thenApply(done -> serialized.results()));
+            });
+    if (!started.get()) {
+      end(write);
+    }
+    return reportOutcome(extraRows, outcome);
+  }
+
+  private void end(Write write) {
+    probes.onWriteEnded(write.id());
+    writesInFlight.remove(write.id(), write.ended());
+    write.ended().complete(null);
   }
 
   private static <T> Future<T> reportOutcome(List<ExtraRow> extraRows, Future<T> write) {
@@ -181,17 +261,17 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
         ExecutionContext.parasitic$.MODULE$);
   }
 
-  private BoxedUnit serialize(
-      AtomicWrite write, @Nullable EventOrigin origin, long expectedHighest, List<Insert> rows) {
-    listeners.checkPrefix(context().sender().path(), write.persistenceId());
+  private BoxedUnit addRows(
+      Write write, AtomicWrite atomic, long expectedHighest, List<Insert> rows) {
+    listeners.checkPrefix(write.actor().path(), atomic.persistenceId());
     long now = clock.millis();
-    List<PersistentRepr> events = asJava(write.payload());
+    List<PersistentRepr> events = asJava(atomic.payload());
     List<JournalRow> stored =
         StoringService.runAs(
-            context().sender().path(),
+            write.actor().path(),
             () ->
                 events.stream()
-                    .map(event -> JournalRow.of(event, now, serialization).with(origin))
+                    .map(event -> JournalRow.of(event, now, serialization).with(write.origin()))
                     .toList());
     List<@Nullable FollowUp> followUps = new ArrayList<>();
     events.forEach(
@@ -205,24 +285,16 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
     return BoxedUnit.UNIT;
   }
 
-  private <T> Future<T> write(String id, List<Insert> rows, T result) {
-    CompletableFuture<?> stored =
-        writes
-            .add(id, rows)
-            .thenRun(
-                () -> {
-                  commits.onEvent(rows.get(rows.size() - 1).row());
-                  listeners.onCommitted(id, rows, serialization);
-                })
-            .toCompletableFuture();
-    writesInFlight.put(id, stored);
-    var unused =
-        stored.whenComplete(
-            (done, failure) -> {
-              probes.onWriteEnded(id);
-              writesInFlight.remove(id, stored);
-            });
-    return PooledStatements.asScala(stored.thenApply(done -> result));
+  private CompletableFuture<?> store(Write write, List<Insert> rows) {
+    return writes
+        .add(write.id(), rows)
+        .thenRun(
+            () -> {
+              commits.onEvent(rows.get(rows.size() - 1).row());
+              listeners.onCommitted(write.id(), rows, serialization);
+            })
+        .whenComplete((done, failure) -> end(write))
+        .toCompletableFuture();
   }
 
   @Override
@@ -250,7 +322,7 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
   public final Future<Object> asyncReadHighestSequenceNr(String id, long from) {
     // Pekko calls this method while it handles the actor's request, but the replay only later.
     ActorRef actor = context().sender();
-    CompletableFuture<?> write = writesInFlight.get(id);
+    CompletableFuture<Void> write = writesInFlight.get(id);
     if (usesProbes && write == null && probes.confirms(id, actor, from)) {
       highestBeforeGap.remove(id);
       return Future.successful(from);
@@ -260,7 +332,7 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
             () ->
                 write == null
                     ? readHighestSequenceNr(id, from)
-                    : PooledStatements.asScala(write.handle((done, failure) -> id))
+                    : PooledStatements.<Void>asScala(write)
                         .flatMap(written -> readHighestSequenceNr(id, from), ec()));
     return highest.map(
         number -> {
@@ -305,20 +377,21 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
     Replay replay = new Replay(id, from, to, max, checked);
     ActorRef actor = recovering.take(id);
     return PooledStatements.asScala(
-        takeFirstPage(replay)
-            .map(CompletableFuture::completedFuture)
-            .orElseGet(() -> readPage(replay))
-            .thenApply(page -> replay.send(page, serialization))
+        send(
+                replay,
+                takeFirstPage(replay)
+                    .map(CompletableFuture::completedFuture)
+                    .orElseGet(() -> readPage(replay)))
             .thenCompose(
                 more ->
                     more
-                        ? replays.run(
-                            actor,
-                            () ->
-                                readPage(replay)
-                                    .thenApply(page -> replay.send(page, serialization)))
+                        ? replays.run(actor, () -> send(replay, readPage(replay)))
                         : CompletableFuture.<Void>completedFuture(null))
             .thenApply(done -> BoxedUnit.UNIT));
+  }
+
+  private CompletableFuture<Boolean> send(Replay replay, CompletableFuture<List<JournalRow>> page) {
+    return page.thenApplyAsync(rows -> replay.send(rows, serialization), conversions);
   }
 
   private CompletableFuture<List<JournalRow>> readPage(Replay replay) {

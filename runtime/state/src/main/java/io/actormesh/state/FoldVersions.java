@@ -51,8 +51,7 @@ final class FoldVersions implements Extension {
     // An event adapter is selected by the class of the event, and must see it before its encoding.
     preparesEvents =
         (hasClass(journal, PostgresJournal.class) || hasClass(journal, PortableJournal.class))
-            && (!journal.hasPath("event-adapter-bindings")
-                || journal.getObject("event-adapter-bindings").isEmpty());
+            && !BatchingJournal.hasEventAdapters(journal);
     versionsSnapshots =
         hasClass(snapshots, SnapshotPlugin.class)
             && snapshots.getString("dao").equals(DefaultSnapshotDao.class.getName());

@@ -55,7 +55,7 @@ final class IdempotencyWrites implements Extension {
     sources.remove(actor);
   }
 
-  /** Returns the rows to commit with a write. Runs in the journal's actor, and must not block. */
+  /** Returns the rows to commit with a write. Runs on any thread, and must not block. */
   CompletionStage<List<ExtraRow>> extraRows(ActorRef actor) {
     Supplier<CompletionStage<List<Write>>> source = sources.isEmpty() ? null : sources.get(actor);
     return source == null

@@ -161,6 +161,7 @@ public final class JdbcStateStore implements StateStore {
       // ignores failures that affect only one key.
       values.put("jdbc-journal.circuit-breaker.max-failures", Integer.MAX_VALUE);
     }
+    values.putAll(PluginDispatcher.SETTINGS);
     values.put("jdbc-snapshot-store.class", SnapshotPlugin.class.getName());
     values.put("jdbc-snapshot-store.circuit-breaker.max-failures", Integer.MAX_VALUE);
     values.put(SHARED_DB_PATH + ".profile", database.profile());

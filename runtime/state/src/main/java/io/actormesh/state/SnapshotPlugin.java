@@ -8,6 +8,7 @@ import java.io.NotSerializableException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.ActorPath;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.dispatch.Futures;
@@ -20,6 +21,7 @@ import org.apache.pekko.serialization.Serialization;
 import org.apache.pekko.serialization.SerializationExtension;
 import org.jspecify.annotations.Nullable;
 import scala.Option;
+import scala.concurrent.ExecutionContextExecutor;
 import scala.concurrent.Future;
 import scala.jdk.javaapi.OptionConverters;
 import scala.runtime.BoxedUnit;
@@ -39,6 +41,7 @@ public final class SnapshotPlugin extends JdbcSnapshotStore {
   private final Serialization serialization = SerializationExtension.get(context().system());
 
   private final PooledStatements statements = new PooledStatements(db());
+  private final ExecutionContextExecutor conversions = PluginDispatcher.conversions(context());
   private final SnapshotTable table;
   private final IncompleteSnapshots incomplete;
   private final FoldVersions functions = FoldVersions.of(context().system());
@@ -68,6 +71,9 @@ public final class SnapshotPlugin extends JdbcSnapshotStore {
         slickDb().profile() instanceof PostgresProfile
             ? new BatchedLookup<>(statements, table::latest)
             : null;
+    if (!customDao) {
+      PluginDispatcher.runOnCallers(context());
+    }
   }
 
   @Override
@@ -89,9 +95,14 @@ public final class SnapshotPlugin extends JdbcSnapshotStore {
                     table.latest(
                         connection, id, criteria.maxSequenceNr(), criteria.maxTimestamp()));
     EntityFunctions<?> entity = functions.find(actor.path(), id);
-    // Deserializing on the plugin's dispatcher frees the database thread for the next batch.
     return PooledStatements.asScala(row)
-        .flatMap(found -> PooledStatements.asScala(select(entity, found, criteria)), ec())
+        .flatMap(
+            found ->
+                found.isEmpty()
+                    ? Future.successful(Optional.<SelectedSnapshot>empty())
+                    : convert(
+                        () -> PooledStatements.asScala(select(entity, found.get(), criteria))),
+            ec())
         .map(
             selected -> {
               if (entity != null) {
@@ -117,23 +128,20 @@ public final class SnapshotPlugin extends JdbcSnapshotStore {
 
   private CompletableFuture<Optional<SelectedSnapshot>> select(
       @Nullable EntityFunctions<?> entity,
-      Optional<SnapshotTable.Row> row,
+      SnapshotTable.Row row,
       SnapshotSelectionCriteria criteria) {
-    if (row.isEmpty()) {
-      return CompletableFuture.completedFuture(Optional.empty());
-    }
     if (entity != null) {
-      Optional<SelectedSnapshot> current = folds.readIfCurrent(row.get(), entity);
+      Optional<SelectedSnapshot> current = folds.readIfCurrent(row, entity);
       return current.isPresent()
           ? CompletableFuture.completedFuture(current)
-          : statements.run(connection -> folds.select(connection, row.get(), entity));
+          : statements.run(connection -> folds.select(connection, row, entity));
     }
     // An EventSourcedBehavior that replaces functions need not know the type of their state.
-    return FoldSnapshots.isMarked(row.get())
+    return FoldSnapshots.isMarked(row)
         ? statements
-            .run(connection -> folds.latestUnmarked(connection, row.get(), criteria.maxTimestamp()))
-            .thenCompose(this::read)
-        : read(row);
+            .run(connection -> folds.latestUnmarked(connection, row, criteria.maxTimestamp()))
+            .thenComposeAsync(this::read, conversions)
+        : read(Optional.of(row));
   }
 
   private CompletableFuture<Optional<SelectedSnapshot>> read(Optional<SnapshotTable.Row> row) {
@@ -178,7 +186,14 @@ public final class SnapshotPlugin extends JdbcSnapshotStore {
   @Override
   public Future<BoxedUnit> saveAsync(SnapshotMetadata metadata, Object snapshot) {
     ActorPath actor = context().sender().path();
-    return breaker.run(() -> StoringService.runAs(actor, () -> save(actor, metadata, snapshot)));
+    return convert(
+        () ->
+            breaker.run(() -> StoringService.runAs(actor, () -> save(actor, metadata, snapshot))));
+  }
+
+  /** Runs a step that calls a serializer, which must not block a database thread or an entity. */
+  private <T> Future<T> convert(Supplier<Future<T>> step) {
+    return Future.unit().flatMap(unit -> step.get(), conversions);
   }
 
   private Future<BoxedUnit> save(ActorPath actor, SnapshotMetadata metadata, Object snapshot) {
