@@ -2,11 +2,13 @@ package io.actormesh.benchmarks.cluster;
 
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.benchmarks.calls.Backend;
+import io.actormesh.benchmarks.durable.EventStore;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.Placement;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.Map;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -17,10 +19,20 @@ import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 
 /**
- * A node with default settings that hosts a stateless and a keyed service. Both reply with the
- * process ID. The arguments are the policy directory and, for durable entities, a JDBC URL.
+ * A node with default settings whose services reply with the process ID. The arguments are the
+ * policy directory and the {@link Services}.
  */
 public final class ClusterNode {
+
+  /** The services of a node. */
+  enum Services {
+    /** Only a stateless service. */
+    STATELESS,
+    /** A stateless service, and entities in memory. */
+    KEYED,
+    /** A stateless service, and entities in the benchmark's PostgreSQL server. */
+    DURABLE
+  }
 
   /** The protocol of both services. */
   public sealed interface Command {}
@@ -42,15 +54,17 @@ public final class ClusterNode {
     MeshNodeBuilder builder =
         MeshNode.builder()
             .host(STATELESS, ClusterNode::inMemory)
-            .expose(STATELESS, http -> http.post("/stateless/{id}", Locate.class))
-            .expose(KEYED, http -> http.post("/keyed/{id}", Locate.class));
-    Map<String, String> settings;
-    if (arguments.length > 1) {
+            .expose(STATELESS, http -> http.post("/stateless/{id}", Locate.class));
+    Map<String, String> settings = new HashMap<>(Map.of("policies.directory", arguments[0]));
+    Services services = Services.valueOf(arguments[1]);
+    if (services == Services.DURABLE) {
       builder.host(KEYED, Placement.keyed("id").storing(Located.class), Durable::new);
-      settings = Map.of("policies.directory", arguments[0], "state.url", arguments[1]);
-    } else {
+      settings.put("state.url", new EventStore().url());
+    } else if (services == Services.KEYED) {
       builder.host(KEYED, Placement.keyed("id"), id -> inMemory());
-      settings = Map.of("policies.directory", arguments[0]);
+    }
+    if (services != Services.STATELESS) {
+      builder.expose(KEYED, http -> http.post("/keyed/{id}", Locate.class));
     }
     MeshNode node =
         builder

@@ -12,7 +12,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** A load of 20 requests per second, which alternate between the two services. */
+/** A load of 20 requests per second, which alternate between the given services. */
 final class LightLoad {
 
   private static final int KEYS = 500;
@@ -22,10 +22,12 @@ final class LightLoad {
 
   private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
   private final Queue<CompletableFuture<Result>> results = new ConcurrentLinkedQueue<>();
+  private final List<String> services;
   private int sent;
 
   /** Starts the load. The supplier selects the ingress for each request. */
-  LightLoad(Supplier<NodeProcess> ingress) {
+  LightLoad(List<String> services, Supplier<NodeProcess> ingress) {
+    this.services = services;
     var unused = timer.scheduleAtFixedRate(() -> send(ingress.get()), 0, 50, TimeUnit.MILLISECONDS);
   }
 
@@ -34,7 +36,7 @@ final class LightLoad {
     sent++;
     results.add(
         ingress
-            .call(sent % 2 == 0 ? "stateless" : "keyed", sent / 2 % KEYS)
+            .call(services.get(sent % services.size()), sent / services.size() % KEYS)
             .handle(
                 (response, failure) ->
                     new Result(
@@ -51,7 +53,9 @@ final class LightLoad {
     all.forEach(result -> statuses.merge(result.status(), 1, Integer::sum));
     return String.format(
         Locale.ROOT,
-        "responses by status %s, p50 %.0f ms, p99 %.0f ms",
+        "%d of %d requests failed, responses by status %s, p50 %.0f ms, p99 %.0f ms",
+        all.size() - statuses.getOrDefault(200, 0),
+        all.size(),
         statuses,
         nanos[nanos.length / 2] / 1e6,
         nanos[nanos.length * 99 / 100] / 1e6);

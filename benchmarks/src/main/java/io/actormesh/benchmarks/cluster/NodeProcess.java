@@ -7,12 +7,14 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 
 /** A running {@link ClusterNode}. */
 record NodeProcess(Process process, int clusterPort, int httpPort, int adminPort) {
 
   private static final HttpClient HTTP =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+  private static final Pattern NODE_NAME = Pattern.compile("\"name\":\\s*\"n\\d+\"");
   private static final Duration TIMEOUT = Duration.ofSeconds(70);
 
   long pid() {
@@ -26,6 +28,21 @@ record NodeProcess(Process process, int clusterPort, int httpPort, int adminPort
 
   CompletableFuture<HttpResponse<String>> admin(String method, String path, String body) {
     return send(method, adminPort, path, body);
+  }
+
+  /** Returns whether the node is ready. A node that was removed has closed its admin port. */
+  boolean isReady() {
+    return admin("GET", "/health/ready", "")
+        .handle((response, failure) -> response != null && response.statusCode() == 200)
+        .join();
+  }
+
+  /** Returns the number of members that this node knows, or -1 if it does not respond. */
+  int members() {
+    return admin("GET", "/mesh/v1/nodes", "")
+        .thenApply(response -> (int) NODE_NAME.matcher(response.body()).results().count())
+        .exceptionally(failure -> -1)
+        .join();
   }
 
   private static CompletableFuture<HttpResponse<String>> send(

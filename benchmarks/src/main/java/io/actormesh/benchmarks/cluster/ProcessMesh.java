@@ -3,12 +3,16 @@ package io.actormesh.benchmarks.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
+import io.actormesh.benchmarks.cluster.ClusterNode.Services;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -20,21 +24,40 @@ final class ProcessMesh {
   private static final List<String> JVM_OPTIONS =
       List.of("-Xmx160m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xlog:cds*=off");
 
+  /** The image's options, with which the nodes share most pages of the AOT cache. */
+  private static final List<String> AOT_OPTIONS =
+      List.of(
+          "-XX:+UnlockDiagnosticVMOptions",
+          "-XX:-AOTAdapterCaching",
+          "-XX:ArchiveRelocationMode=0");
+
+  private static final boolean HAS_AOT_CACHE = Runtime.version().feature() >= 25;
+  private static final int START_TIMEOUT_SECONDS = 120;
+  private static final int TRAINING_TIMEOUT_MINUTES = 5;
+
   private final Path folder;
-  private final List<String> database;
+  private final Services services;
   private final List<NodeProcess> nodes = new CopyOnWriteArrayList<>();
   private final AtomicInteger started = new AtomicInteger();
 
   /**
-   * Creates a mesh without nodes. A first JVM creates a class data sharing archive for the others.
+   * Creates a mesh without nodes. A training run creates their AOT cache, or their class archive
+   * before JDK 25.
    *
    * @param folder the folder for the logs and the files of the nodes
-   * @param database the JDBC URL for durable entities, or an empty list
    */
-  ProcessMesh(Path folder, List<String> database) {
+  ProcessMesh(Path folder, Services services) throws IOException {
     this.folder = folder;
-    this.database = database;
-    stop(launch("-XX:ArchiveClassesAtExit="));
+    this.services = services;
+    ProcessBuilder training =
+        command("training", HAS_AOT_CACHE ? "-XX:AOTCacheOutput=" : "-XX:ArchiveClassesAtExit=")
+            .redirectOutput(Redirect.DISCARD);
+    training.environment().put("MESH_TRAINING", "on");
+    Process process =
+        training.start().onExit().orTimeout(TRAINING_TIMEOUT_MINUTES, TimeUnit.MINUTES).join();
+    if (process.exitValue() != 0) {
+      throw new IllegalStateException("The training run failed; see " + log("training"));
+    }
   }
 
   /** Returns the nodes that should be serving, oldest first. */
@@ -44,7 +67,7 @@ final class ProcessMesh {
 
   /** Starts a node and waits until it is ready. */
   void add() {
-    nodes.add(launch("-XX:SharedArchiveFile="));
+    nodes.add(launch("n" + started.getAndIncrement()));
   }
 
   /** Stops using a node, as a load balancer would before the node is stopped. */
@@ -59,17 +82,25 @@ final class ProcessMesh {
     node.process().onExit().orTimeout(2, TimeUnit.MINUTES).join();
   }
 
-  private NodeProcess launch(String archiveOption) {
-    String name = "n" + started.getAndIncrement();
+  private Path log(String name) {
+    return folder.resolve(name + ".log");
+  }
+
+  private ProcessBuilder command(String name, String cacheOption) {
     List<String> command = new ArrayList<>();
     command.add(ProcessHandle.current().info().command().orElse("java"));
     command.addAll(JVM_OPTIONS);
-    command.add(archiveOption + folder.resolve("classes.jsa"));
+    command.addAll(HAS_AOT_CACHE ? AOT_OPTIONS : List.of());
+    command.add(cacheOption + folder.resolve("classes.cache"));
     command.addAll(List.of("-cp", System.getProperty("java.class.path")));
     command.addAll(List.of(ClusterNode.class.getName(), folder.resolve(name).toString()));
-    command.addAll(database);
-    Path log = folder.resolve(name + ".log");
-    ProcessBuilder builder = new ProcessBuilder(command).redirectError(log.toFile());
+    command.add(services.name());
+    return new ProcessBuilder(command).redirectError(log(name).toFile());
+  }
+
+  private NodeProcess launch(String name) {
+    ProcessBuilder builder =
+        command(name, HAS_AOT_CACHE ? "-XX:AOTCache=" : "-XX:SharedArchiveFile=");
     builder
         .environment()
         .putAll(
@@ -82,12 +113,21 @@ final class ProcessMesh {
     try {
       Process process = builder.start();
       String[] ready =
-          process
-              .inputReader(UTF_8)
-              .lines()
-              .filter(line -> line.startsWith("ready "))
-              .findFirst()
-              .orElseThrow(() -> new IllegalStateException(name + " failed to start; see " + log))
+          CompletableFuture.supplyAsync(
+                  () ->
+                      process
+                          .inputReader(UTF_8)
+                          .lines()
+                          .filter(line -> line.startsWith("ready "))
+                          .findFirst(),
+                  task -> new Thread(task).start())
+              .completeOnTimeout(Optional.empty(), START_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+              .join()
+              .orElseThrow(
+                  () ->
+                      new IllegalStateException(
+                          "%s exited or was not ready within %d s; see %s"
+                              .formatted(name, START_TIMEOUT_SECONDS, log(name))))
               .split(" ", -1);
       return new NodeProcess(
           process,
