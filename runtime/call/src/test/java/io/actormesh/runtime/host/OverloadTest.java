@@ -21,15 +21,19 @@ import io.actormesh.runtime.memory.MemoryBudget;
 import io.actormesh.runtime.policy.PublishedPolicy;
 import io.actormesh.runtime.telemetry.HostObserver;
 import io.actormesh.throttle.Limiter.Outcome;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestInbox;
 import org.jspecify.annotations.NullUnmarked;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests load shedding in virtual time, on an instance with a capacity of 100 calls per second. */
 @NullUnmarked // The test passes null for unused dependencies.
@@ -48,6 +52,7 @@ class OverloadTest {
   private InstanceActor actor;
   private long timeoutNanos = 15_000 * MILLI;
   private long now;
+  private boolean keyed;
 
   private OperationBinding<Probe.Command> say() {
     var found = Probe.CONTRACT.operation("say").orElseThrow();
@@ -88,7 +93,7 @@ class OverloadTest {
                 host,
                 new ServiceLifecycle("probe", 1),
                 ServiceContext.NO_LEASE,
-                false,
+                keyed,
                 false));
     actor = new InstanceActor(mailbox.getRef(), false);
     instance.lifecycle().onActorStarted(actor);
@@ -106,6 +111,33 @@ class OverloadTest {
     call.deadlineNanos = now + timeoutNanos;
     instance.admit(call, say);
     return call;
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "true, 4, 15000, false",
+    "true, 5, 15000, true",
+    "true, 1, 400, true",
+    "false, 1, 15000, true"
+  })
+  void onlyAFewCallsToEntitiesWithDistantDeadlinesSkipTheNextSweep(
+      boolean entities, int calls, long timeoutMillis, boolean sweptAtNextTick) {
+    keyed = entities;
+    timeoutNanos = timeoutMillis * MILLI;
+    serve();
+
+    // On the sweeper's thread, no sweep can run before the state is read.
+    CompletableFuture<Boolean> armed =
+        CompletableFuture.supplyAsync(
+            () -> {
+              for (int i = 0; i < calls; i++) {
+                call(Priority.NORMAL);
+              }
+              return sweeper.armed();
+            },
+            sweeper::schedule);
+
+    assertThat(armed).succeedsWithin(Duration.ofSeconds(30)).isEqualTo(sweptAtNextTick);
   }
 
   /**

@@ -27,6 +27,9 @@ public final class Sampler implements AutoCloseable {
   private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
   private static final long SOON_NANOS = TimeUnit.MICROSECONDS.toNanos(500);
 
+  /** The delay of {@link #armLater}. */
+  public static final long LATER_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
   /** The ticks for which a busy check stays armed, because arming it costs another wake-up. */
   private static final int BUSY_TICKS = 8;
 
@@ -44,6 +47,7 @@ public final class Sampler implements AutoCloseable {
 
   private final Supplier<Next> check;
   private final AtomicBoolean armed = new AtomicBoolean();
+  private final AtomicBoolean armedLater = new AtomicBoolean();
   private volatile boolean closed;
 
   // These two fields belong to the thread that has armed the check, and then to the sampler.
@@ -87,8 +91,26 @@ public final class Sampler implements AutoCloseable {
   }
 
   /**
-   * Returns whether the check is scheduled. After the result changes to false, the check runs once
-   * more unless the sampler has been closed.
+   * Runs the check within {@link #LATER_NANOS}. All work in that time shares one run, whereas
+   * {@link #arm} can cost two wake-ups for each piece of work. {@link #armed} remains false.
+   */
+  public void armLater() {
+    if (!closed && !armed.get() && !armedLater.get() && armedLater.compareAndSet(false, true)) {
+      var unused = THREAD.schedule(this::runLater, LATER_NANOS, TimeUnit.NANOSECONDS);
+    }
+  }
+
+  private void runLater() {
+    armedLater.set(false);
+    Next next = runCheck();
+    if (next != Next.WHEN_ARMED) {
+      arm(next);
+    }
+  }
+
+  /**
+   * Returns whether the check is scheduled for the next tick. After the result changes to false,
+   * the check runs once more unless the sampler has been closed.
    */
   public boolean armed() {
     return armed.get() && !closed;

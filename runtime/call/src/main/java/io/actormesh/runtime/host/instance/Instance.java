@@ -14,6 +14,7 @@ import io.actormesh.runtime.link.MessageOrder;
 import io.actormesh.runtime.link.OrderGate;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
+import io.actormesh.runtime.link.Sampler;
 import io.actormesh.runtime.policy.CallerWeights;
 import io.actormesh.runtime.policy.ExecutionModel;
 import io.actormesh.runtime.policy.ServicePolicy;
@@ -43,6 +44,9 @@ import org.jspecify.annotations.Nullable;
 public final class Instance<C> {
 
   private static final NonBlockingLogger LOG = NonBlockingLogger.of(Instance.class);
+
+  private static final int MAX_UNWATCHED_CALLS = 4;
+  private static final long MIN_UNWATCHED_TIME_LEFT_NANOS = 10 * Sampler.LATER_NANOS;
 
   private final int id;
   private final ServiceContext service;
@@ -319,11 +323,27 @@ public final class Instance<C> {
     } else {
       call.listenForCancellation();
     }
-    service.host().sweeper().arm();
+    armSweeper(call, now);
     if (call.reentrant) {
       reserved.submit(call);
     } else {
       tokens.onQueued(call, now);
+    }
+  }
+
+  /**
+   * Schedules the deadline sweep. Entities gain no actors and have no other instance to prefer, so
+   * a few calls to them need the sweep only as their deadlines approach.
+   */
+  private void armSweeper(HostedCall<C> call, long now) {
+    Sampler sweeper = service.host().sweeper();
+    if (service.keyed()
+        && !sweeper.armed()
+        && load.queued() + load.running() <= MAX_UNWATCHED_CALLS
+        && call.timeLeftNanos(now) > MIN_UNWATCHED_TIME_LEFT_NANOS) {
+      sweeper.armLater();
+    } else {
+      sweeper.arm();
     }
   }
 
