@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigFactory;
 import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.lease.LeaseProtocol;
 import io.actormesh.membership.lease.LeaseTerms;
+import io.actormesh.runtime.time.ControlExecutor;
 import io.actormesh.runtime.time.TicklessScheduler;
 import java.time.Duration;
 import java.util.HashMap;
@@ -57,6 +58,7 @@ public final class ClusterConfig {
     put("pekko.actor.provider", "cluster");
     put("pekko.actor.allow-java-serialization", "off");
     put("pekko.scheduler.implementation", TicklessScheduler.class.getName());
+    put("pekko.actor.internal-dispatcher.executor", ControlExecutor.ForkJoin.class.getName());
     put("pekko.fail-mixed-versions", "on");
     put("pekko.log-dead-letters-during-shutdown", "off");
     // A longer timeout prevents startup failures on a heavily loaded machine.
@@ -65,6 +67,9 @@ public final class ClusterConfig {
 
   private void configureRemoting(ClusterSettings settings) {
     String artery = "pekko.remote.artery.";
+    put(
+        "pekko.remote.default-remote-dispatcher.executor",
+        ControlExecutor.ForkJoin.class.getName());
     ClusterAddress address = settings.address();
     put(artery + "canonical.hostname", address.host());
     put(artery + "canonical.port", address.port());
@@ -106,6 +111,8 @@ public final class ClusterConfig {
     put(cluster + "jmx.multi-mbeans-in-same-jvm", "on");
     // A dedicated dispatcher keeps heartbeats flowing when the application's threads are starved.
     put(cluster + "use-dispatcher", DISPATCHER);
+    // The split brain resolver ignores use-dispatcher, and would tick on the application's threads.
+    put("pekko.actor.deployment.\"/cluster/core/daemon/downingProvider\".dispatcher", DISPATCHER);
     // MemberLog already logs one line for each membership event.
     put(cluster + "log-info", "off");
   }

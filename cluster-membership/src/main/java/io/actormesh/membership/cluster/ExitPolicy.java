@@ -38,7 +38,7 @@ final class ExitPolicy {
     }
     if (unleasedWork.isEmpty()) {
       int next = starting.getAsBoolean() ? remaining : Math.max(0, remaining - 1);
-      Timers.of(system).schedule(INTERVAL, () -> watch(starting, confirmed, next));
+      Timers.of(system).schedulePoll(INTERVAL, () -> watch(starting, confirmed, next));
     }
   }
 

@@ -112,7 +112,7 @@ public final class Recovery {
               if (failure != null) {
                 LOG.warn("Failed to check whether a majority is back", failure);
               }
-              timers.schedule(INTERVAL, this::poll);
+              timers.schedulePoll(INTERVAL, this::poll);
               if (lacking && decider.hasProbed()) {
                 majorityMissing.complete(null);
               }

@@ -3,6 +3,7 @@ package io.actormesh.runtime.time;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
@@ -21,10 +22,13 @@ final class ActorSystemTimers implements Timers {
   private static final Logger LOG = LoggerFactory.getLogger(ActorSystemTimers.class);
 
   private final Scheduler scheduler;
+  private final @Nullable TicklessScheduler tickless;
   private final ExecutionContext dispatcher;
 
   ActorSystemTimers(ActorSystem<?> system) {
     this.scheduler = system.scheduler();
+    this.tickless =
+        system.classicSystem().scheduler() instanceof TicklessScheduler own ? own : null;
     this.dispatcher =
         system
             .dispatchers()
@@ -38,8 +42,20 @@ final class ActorSystemTimers implements Timers {
 
   @Override
   public Timer schedule(Duration delay, Runnable task) {
+    return submit(() -> scheduler.scheduleOnce(delay, task, dispatcher));
+  }
+
+  @Override
+  public Timer schedulePoll(Duration interval, Runnable task) {
+    TicklessScheduler own = tickless;
+    return own == null
+        ? schedule(interval, task)
+        : submit(() -> own.submitAligned(interval.toNanos(), task, dispatcher));
+  }
+
+  private static Timer submit(Supplier<Cancellable> submission) {
     try {
-      Cancellable scheduled = scheduler.scheduleOnce(delay, task, dispatcher);
+      Cancellable scheduled = submission.get();
       return scheduled::cancel;
     } catch (RuntimeException e) {
       // The scheduler has stopped because the node is terminating. The task can be dropped, because

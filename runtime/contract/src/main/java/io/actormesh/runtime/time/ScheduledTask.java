@@ -62,6 +62,11 @@ final class ScheduledTask implements Cancellable {
     return canceled != null;
   }
 
+  /** Returns whether a runnable has the type that Pekko gives to tasks with a fixed delay. */
+  static boolean isSchedulerTask(Runnable runnable) {
+    return HAS_CALLBACKS && runnable instanceof SchedulerTask;
+  }
+
   /** Invokes the cancellation callback of a runnable, if it has one. */
   static void notifyCanceled(@Nullable Runnable canceled, ExecutionContext executor) {
     if (HAS_CALLBACKS && canceled instanceof SchedulerTask listener) {

@@ -5,6 +5,8 @@ import io.actormesh.runtime.call.Ticker;
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -13,7 +15,10 @@ import org.apache.pekko.actor.AbstractScheduler;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.Scheduler;
 import org.apache.pekko.actor.SchedulerException;
+import org.apache.pekko.dispatch.MessageDispatcher;
+import org.apache.pekko.dispatch.MonitorableThreadFactory;
 import org.apache.pekko.event.LoggingAdapter;
+import org.jspecify.annotations.Nullable;
 import scala.concurrent.ExecutionContext;
 import scala.concurrent.duration.FiniteDuration;
 
@@ -22,6 +27,10 @@ import scala.concurrent.duration.FiniteDuration;
  * up on every tick. Due times are rounded up to {@code pekko.scheduler.tick-duration}, so the tasks
  * of one tick share a wake-up. Scheduling a single task and canceling it take O(1) time and no
  * lock. This class is thread-safe.
+ *
+ * <p>For the dispatchers with a {@link ControlExecutor}, the scheduler also supervises the {@link
+ * ControlThread}, and aligns repeating tasks with the {@link TimerGrid}. All other tasks wait at
+ * least for their delay.
  */
 public final class TicklessScheduler extends AbstractScheduler implements Closeable {
 
@@ -29,6 +38,10 @@ public final class TicklessScheduler extends AbstractScheduler implements Closea
   private static final String STRICT = "pekko.scheduler.error-on-tick-duration-verification-failed";
   private static final String WHEEL_SIZE = "pekko.scheduler.ticks-per-wheel";
 
+  /** The age at which the control thread starts. Before that, most tasks load classes. */
+  private static final Duration CONTROL_THREAD_DELAY = Duration.ofSeconds(5);
+
+  private final Set<String> controlDispatchers = ConcurrentHashMap.newKeySet();
   private final Ticker ticker = Ticker.system();
   private final long originNanos = ticker.nowNanos();
   private final TaskQueue queue = new TaskQueue();
@@ -37,6 +50,7 @@ public final class TicklessScheduler extends AbstractScheduler implements Closea
   private final long tickNanos;
   private final Duration shutdownTimeout;
   private final Thread thread;
+  private @Nullable ControlThread controlThread;
 
   /** Creates a scheduler and starts its thread. Pekko calls this constructor reflectively. */
   public TicklessScheduler(Config config, LoggingAdapter log, ThreadFactory threads) {
@@ -66,6 +80,33 @@ public final class TicklessScheduler extends AbstractScheduler implements Closea
     return 1;
   }
 
+  /** Declares a dispatcher of the control plane, and returns the thread that all of them share. */
+  synchronized ControlThread addControlDispatcher(String id, ThreadFactory threads) {
+    controlDispatchers.add(id);
+    if (controlThread == null) {
+      ThreadFactory named =
+          threads instanceof MonitorableThreadFactory pekko
+              ? pekko.withName(pekko.name() + "-control")
+              : threads;
+      controlThread = new ControlThread(named, ticker);
+      renewLater(controlThread, CONTROL_THREAD_DELAY);
+    }
+    return controlThread;
+  }
+
+  private void renewLater(ControlThread control, Duration delay) {
+    Runnable renew =
+        () -> {
+          renewLater(control, ControlThread.PERIOD);
+          control.renew();
+        };
+    try {
+      submitAligned(delay.toNanos(), renew, ExecutionContext.fromExecutor(Runnable::run));
+    } catch (SchedulerException stopped) {
+      control.close();
+    }
+  }
+
   @Override
   public double maxFrequency() {
     return 1e9 / tickNanos;
@@ -76,10 +117,28 @@ public final class TicklessScheduler extends AbstractScheduler implements Closea
       FiniteDuration delay, Runnable runnable, ExecutionContext executor) {
     checkDelay(delay);
     try {
-      return submit(delay.toNanos(), runnable, executor);
+      return delay.length() > 0 && isRepeatingControlTask(runnable, executor)
+          ? submitAligned(delay.toNanos(), runnable, executor)
+          : submit(delay.toNanos(), runnable, executor);
     } catch (SchedulerException e) {
       throw new IllegalStateException(e.getMessage(), e);
     }
+  }
+
+  /**
+   * Returns whether a task is one run of a control plane timer. Pekko Cluster wraps this scheduler,
+   * so its fixed delays arrive as single tasks, which only their type distinguishes from timeouts.
+   */
+  private boolean isRepeatingControlTask(Runnable runnable, ExecutionContext executor) {
+    return ScheduledTask.isSchedulerTask(runnable)
+        && executor instanceof MessageDispatcher dispatcher
+        && controlDispatchers.contains(dispatcher.id());
+  }
+
+  /** Schedules the next run of a repeating task on the {@link TimerGrid}. */
+  Cancellable submitAligned(long periodNanos, Runnable task, ExecutionContext executor) {
+    long dueNanos = TimerGrid.dueNanos(elapsedNanos(), periodNanos);
+    return submitAt(Math.floorDiv(dueNanos - 1, tickNanos) + 1, task, executor);
   }
 
   @Override
@@ -128,6 +187,10 @@ public final class TicklessScheduler extends AbstractScheduler implements Closea
     // The delay is divided separately, because its sum with the elapsed time can overflow.
     long dueTick =
         delayNanos / tickNanos + (elapsedNanos() + delayNanos % tickNanos) / tickNanos + 1;
+    return submitAt(dueTick, runnable, executor);
+  }
+
+  private Cancellable submitAt(long dueTick, Runnable runnable, ExecutionContext executor) {
     ScheduledTask task = new ScheduledTask(dueTick, Objects.requireNonNull(runnable), executor);
     if (queue.add(task)) {
       LockSupport.unpark(thread);
@@ -209,6 +272,11 @@ public final class TicklessScheduler extends AbstractScheduler implements Closea
   public void close() {
     if (closed.getAndSet(true)) {
       return;
+    }
+    synchronized (this) {
+      if (controlThread != null) {
+        controlThread.close();
+      }
     }
     LockSupport.unpark(thread);
     try {

@@ -44,6 +44,14 @@ public interface Timers extends Ticker {
   /** Runs a task once after the delay. The task never runs within this call. */
   Timer schedule(Duration delay, Runnable task);
 
+  /**
+   * Schedules the next run of a task that polls for as long as the node runs. To share a wake-up
+   * with other timers, the run can be early or late by half of the interval, and by at most 250 ms.
+   */
+  default Timer schedulePoll(Duration interval, Runnable task) {
+    return schedule(interval, task);
+  }
+
   /** Returns {@link #nowNanos()} in milliseconds. */
   default long nowMillis() {
     return TimeUnit.NANOSECONDS.toMillis(nowNanos());

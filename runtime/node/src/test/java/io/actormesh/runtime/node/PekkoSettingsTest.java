@@ -222,6 +222,7 @@ class PekkoSettingsTest {
             DEFAULT_NAME,
             """
             pekko.cluster { log-info = on, gossip-interval = 2s, roles = [backend] }
+            pekko.actor.internal-dispatcher.executor = fork-join-executor
             pekko.coordinated-shutdown { exit-jvm = on, phases.before-service-unbind.timeout = 1h }
             """);
     Config pekko = result.system().getConfig("pekko");
@@ -229,6 +230,8 @@ class PekkoSettingsTest {
     assertThat(result.warnings()).isEmpty();
     assertThat(pekko.getBoolean("cluster.log-info")).isTrue();
     assertThat(pekko.getDuration("cluster.gossip-interval")).hasSeconds(2);
+    assertThat(pekko.getString("actor.internal-dispatcher.executor"))
+        .isEqualTo("fork-join-executor");
     assertThat(pekko.getStringList("cluster.roles")).contains("backend");
     assertThat(pekko.getDuration("coordinated-shutdown.phases.before-service-unbind.timeout"))
         .hasHours(1);

@@ -69,6 +69,8 @@ final class PekkoRules {
     for (String pool : List.of("actor.default", "actor.internal", "remote.default-remote")) {
       honored(DEFAULT, "pekko." + pool + "-dispatcher.", "fork-join-executor.parallelism-max");
     }
+    honored(DEFAULT, "pekko.", "actor.internal-dispatcher.executor");
+    honored(DEFAULT, "pekko.", "remote.default-remote-dispatcher.executor");
     honored(MERGED, "pekko.", "daemonic");
     riskyIf(
         true,
@@ -109,6 +111,8 @@ final class PekkoRules {
 
   private void cluster() {
     honored(MERGED, CLUSTER, "roles");
+    honored(
+        DEFAULT, "pekko.actor.deployment.", "\"/cluster/core/daemon/downingProvider\".dispatcher");
     honored(DEFAULT, CLUSTER, "gossip-interval", "leader-actions-interval", "use-dispatcher");
     honored(DEFAULT, CLUSTER, "unreachable-nodes-reaper-interval", "periodic-tasks-initial-delay");
     honored(DEFAULT, CLUSTER, "retry-unsuccessful-join-after", "jmx.multi-mbeans-in-same-jvm");

@@ -483,7 +483,7 @@ public final class KeyedServices {
     publishLinkState();
     repairUnowned();
     memory.poll();
-    node.timers().schedule(POLL_INTERVAL, this::poll);
+    node.timers().schedulePoll(POLL_INTERVAL, this::poll);
   }
 
   private void publishLinkState() {

@@ -34,6 +34,7 @@ import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.http.javadsl.server.Route;
 import org.jspecify.annotations.Nullable;
 
@@ -73,7 +74,9 @@ public final class Ingress {
                   parts.clients.sweep();
                   server.sweep();
                 },
-                system.executionContext());
+                system
+                    .dispatchers()
+                    .lookup(DispatcherSelector.fromConfig("pekko.actor.internal-dispatcher")));
   }
 
   /** Starts an ingress that serves only generated routes. */
