@@ -4,36 +4,33 @@
 #   docker build -f deploy/image/Dockerfile --build-arg JAR=samples/greeter/target/greeter.jar -t greeter:1.0.0 .
 #
 # The build context only needs to contain the jar.
-FROM eclipse-temurin:17-jre
+FROM eclipse-temurin:25-jre
 
 # An empty JAR would make COPY copy the whole build context.
 ARG JAR
 RUN case "$JAR" in *.jar) ;; *) echo "ERROR: Pass the path of the application's jar, as in --build-arg JAR=target/app.jar." >&2; exit 1 ;; esac
 COPY ${JAR} /app/app.jar
 
-# A class data sharing (CDS) archive halves the startup time and adds 100 MB to the image. To create the archive, a
-# training run starts the application as a single node with temporary state, and stops it when it is ready. If the
-# application cannot start during the build, pass --build-arg TRAINING=false.
+# The JVM options of the training run and of the node. The heap is limited to half of the container's memory, which
+# leaves room for classes, compiled code and network buffers. AlwaysActAsServerClassMachine makes G1 the default even in
+# small containers. Without AOTAdapterCaching, the cache has no code for the build machine's CPU. ArchiveRelocationMode
+# avoids a private copy of the cache in memory. The remaining options permit what Netty and Pekko need from the JDK.
+ENV IMAGE_JAVA_OPTIONS="-XX:MaxRAMPercentage=50 -XX:+AlwaysActAsServerClassMachine -XX:+ExitOnOutOfMemoryError \
+-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching -XX:ArchiveRelocationMode=0 \
+--add-opens=java.base/java.nio=ALL-UNNAMED --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED \
+--enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow -Dio.netty.tryReflectionSetAccessible=true"
+
+# A training run creates an AOT cache, which shortens the startup and adds 160 MB to the image. The run is isolated, and
+# needs no database or secrets. To skip it, pass --build-arg TRAINING=false. If the container's JAVA_TOOL_OPTIONS will
+# select ZGC or add modules, pass these options in --build-arg JAVA_TOOL_OPTIONS, or the JVM rejects the cache.
+# The cache is named after the jar's size and timestamp, so that a replaced jar never runs the cached classes.
 ARG TRAINING=true
-RUN bash -c ' \
-  fail() { echo "ERROR: $*" >&2; exit 1; }; \
-  ready() { exec 3<>/dev/tcp/127.0.0.1/7626 && printf "GET /health/ready HTTP/1.1\r\nHost: localhost\r\n\r\n" >&3 && \
-    read -r -t 5 _ status _ <&3 && [ "$status" = 200 ]; }; \
-  [ -f /app/app.jar ] && java --dry-run -jar /app/app.jar || fail "The file is not an executable jar for this JRE."; \
-  case $TRAINING in true) ;; false) exit 0 ;; *) fail "TRAINING must be true or false, but is $TRAINING." ;; esac; \
-  advice="Correct the problem in the log above, or skip the run with --build-arg TRAINING=false."; \
-  MESH_POLICIES_DIR=/tmp/policies MESH_STATE_URL=jdbc:h2:mem:archive MESH_ADMIN_PORT=7626 timeout -s KILL 300 \
-    java -XX:+AlwaysActAsServerClassMachine -XX:ArchiveClassesAtExit=/app/app.jsa -Dactormesh.warm-up=1s \
-    -jar /app/app.jar & node=$!; \
-  until (ready) 2>/dev/null; do \
-    kill -0 $node 2>/dev/null || fail "The application exited during the training run. $advice"; \
-    [ $SECONDS -lt 120 ] || { kill $node; fail "The training run was not ready within 120 s. $advice"; }; \
-    sleep 1; \
-  done; \
-  kill $node; wait $node; code=$?; \
-  [ $code = 143 ] || [ $code = 0 ] || fail "The training run ended with exit code $code. $advice"; \
-  [ -s /app/app.jsa ] || fail "The training run wrote no class archive. $advice"; \
-  rm -rf /tmp/policies'
+ARG JAVA_TOOL_OPTIONS
+RUN java --dry-run -jar /app/app.jar && case $TRAINING in \
+  true) MESH_TRAINING=on JAVA_TOOL_OPTIONS="$IMAGE_JAVA_OPTIONS -Xmx1g $JAVA_TOOL_OPTIONS" timeout 900 \
+    java -Xlog:aot=error -XX:AOTCacheOutput=/app/$(stat -c %s-%Y /app/app.jar).aot -jar /app/app.jar && ls /app/*.aot ;; \
+  false) ;; \
+  *) echo "ERROR: TRAINING must be true or false, but is $TRAINING." >&2; exit 1 ;; esac
 
 # The user ID is numeric so that Kubernetes can verify runAsNonRoot.
 USER 10001:10001
@@ -42,17 +39,12 @@ WORKDIR /app
 # Ports: cluster, link, HTTP ingress, admin, discovery contact point.
 EXPOSE 7355 7356 8080 7626 7627
 
-# The JVM replaces the shell as PID 1, so it receives SIGTERM directly and drains the node. The heap is limited to half
-# of the container's memory, which leaves room for classes, compiled code and network buffers.
-# AlwaysActAsServerClassMachine makes G1 the default collector even in small containers, where the JVM would select
-# Serial GC with its longer pauses. The node binds to all interfaces because the default, loopback, is unreachable from
-# outside the container. The options in JAVA_TOOL_OPTIONS follow these defaults, and therefore override them.
+# The JVM replaces the shell as PID 1, so it receives SIGTERM directly and drains the node. The node binds to all
+# interfaces, because loopback is unreachable from outside the container. The options in JAVA_TOOL_OPTIONS come last, and
+# therefore override the others. The JVM refuses to combine a cache with the options for class archives.
 # Temurin's entrypoint adds the certificates in /certificates to the trust store if USE_SYSTEM_CA_CERTS is set.
 ENTRYPOINT ["bash", "-c", "\
-  defaults=(-XX:MaxRAMPercentage=50 -XX:+AlwaysActAsServerClassMachine -XX:+ExitOnOutOfMemoryError \
-    -Dio.netty.tryReflectionSetAccessible=true -Dactormesh.cluster.bind-host=0.0.0.0); \
-  [ ! -f /app/app.jsa ] || defaults+=(-XX:SharedArchiveFile=/app/app.jsa); \
-  export JAVA_TOOL_OPTIONS=\"${defaults[*]} $JAVA_TOOL_OPTIONS\"; \
-  [ ! -x /__cacert_entrypoint.sh ] || temurin=/__cacert_entrypoint.sh; \
-  exec $temurin java --add-opens=java.base/java.nio=ALL-UNNAMED --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED \
-    -jar /app/app.jar \"$@\"", "app"]
+  compgen -G '/app/*.aot' >/dev/null && cache=-XX:AOTCache=/app/$(stat -c %s-%Y /app/app.jar).aot; \
+  [[ ! $JAVA_TOOL_OPTIONS$JDK_JAVA_OPTIONS =~ -Xshare:|SharedArchiveFile|ClassList|AOTCacheOutput ]] || cache=; \
+  export JAVA_TOOL_OPTIONS=\"$IMAGE_JAVA_OPTIONS $cache -Dactormesh.cluster.bind-host=0.0.0.0 $JAVA_TOOL_OPTIONS\"; \
+  exec $(command -v /__cacert_entrypoint.sh) java -jar /app/app.jar \"$@\"", "app"]

@@ -110,7 +110,7 @@ class StartAProjectTest {
         .content()
         .contains("COPY target/2nd-Shop.API.jar ", "docker build -t 2nd-shop.api .")
         // The template engine must leave the shell's variables alone.
-        .contains("node=$!;", "${defaults[*]}")
+        .contains("$(stat -c %s-%Y /app/app.jar)", "$JAVA_TOOL_OPTIONS$JDK_JAVA_OPTIONS")
         .endsWith("\\\"$@\\\"\", \"app\"]\n")
         .doesNotContain("#[[");
     assertThat(project.resolve(".dockerignore")).hasContent("*\n!target/2nd-Shop.API.jar");

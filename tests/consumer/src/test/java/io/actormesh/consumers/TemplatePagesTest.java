@@ -61,7 +61,7 @@ class TemplatePagesTest {
     assertThat(template("Dockerfile"))
         .endsWith(kubernetesDockerfile.replaceAll("(?s).*(ENTRYPOINT .*)", "$1") + "]]#")
         .contains(
-            kubernetesDockerfile.replaceAll("(?s).*(ARG TRAINING.*?\n\n).*", "$1"),
+            kubernetesDockerfile.replaceAll("(?s).*(ENV IMAGE_JAVA_OPTIONS.*esac\n\n).*", "$1"),
             "USER 10001:10001");
   }
 

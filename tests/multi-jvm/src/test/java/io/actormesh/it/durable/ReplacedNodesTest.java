@@ -107,10 +107,7 @@ class ReplacedNodesTest {
     }
   }
 
-  /**
-   * Creates a class data sharing (CDS) archive by running a single node once, as the Dockerfile
-   * does.
-   */
+  /** Creates a class data sharing (CDS) archive by running a single node once. */
   private void archiveClasses(PostgresServer database) {
     classPath =
         Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))

@@ -1,5 +1,6 @@
 package io.actormesh.it.pods;
 
+import io.actormesh.test.Jdk25;
 import io.actormesh.test.ModuleFiles;
 import io.actormesh.test.Needs;
 import io.actormesh.test.Prerequisites;
@@ -42,7 +43,8 @@ final class KubernetesCluster implements AutoCloseable {
         Program.of(
                 SCRIPTS.resolve("start-node"),
                 directory.toString(),
-                System.getProperty("java.home"))
+                System.getProperty("java.home"),
+                Jdk25.home().toString())
             .timeout(TIMEOUT)
             .start();
     node = started;

@@ -131,6 +131,13 @@ class RealPodsTest {
 
     namespace.awaitMesh(2);
     printTime("upgrade that corrects the tag", start);
+    // The cache must be valid after the layers are unpacked, and for the pod's user and options.
+    assertThat(namespace.pods())
+        .allSatisfy(
+            pod ->
+                assertThat(namespace.log(pod))
+                    .contains("-XX:AOTCache=")
+                    .doesNotContain("AOT cache", "WARNING:", "[warning]"));
     reusable = true;
   }
 
