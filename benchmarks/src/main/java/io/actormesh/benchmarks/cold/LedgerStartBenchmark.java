@@ -29,6 +29,13 @@ public final class LedgerStartBenchmark {
   /** The layout that Spring Boot's documentation recommends for production and for a cache. */
   private static final String EXTRACTED = "benchmarks/spring-ledger/target/extracted/" + SPRING_JAR;
 
+  /** The options with which the container image uses its cache. Both contenders have them. */
+  private static final List<String> IMAGE_OPTIONS =
+      List.of(
+          "-XX:+UnlockDiagnosticVMOptions",
+          "-XX:-AOTAdapterCaching",
+          "-XX:ArchiveRelocationMode=0");
+
   private static final int PORTS_PER_REPLICA = 4;
   private static final int ACCOUNTS = 20_000;
   private static final int IN_FLIGHT = 32;
@@ -99,6 +106,7 @@ public final class LedgerStartBenchmark {
     List<String> command = new ArrayList<>();
     command.add(ProcessHandle.current().info().command().orElseThrow());
     command.addAll(List.of("-Xmx384m", "-XX:+UseG1GC", "-Djdk.net.hosts.file=" + hosts));
+    command.addAll(IMAGE_OPTIONS);
     command.addAll(options);
     command.addAll(contender.arguments(database, ports, files));
     if (contender == Contender.SPRING) {

@@ -4,7 +4,6 @@ import io.actormesh.membership.pekko.PekkoDefaults;
 import io.actormesh.runtime.durable.DurableNode;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.InternalActorRef;
@@ -72,23 +71,19 @@ final class ShardingInternals {
    * method blocks.
    *
    * <p>Pekko starts the replicator of a role only with an entity type. This method starts an unused
-   * type under the actor name of a temporary proxy, so Pekko creates neither a shard region nor a
+   * type that has the replicator's actor name, so Pekko creates neither a shard region nor a
    * coordinator for it. The service's shard region uses the replicator later.
    */
   static void startReplicator(DurableNode node, String service) {
     ActorSystem system = node.system().classicSystem();
     var config = PekkoDefaults.section(node.application(), "pekko.cluster.sharding");
-    String type = "actormesh-replica-" + service;
     String role = KeyedServices.role(service);
-    var extractor = new KeyedServices.PartitionExtractor();
-    ClusterSharding sharding = ClusterSharding.get(system);
-    ActorRef proxy = sharding.startProxy(type, Optional.of(role), extractor);
     var unused =
-        sharding.start(
-            proxy.path().name(),
-            Props.empty(),
-            ClusterShardingSettings.create(config).withRole(role),
-            extractor);
-    proxy.tell(PoisonPill.getInstance(), ActorRef.noSender());
+        ClusterSharding.get(system)
+            .start(
+                role + "Replicator",
+                Props.empty(),
+                ClusterShardingSettings.create(config).withRole(role),
+                new KeyedServices.PartitionExtractor());
   }
 }
