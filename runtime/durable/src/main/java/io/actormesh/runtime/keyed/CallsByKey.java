@@ -52,6 +52,10 @@ final class CallsByKey<K, V> {
     calls.addLast(call);
   }
 
+  boolean isEmpty() {
+    return byKey.isEmpty();
+  }
+
   /** Returns whether a key has at least {@code minCalls} unfinished calls. */
   boolean hasAtLeast(K key, int minCalls) {
     Deque<V> calls = byKey.get(key);

@@ -170,7 +170,6 @@ public final class KeyedActors<C> {
   }
 
   private Behavior<KeyedMessage> run() {
-    timers.startTimerWithFixedDelay(Tick.CHECK_IDLE, idleActors.stepInterval());
     ownership.onParentStarted(context.getSelf());
     instance.lifecycle().onActorStarted(new InstanceActor(context.getSelf().narrow(), false));
     return Behaviors.receive(KeyedMessage.class)
@@ -286,6 +285,9 @@ public final class KeyedActors<C> {
       }
       actor = new KeyActor<>(key, partition, calls, now);
       actors.put(key, actor);
+      if (!timers.isTimerActive(Tick.CHECK_IDLE)) {
+        timers.startTimerWithFixedDelay(Tick.CHECK_IDLE, idleActors.stepInterval());
+      }
     }
     int maxCalls = settings.maxCalls(actor.isInTimeFor(call, now));
     if (actor.isFull(maxCalls)) {
@@ -525,6 +527,9 @@ public final class KeyedActors<C> {
   private Behavior<KeyedMessage> onIdleTick() {
     calls.sweep();
     idleActors.passivateIdle(instance.nowNanos());
+    if (actors.isEmpty() && calls.isEmpty()) {
+      timers.cancel(Tick.CHECK_IDLE);
+    }
     return Behaviors.same();
   }
 

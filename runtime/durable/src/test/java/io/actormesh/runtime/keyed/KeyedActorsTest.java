@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.actormesh.router.keyed.HeldPartitions;
+import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.config.KeyedSettings;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.host.FakeCall;
@@ -52,7 +53,8 @@ class KeyedActorsTest {
 
   record Fail(String id, ActorRef<Integer> replyTo) implements Command {}
 
-  private final HostFixture mesh = new HostFixture();
+  private final AtomicInteger clockReads = new AtomicInteger();
+  private final HostFixture mesh = new HostFixture(HostFixture.CONFIG, this::readClock);
   private final List<String> startedKeys = new CopyOnWriteArrayList<>();
   private final List<String> stoppedKeys = new CopyOnWriteArrayList<>();
   private final CountDownLatch gate = new CountDownLatch(1);
@@ -81,6 +83,11 @@ class KeyedActorsTest {
   void close() {
     gate.countDown();
     mesh.close();
+  }
+
+  private long readClock() {
+    clockReads.incrementAndGet();
+    return Ticker.system().nowNanos();
   }
 
   private Behavior<Command> tally(String id) {
@@ -262,6 +269,18 @@ class KeyedActorsTest {
 
     await().until(() -> stoppedKeys.size() == 4);
     assertThat(add("a").awaitReply()).isEqualTo(1);
+  }
+
+  @Test
+  void looksForIdleActorsOnlyWhileThereAreAny() {
+    for (int round = 1; round <= 2; round++) {
+      int passivations = round;
+      assertThat(add("a").awaitReply()).isEqualTo(1);
+      await().until(() -> stoppedKeys.size() == passivations);
+
+      // Each check reads the clock, and would run every 10 ms.
+      await().during(Duration.ofMillis(200)).until(() -> clockReads.getAndSet(0) == 0);
+    }
   }
 
   @Test
