@@ -7,14 +7,12 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.regex.Pattern;
 
 /** A running {@link ClusterNode}. */
 record NodeProcess(Process process, int clusterPort, int httpPort, int adminPort) {
 
   private static final HttpClient HTTP =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-  private static final Pattern NODE_NAME = Pattern.compile("\"name\":\\s*\"n\\d+\"");
   private static final Duration TIMEOUT = Duration.ofSeconds(70);
 
   long pid() {
@@ -37,12 +35,16 @@ record NodeProcess(Process process, int clusterPort, int httpPort, int adminPort
         .join();
   }
 
-  /** Returns the number of members that this node knows, or -1 if it does not respond. */
+  /** Returns the number of reachable and unreachable members that this node knows. */
   int members() {
-    return admin("GET", "/mesh/v1/nodes", "")
-        .thenApply(response -> (int) NODE_NAME.matcher(response.body()).results().count())
-        .exceptionally(failure -> -1)
-        .join();
+    return (int)
+        admin("GET", "/metrics", "")
+            .join()
+            .body()
+            .lines()
+            .filter(line -> line.startsWith("mesh_cluster_members{"))
+            .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
+            .sum();
   }
 
   private static CompletableFuture<HttpResponse<String>> send(
