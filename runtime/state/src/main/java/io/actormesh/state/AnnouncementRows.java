@@ -65,7 +65,7 @@ final class AnnouncementRows {
       Jdbc.update(connection, WRITE_MEMBER.text(), WRITE_MEMBER.arguments(incarnation, text, now));
       return;
     }
-    Object[] values = {now, text.getBytes(UTF_8), Long.toHexString(incarnation)};
+    Object[] values = {now, text.getBytes(UTF_8), key(own)};
     String update =
         "UPDATE actormesh_reminder SET due = ?, message = ?" + IN_REMINDERS + " AND name = ?";
     if (Jdbc.update(connection, update, values) == 0) {
@@ -76,6 +76,23 @@ final class AnnouncementRows {
               + (Long.MAX_VALUE + ", 0)");
       Jdbc.update(connection, insert, values);
     }
+  }
+
+  /**
+   * Returns a PostgreSQL statement that renews an existing row at the time {@code status.now}. Its
+   * parameters are the text and the {@link #key}, and conditions can be appended.
+   */
+  static String renewal(boolean arbiter) {
+    return arbiter
+        ? "UPDATE actormesh_member SET address = ?, renewal = status.now, changed = now()"
+            + (" FROM status" + IN_MEMBERS + " AND incarnation = ?")
+        : "UPDATE actormesh_reminder SET message = convert_to(?, 'UTF8'), due = status.now"
+            + (" FROM status" + IN_REMINDERS + " AND name = ?");
+  }
+
+  static Object key(Announcement own) {
+    long incarnation = own.process().incarnation();
+    return own.arbiter() ? (Object) incarnation : Long.toHexString(incarnation);
   }
 
   /** Deletes the rows of processes that stopped long ago. */

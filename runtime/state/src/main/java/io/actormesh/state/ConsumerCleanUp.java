@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Deletes the pending rows of retired consumers, and the events whose deletion had to wait for a
@@ -51,6 +52,17 @@ final class ConsumerCleanUp {
     this.deletion = new EventDeletion(journal);
     this.writers = writers;
     this.clock = clock;
+  }
+
+  /** Returns a value if the last check has found nothing to delete. */
+  static Optional<String> idleSignal(Signals signals) {
+    return Signals.join(
+        List.of(
+            signals.readIfAccessible(
+                "actormesh_consumer", "SELECT 1 WHERE NOT EXISTS (" + RETIRED + ")"),
+            signals.readIfAccessible(
+                "actormesh_deferred_deletion",
+                "SELECT 1 WHERE (SELECT min(persistence_id) FROM actormesh_deferred_deletion) IS NULL")));
   }
 
   /** Implements {@link ConsumerStore#cleanUp}. */

@@ -164,6 +164,12 @@ final class ConsumerTables {
     return triggers;
   }
 
+  /** Returns a PostgreSQL expression for the number of enabled triggers. */
+  String triggerCount() {
+    String table = Signals.literal(journal.expand("{event_journal}"));
+    return "SELECT count(*) FROM (" + POSTGRESQL_TRIGGERS.replace("?", table) + ") triggers";
+  }
+
   private boolean hasTriggers(Connection connection) throws SQLException {
     List<String> names =
         database == Database.POSTGRESQL

@@ -11,6 +11,9 @@ import java.util.List;
  */
 final class ErasureMarkers {
 
+  /** A query for the erasures of all services. */
+  static final String ALL = "SELECT 1 FROM " + ReminderTable.NAME + " WHERE service = '$erasure'";
+
   private static final String FORMAT = "1/erasure";
   private static final String OF_SERVICE = " WHERE service = '$erasure' AND name = ?";
   private static final String OF_KEY = OF_SERVICE + " AND actor_key = ?";

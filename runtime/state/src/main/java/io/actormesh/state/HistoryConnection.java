@@ -8,6 +8,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * another server, so each transaction then starts with a {@link PostgresHistory#guard}.
  */
 final class HistoryConnection implements InvocationHandler {
+
+  private static final ThreadLocal<Boolean> VALIDATES = ThreadLocal.withInitial(() -> true);
 
   private final Connection connection;
   private final DatabaseHistory history;
@@ -37,6 +40,18 @@ final class HistoryConnection implements InvocationHandler {
     return Proxies.of(Connection.class, new HistoryConnection(session, gate));
   }
 
+  /**
+   * Borrows a connection without the pool's validation query, for a caller that tests it itself.
+   */
+  static Connection borrowUnvalidated(DataSource pool) throws SQLException {
+    VALIDATES.set(false);
+    try {
+      return pool.getConnection();
+    } finally {
+      VALIDATES.remove();
+    }
+  }
+
   @Override
   public @Nullable Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
     switch (method.getName()) {
@@ -44,7 +59,7 @@ final class HistoryConnection implements InvocationHandler {
         return prepare(method, arguments);
       }
       case "isValid" -> {
-        return isCurrent() && connection.isValid((Integer) arguments[0]);
+        return isCurrent() && (!VALIDATES.get() || connection.isValid((Integer) arguments[0]));
       }
       case "setAutoCommit" -> {
         connection.setAutoCommit((Boolean) arguments[0]);

@@ -12,6 +12,9 @@ final class IdempotencySql {
 
   static final String TABLE = "actormesh_idempotency_key";
 
+  static final String EXPIRED =
+      "SELECT 1 FROM " + TABLE + " WHERE expires <= CURRENT_TIMESTAMP ORDER BY expires";
+
   /** The earliest format whose readers can use a row; see {@link KeyRows}. */
   static final int FORMAT = 1;
 

@@ -8,6 +8,7 @@ import io.actormesh.runtime.state.DatabaseHistory;
 import io.actormesh.runtime.state.HistoryGate;
 import io.actormesh.runtime.state.StoreUnavailableException;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Properties;
@@ -55,15 +56,21 @@ final class JdbcAnnouncements implements AnnouncementStore {
   private final String url;
   private final StateSettings settings;
   private final Primaries primaries;
+  private final Signals signals;
   private @Nullable Connection connection;
 
   /** The history at the start of the connection, or null if the database is not PostgreSQL. */
   private @Nullable DatabaseHistory history;
 
+  /** Whether the last exchange has written this node's row, so that the next can just renew it. */
+  private boolean renews;
+
+  private boolean readsReminders;
   private boolean severalPrimaries;
   private long writes;
 
-  JdbcAnnouncements(String url, StateSettings settings, HistoryGate gate) {
+  JdbcAnnouncements(String url, StateSettings settings, HistoryGate gate, Signals signals) {
+    this.signals = signals;
     this.url = url;
     this.settings = settings;
     this.primaries = new Primaries(url, gate);
@@ -74,9 +81,17 @@ final class JdbcAnnouncements implements AnnouncementStore {
     boolean succeeded = false;
     try {
       Connection open = connection == null ? connect() : connection;
-      Probe probe = probe(open, own != null && own.arbiter(), reads);
-      if (own != null && probe.writable()) {
-        write(open, own, probe.status().now());
+      Probe probe = renews && own != null && !reads ? renew(open, own) : null;
+      if (probe == null) {
+        probe = probe(open, own != null && own.arbiter(), reads);
+        if (own != null && probe.writable()) {
+          AnnouncementRows.write(open, own, probe.status().now());
+        }
+      }
+      renews = own != null && probe.writable();
+      readsReminders = probe.status().reminders();
+      if (own != null && renews && writes++ % CLEAN_UP_EVERY == 0) {
+        AnnouncementRows.cleanUp(open, own.arbiter(), probe.status().now());
       }
       Reply reply =
           new Reply(
@@ -95,10 +110,43 @@ final class JdbcAnnouncements implements AnnouncementStore {
     }
   }
 
-  private void write(Connection open, Announcement own, long now) throws SQLException {
-    AnnouncementRows.write(open, own, now);
-    if (writes++ % CLEAN_UP_EVERY == 0) {
-      AnnouncementRows.cleanUp(open, own.arbiter(), now);
+  /**
+   * Probes PostgreSQL, renews the existing row and evaluates the signals in one statement. Returns
+   * null if the row has not been renewed, so that separate statements find the cause.
+   */
+  private @Nullable Probe renew(Connection open, Announcement own) throws SQLException {
+    DatabaseHistory server = history;
+    if (server == null || primaries.refusal(server).isPresent()) {
+      return null;
+    }
+    Signals.Batch batch = readsReminders ? signals.batch() : null;
+    String sql =
+        ("WITH status AS (" + POSTGRESQL_STATUS + "), renewed AS (")
+            + AnnouncementRows.renewal(own.arbiter())
+            + " AND writes AND process = ? RETURNING 1)"
+            + (" SELECT status.*" + (batch == null ? "" : ", " + batch.column() + " AS signals"))
+            + " FROM status, renewed";
+    try {
+      return Jdbc.first(
+              open,
+              sql,
+              row -> {
+                if (batch != null) {
+                  batch.complete(row, "signals");
+                }
+                return toProbe(row, server, false);
+              },
+              own.arbiter(),
+              AnnouncementFormat.format(own),
+              AnnouncementRows.key(own),
+              server.process())
+          .orElse(null);
+    } catch (SQLException e) {
+      // Class 42 means a missing table or privilege.
+      if (SqlErrors.isReadOnly(e) || String.valueOf(e.getSQLState()).startsWith("42")) {
+        return null;
+      }
+      throw e;
     }
   }
 
@@ -111,30 +159,29 @@ final class JdbcAnnouncements implements AnnouncementStore {
       throw new SQLException("The server is a former primary");
     }
     boolean subscriber = beforeJoin && isSubscriber(open);
-    return Jdbc.query(
-            open,
-            POSTGRESQL_STATUS,
-            row -> {
-              // A pooler can send a statement to another server.
-              if (!row.getString("process").equals(server.process())) {
-                throw new SQLException("The server has restarted or failed over");
-              }
-              return new Probe(
-                  new AnnouncementRows.Status(
-                      row.getLong("now"),
-                      row.getLong("started"),
-                      row.getBoolean("reads_reminders"),
-                      row.getBoolean("reads_members")),
-                  new DatabaseInstance(
-                      server.process(),
-                      row.getString("schema_id"),
-                      server.system(),
-                      server.timeline(),
-                      subscriber),
-                  row.getBoolean("writes"));
-            },
-            arbiter)
+    return Jdbc.query(open, POSTGRESQL_STATUS, row -> toProbe(row, server, subscriber), arbiter)
         .get(0);
+  }
+
+  private static Probe toProbe(ResultSet row, DatabaseHistory server, boolean subscriber)
+      throws SQLException {
+    // A pooler can send a statement to another server.
+    if (!row.getString("process").equals(server.process())) {
+      throw new SQLException("The server has restarted or failed over");
+    }
+    return new Probe(
+        new AnnouncementRows.Status(
+            row.getLong("now"),
+            row.getLong("started"),
+            row.getBoolean("reads_reminders"),
+            row.getBoolean("reads_members")),
+        new DatabaseInstance(
+            server.process(),
+            row.getString("schema_id"),
+            server.system(),
+            server.timeline(),
+            subscriber),
+        row.getBoolean("writes"));
   }
 
   private Probe portableProbe(Connection open) throws SQLException {
@@ -150,6 +197,10 @@ final class JdbcAnnouncements implements AnnouncementStore {
 
   private Connection connect() throws SQLException {
     Properties credentials = Connections.credentials(url, settings);
+    if (database() == Database.POSTGRESQL) {
+      // A plan that was cached for an empty reminder table may use the wrong index for a signal.
+      credentials.put("prepareThreshold", "0");
+    }
     Primaries.Session session =
         database() == Database.POSTGRESQL ? primaries.open(credentials) : null;
     Connection opened = session == null ? StateDriver.open(url, credentials) : session.connection();
@@ -180,6 +231,7 @@ final class JdbcAnnouncements implements AnnouncementStore {
   public void close() {
     Connection open = connection;
     connection = null;
+    renews = false;
     try {
       if (open != null) {
         open.close();

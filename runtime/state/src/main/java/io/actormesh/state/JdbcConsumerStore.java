@@ -24,7 +24,9 @@ import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.serialization.SerializationExtension;
@@ -47,18 +49,21 @@ final class JdbcConsumerStore implements ConsumerStore {
   private final ConsumerCleanUp cleanUp;
   private final CommitListeners listeners;
   private final Database database;
+  private final Signals signals;
 
   JdbcConsumerStore(
       ActorSystem system,
       Database database,
       DataSource pool,
       StateSettings settings,
-      PositionCheck positions) {
+      PositionCheck positions,
+      NodeSignals signals) {
     InstantSource clock = ApplicationClock.of(system);
     SqlTemplate journal = ConsumerSchema.journal(system.settings().config());
     OpenWriters writers = new OpenWriters(database, journal);
     this.database = database;
     this.pool = pool;
+    this.signals = signals.check();
     this.settings = settings;
     this.tables = new ConsumerTables(database, journal, settings);
     this.keys = new PendingKeys(database);
@@ -69,7 +74,7 @@ final class JdbcConsumerStore implements ConsumerStore {
     this.warnings = PostgresWarnings.of(system);
     this.positions = positions;
     this.backlogs = new Backlogs(database, clock);
-    this.workflows = new JdbcWorkflowIndex(database, clock, this::run);
+    this.workflows = new JdbcWorkflowIndex(database, clock, this::run, signals.inspection());
     this.cleanUp = new ConsumerCleanUp(database, journal, writers, clock);
     this.listeners = CommitListeners.of(system);
   }
@@ -247,6 +252,29 @@ final class JdbcConsumerStore implements ConsumerStore {
   @Override
   public boolean cleanUp() {
     return run(connection -> tables.verify(connection) && cleanUp.run(connection));
+  }
+
+  @Override
+  public boolean hadNothingPending(RegisteredConsumer consumer) {
+    return signals.isEmpty(
+        "SELECT 1 FROM actormesh_pending WHERE consumer_id = "
+            + consumer.id()
+            + PendingKeys.IN_ORDER);
+  }
+
+  @Override
+  public Optional<String> version() {
+    return Signals.join(
+        List.of(
+            signals.version("actormesh_consumer", "id"),
+            signals.version("actormesh_consumer_pause", "consumer_id"),
+            signals.read(tables.triggerCount()),
+            ConsumerCleanUp.idleSignal(signals)));
+  }
+
+  @Override
+  public CompletableFuture<Boolean> nextCheck() {
+    return signals.next().copy();
   }
 
   @Override

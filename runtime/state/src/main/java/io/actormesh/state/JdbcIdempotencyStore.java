@@ -23,6 +23,7 @@ final class JdbcIdempotencyStore implements IdempotencyStore {
 
   private final Tables tables;
   private final Database database;
+  private final Signals signals;
   private final IdempotencySql sql;
   private final ApplicationClock clock;
   private final IdempotencyWrites writes;
@@ -32,7 +33,9 @@ final class JdbcIdempotencyStore implements IdempotencyStore {
   private final BatchedLookup<KeyEntry, KeyEntry> updates;
   private volatile boolean ready;
 
-  private JdbcIdempotencyStore(ActorSystem<?> system, Database database, Tables tables) {
+  private JdbcIdempotencyStore(
+      ActorSystem<?> system, Database database, Tables tables, Signals signals) {
+    this.signals = signals;
     this.tables = tables;
     this.database = database;
     this.sql = new IdempotencySql(database);
@@ -50,7 +53,8 @@ final class JdbcIdempotencyStore implements IdempotencyStore {
   }
 
   /** Implements {@link JdbcStateStore#idempotencyKeys}. */
-  static IdempotencyStore open(ActorSystem<?> system, String url, StateSettings settings) {
+  static IdempotencyStore open(
+      ActorSystem<?> system, String url, StateSettings settings, Signals signals) {
     Database database = Database.of(url).orElseThrow();
     if (IdempotencySql.schema(database).isEmpty()) {
       throw new IllegalStateException(
@@ -60,7 +64,7 @@ final class JdbcIdempotencyStore implements IdempotencyStore {
               + " deduplicated(...) from the contract");
     }
     JdbcIdempotencyStore store =
-        new JdbcIdempotencyStore(system, database, new Tables(url, settings));
+        new JdbcIdempotencyStore(system, database, new Tables(url, settings), signals);
     PostgresWarnings.of(system.classicSystem())
         .require(PostgresWarnings.WRITE, IdempotencySql.TABLE);
     try (Connection connection = Connections.open(url, settings)) {
@@ -175,6 +179,9 @@ final class JdbcIdempotencyStore implements IdempotencyStore {
 
   @Override
   public CompletionStage<Integer> deleteExpired(int limit) {
+    if (ready && signals.isEmpty(IdempotencySql.shifted(IdempotencySql.EXPIRED, clock))) {
+      return CompletableFuture.completedFuture(0);
+    }
     return run(IdempotencySql.shifted(sql.deleteExpired(), clock), limit);
   }
 }

@@ -55,16 +55,25 @@ final class JdbcStateDatabase implements StateDatabase {
   private final StoredSnapshots snapshots;
   private final boolean meshJournal;
   private final HikariDataSource pool;
+  private final NodeSignals signals;
+  private final Optional<CombinedCheck> combined;
+  private final Runnable trim;
   private final ActorSystem<?> system;
   private volatile @Nullable EventAdapters adapters;
   private volatile boolean verified;
 
-  JdbcStateDatabase(ActorSystem<?> system, String storeId, String url, StateSettings settings) {
+  JdbcStateDatabase(
+      ActorSystem<?> system,
+      String storeId,
+      String url,
+      StateSettings settings,
+      NodeSignals signals) {
     this(
         system,
         storeId,
         url,
         settings,
+        signals,
         ((HikariCPJdbcDataSource) slick(system).database().source()).ds(),
         slick(system).profile()::quoteIdentifier);
   }
@@ -79,6 +88,7 @@ final class JdbcStateDatabase implements StateDatabase {
       String storeId,
       String url,
       StateSettings settings,
+      NodeSignals signals,
       HikariDataSource pool,
       UnaryOperator<String> quote) {
     Config config = system.settings().config();
@@ -89,6 +99,12 @@ final class JdbcStateDatabase implements StateDatabase {
     this.tables = new Tables(url, settings);
     this.entities = new EntityTables(config, database, quote);
     this.pool = pool;
+    this.signals = signals;
+    this.combined =
+        markers
+            .filter(any -> database == Database.POSTGRESQL)
+            .map(verifying -> new CombinedCheck(pool, verifying, signals));
+    this.trim = PoolTrimmer.of(pool, database, settings);
     this.journal = ConsumerSchema.journal(config);
     this.consumerErasure =
         new ConsumerErasure(new ConsumerTables(database, journal, settings), journal);
@@ -97,10 +113,17 @@ final class JdbcStateDatabase implements StateDatabase {
     markers.ifPresent(verifying -> verifying.watch(commits));
     this.positions = new PositionCheck(database, journal);
     this.consumers =
-        new JdbcConsumerStore(system.classicSystem(), database, pool, settings, positions);
+        new JdbcConsumerStore(system.classicSystem(), database, pool, settings, positions, signals);
     this.views =
         new JdbcViewStore(
-            system.classicSystem(), pool, database, settings, tables, journal, positions);
+            system.classicSystem(),
+            pool,
+            database,
+            settings,
+            tables,
+            journal,
+            positions,
+            signals.check());
     this.snapshots = new JdbcSnapshots(system.classicSystem(), this, quote);
     this.meshJournal = usesMeshJournal(config);
   }
@@ -117,23 +140,22 @@ final class JdbcStateDatabase implements StateDatabase {
   }
 
   @Override
-  public void check(DatabaseClock clock) {
-    try (Connection connection = pool.getConnection()) {
-      // The marker comes first, so that another database gets no tables and does not set the clock.
-      if (markers.isPresent()) {
-        markers.get().verify(connection);
+  public void check(DatabaseClock clock, boolean inspects) {
+    try {
+      boolean unchanged =
+          verified && combined.isPresent() && combined.get().passes(clock, inspects);
+      try (Connection connection = pool.getConnection()) {
+        if (!unchanged) {
+          checkSeparately(connection, clock);
+        }
+        if (database == Database.POSTGRESQL) {
+          SequenceCheck.of(system.classicSystem()).runIfDue(connection);
+        }
+        if (markers.isPresent()) {
+          markers.get().renewIfDue(connection, clock.millis());
+        }
       }
-      clock.synchronize(() -> readTimeOfPrimary(connection));
-      if (!verified || !Tables.allExist(connection)) {
-        tables.ensure(connection);
-        verified = true;
-      }
-      if (database == Database.POSTGRESQL) {
-        SequenceCheck.of(system.classicSystem()).runIfDue(connection);
-      }
-      if (markers.isPresent()) {
-        markers.get().renewIfDue(connection, clock.millis());
-      }
+      trim.run();
     } catch (SQLException e) {
       // A connection can pass the pool's validation even though its server has become a standby, or
       // H2 has closed the database after an I/O error. Evict all connections, so that new
@@ -142,6 +164,18 @@ final class JdbcStateDatabase implements StateDatabase {
         pool.getHikariPoolMXBean().softEvictConnections();
       }
       throw accessFailure(e);
+    }
+  }
+
+  private void checkSeparately(Connection connection, DatabaseClock clock) throws SQLException {
+    // The marker comes first, so that another database gets no tables and does not set the clock.
+    if (markers.isPresent()) {
+      markers.get().verify(connection);
+    }
+    clock.synchronize(() -> readTimeOfPrimary(connection));
+    if (!verified || !Tables.allExist(connection)) {
+      tables.ensure(connection);
+      verified = true;
     }
   }
 
@@ -240,7 +274,9 @@ final class JdbcStateDatabase implements StateDatabase {
 
   @Override
   public List<String> incompleteErasures(String service) {
-    return run(connection -> ErasureMarkers.keys(connection, database, service));
+    return signals.check().isEmpty(ErasureMarkers.ALL)
+        ? List.of()
+        : run(connection -> ErasureMarkers.keys(connection, database, service));
   }
 
   @Override
@@ -296,7 +332,11 @@ final class JdbcStateDatabase implements StateDatabase {
       return List.of();
     }
     List<String> warnings = new ArrayList<>(SequenceCheck.of(system.classicSystem()).warnings());
-    warnings.addAll(run(PostgresWarnings.of(system.classicSystem())::find));
+    warnings.addAll(
+        run(
+            connection ->
+                PostgresWarnings.of(system.classicSystem())
+                    .find(connection, signals.inspection())));
     return warnings;
   }
 

@@ -64,6 +64,7 @@ public final class JdbcStateStore implements StateStore {
   private final String id = UUID.randomUUID().toString();
 
   private final HistoryGate history = new HistoryGate();
+  private final NodeSignals signals = new NodeSignals();
 
   /** Creates the store. {@link java.util.ServiceLoader} calls this constructor. */
   public JdbcStateStore() {}
@@ -178,9 +179,7 @@ public final class JdbcStateStore implements StateStore {
     pool.put("password", settings.password());
     pool.put("numThreads", settings.connections());
     pool.put("maxConnections", settings.connections());
-    // Keep all connections open. Opening a connection is slow under load, which is exactly when all
-    // connections are needed.
-    pool.put("minConnections", database == Database.H2 ? 1 : settings.connections());
+    pool.put("minConnections", database == Database.H2 ? 1 : settings.idleConnections());
     pool.put("connectionTimeout", 2000);
     pool.put("validationTimeout", 1000);
     if (database == Database.POSTGRESQL) {
@@ -203,7 +202,7 @@ public final class JdbcStateStore implements StateStore {
 
   @Override
   public StateDatabase database(ActorSystem<?> system, StateSettings settings) {
-    return new JdbcStateDatabase(system, id, url(settings), settings);
+    return new JdbcStateDatabase(system, id, url(settings), settings, signals);
   }
 
   @Override
@@ -219,12 +218,12 @@ public final class JdbcStateStore implements StateStore {
     HikariDataSource pool = new HikariDataSource(config);
     var unused = system.getWhenTerminated().thenRun(pool::close);
     return new JdbcStateDatabase(
-        system, unverified, url(settings), settings, pool, ViewSchema::quote);
+        system, unverified, url(settings), settings, new NodeSignals(), pool, ViewSchema::quote);
   }
 
   @Override
   public IdempotencyStore idempotencyKeys(ActorSystem<?> system, StateSettings settings) {
-    return JdbcIdempotencyStore.open(system, url(settings), settings);
+    return JdbcIdempotencyStore.open(system, url(settings), settings, signals.check());
   }
 
   @Override
@@ -252,7 +251,7 @@ public final class JdbcStateStore implements StateStore {
 
   @Override
   public AnnouncementStore announcements(StateSettings settings) {
-    return new JdbcAnnouncements(url(settings), settings, history);
+    return new JdbcAnnouncements(url(settings), settings, history, signals.announcement());
   }
 
   @Override
@@ -262,7 +261,7 @@ public final class JdbcStateStore implements StateStore {
 
   @Override
   public ReminderStore reminders(StateSettings settings) {
-    return ReminderTable.of(id, url(settings), settings);
+    return ReminderTable.of(id, url(settings), settings, signals);
   }
 
   @Override

@@ -125,6 +125,14 @@ final class JdbcStoreMarkers implements StoreMarkers {
     trusted.set(onMarkerLost);
   }
 
+  String node() {
+    return node;
+  }
+
+  HistoryGate gate() {
+    return gate;
+  }
+
   /** Fails unless the database is trusted. Does not access the database. */
   void requireTrusted() throws SQLException {
     if (trusted.get() == null) {

@@ -65,6 +65,7 @@ final class JdbcViewStore implements ViewStore {
   private final Serialization serialization;
   private final PostgresWarnings warnings;
   private final PositionCheck positions;
+  private final Signals signals;
 
   JdbcViewStore(
       ActorSystem system,
@@ -73,7 +74,9 @@ final class JdbcViewStore implements ViewStore {
       StateSettings settings,
       Tables tables,
       SqlTemplate journal,
-      PositionCheck positions) {
+      PositionCheck positions,
+      Signals signals) {
+    this.signals = signals;
     this.pool = pool;
     this.settings = settings;
     this.schema = new ViewSchema(database);
@@ -107,6 +110,14 @@ final class JdbcViewStore implements ViewStore {
     ViewSchema.names(table)
         .forEach(name -> warnings.require(PostgresWarnings.READ, ViewSchema.REGISTRY, name));
     return run(connection -> registry.find(connection, table));
+  }
+
+  @Override
+  public Optional<String> version() {
+    return Signals.join(
+        List.of(
+            signals.version(ViewSchema.REGISTRY, "consumer"),
+            signals.version("actormesh_consumer", "id")));
   }
 
   @Override

@@ -43,12 +43,14 @@ final class JdbcWorkflowIndex implements WorkflowIndex {
   private final Database database;
   private final InstantSource clock;
   private final Runner runner;
+  private final Signals signals;
   private final ScanCache<Counts> counts;
 
   /** The key of a pending row, in the collation of the reminder table. */
   private final String pendingKey;
 
-  JdbcWorkflowIndex(Database database, InstantSource clock, Runner runner) {
+  JdbcWorkflowIndex(Database database, InstantSource clock, Runner runner, Signals signals) {
+    this.signals = signals;
     this.database = database;
     this.clock = clock;
     this.runner = runner;
@@ -68,6 +70,20 @@ final class JdbcWorkflowIndex implements WorkflowIndex {
                       countPending(connection, consumer).plus(countWaiting(connection, consumer));
                   return new ScanCache.Scan<>(new Counts(all.running(), all.stuck()), all.rows());
                 }));
+  }
+
+  @Override
+  public Optional<Long> recentlyWaiting(RegisteredConsumer consumer) {
+    String service = Signals.literal(consumer.source().service());
+    return signals
+        .read(
+            ("SELECT count(CASE WHEN " + IS_DUE + " THEN 1 END) FROM (SELECT name")
+                + (" FROM actormesh_reminder WHERE service = "
+                    + service
+                    + " LIMIT "
+                    + PendingPages.ROWS)
+                + (") r HAVING count(*) < " + PendingPages.ROWS))
+        .map(Long::valueOf);
   }
 
   /** Counts the instances with pending events, except those that {@link #countWaiting} counts. */

@@ -47,7 +47,11 @@ final class LockHolders {
   private Map<String, Double> starts = Map.of();
 
   /** Returns a warning for each old transaction. Blocks. */
-  synchronized List<String> warnings(Connection connection) throws SQLException {
+  synchronized List<String> warnings(Connection connection, Signals signals) throws SQLException {
+    if (signals.isEmpty(LOCKS)) {
+      starts = Map.of();
+      return List.of();
+    }
     List<Holder> holders =
         Jdbc.query(
             connection,

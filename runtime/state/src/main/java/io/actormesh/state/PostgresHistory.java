@@ -3,6 +3,7 @@ package io.actormesh.state;
 import io.actormesh.runtime.state.DatabaseHistory;
 import io.actormesh.runtime.state.HistoryGate;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Set;
 
@@ -123,12 +124,20 @@ final class PostgresHistory {
         + (" WHEN '" + expected.replace("'", "''") + "' THEN '1' ELSE '" + CHANGED + "' END)::int");
   }
 
+  /** Returns a {@link #guard} whose row has the positions, and to which columns can be appended. */
+  static String positionsQuery(DatabaseHistory history) {
+    return guard(history) + (history.timeline() == 0 ? NO_POSITIONS : POSITIONS);
+  }
+
+  static HistoryGate.Positions positions(ResultSet row) throws SQLException {
+    return new HistoryGate.Positions(row.getLong(2), row.getLong(3));
+  }
+
   /** Returns the positions of a history, and fails if the connection sees another one. */
   static HistoryGate.Positions positions(Connection connection, DatabaseHistory history)
       throws SQLException {
     try {
-      return positions(
-          connection, guard(history) + (history.timeline() == 0 ? NO_POSITIONS : POSITIONS));
+      return positions(connection, positionsQuery(history));
     } catch (SQLException e) {
       if (!UNSUPPORTED.contains(String.valueOf(e.getSQLState()))) {
         throw e;
@@ -140,9 +149,7 @@ final class PostgresHistory {
   private static HistoryGate.Positions positions(Connection connection, String sql)
       throws SQLException {
     try {
-      return Jdbc.query(
-              connection, sql, row -> new HistoryGate.Positions(row.getLong(2), row.getLong(3)))
-          .get(0);
+      return Jdbc.query(connection, sql, PostgresHistory::positions).get(0);
     } catch (SQLException e) {
       throw translate(e);
     }

@@ -20,6 +20,12 @@ final class PostgresSession {
   private static final String USE_INDEXES = "SET enable_seqscan = off";
 
   /**
+   * The setting that disables the compilation of queries. It takes up to a second, and the
+   * estimated cost of the {@link CombinedCheck} can exceed its threshold.
+   */
+  private static final String NO_COMPILATION = "SET jit = off";
+
+  /**
    * The statement timeout, which is shorter than the socket timeout of 10 seconds. Without it, a
    * statement whose connection has been abandoned would keep waiting for its lock, and could commit
    * after the entity's next incarnation has recovered.
@@ -45,6 +51,7 @@ final class PostgresSession {
       String.join(
           "; ",
           USE_INDEXES,
+          NO_COMPILATION,
           READ_COMMITTED,
           limit("statement_timeout", STATEMENT_TIMEOUT_MILLIS, false));
 

@@ -16,10 +16,6 @@ final class PostgresWarnings implements Extension {
   static final String READ = "SELECT";
   static final String WRITE = "SELECT, INSERT, UPDATE, DELETE";
 
-  private static final String DENIED =
-      "SELECT p FROM unnest(string_to_array(?, ', ')) p"
-          + " WHERE NOT has_table_privilege(to_regclass(?), p)";
-
   /** The start time of another role's transaction is hidden, but its age in transactions is not. */
   private static final String OLD_TRANSACTION =
       """
@@ -28,7 +24,7 @@ final class PostgresWarnings implements Extension {
         AND to_regclass('actormesh_pending') IS NOT NULL
         AND (writes > 5000 AND coalesce(xact_start < now() - INTERVAL '30 s', true)
           OR writes > 0 AND xact_start < now() - INTERVAL '5 min')
-      ORDER BY writes DESC LIMIT 1
+      ORDER BY writes DESC
       """;
 
   private static final AbstractExtensionId<PostgresWarnings> ID =
@@ -56,10 +52,15 @@ final class PostgresWarnings implements Extension {
   }
 
   /** Returns the current warnings. Blocks. */
-  List<String> find(Connection connection) throws SQLException {
+  List<String> find(Connection connection, Signals signals) throws SQLException {
     List<String> warnings = new ArrayList<>();
     for (Map.Entry<String, String> table : privileges.entrySet()) {
-      List<String> denied = Jdbc.strings(connection, DENIED, table.getValue(), table.getKey());
+      String query =
+          ("SELECT p FROM unnest(string_to_array('" + table.getValue() + "', ', ')) p")
+              + (" WHERE NOT has_table_privilege(to_regclass("
+                  + Signals.literal(table.getKey())
+                  + "), p)");
+      List<String> denied = signals.isEmpty(query) ? List.of() : Jdbc.strings(connection, query);
       if (!denied.isEmpty()) {
         warnings.add(
             "The database user cannot access the table "
@@ -72,14 +73,18 @@ final class PostgresWarnings implements Extension {
                 + Jdbc.strings(connection, "SELECT quote_ident(current_user)").get(0));
       }
     }
-    for (String pid : Jdbc.strings(connection, OLD_TRANSACTION)) {
+    List<String> pids =
+        signals.isEmpty(OLD_TRANSACTION)
+            ? List.of()
+            : Jdbc.strings(connection, OLD_TRANSACTION + " LIMIT 1");
+    for (String pid : pids) {
       warnings.add(
           "An old transaction of the database session with pid "
               + pid
               + " prevents the removal of acknowledged events, which slows down consumers. End it,"
               + " or set idle_in_transaction_session_timeout.");
     }
-    warnings.addAll(lockHolders.warnings(connection));
+    warnings.addAll(lockHolders.warnings(connection, signals));
     return warnings;
   }
 }

@@ -12,6 +12,8 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 
@@ -51,32 +53,51 @@ final class ReminderTable implements ReminderStore {
           + " SET due = ?, every = ?, next_try = ?, failures = ?, message_type = ?, message = ?"
           + BY_NAME;
 
+  private static final String VALUES = "(?, ?, ?, ?, ?, ?, ?, ?, ?)";
+
   private static final String INSERT =
       "INSERT INTO "
           + NAME
           + " (due, every, next_try, failures, message_type, message, service, actor_key, name)"
-          + " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)";
+          + (" VALUES " + VALUES);
 
-  private static final String POSTGRESQL_UPSERT =
-      INSERT
-          + " ON CONFLICT (service, actor_key, name) DO UPDATE SET due = excluded.due,"
+  private static final String OR_REPLACE =
+      " ON CONFLICT (service, actor_key, name) DO UPDATE SET due = excluded.due,"
           + " every = excluded.every, next_try = excluded.next_try, failures = excluded.failures,"
           + " message_type = excluded.message_type, message = excluded.message";
+
+  /** The expression for the {@link Bounds}, which is null if they would need too many rows. */
+  private static final String BOUNDS =
+      """
+      SELECT coalesce(min(due), 9223372036854775807) || ' ' || coalesce(max(greatest(
+          CASE WHEN every > 0 THEN due - every END, CASE WHEN next_try > due THEN next_try - @backoff END)), 0)
+        FROM (SELECT due, every, next_try FROM actormesh_reminder WHERE service = @service
+          ORDER BY service, next_try LIMIT @rows) r HAVING count(*) < @rows
+      """;
 
   private static final int MAX_CONNECTIONS = 4;
 
   private final String storeId;
   private final Database database;
   private final HikariDataSource pool;
+  private final NodeSignals signals;
+  private final Runnable trim;
 
-  private ReminderTable(String storeId, Database database, HikariDataSource pool) {
+  private ReminderTable(
+      String storeId,
+      Database database,
+      HikariDataSource pool,
+      StateSettings settings,
+      NodeSignals signals) {
+    this.signals = signals;
+    this.trim = PoolTrimmer.of(pool, database, settings);
     this.storeId = storeId;
     this.database = database;
     this.pool = pool;
   }
 
   /** Creates a reminder table whose pool opens connections only on demand. */
-  static ReminderTable of(String storeId, String url, StateSettings settings) {
+  static ReminderTable of(String storeId, String url, StateSettings settings, NodeSignals signals) {
     Database database = Database.of(url).orElseThrow();
     HikariConfig pool = Connections.lazyPool("actormesh-reminders", storeId, url, settings);
     pool.setMaximumPoolSize(Math.min(MAX_CONNECTIONS, settings.connections()));
@@ -85,7 +106,7 @@ final class ReminderTable implements ReminderStore {
       // index.
       pool.addDataSourceProperty("prepareThreshold", "0");
     }
-    return new ReminderTable(storeId, database, new HikariDataSource(pool));
+    return new ReminderTable(storeId, database, new HikariDataSource(pool), settings, signals);
   }
 
   @Override
@@ -100,22 +121,12 @@ final class ReminderTable implements ReminderStore {
    */
   @Override
   public void put(StoredReminder reminder) {
-    Object[] values = {
-      reminder.dueMillis(),
-      reminder.everyMillis(),
-      reminder.tryMillis(),
-      reminder.failures(),
-      reminder.type(),
-      reminder.message().toArrayUnsafe(),
-      reminder.service(),
-      reminder.key(),
-      reminder.name()
-    };
+    Object[] values = values(reminder);
     var unused =
         run(
             connection -> {
               if (database == Database.POSTGRESQL) {
-                return Jdbc.update(connection, POSTGRESQL_UPSERT, values) > 0;
+                return Jdbc.update(connection, INSERT + OR_REPLACE, values) > 0;
               }
               try {
                 return Jdbc.update(connection, REPLACE, values) > 0
@@ -129,6 +140,74 @@ final class ReminderTable implements ReminderStore {
                 throw e;
               }
             });
+  }
+
+  private static Object[] values(StoredReminder reminder) {
+    return new Object[] {
+      reminder.dueMillis(),
+      reminder.everyMillis(),
+      reminder.tryMillis(),
+      reminder.failures(),
+      reminder.type(),
+      reminder.message().toArrayUnsafe(),
+      reminder.service(),
+      reminder.key(),
+      reminder.name()
+    };
+  }
+
+  @Override
+  public List<StoredReminder> exchange(List<StoredReminder> reminders, int limit) {
+    List<StoredReminder> before = new ArrayList<>();
+    if (database != Database.POSTGRESQL || reminders.isEmpty()) {
+      for (StoredReminder reminder : reminders) {
+        before.addAll(list(reminder.service(), reminder.key(), limit));
+        put(reminder);
+      }
+      return before;
+    }
+    // The query does not see the changes of its own statement.
+    String sql =
+        ("WITH stored AS (" + INSERT + (", " + VALUES).repeat(reminders.size() - 1) + OR_REPLACE)
+            + (") " + SELECT + " AND actor_key = ANY (?) ORDER BY due, name");
+    List<Object> values = new ArrayList<>();
+    reminders.forEach(reminder -> values.addAll(List.of(values(reminder))));
+    values.add(reminders.get(0).service());
+    values.add(reminders.stream().map(StoredReminder::key).toArray(String[]::new));
+    return run(connection -> Jdbc.query(connection, sql, ReminderTable::read, values.toArray()));
+  }
+
+  @Override
+  public OptionalLong earliestAttempt(String service) {
+    String first =
+        ("SELECT next_try FROM " + NAME + " WHERE service = " + Signals.literal(service))
+            + " ORDER BY service, next_try LIMIT 1";
+    return signals.announcement().read("coalesce((" + first + "), " + Long.MAX_VALUE + ")").stream()
+        .mapToLong(Long::parseLong)
+        .findAny();
+  }
+
+  @Override
+  public CompletableFuture<?> nextUpdate() {
+    return signals.announcement().next();
+  }
+
+  @Override
+  public Optional<Bounds> bounds(String service, long maxBackoffMillis) {
+    return signals
+        .inspection()
+        .read(
+            BOUNDS
+                .replace("@backoff", Long.toString(maxBackoffMillis))
+                .replace("@rows", Integer.toString(INDEX_PAGE))
+                .replace("@service", Signals.literal(service)))
+        .map(text -> text.split(" ", -1))
+        .map(numbers -> new Bounds(Long.parseLong(numbers[0]), Long.parseLong(numbers[1])));
+  }
+
+  @Override
+  public void trim() {
+    trim.run();
   }
 
   @Override

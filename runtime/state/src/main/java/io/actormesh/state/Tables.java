@@ -18,6 +18,9 @@ final class Tables {
 
   private static final String JOURNAL = "event_journal";
 
+  /** A query without rows, which fails if the journal is missing or inaccessible. */
+  static final String JOURNAL_PROBE = "SELECT 1 FROM " + JOURNAL + " WHERE 1 = 0";
+
   /** H2's error code for a database that another process has open. */
   private static final int H2_DATABASE_IN_USE = 90_020;
 

@@ -11,6 +11,8 @@ import io.actormesh.test.UnusedPorts;
 import io.actormesh.test.database.PostgresDatabase;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.Tag;
@@ -54,27 +56,33 @@ class ReminderTableTest {
         "lease", key, name, due, 0, due, 0, "1/lease/due", ByteString.fromString("message"));
   }
 
-  @Test
-  void markersRevealASecondMeshButNotAMovedSender() throws Exception {
+  private static List<String> others(MeshMarkers markers, ReminderStore store, long now) {
+    Map<String, List<String>> others = markers.update(store, Set.of("cart", "order"), now);
+    assertThat(others.get("order")).isEqualTo(others.get("cart"));
+    return others.getOrDefault("cart", List.of());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"h2", "postgresql"})
+  void markersRevealASecondMeshButNotAMovedSender(String database) throws Exception {
     check(
-        "h2",
+        database,
         store -> {
           MeshMarkers first = new MeshMarkers("shop", "n1");
           MeshMarkers second = new MeshMarkers("shop", "n2");
-          assertThat(first.update(store, "cart", 0)).isEmpty();
+          assertThat(others(first, store, 0)).isEmpty();
           for (int update = 0; update < 3; update++) {
-            assertThat(second.update(store, "cart", 1)).isEmpty();
+            assertThat(others(second, store, 1)).isEmpty();
           }
 
-          assertThat(first.update(store, "cart", 2)).isEmpty();
-          assertThat(second.update(store, "cart", 2)).isEmpty();
-          assertThat(first.update(store, "cart", 3)).containsExactly("shop");
-          assertThat(second.update(store, "cart", 3)).containsExactly("shop");
+          assertThat(others(first, store, 2)).isEmpty();
+          assertThat(others(second, store, 2)).isEmpty();
+          assertThat(others(first, store, 3)).containsExactly("shop");
+          assertThat(others(second, store, 3)).containsExactly("shop");
 
-          assertThat(new MeshMarkers("staging", "n3").update(store, "cart", 4))
-              .containsExactly("shop");
-          assertThat(second.update(store, "cart", 5)).containsExactly("staging");
-          assertThat(second.update(store, "cart", 100_000)).isEmpty();
+          assertThat(others(new MeshMarkers("staging", "n3"), store, 4)).containsExactly("shop");
+          assertThat(others(second, store, 5)).containsExactly("staging");
+          assertThat(others(second, store, 100_000)).isEmpty();
         });
   }
 
@@ -110,7 +118,8 @@ class ReminderTableTest {
         ReminderTable.of(
             "store",
             "jdbc:postgresql://127.0.0.1:" + closedPort + "/none",
-            new StateSettings("", "nobody", "", Path.of("unused"), 1, true));
+            new StateSettings("", "nobody", "", Path.of("unused"), 1, true),
+            new NodeSignals());
     assertThatThrownBy(() -> store.remove("lease", "a", "x"))
         .isInstanceOf(IllegalStateException.class)
         .hasMessageStartingWith("Failed to access the reminder table: ");

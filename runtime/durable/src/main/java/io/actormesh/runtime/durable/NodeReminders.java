@@ -16,6 +16,7 @@ import io.actormesh.runtime.state.DatabaseClock;
 import io.actormesh.runtime.state.ReminderStore;
 import io.actormesh.runtime.state.ScheduledTask;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -160,6 +161,11 @@ public final class NodeReminders {
     senders.values().forEach(ReminderSender::tick);
   }
 
+  /** Closes the store's surplus connections. Blocks. */
+  void onDatabaseChecked() {
+    store.ifPresent(ReminderStore::trim);
+  }
+
   /** Sets whether this node refrains from sending reminders. */
   void setSuspended(boolean value) {
     suspended = value;
@@ -224,14 +230,14 @@ public final class NodeReminders {
    */
   List<String> sharedDatabaseWarnings() {
     Set<String> services = activeSenders().map(Map.Entry::getKey).collect(Collectors.toSet());
-    markers.retain(services);
-    return services.stream()
-        .sorted()
-        .flatMap(
-            service ->
-                markers.update(store(service), service, clock.millis()).stream()
-                    .map(other -> sharedDatabaseWarning(other, service)))
-        .toList();
+    List<String> warnings = new ArrayList<>();
+    store
+        .map(opened -> markers.update(opened, services, clock.millis()))
+        .orElse(Map.of())
+        .forEach(
+            (service, others) ->
+                others.forEach(other -> warnings.add(sharedDatabaseWarning(other, service))));
+    return warnings;
   }
 
   private String sharedDatabaseWarning(String otherMesh, String service) {

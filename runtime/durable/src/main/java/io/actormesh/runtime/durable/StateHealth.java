@@ -86,14 +86,18 @@ public final class StateHealth {
       return;
     }
     try {
-      target.check(reminders.clock());
-      clockWarning.update(reminders.clock().nodeOffset());
       // The first checks are all complete, because the features start after the database is open.
-      if (checkCount < CHECKS_PER_REMINDER_CHECK || checkCount % CHECKS_PER_REMINDER_CHECK == 0) {
+      boolean inspects =
+          checkCount < CHECKS_PER_REMINDER_CHECK || checkCount % CHECKS_PER_REMINDER_CHECK == 0;
+      target.check(reminders.clock(), inspects);
+      clockWarning.update(reminders.clock().nodeOffset());
+      reminders.onDatabaseChecked();
+      if (inspects) {
+        // These come first, while the check's connection needs no validation.
+        List<String> warnings = target.warnings();
         overdue = reminders.countOverdue();
         updateDatabaseWarnings(
-            Stream.concat(reminders.sharedDatabaseWarnings().stream(), target.warnings().stream())
-                .toList());
+            Stream.concat(reminders.sharedDatabaseWarnings().stream(), warnings.stream()).toList());
       }
       checkCount++;
       if (problem != null) {

@@ -4,6 +4,7 @@ import io.actormesh.runtime.state.ReminderStore;
 import io.actormesh.runtime.state.ReminderStore.StoredReminder;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -52,32 +53,45 @@ public final class MeshMarkers {
     this.writer = ByteString.fromString(writer);
   }
 
-  /** Forgets the markers of all other services, which this node no longer writes. */
-  public void retain(Set<String> services) {
-    overwrites.keySet().retainAll(services);
-  }
-
   /**
-   * Updates this mesh's marker for a service, and returns the names of the other meshes that have a
-   * recent marker for it. This method blocks.
+   * Updates this mesh's markers for the services, and forgets those of all others. This method
+   * blocks.
+   *
+   * @return the names of the other meshes that have a recent marker, for each service in order
    */
-  public List<String> update(ReminderStore store, String service, long nowMillis) {
-    List<StoredReminder> markers = store.list(SERVICE, service, MAX_MESHES);
+  public Map<String, List<String>> update(
+      ReminderStore store, Set<String> services, long nowMillis) {
+    overwrites.keySet().retainAll(services);
+    // The order prevents a deadlock with another mesh of the same name.
+    List<String> sorted = services.stream().sorted().toList();
+    List<StoredReminder> markers =
+        store.exchange(
+            sorted.stream().map(service -> marker(service, nowMillis)).toList(), MAX_MESHES);
     long oldest = nowMillis - MAX_AGE.toMillis();
     markers.stream()
         .filter(marker -> marker.dueMillis() < oldest)
         .forEach(marker -> store.compareAndSet(marker, null));
-    store.put(
-        new StoredReminder(SERVICE, service, mesh, nowMillis, 0, Long.MAX_VALUE, 0, TYPE, writer));
-    List<String> others =
-        markers.stream()
-            .filter(marker -> marker.dueMillis() >= oldest && !marker.message().equals(writer))
-            .map(StoredReminder::name)
-            .toList();
-    // The first update finds the marker of the previous sender.
-    int count =
-        overwrites.compute(
-            service, (key, before) -> before == null || !others.contains(mesh) ? 0 : before + 1);
-    return others.stream().filter(name -> !name.equals(mesh) || count >= MIN_OVERWRITES).toList();
+    Map<String, List<String>> result = new LinkedHashMap<>();
+    for (String service : sorted) {
+      List<String> others =
+          markers.stream()
+              .filter(marker -> marker.key().equals(service))
+              .filter(marker -> marker.dueMillis() >= oldest && !marker.message().equals(writer))
+              .map(StoredReminder::name)
+              .toList();
+      // The first update finds the marker of the previous sender.
+      int count =
+          overwrites.compute(
+              service, (key, before) -> before == null || !others.contains(mesh) ? 0 : before + 1);
+      result.put(
+          service,
+          others.stream().filter(name -> !name.equals(mesh) || count >= MIN_OVERWRITES).toList());
+    }
+    return result;
+  }
+
+  private StoredReminder marker(String service, long nowMillis) {
+    return new StoredReminder(
+        SERVICE, service, mesh, nowMillis, 0, Long.MAX_VALUE, 0, TYPE, writer);
   }
 }

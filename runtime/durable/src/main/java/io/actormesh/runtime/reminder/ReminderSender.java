@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -29,6 +30,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -82,6 +84,11 @@ public final class ReminderSender<C> {
   private final FailedReminders failures;
   private final AtomicLong attempts = new AtomicLong();
   private final AtomicInteger writing = new AtomicInteger();
+  private final AtomicBoolean awaitingUpdate = new AtomicBoolean();
+
+  /** Whether a read has succeeded, after which the clock no longer blocks. */
+  private volatile boolean hasRead;
+
   private volatile boolean hasBacklog;
   private volatile boolean storeUnavailable;
 
@@ -124,10 +131,39 @@ public final class ReminderSender<C> {
    */
   public void tick() {
     window.tick();
-    poll();
     if (isActiveSender()) {
-      repair.startIfDue(blocking);
+      pollIfDue();
+      if (!hasRead
+          || !isWithinBounds(
+              bounds -> bounds.latestStart() <= clock.millis() + ScheduleRepair.TOLERANCE_MILLIS)) {
+        repair.startIfDue(blocking);
+      }
     }
+  }
+
+  /** Polls unless the store knows without a query that no reminder is due. */
+  private void pollIfDue() {
+    OptionalLong earliest = store.earliestAttempt(client.contract().name());
+    if (earliest.isEmpty() || !hasRead || earliest.getAsLong() <= clock.millis()) {
+      poll();
+      return;
+    }
+    failures.logIfDue();
+    // Waiting for the next tick would add its interval to the age of the value.
+    if (awaitingUpdate.compareAndSet(false, true)) {
+      var unused = store.nextUpdate().thenRun(this::onUpdate);
+    }
+  }
+
+  private void onUpdate() {
+    awaitingUpdate.set(false);
+    if (store.earliestAttempt(client.contract().name()).orElse(0) <= clock.millis()) {
+      poll();
+    }
+  }
+
+  private boolean isWithinBounds(Predicate<ReminderStore.Bounds> test) {
+    return store.bounds(client.contract().name(), MAX_BACKOFF.toMillis()).filter(test).isPresent();
   }
 
   /** Returns whether this node is currently responsible for sending the service's reminders. */
@@ -171,8 +207,10 @@ public final class ReminderSender<C> {
    */
   public long countOverdue() {
     long now = clock.millis();
-    return store.countDueBefore(
-        client.contract().name(), now - OVERDUE_AFTER.toMillis(), now + MAX_BACKOFF.toMillis());
+    long dueMillis = now - OVERDUE_AFTER.toMillis();
+    return isWithinBounds(bounds -> bounds.earliestDue() >= dueMillis)
+        ? 0
+        : store.countDueBefore(client.contract().name(), dueMillis, now + MAX_BACKOFF.toMillis());
   }
 
   /** Returns the earliest pending delivery, and starts it if it is due. Blocks. */
@@ -238,6 +276,7 @@ public final class ReminderSender<C> {
             .forEach(reminder -> send(Lane.EXPRESS, reminder));
       }
       storeUnavailable = false;
+      hasRead = true;
     } catch (RuntimeException e) {
       if (!storeUnavailable) {
         storeUnavailable = true;

@@ -25,7 +25,7 @@ final class ScheduleRepair {
   private static final Logger LOG = LoggerFactory.getLogger(ReminderSender.class);
 
   /** The tolerance for the difference between synchronized clocks. */
-  private static final long TOLERANCE_MILLIS = 1000;
+  static final long TOLERANCE_MILLIS = 1000;
 
   private static final int BATCH_SIZE = 1000;
   private static final long MIN_PAUSE_NANOS = Duration.ofSeconds(10).toNanos();

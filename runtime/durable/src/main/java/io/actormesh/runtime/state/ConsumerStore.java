@@ -2,6 +2,7 @@ package io.actormesh.runtime.state;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.BitSet;
 import java.util.Collection;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * The registry of event consumers, and the events that each consumer has not yet acknowledged.
@@ -21,6 +23,9 @@ import java.util.Set;
  * StoreUnavailableException} if the database fails. Every method can be repeated after a failure.
  */
 public interface ConsumerStore {
+
+  /** The maximum time to wait for {@link #nextCheck}, after which its values are unknown. */
+  Duration CHECK_TIMEOUT = Duration.ofSeconds(3);
 
   /**
    * An acknowledgement of consecutive events of one key.
@@ -218,4 +223,21 @@ public interface ConsumerStore {
 
   /** Returns the index of the workflows whose steps the consumers of this store run. */
   WorkflowIndex workflows();
+
+  /**
+   * Returns whether the node's last check of the database has found no pending event of a consumer.
+   * Does not block.
+   */
+  boolean hadNothingPending(RegisteredConsumer consumer);
+
+  /**
+   * Returns a value, as of the node's last check of the database, that changes with the results of
+   * {@link #consumers}, {@link #paused} and {@link #cleanUp}. Does not block.
+   *
+   * @return empty if the value is unknown, or if the clean-up has work
+   */
+  Optional<String> version();
+
+  /** Returns a new future that completes when the node has next checked the database. */
+  CompletableFuture<Boolean> nextCheck();
 }

@@ -2,6 +2,9 @@ package io.actormesh.runtime.state;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 
@@ -105,6 +108,39 @@ public interface ReminderStore extends AutoCloseable {
    * @param next the rescheduled reminder, or null to delete the reminder
    */
   void compareAndSet(StoredReminder reminder, @Nullable StoredReminder next);
+
+  /**
+   * Stores reminders of one service, and returns the reminders that their keys had before.
+   *
+   * @param limit the number of reminders for each key after which the result may end
+   */
+  List<StoredReminder> exchange(List<StoredReminder> reminders, int limit);
+
+  /**
+   * Returns the time of a service's earliest attempt as of about a second ago, which is {@link
+   * Long#MAX_VALUE} without reminders, or empty if it is unknown. Does not block.
+   */
+  OptionalLong earliestAttempt(String service);
+
+  /** Returns a future that completes when {@link #earliestAttempt} has next been updated. */
+  CompletableFuture<?> nextUpdate();
+
+  /**
+   * The bounds of a service's reminders.
+   *
+   * @param earliestDue the earliest due time, for {@link #countDueBefore}
+   * @param latestStart the latest time at which an interval or a backoff can have started, for
+   *     {@link #findScheduledAhead}
+   */
+  record Bounds(long earliestDue, long latestStart) {}
+
+  /**
+   * Returns the bounds as of up to 10 seconds ago, or empty if they are unknown. Does not block.
+   */
+  Optional<Bounds> bounds(String service, long maxBackoffMillis);
+
+  /** Closes the connections that have recently been unnecessary. */
+  void trim();
 
   /** Closes the store's database connections. */
   @Override

@@ -39,8 +39,10 @@ public interface StateDatabase {
   /**
    * Verifies that actors can read and write. Creates missing tables if the settings allow it, and
    * replaces the pool's connections if they have become unusable. Also synchronizes the clock.
+   *
+   * @param inspects whether {@link #warnings} follows, whose queries the check can save
    */
-  void check(DatabaseClock clock);
+  void check(DatabaseClock clock, boolean inspects);
 
   PoolStats pool();
 
@@ -77,7 +79,7 @@ public interface StateDatabase {
   /** Returns the operations for expired and deleted entities, without accessing the database. */
   LifecycleStore lifecycle();
 
-  /** Returns keys of a service whose erasure is incomplete. */
+  /** Returns keys of a service whose erasure has been incomplete since the last check. */
   List<String> incompleteErasures(String service);
 
   /** Returns the snapshots of entities that are pure functions, without accessing the database. */

@@ -36,6 +36,12 @@ public interface WorkflowIndex {
   Counts count(RegisteredConsumer consumer);
 
   /**
+   * Returns the number of instances that had a wait or a delay up to 10 seconds ago, or empty if it
+   * is unknown. Does not block.
+   */
+  Optional<Long> recentlyWaiting(RegisteredConsumer consumer);
+
+  /**
    * Returns the IDs of unfinished instances in the database's sort order.
    *
    * @param after the last ID of the previous page, or an empty string for the first page

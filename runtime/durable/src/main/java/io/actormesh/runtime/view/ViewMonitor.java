@@ -4,6 +4,7 @@ import io.actormesh.runtime.events.ConsumerSettings;
 import io.actormesh.runtime.events.ConsumerStatus;
 import io.actormesh.runtime.events.EventProcessor;
 import io.actormesh.runtime.state.ConsumerBacklog;
+import io.actormesh.runtime.state.ConsumerStore;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.StoreUnavailableException;
 import io.actormesh.runtime.state.view.ViewStore;
@@ -52,6 +53,12 @@ final class ViewMonitor {
    * before that. The build ends when no older event is pending, even if writes never pause.
    */
   private @Nullable Instant buildTarget;
+
+  /** The store's version before the last refresh, or empty if the next must query the status. */
+  private Optional<String> version = Optional.empty();
+
+  /** The status at the last refresh. A query can refresh the state too. */
+  private ViewStatus status = ViewStatus.ABSENT;
 
   private volatile @Nullable String problem;
   private volatile boolean stopped;
@@ -119,6 +126,10 @@ final class ViewMonitor {
   }
 
   private void scheduleNext(Duration interval) {
+    if (version.isPresent() && interval.equals(MAX_INTERVAL)) {
+      awaitChange();
+      return;
+    }
     Duration longer = interval.plus(interval.dividedBy(4));
     Duration next = settled.isDone() && state.status() == ViewStatus.READY ? MAX_INTERVAL : longer;
     environment
@@ -132,7 +143,28 @@ final class ViewMonitor {
             });
   }
 
+  /** Polls again when a check of the database shows another version, or none. */
+  private void awaitChange() {
+    var unused =
+        environment
+            .timers()
+            .completeOnTimeout(state.consumers().nextCheck(), false, ConsumerStore.CHECK_TIMEOUT)
+            .thenRun(this::onChecked);
+  }
+
+  private void onChecked() {
+    if (stopped) {
+      return;
+    }
+    if (version.equals(state.store().version()) && state.status() == status) {
+      awaitChange();
+    } else {
+      var unused = poll(MAX_INTERVAL);
+    }
+  }
+
   private ViewState.Snapshot refresh() {
+    version = Optional.empty();
     EventProcessor writer = unstartedWriter;
     if (writer != null) {
       state.store().create(table);
@@ -144,7 +176,12 @@ final class ViewMonitor {
       var unused = environment.consumers().add(settings, eventTypes, writer);
       unstartedWriter = null;
     }
-    return state.refresh();
+    Optional<String> before = state.store().version();
+    ViewState.Snapshot snapshot = state.refresh();
+    status = snapshot.status();
+    // The end of a build depends on more than the version.
+    version = hosted && status == ViewStatus.BUILDING ? Optional.empty() : before;
+    return snapshot;
   }
 
   private CompletionStage<Done> checkBuild(ViewState.Snapshot snapshot) {

@@ -74,6 +74,7 @@ record ConsumerFeature(
       var metrics =
           new ConsumerMetrics(
               consumers,
+              consumers::recentStatus,
               consumers::anyKnown,
               registry::snapshot,
               ApplicationClock.of(system),

@@ -39,27 +39,18 @@ public final class Edition {
                   "actormesh-testkit.serialize-local-calls", "strict")),
           new Table(
               "2027.1",
-              Map.of(
-                  "actormesh.cluster.max-time-without-arbiter",
-                  "2 min",
-                  "actormesh.discovery.outsider",
-                  "wait",
-                  "actormesh.ingress.auth.jwt.allow-bound-tokens",
-                  "off",
-                  "actormesh.ingress.auth.jwt.allow-id-tokens",
-                  "off",
-                  "actormesh.ingress.auth.recheck-streams",
-                  "on",
-                  "actormesh.ingress.limit-file-streams",
-                  "on",
-                  "actormesh.node.interrupt-functions-after",
-                  "10 s",
-                  "actormesh.node.max-call-depth",
-                  "100",
-                  "actormesh.node.retry-unauthenticated-steps",
-                  "on",
-                  "actormesh.state.prefix-check",
-                  "strict")));
+              Map.ofEntries(
+                  Map.entry("actormesh.cluster.max-time-without-arbiter", "2 min"),
+                  Map.entry("actormesh.discovery.outsider", "wait"),
+                  Map.entry("actormesh.ingress.auth.jwt.allow-bound-tokens", "off"),
+                  Map.entry("actormesh.ingress.auth.jwt.allow-id-tokens", "off"),
+                  Map.entry("actormesh.ingress.auth.recheck-streams", "on"),
+                  Map.entry("actormesh.ingress.limit-file-streams", "on"),
+                  Map.entry("actormesh.node.interrupt-functions-after", "10 s"),
+                  Map.entry("actormesh.node.max-call-depth", "100"),
+                  Map.entry("actormesh.node.retry-unauthenticated-steps", "on"),
+                  Map.entry("actormesh.state.idle-connections", "2"),
+                  Map.entry("actormesh.state.prefix-check", "strict"))));
 
   public static final String LATEST = "2027.1";
 

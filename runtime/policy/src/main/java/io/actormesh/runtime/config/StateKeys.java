@@ -31,6 +31,7 @@ final class StateKeys {
         state.choice(
             "replay-check", Map.of("sample", true, "always", true, "off", false, "false", false));
 
+    int connections = state.integer("connections", 1, MAX_CONNECTIONS);
     return new StateSettings(
         url.jdbcUrl(),
         state.optionalString("user", TextRule.LINE).orElse(url.user()),
@@ -40,7 +41,9 @@ final class StateKeys {
             state.string("directory", TextRule.PATH),
             cluster.name(),
             NodeSettings.directoryName(node, cluster)),
-        state.integer("connections", 1, MAX_CONNECTIONS),
+        connections,
+        Math.min(
+            connections, state.integerOr("idle-connections", MAX_CONNECTIONS, "all", connections)),
         state.choice(
             "create-tables",
             Map.of("auto", dev, "on", true, "off", false, "true", true, "false", false)),

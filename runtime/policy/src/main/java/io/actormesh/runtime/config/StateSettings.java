@@ -11,6 +11,7 @@ import org.jetbrains.annotations.ApiStatus;
  * @param passwordFile a file that is read for every new connection, and overrides the password
  * @param directory the directory of the embedded database
  * @param connections the maximum number of connections for actors
+ * @param idleConnections the number of those connections that stay open while they are not needed
  * @param createsTables whether the node creates missing tables
  * @param usesMeshSerializer whether stored types are written by the mesh's serializer instead of
  *     the application's
@@ -26,6 +27,7 @@ public record StateSettings(
     Optional<Path> passwordFile,
     Path directory,
     int connections,
+    int idleConnections,
     boolean createsTables,
     boolean usesMeshSerializer,
     String replacedDatabase,
@@ -60,6 +62,7 @@ public record StateSettings(
         password,
         Optional.empty(),
         directory,
+        connections,
         connections,
         createsTables,
         true,

@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,7 @@ public final class ConsumerMetrics {
   private static final Duration INTERVAL = Duration.ofSeconds(10);
 
   private final Consumers consumers;
+  private final Supplier<CompletionStage<List<ConsumerStatus>>> recentStatus;
   private final BooleanSupplier anyKnown;
   private final Supplier<RegistrySnapshot> registry;
   private final InstantSource clock;
@@ -39,11 +41,13 @@ public final class ConsumerMetrics {
    */
   public ConsumerMetrics(
       Consumers consumers,
+      Supplier<CompletionStage<List<ConsumerStatus>>> recentStatus,
       BooleanSupplier anyKnown,
       Supplier<RegistrySnapshot> registry,
       InstantSource clock,
       Timers timers) {
     this.consumers = consumers;
+    this.recentStatus = recentStatus;
     this.anyKnown = anyKnown;
     this.registry = registry;
     this.clock = clock;
@@ -91,8 +95,8 @@ public final class ConsumerMetrics {
       return;
     }
     var unused =
-        consumers
-            .status()
+        recentStatus
+            .get()
             // The health check of the database reports its failures.
             .exceptionally(failure -> List.of())
             .thenAccept(

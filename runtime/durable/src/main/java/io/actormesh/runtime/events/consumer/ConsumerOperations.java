@@ -9,6 +9,7 @@ import io.actormesh.runtime.state.ConsumerStore;
 import io.actormesh.runtime.state.DeliveryFailure;
 import io.actormesh.runtime.state.PendingKey;
 import io.actormesh.runtime.state.RegisteredConsumer;
+import io.actormesh.runtime.state.WorkflowIndex;
 import io.actormesh.runtime.workflow.WorkflowProtocol;
 import java.util.BitSet;
 import java.util.List;
@@ -35,8 +36,38 @@ record ConsumerOperations(
         .toList();
   }
 
+  /** Returns the status without the pause, and from the last check if nothing was pending. */
+  ConsumerStatus recentStatus(RegisteredConsumer consumer) {
+    boolean quiet = store().hadNothingPending(consumer);
+    WorkflowIndex.Counts instances =
+        isWorkflow(consumer)
+            ? store()
+                .workflows()
+                .recentlyWaiting(consumer)
+                .filter(any -> quiet)
+                .map(waiting -> new WorkflowIndex.Counts(waiting, 0))
+                .orElseGet(() -> store().workflows().count(consumer))
+            : null;
+    return status(
+        consumer,
+        quiet ? new ConsumerBacklog(0, 0, Optional.empty(), false) : store().backlog(consumer),
+        false,
+        instances);
+  }
+
   private ConsumerStatus status(RegisteredConsumer consumer) {
-    ConsumerBacklog backlog = store().backlog(consumer);
+    return status(
+        consumer,
+        store().backlog(consumer),
+        store().paused().contains(consumer.id()),
+        isWorkflow(consumer) ? store().workflows().count(consumer) : null);
+  }
+
+  private ConsumerStatus status(
+      RegisteredConsumer consumer,
+      ConsumerBacklog backlog,
+      boolean paused,
+      WorkflowIndex.@Nullable Counts instances) {
     ConsumerHosts hosts = hosts(consumer);
     return new ConsumerStatus(
         consumer.name(),
@@ -46,8 +77,8 @@ record ConsumerOperations(
         backlog.failingKeys(),
         hosts.runningOn(),
         hosts.missingOn(),
-        store().paused().contains(consumer.id()),
-        isWorkflow(consumer) ? store().workflows().count(consumer) : null);
+        paused,
+        instances);
   }
 
   /**

@@ -33,6 +33,13 @@ final class ConsumerWatch {
 
   private static final Duration CLEAN_UP_PAUSE = Duration.ofSeconds(1);
 
+  /** The result of a comparison, and the store's version and the local consumers before it. */
+  private record Reading(
+      Optional<String> version,
+      Map<LocalConsumer, RegisteredConsumer> known,
+      List<RegisteredConsumer> all,
+      Set<Integer> paused) {}
+
   private final Map<String, LocalConsumer> local;
   private final Predicate<String> hosts;
   private final Timers timers;
@@ -43,6 +50,14 @@ final class ConsumerWatch {
   private volatile boolean anyRegistered;
   private volatile boolean stopped;
   private int skipped;
+  private long loggedAtMillis;
+  private @Nullable Reading last;
+
+  /**
+   * The last reading if the one before it was equal. A single one may have seen a change that was
+   * undone before the version could show it.
+   */
+  private volatile @Nullable Reading confirmed;
 
   /**
    * Creates a watch without querying the database.
@@ -57,6 +72,7 @@ final class ConsumerWatch {
     this.hosts = hosts;
     this.timers = timers;
     this.blocking = blocking;
+    this.loggedAtMillis = timers.nowMillis();
   }
 
   /** Starts the checks. Must be called at most once. */
@@ -72,14 +88,25 @@ final class ConsumerWatch {
     if (stopped) {
       return;
     }
-    if (local.isEmpty() && !anyRegistered && skipped++ % CHECKS_WITHOUT_CONSUMERS != 0) {
+    Optional<String> version = store.version();
+    if (version.isEmpty()
+        && local.isEmpty()
+        && !anyRegistered
+        && skipped++ % CHECKS_WITHOUT_CONSUMERS != 0) {
       schedule(INTERVAL, store);
       return;
     }
     Duration next = INTERVAL;
     try {
-      next = check(store);
+      next = check(store, version);
       storeProblem = null;
+      if (version.isPresent() && next.equals(INTERVAL)) {
+        var unused =
+            timers
+                .completeOnTimeout(store.nextCheck(), false, ConsumerStore.CHECK_TIMEOUT)
+                .thenRunAsync(() -> run(store), blocking);
+        return;
+      }
     } catch (StoreUnavailableException e) {
       // The database health check reports an outage.
       LOG.debug("Failed to check the registered consumers", e);
@@ -99,9 +126,18 @@ final class ConsumerWatch {
   }
 
   /** Runs one check, and returns the time until the next. Blocks. */
-  private Duration check(ConsumerStore store) {
+  private Duration check(ConsumerStore store, Optional<String> version) {
     Map<LocalConsumer, RegisteredConsumer> known = new HashMap<>();
     local.values().forEach(each -> each.registration().ifPresent(it -> known.put(each, it)));
+    Reading cached = confirmed;
+    if (cached != null
+        && version.isPresent()
+        && cached.version().equals(version)
+        && cached.known().equals(known)) {
+      logMissing(cached.all());
+      return INTERVAL;
+    }
+    confirmed = null;
     List<RegisteredConsumer> all = store.consumers();
     anyRegistered = !all.isEmpty();
     known.forEach(
@@ -111,7 +147,19 @@ final class ConsumerWatch {
     Set<Integer> paused = known.isEmpty() ? Set.of() : store.paused();
     known.forEach((consumer, before) -> consumer.setPaused(paused.contains(before.id())));
     logMissing(all);
-    return store.cleanUp() ? CLEAN_UP_PAUSE : INTERVAL;
+    boolean hasMoreWork = store.cleanUp();
+    Reading reading = new Reading(version, known, all, paused);
+    confirmed = version.isPresent() && reading.equals(last) ? reading : null;
+    last = reading;
+    return hasMoreWork ? CLEAN_UP_PAUSE : INTERVAL;
+  }
+
+  /** Returns the registered consumers. Blocks unless the last check has shown no change. */
+  List<RegisteredConsumer> registered(ConsumerStore store) {
+    Reading cached = confirmed;
+    return cached != null && cached.version().equals(store.version())
+        ? cached.all()
+        : store.consumers();
   }
 
   /**
@@ -120,16 +168,21 @@ final class ConsumerWatch {
    * check has its own finding for it.
    */
   private void logMissing(List<RegisteredConsumer> all) {
+    long now = timers.nowMillis();
+    if (now - loggedAtMillis < INTERVAL.toMillis() * 9 / 10) {
+      return;
+    }
+    loggedAtMillis = now;
     List<String> missing =
         all.stream()
             .filter(each -> hosts.test(each.source().service()) && !local.containsKey(each.name()))
             .map(ConsumerWatch::describeMissing)
             .toList();
-    List<String> confirmed = new ArrayList<>(missing);
-    confirmed.retainAll(suspected);
-    confirmed.stream().filter(each -> !logged.contains(each)).forEach(LOG::warn);
+    List<String> repeated = new ArrayList<>(missing);
+    repeated.retainAll(suspected);
+    repeated.stream().filter(each -> !logged.contains(each)).forEach(LOG::warn);
     suspected = missing;
-    logged = confirmed;
+    logged = repeated;
   }
 
   private static String describeMissing(RegisteredConsumer consumer) {

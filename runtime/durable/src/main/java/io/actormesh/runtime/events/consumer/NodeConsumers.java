@@ -316,6 +316,16 @@ public final class NodeConsumers implements Consumers {
     return supplyAsync(operations::status, blocking);
   }
 
+  /** Returns the statuses for the metrics, without a query while no event is pending. */
+  public CompletionStage<List<ConsumerStatus>> recentStatus() {
+    return supplyAsync(
+        () ->
+            store.map(watch::registered).orElse(List.of()).stream()
+                .map(operations::recentStatus)
+                .toList(),
+        blocking);
+  }
+
   @Override
   public CompletionStage<List<ParkedKey>> parked(String name, String after, int limit) {
     return supplyAsync(() -> operations.parked(name, after, limit), blocking);

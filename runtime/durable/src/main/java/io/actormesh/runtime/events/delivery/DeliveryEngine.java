@@ -148,7 +148,12 @@ public final class DeliveryEngine {
     environment.timers().schedule(TICK, this::tick);
     BitSet held = source.held().get();
     List<Task.Deliver> expired = new ArrayList<>();
-    update(() -> expired.addAll(scheduler.onTick(held)));
+    boolean nothingPending = store.hadNothingPending(consumer);
+    update(
+        () -> {
+          scheduler.setNothingPending(nothingPending);
+          expired.addAll(scheduler.onTick(held));
+        });
     for (Task.Deliver task : expired) {
       CompletableFuture<?> outcome = outcomes.get(task.id());
       if (outcome != null) {

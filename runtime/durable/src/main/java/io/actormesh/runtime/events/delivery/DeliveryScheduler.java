@@ -111,6 +111,11 @@ final class DeliveryScheduler {
     serial.onTick();
   }
 
+  /** Suspends the periodic sweeps while a shared query shows that they would find nothing. */
+  void setNothingPending(boolean value) {
+    scans.setNothingPending(value);
+  }
+
   void onErased(String key) {
     KeyState state = keys.find(key);
     if (state != null) {

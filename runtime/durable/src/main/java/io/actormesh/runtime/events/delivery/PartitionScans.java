@@ -54,6 +54,9 @@ final class PartitionScans {
   private BitSet held = new BitSet();
   private long parked;
 
+  /** Whether the database has recently had no pending event, so that a sweep would find none. */
+  private boolean nothingPending;
+
   PartitionScans(int count, BooleanSupplier outage) {
     this.outage = outage;
     partitions = new Partition[count];
@@ -81,6 +84,10 @@ final class PartitionScans {
     boolean lost = changed.intersects(held);
     held = current;
     return lost;
+  }
+
+  void setNothingPending(boolean value) {
+    nothingPending = value;
   }
 
   boolean isClean(int partition) {
@@ -125,7 +132,8 @@ final class PartitionScans {
     BitSet due = new BitSet();
     for (int index = held.nextSetBit(0); index >= 0; index = held.nextSetBit(index + 1)) {
       Partition partition = partitions[index];
-      if (!partition.scanning && now >= partition.due && now >= partition.notBefore) {
+      boolean needless = nothingPending && partition.clean && !partition.nextEager;
+      if (!needless && !partition.scanning && now >= partition.due && now >= partition.notBefore) {
         partition.scanning = true;
         partition.leftBehind = false;
         partition.eager = partition.nextEager;

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import org.apache.pekko.Done;
@@ -39,6 +40,9 @@ public final class HostedTopic {
 
   /** The warnings of the background tasks whose last run failed, by task. */
   private final Map<String, String> problems = new ConcurrentSkipListMap<>();
+
+  /** The store's version before the last registration of each subscription, if it was complete. */
+  private final Map<String, String> registered = new ConcurrentHashMap<>();
 
   public HostedTopic(Topic<?> topic, TopicStorage storage, TopicEnvironment node) {
     this.topic = topic;
@@ -104,6 +108,10 @@ public final class HostedTopic {
         () -> {
           StateDatabase database = node.database().get().orElseThrow();
           ConsumerStore store = database.consumers();
+          Optional<String> version = store.version();
+          if (version.isPresent() && version.get().equals(registered.get(name))) {
+            return Done.getInstance();
+          }
           // If the subscriber has waited since before the oldest message, it receives all messages.
           // A new topic, its publishers and its subscribers can therefore start in any order.
           boolean fromBeginning =
@@ -113,7 +121,9 @@ public final class HostedTopic {
           EventSource source =
               new EventSource(
                   topic.name(), TopicProtocol.idPrefix(topic.name()), node.partitions());
-          store.register(new ConsumerRegistration(name, source, fromBeginning));
+          if (store.register(new ConsumerRegistration(name, source, fromBeginning)).active()) {
+            version.ifPresent(value -> registered.put(name, value));
+          }
           return Done.getInstance();
         },
         node.blocking());

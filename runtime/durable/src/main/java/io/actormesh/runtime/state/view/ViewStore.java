@@ -53,6 +53,12 @@ public interface ViewStore {
    */
   Optional<Entry> find(ViewTable table);
 
+  /**
+   * Returns a value, as of the node's last check of the database, that changes with the entries of
+   * views and with their consumers, or empty if it is unknown. Does not block.
+   */
+  Optional<String> version();
+
   /** Marks a table as built, and returns whether it had not been marked before. */
   boolean markBuilt(ViewTable table);
 

@@ -1,0 +1,105 @@
+package io.actormesh.state;
+
+import io.actormesh.runtime.state.DatabaseClock;
+import io.actormesh.runtime.state.DatabaseHistory;
+import io.actormesh.runtime.state.HistoryGate;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
+import java.sql.Statement;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The periodic check of PostgreSQL in one statement, which also evaluates the {@link Signals}. It
+ * only confirms that nothing has changed. Otherwise, the separate checks run, which find the cause
+ * and act on it. This class is not thread-safe.
+ */
+final class CombinedCheck {
+
+  private static final Logger LOG = LoggerFactory.getLogger(CombinedCheck.class);
+
+  /** The pool's validation timeout. A locked table delays the separate checks by at most this. */
+  private static final int TIMEOUT_MILLIS = 1000;
+
+  /** The number of checks that are skipped after a failure, which may have cost a connection. */
+  private static final int PAUSE = 2;
+
+  private final DataSource pool;
+  private final JdbcStoreMarkers markers;
+  private final NodeSignals signals;
+  private int paused;
+
+  CombinedCheck(DataSource pool, JdbcStoreMarkers markers, NodeSignals signals) {
+    this.pool = pool;
+    this.markers = markers;
+    this.signals = signals;
+  }
+
+  /**
+   * Returns whether the database is writable, and has the same history, the tables and this node's
+   * marker. If so, it has also synchronized the clock. Blocks.
+   *
+   * @param inspects whether to evaluate {@link NodeSignals#inspection} too
+   * @throws SQLTransientConnectionException if the pool has no connection
+   */
+  boolean passes(DatabaseClock clock, boolean inspects) throws SQLTransientConnectionException {
+    HistoryGate.State state = markers.gate().state();
+    DatabaseHistory history = state.history();
+    boolean passed = false;
+    try {
+      if (paused > 0) {
+        paused--;
+      } else if (history != null && state.open()) {
+        run(history, clock, inspects ? signals.inspection().batch() : null);
+        passed = true;
+      }
+    } catch (SQLTransientConnectionException e) {
+      throw e;
+    } catch (SQLException e) {
+      LOG.debug("The combined check has failed; running the separate checks.", e);
+      paused = PAUSE;
+    } finally {
+      if (!passed) {
+        signals.inspection().onFailure();
+        signals.check().onFailure();
+      }
+    }
+    return passed;
+  }
+
+  private void run(DatabaseHistory history, DatabaseClock clock, Signals.@Nullable Batch inspection)
+      throws SQLException {
+    Signals.Batch batch = signals.check().batch();
+    String sql =
+        PostgresHistory.positionsQuery(history)
+            + (", (" + Database.POSTGRESQL.timeQuery() + ") AS now, ")
+            + (batch.column() + " AS signals")
+            + (inspection == null ? "" : ", " + inspection.column() + " AS inspection")
+            + " WHERE current_setting('transaction_read_only') = 'off'"
+            + (" AND NOT EXISTS (" + Tables.JOURNAL_PROBE + ")")
+            + (" AND EXISTS (" + MarkerTable.query(markers.node()) + ")");
+    // A plain statement has no cached plan, which could date from an empty table.
+    try (Connection connection = HistoryConnection.borrowUnvalidated(pool);
+        Statement statement = connection.createStatement()) {
+      markers.requireTrusted();
+      connection.setNetworkTimeout(Runnable::run, TIMEOUT_MILLIS);
+      clock.synchronize(
+          () -> {
+            ResultSet row = statement.executeQuery(sql);
+            if (!row.next()) {
+              throw new SQLException("The database is read-only, or lacks this node's marker");
+            }
+            markers.gate().observe(history, PostgresHistory.positions(row));
+            if (inspection != null) {
+              inspection.complete(row, "inspection");
+            }
+            batch.complete(row, "signals");
+            return row.getLong("now");
+          });
+    }
+  }
+}

@@ -1,0 +1,152 @@
+package io.actormesh.state;
+
+import io.actormesh.runtime.time.Timers;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The SQL expressions that one periodic PostgreSQL statement evaluates on behalf of other tasks. A
+ * task reads its expression's last value from memory, and skips its own queries if that shows no
+ * work. The number of statements therefore does not grow with the number of tasks.
+ *
+ * <p>An expression is evaluated for as long as a task reads it. Its value is unknown at first,
+ * after a failure, and on other databases. The task then runs its own queries, so an expression
+ * never delays work by more than the statement's interval. This class is thread-safe.
+ */
+final class Signals {
+
+  private static final long UNUSED_AFTER_NANOS = Duration.ofSeconds(30).toNanos();
+
+  private record Reading(String value, long nanos) {}
+
+  private static final class Signal {
+    volatile long requestedNanos = now();
+    volatile @Nullable Reading reading;
+  }
+
+  private final long maxAgeNanos;
+  private final Map<String, Signal> signals = new ConcurrentHashMap<>();
+  private volatile CompletableFuture<Boolean> next = new CompletableFuture<>();
+
+  /**
+   * Creates an empty set.
+   *
+   * @param maxAge the age at which a value becomes unknown, because the statement is late
+   */
+  Signals(Duration maxAge) {
+    this.maxAgeNanos = maxAge.toNanos();
+  }
+
+  /** Returns an expression's last value as text, or empty if it is unknown or null. */
+  Optional<String> read(String expression) {
+    Signal signal = signals.computeIfAbsent(expression, any -> new Signal());
+    long now = now();
+    signal.requestedNanos = now;
+    return Optional.ofNullable(signal.reading)
+        .filter(reading -> now - reading.nanos() < maxAgeNanos)
+        .map(Reading::value);
+  }
+
+  /** Returns whether a query is known to have had no rows. */
+  boolean isEmpty(String query) {
+    // Unlike EXISTS, a limit keeps the query's order, which selects its index.
+    return read("(SELECT count(*) FROM (" + query + " LIMIT 1) first_row)")
+        .equals(Optional.of("0"));
+  }
+
+  /**
+   * Returns {@link #read} for a table that may be missing or inaccessible, which is a value too.
+   */
+  Optional<String> readIfAccessible(String table, String expression) {
+    return read("coalesce(has_table_privilege(to_regclass('" + table + "'), 'SELECT')::text, '')")
+        .flatMap(access -> access.equals("true") ? read(expression) : Optional.of(access));
+  }
+
+  /** Returns a value that changes with any row of a small table. */
+  Optional<String> version(String table, String primaryKey) {
+    return readIfAccessible(
+        table,
+        "md5(ARRAY(SELECT t::text || xmin FROM "
+            + table
+            + " t ORDER BY "
+            + primaryKey
+            + ")::text)");
+  }
+
+  /** Returns the concatenation of values, or empty if one is unknown. */
+  static Optional<String> join(List<Optional<String>> values) {
+    return values.stream().allMatch(Optional::isPresent)
+        ? Optional.of(values.toString())
+        : Optional.empty();
+  }
+
+  static String literal(String text) {
+    return "E'" + text.replace("\\", "\\\\").replace("'", "''") + "'";
+  }
+
+  /** Returns a future that completes when the statement has next succeeded or failed. */
+  CompletableFuture<Boolean> next() {
+    return next;
+  }
+
+  /** Returns the expressions for a statement that starts now. */
+  Batch batch() {
+    long now = now();
+    signals.values().removeIf(signal -> now - signal.requestedNanos > UNUSED_AFTER_NANOS);
+    return new Batch(List.copyOf(signals.keySet()));
+  }
+
+  /** Forgets all expressions, because one may refer to a table that has been dropped. */
+  void onFailure() {
+    signals.clear();
+    notifyReaders(false);
+  }
+
+  /** Runs only on the thread of the statement. */
+  private void notifyReaders(boolean succeeded) {
+    CompletableFuture<Boolean> completed = next;
+    next = new CompletableFuture<>();
+    completed.complete(succeeded);
+  }
+
+  private static long now() {
+    return Timers.system().nowNanos();
+  }
+
+  /** The expressions of one statement. */
+  final class Batch {
+    private final List<String> expressions;
+
+    private Batch(List<String> expressions) {
+      this.expressions = expressions;
+    }
+
+    /** Returns the column that evaluates the expressions. */
+    String column() {
+      return expressions.stream()
+          .map(expression -> "(" + expression + ")::text")
+          .collect(Collectors.joining(", ", "ARRAY[", "]::text[]"));
+    }
+
+    /** Publishes the values of that column. */
+    void complete(ResultSet row, String label) throws SQLException {
+      @Nullable Object[] values = (Object[]) row.getArray(label).getArray();
+      long now = now();
+      for (int i = 0; i < values.length; i++) {
+        Signal signal = signals.get(expressions.get(i));
+        if (signal != null) {
+          signal.reading = values[i] instanceof String text ? new Reading(text, now) : null;
+        }
+      }
+      notifyReaders(true);
+    }
+  }
+}

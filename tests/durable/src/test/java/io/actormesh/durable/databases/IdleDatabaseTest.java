@@ -1,0 +1,207 @@
+package io.actormesh.durable.databases;
+
+import static io.actormesh.test.Stages.get;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.typesafe.config.ConfigFactory;
+import io.actormesh.fixtures.Inbox;
+import io.actormesh.fixtures.Lease;
+import io.actormesh.fixtures.TopicMesh;
+import io.actormesh.fixtures.ViewAdmin;
+import io.actormesh.fixtures.Wallet;
+import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.events.EventConsumer;
+import io.actormesh.runtime.events.Subscription;
+import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.runtime.node.MeshNodeBuilder;
+import io.actormesh.runtime.node.Placement;
+import io.actormesh.runtime.node.Workflow;
+import io.actormesh.runtime.view.View;
+import io.actormesh.test.database.PostgresServer;
+import io.actormesh.test.database.Sql;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.pekko.Done;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Tests what idle nodes cost PostgreSQL, as the server sees it, and that they still find work. */
+@Timeout(value = 8, unit = TimeUnit.MINUTES)
+@Tag("full")
+class IdleDatabaseTest {
+
+  record Row(long cents) {}
+
+  /** A multiple of all periods. A slow machine only lowers the count of a window. */
+  private static final Duration WINDOW = Duration.ofSeconds(20);
+
+  private static final List<ServiceContract<Wallet.Command>> WALLETS =
+      Stream.of("wallet-a", "wallet-b", "wallet-c").map(Wallet::contract).toList();
+
+  private final List<MeshNode> nodes = new ArrayList<>();
+  private final AtomicInteger consumed = new AtomicInteger();
+  private PostgresServer server;
+
+  @BeforeEach
+  void startServer() throws Exception {
+    server = PostgresServer.start();
+    server.execute("ALTER SYSTEM SET log_statement = 'all'");
+    server.execute("ALTER SYSTEM SET log_line_prefix = '<%a> '");
+    server.execute("SELECT pg_reload_conf()");
+  }
+
+  @AfterEach
+  void stop() {
+    nodes.forEach(node -> get(node.kill()));
+    if (server != null) {
+      server.close();
+    }
+  }
+
+  @Test
+  void nodesWithAllFeaturesBecomeQuietAfterABurstAndStillFindWork() throws Exception {
+    MeshNode first = start(allFeatures(), "cluster.arbiter = postgresql");
+    MeshNode second = start(allFeatures(), "cluster.arbiter = postgresql");
+    remind(second, "later", Duration.ofMinutes(30));
+    for (ServiceContract<Wallet.Command> wallets : WALLETS) {
+      get(
+          CompletableFuture.allOf(
+              IntStream.range(0, 30)
+                  .mapToObj(
+                      key ->
+                          Wallet.book(first.client(wallets).asService(), "key" + key, "burst", 1))
+                  .toArray(CompletableFuture<?>[]::new)));
+    }
+    await().atMost(60, SECONDS).until(() -> consumed.get() >= 90);
+
+    awaitQuiet();
+
+    remind(second, "now", Duration.ZERO);
+    await().atMost(60, SECONDS).until(() -> reminded(second).contains("now"));
+    // No node is notified of this event, so only a sweep can find it.
+    int before = consumed.get();
+    server.execute(
+        """
+        INSERT INTO event_journal (persistence_id, sequence_number, writer, write_timestamp,
+            adapter_manifest, event_ser_id, event_ser_manifest, event_payload)
+          SELECT 'wallet-a|other', 1, writer, write_timestamp, adapter_manifest, event_ser_id,
+            event_ser_manifest, event_payload FROM event_journal WHERE persistence_id = 'wallet-a|key0'
+        """);
+    await().atMost(60, SECONDS).until(() -> consumed.get() > before);
+    server.execute("ALTER TABLE event_journal DISABLE TRIGGER actormesh_capture");
+    await()
+        .atMost(60, SECONDS)
+        .until(() -> ViewAdmin.get(first, "/health/ready").contains("missing or disabled"));
+  }
+
+  @Test
+  void nodeWithoutAnArbiterIsQuietAfterItsStartAndAfterARestartOfTheServer() throws Exception {
+    start(leases(), "");
+    await().atMost(60, SECONDS).until(() -> connections(0) <= 6);
+
+    server.crash();
+    server.startProcess();
+
+    awaitQuiet();
+  }
+
+  private void awaitQuiet() {
+    // Partitions move to a new node for a while, and each move causes a scan.
+    await().atMost(200, SECONDS).untilAsserted(this::assertQuietWindow);
+  }
+
+  private void assertQuietWindow() throws Exception {
+    int offset = server.log().length();
+    long start = System.nanoTime();
+    Thread.sleep(WINDOW.toMillis());
+    String log = server.log().substring(offset);
+    double seconds = (System.nanoTime() - start) / 1e9;
+    for (int node = 0; node < nodes.size(); node++) {
+      List<String> statements =
+          Pattern.compile("(?m)^<n" + node + "> LOG:  (?:statement|execute [^:]*): (.{0,70})")
+              .matcher(log)
+              .results()
+              .map(match -> match.group(1))
+              .toList();
+      assertThat(statements).isNotEmpty().hasSizeLessThanOrEqualTo((int) (4 * seconds));
+      assertThat(connections(node)).isBetween(1L, 6L);
+    }
+  }
+
+  private long connections(int node) throws Exception {
+    return server.count("pg_stat_activity WHERE application_name = 'n" + node + "'");
+  }
+
+  private static void remind(MeshNode node, String name, Duration after) {
+    get(
+        node.client(Lease.CONTRACT)
+            .asService()
+            .<Done>ask(replyTo -> new Lease.Remind("ann", name, after, false, replyTo)));
+  }
+
+  private static List<String> reminded(MeshNode node) {
+    return get(node.client(Lease.CONTRACT)
+            .asService()
+            .<Lease.Log>ask(replyTo -> new Lease.Show("ann", replyTo)))
+        .came();
+  }
+
+  private static MeshNodeBuilder leases() {
+    return MeshNode.builder()
+        .hostWith(
+            Lease.CONTRACT,
+            Placement.keyed("id").storing(Lease.Event.class, Lease.Log.class),
+            (clients, id) -> Lease.create(id, clients.reminders(Lease.CONTRACT)));
+  }
+
+  private MeshNodeBuilder allFeatures() {
+    Inbox inbox = new Inbox("inbox");
+    MeshNodeBuilder node =
+        leases()
+            .host(inbox.contract, inbox::create)
+            .host(TopicMesh.NEWS)
+            .subscribe(Subscription.fromNow(TopicMesh.NEWS, inbox.contract), TopicMesh::put)
+            .host(Workflow.builder("order", Row.class).delay("wait", Duration.ofHours(1)).build());
+    for (ServiceContract<Wallet.Command> wallets : WALLETS) {
+      node.host(wallets, Wallet.placement(), id -> new Wallet(wallets, id, () -> {}))
+          .consume(
+              EventConsumer.fromNow("audit-" + wallets.name(), wallets, Wallet.Booked.class),
+              (event, clients) -> completedFuture(consumed.incrementAndGet()))
+          .view(
+              View.of("last-" + wallets.name(), 1, wallets, Row.class)
+                  .fold(
+                      Wallet.Booked.class,
+                      (row, event) -> Optional.of(new Row(event.value().cents()))));
+    }
+    return node;
+  }
+
+  private MeshNode start(MeshNodeBuilder builder, String settings) {
+    String text =
+        Sql.settings(server.url() + "?ApplicationName=n" + nodes.size())
+            + "actormesh { edition = 2027.1, services.default.deadline = 30 s }\n"
+            + ("actormesh {" + settings + "}");
+    MeshNode node =
+        builder
+            .config(ConfigFactory.parseString(text).withFallback(ConfigFactory.load()))
+            .environment(Map.of("MESH_PORT", "0", "MESH_HTTP_PORT", "", "MESH_ADMIN_PORT", "0"))
+            .start();
+    nodes.add(node);
+    return node;
+  }
+}
