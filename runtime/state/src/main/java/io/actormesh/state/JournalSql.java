@@ -10,11 +10,12 @@ import java.util.StringJoiner;
  * column, so that a single prepared statement can insert any number of events.
  *
  * @param insert the statement that inserts events
+ * @param insertOne the statement that inserts one event without arrays, which is cheaper
  * @param insertTagged the statement that inserts events and their tags
  * @param selectFirstPages the query for the first events of several actors. Each row also contains
  *     the actor's highest sequence number, which takes deleted events into account
  */
-record JournalSql(String insert, String insertTagged, String selectFirstPages) {
+record JournalSql(String insert, String insertOne, String insertTagged, String selectFirstPages) {
 
   /**
    * The statement that inserts events. If a write does not continue from the actor's highest stored
@@ -28,7 +29,7 @@ record JournalSql(String insert, String insertTagged, String selectFirstPages) {
    * <p>The advisory lock marks the write as open until its outcome is visible. Its branch is never
    * selected.
    */
-  private static final String INSERT =
+  private static final String INSERT_FROM =
       """
       INSERT INTO {event_journal} ({persistenceId}, {sequenceNumber}, {writer}, {writeTimestamp},
           {adapterManifest}, {eventSerId}, {eventSerManifest}, {eventPayload},
@@ -40,11 +41,27 @@ record JournalSql(String insert, String insertTagged, String selectFirstPages) {
               WHERE j.{persistenceId} = e.id), 0) THEN e.number END,
           e.writer, e.at, e.adapter, e.serializer, e.manifest, e.bytes,
           e.meta_serializer, e.meta_manifest, e.meta_bytes, false
-        FROM unnest([varchar], [bigint], [varchar], [bigint], [varchar],
-            [int], [varchar], [bytea], [int], [varchar], [bytea], [bigint])
+        FROM %s
           AS e(id, number, writer, at, adapter,
             serializer, manifest, bytes, meta_serializer, meta_manifest, meta_bytes, expected)
       """;
+
+  private static final String INSERT =
+      INSERT_FROM.replace(
+          "%s",
+          """
+          unnest([varchar], [bigint], [varchar], [bigint], [varchar],
+            [int], [varchar], [bytea], [int], [varchar], [bytea], [bigint])
+          """);
+
+  /** The offset hides the values from the planner, which would otherwise plan every execution. */
+  private static final String INSERT_ONE =
+      INSERT_FROM.replace(
+          "%s",
+          """
+          (SELECT ?::varchar, ?::bigint, ?::varchar, ?::bigint, ?::varchar,
+            ?::int, ?::varchar, ?::bytea, ?::int, ?::varchar, ?::bytea, ?::bigint OFFSET 0)
+          """);
 
   private static final String INSERT_TAGGED =
       "WITH stored AS ("
@@ -114,6 +131,7 @@ record JournalSql(String insert, String insertTagged, String selectFirstPages) {
     SqlTemplate template = new SqlTemplate(tables, List.of("event_journal", "event_tag"));
     return new JournalSql(
         template.expand(INSERT),
+        template.expand(INSERT_ONE),
         template.expand(INSERT_TAGGED),
         template.expand(SELECT_FIRST_PAGES));
   }

@@ -8,6 +8,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Types;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -63,10 +64,12 @@ final class JournalTable {
         extras.computeIfAbsent(extra.statement(), first -> new ArrayList<>()).add(extra);
       }
     }
-    String statement = tags.isEmpty() ? sql.insert() : sql.insertTagged();
+    boolean single = rows.size() == 1 && tags.isEmpty() && extras.isEmpty();
+    String statement =
+        single ? sql.insertOne() : tags.isEmpty() ? sql.insert() : sql.insertTagged();
     try (PreparedStatement insert =
         connection.prepareStatement(JournalSql.withExtraRows(statement, extras.keySet()))) {
-      Columns columns = new Columns(insert);
+      Columns columns = new Columns(insert, single);
       for (List<ExtraRow> extraRows : extras.values()) {
         columns.addExtraRows(extraRows);
       }
@@ -108,7 +111,7 @@ final class JournalTable {
     List<List<JournalRow>> rows = new ArrayList<>();
     recoveries.forEach(recovery -> rows.add(new ArrayList<>()));
     try (PreparedStatement select = connection.prepareStatement(sql.selectFirstPages())) {
-      Columns columns = new Columns(select);
+      Columns columns = new Columns(select, false);
       columns.add("varchar", recoveries, Recovery::persistenceId, new String[count]);
       columns.add("varchar", recoveries, Recovery::persistenceId, new String[count]);
 
@@ -159,18 +162,36 @@ final class JournalTable {
   private static final class Columns {
 
     private final PreparedStatement statement;
+    private final boolean single;
     private int parameter;
 
-    Columns(PreparedStatement statement) {
+    /** Creates a binder, which sets values instead of arrays if there is only a single row. */
+    Columns(PreparedStatement statement, boolean single) {
+      this.single = single;
       this.statement = statement;
     }
 
     <R, T> void add(String type, List<R> rows, Function<R, @Nullable T> column, @Nullable T[] array)
         throws SQLException {
+      if (single) {
+        statement.setObject(++parameter, column.apply(rows.get(0)), sqlType(array));
+        return;
+      }
       for (int i = 0; i < array.length; i++) {
         array[i] = column.apply(rows.get(i));
       }
       statement.setArray(++parameter, statement.getConnection().createArrayOf(type, array));
+    }
+
+    /** A null needs a type too, because the driver prepares again if a parameter's type changes. */
+    private static int sqlType(@Nullable Object[] array) {
+      if (array instanceof String[]) {
+        return Types.VARCHAR;
+      }
+      if (array instanceof byte[][]) {
+        return Types.BINARY;
+      }
+      return array instanceof Long[] ? Types.BIGINT : Types.INTEGER;
     }
 
     void addExtraRows(List<ExtraRow> rows) throws SQLException {
