@@ -23,8 +23,8 @@ import scala.jdk.javaapi.DurationConverters;
 @ApiStatus.Internal
 public final class PluginDispatcher extends MessageDispatcherConfigurator {
 
-  private static final String PLUGINS = "pekko-persistence-jdbc.actormesh-plugin-dispatcher";
-  private static final String PERMITS = "pekko-persistence-jdbc.actormesh-permit-dispatcher";
+  private static final String PLUGINS = "jdbc-journal.actormesh-plugin-dispatcher";
+  private static final String PERMITS = "jdbc-journal.actormesh-permit-dispatcher";
   private static final String CONVERSIONS =
       "pekko.persistence.dispatchers.default-replay-dispatcher";
   private static final String ENABLED = "caller-runs";

@@ -208,6 +208,8 @@ final class PekkoRules {
   }
 
   private void persistence() {
+    honored(DEFAULT, "", "jdbc-journal.plugin-dispatcher", "jdbc-snapshot-store.plugin-dispatcher");
+    honored(DEFAULT, "pekko.actor.deployment.", "\"/recoveryPermitter\".dispatcher");
     String advice =
         "This node stores state in the database of actormesh.state. Configure that section, or set"
             + " pekko.persistence.journal.plugin to keep the application's own plugins";
