@@ -237,6 +237,16 @@ class PekkoSettingsTest {
         .hasHours(1);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"pekko.actor.internal-dispatcher", "pekko.remote.default-remote-dispatcher"})
+  void applicationCanReplaceDispatcherWithAlias(String key) {
+    Result result = load(DEFAULT_NAME, key + " = pekko.actor.default-dispatcher");
+
+    assertThat(result.warnings()).isEmpty();
+    assertThat(result.system().getString(key)).isEqualTo("pekko.actor.default-dispatcher");
+  }
+
   @Test
   void replicatorSettingsApplyOnlyIfTheMeshHasSeparateReplicator() {
     String role = "pekko.cluster.distributed-data.role";

@@ -69,8 +69,8 @@ final class PekkoRules {
     for (String pool : List.of("actor.default", "actor.internal", "remote.default-remote")) {
       honored(DEFAULT, "pekko." + pool + "-dispatcher.", "fork-join-executor.parallelism-max");
     }
-    honored(DEFAULT, "pekko.", "actor.internal-dispatcher.executor");
-    honored(DEFAULT, "pekko.", "remote.default-remote-dispatcher.executor");
+    // The rules cover the whole dispatchers, because an application can replace them by aliases.
+    honored(DEFAULT, "pekko.", "actor.internal-dispatcher", "remote.default-remote-dispatcher");
     honored(MERGED, "pekko.", "daemonic");
     riskyIf(
         true,
