@@ -30,6 +30,9 @@ record WriteCounts(
   private static final int WRITES = 500;
   private static final int PER_SECOND = 340;
 
+  /** The number of requests after which Tomcat closes a connection. */
+  private static final int WRITES_PER_CONNECTION = 100;
+
   /** The first of the accounts that no {@link Load} uses. */
   private static final int FIRST_UNUSED_ACCOUNT = 3_000;
 
@@ -62,23 +65,25 @@ record WriteCounts(
   private static double countChanges(Replicas replicas, int port, double idlePerNano)
       throws IOException, InterruptedException {
     Postings postings = new Postings(1, 1, 1);
-    byte[] buffer = new byte[8192];
-    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-      socket.setSoTimeout(10_000);
-      long start = System.nanoTime();
-      Wakeups before = replicas.wakeups();
-      for (int i = 0; i < WRITES; i++) {
-        socket.getOutputStream().write(postings.get());
-        readResponse(socket, buffer);
-        Thread.sleep(2);
+    long start = System.nanoTime();
+    Wakeups before = replicas.wakeups();
+    for (int sent = 0; sent < WRITES; sent += WRITES_PER_CONNECTION) {
+      try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+        socket.setSoTimeout(10_000);
+        for (int i = 0; i < WRITES_PER_CONNECTION; i++) {
+          socket.getOutputStream().write(postings.get());
+          readResponse(socket);
+          Thread.sleep(2);
+        }
       }
-      double wakeups = wakeupsSince(before, replicas) - idlePerNano * (System.nanoTime() - start);
-      return wakeups / WRITES - EXTERNAL_WAKEUPS;
     }
+    double wakeups = wakeupsSince(before, replicas) - idlePerNano * (System.nanoTime() - start);
+    return wakeups / WRITES - EXTERNAL_WAKEUPS;
   }
 
   /** Reads up to the end of the JSON object, or of the last chunk. */
-  private static void readResponse(Socket socket, byte[] buffer) throws IOException {
+  private static void readResponse(Socket socket) throws IOException {
+    byte[] buffer = new byte[8192];
     String response = "";
     while (!response.endsWith(response.contains("chunked") ? "\r\n0\r\n\r\n" : "}")) {
       int length = socket.getInputStream().read(buffer);
