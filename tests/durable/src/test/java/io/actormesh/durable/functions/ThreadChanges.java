@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadInfo;
 import java.sql.Connection;
 import java.util.HashMap;
 import java.util.Map;
@@ -15,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Counts the thread changes of a write to H2 in this JVM. A thread that takes part in the write
  * allocates memory, so this class counts the threads that do so on the way to the insert, and on
- * the way back. Background work can only add threads, so each way keeps its lowest count.
+ * the way back. Background work can only add threads, so each way keeps the lowest count of each
+ * pool.
  */
 public final class ThreadChanges {
 
@@ -23,8 +25,34 @@ public final class ThreadChanges {
 
   private static volatile @Nullable Map<Long, Long> atInsert;
 
-  private long toDatabase = Integer.MAX_VALUE;
-  private long back = Integer.MAX_VALUE;
+  private final Way toDatabase = new Way();
+  private final Way back = new Way();
+
+  /** The threads that every write so far has used in one direction. */
+  private static final class Way {
+    private @Nullable Map<String, Integer> byPool;
+
+    void observe(Map<Long, Long> before, Map<Long, Long> after) {
+      Map<String, Integer> active = new HashMap<>();
+      after.forEach(
+          (id, bytes) -> {
+            if (id != Thread.currentThread().getId() && bytes > before.getOrDefault(id, 0L)) {
+              ThreadInfo thread = THREADS.getThreadInfo(id);
+              String name = thread == null ? "" : thread.getThreadName();
+              active.merge(name.replaceAll("\\d+$", ""), 1, Integer::sum);
+            }
+          });
+      Map<String, Integer> earlier = byPool;
+      if (earlier != null) {
+        active.replaceAll((pool, count) -> Math.min(count, earlier.getOrDefault(pool, 0)));
+      }
+      byPool = active;
+    }
+
+    int changes() {
+      return requireNonNull(byPool).values().stream().mapToInt(count -> count).sum() - 1;
+    }
+  }
 
   /** The trigger on the journal's table, which H2 runs on the thread that inserts. */
   public static final class OnInsert implements Trigger {
@@ -45,20 +73,12 @@ public final class ThreadChanges {
     write.call();
     Map<Long, Long> end = allocatedBytes();
     Map<Long, Long> middle = requireNonNull(atInsert);
-    toDatabase = Math.min(toDatabase, countActive(start, middle) - 1);
-    back = Math.min(back, countActive(middle, end) - 1);
+    toDatabase.observe(start, middle);
+    back.observe(middle, end);
   }
 
   long count() {
-    return toDatabase + back;
-  }
-
-  private static long countActive(Map<Long, Long> before, Map<Long, Long> after) {
-    long client = Thread.currentThread().getId();
-    return after.entrySet().stream()
-        .filter(thread -> thread.getKey() != client)
-        .filter(thread -> thread.getValue() > before.getOrDefault(thread.getKey(), 0L))
-        .count();
+    return toDatabase.changes() + back.changes();
   }
 
   private static Map<Long, Long> allocatedBytes() {

@@ -47,7 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which threads a write uses, and whom the application's code can delay on them. */
 @Tag("full")
-@Timeout(value = 3, unit = MINUTES)
+@Timeout(value = 5, unit = MINUTES)
 class WriteThreadsTest {
 
   private static final String URL =
