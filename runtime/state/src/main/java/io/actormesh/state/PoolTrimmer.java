@@ -19,7 +19,7 @@ final class PoolTrimmer implements IMetricsTracker {
   /** The number of checks, 2 seconds apart, for which the retained connections must suffice. */
   private static final int QUIET_CHECKS = 5;
 
-  /** The number of initial checks in which one suffices, because the start is no recurring load. */
+  /** The number of checks after the start during which one quiet check is enough. */
   private static final int START_CHECKS = 15;
 
   private final HikariDataSource pool;

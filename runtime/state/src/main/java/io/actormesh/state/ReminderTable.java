@@ -10,6 +10,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -66,14 +67,17 @@ final class ReminderTable implements ReminderStore {
           + " every = excluded.every, next_try = excluded.next_try, failures = excluded.failures,"
           + " message_type = excluded.message_type, message = excluded.message";
 
-  /** The expression for the {@link Bounds}, which is null if they would need too many rows. */
+  /** The expression for the {@link Bounds}, which are separated by spaces. */
   private static final String BOUNDS =
       """
-      SELECT coalesce(min(due), 9223372036854775807) || ' ' || coalesce(max(greatest(
-          CASE WHEN every > 0 THEN due - every END, CASE WHEN next_try > due THEN next_try - @backoff END)), 0)
+      SELECT concat_ws(' ', coalesce(min(due), @never), coalesce(max(greatest(
+          CASE WHEN every > 0 THEN due - every END, CASE WHEN next_try > due THEN next_try - @backoff END)), 0),
+          CASE WHEN count(*) < @rows THEN @never ELSE max(next_try) END)
         FROM (SELECT due, every, next_try FROM actormesh_reminder WHERE service = @service
-          ORDER BY service, next_try LIMIT @rows) r HAVING count(*) < @rows
-      """;
+          ORDER BY service, next_try LIMIT @rows) r
+      """
+          .replace("@never", Long.toString(Long.MAX_VALUE))
+          .replace("@rows", Integer.toString(INDEX_PAGE));
 
   private static final int MAX_CONNECTIONS = 4;
 
@@ -166,7 +170,7 @@ final class ReminderTable implements ReminderStore {
       }
       return before;
     }
-    // The query does not see the changes of its own statement.
+    // The query reads the snapshot from before the insert.
     String sql =
         ("WITH stored AS (" + INSERT + (", " + VALUES).repeat(reminders.size() - 1) + OR_REPLACE)
             + (") " + SELECT + " AND actor_key = ANY (?) ORDER BY due, name");
@@ -199,10 +203,9 @@ final class ReminderTable implements ReminderStore {
         .read(
             BOUNDS
                 .replace("@backoff", Long.toString(maxBackoffMillis))
-                .replace("@rows", Integer.toString(INDEX_PAGE))
                 .replace("@service", Signals.literal(service)))
-        .map(text -> text.split(" ", -1))
-        .map(numbers -> new Bounds(Long.parseLong(numbers[0]), Long.parseLong(numbers[1])));
+        .map(text -> Arrays.stream(text.split(" ", -1)).mapToLong(Long::parseLong).toArray())
+        .map(numbers -> new Bounds(numbers[0], numbers[1], numbers[2]));
   }
 
   @Override

@@ -54,8 +54,8 @@ public final class MeshMarkers {
   }
 
   /**
-   * Updates this mesh's markers for the services, and forgets those of all others. This method
-   * blocks.
+   * Updates this mesh's markers for the services, and discards the counts of other services. This
+   * method blocks.
    *
    * @return the names of the other meshes that have a recent marker, for each service in order
    */

@@ -30,7 +30,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -133,11 +132,7 @@ public final class ReminderSender<C> {
     window.tick();
     if (isActiveSender()) {
       pollIfDue();
-      if (!hasRead
-          || !isWithinBounds(
-              bounds -> bounds.latestStart() <= clock.millis() + ScheduleRepair.TOLERANCE_MILLIS)) {
-        repair.startIfDue(blocking);
-      }
+      repair.startIfDue(blocking, hasRead ? bounds() : Optional.empty());
     }
   }
 
@@ -162,8 +157,8 @@ public final class ReminderSender<C> {
     }
   }
 
-  private boolean isWithinBounds(Predicate<ReminderStore.Bounds> test) {
-    return store.bounds(client.contract().name(), MAX_BACKOFF.toMillis()).filter(test).isPresent();
+  private Optional<ReminderStore.Bounds> bounds() {
+    return store.bounds(client.contract().name(), MAX_BACKOFF.toMillis());
   }
 
   /** Returns whether this node is currently responsible for sending the service's reminders. */
@@ -208,9 +203,12 @@ public final class ReminderSender<C> {
   public long countOverdue() {
     long now = clock.millis();
     long dueMillis = now - OVERDUE_AFTER.toMillis();
-    return isWithinBounds(bounds -> bounds.earliestDue() >= dueMillis)
+    long latestTry = now + MAX_BACKOFF.toMillis();
+    return bounds()
+            .filter(it -> it.earliestDue() >= dueMillis && it.coveredUntil() > latestTry)
+            .isPresent()
         ? 0
-        : store.countDueBefore(client.contract().name(), dueMillis, now + MAX_BACKOFF.toMillis());
+        : store.countDueBefore(client.contract().name(), dueMillis, latestTry);
   }
 
   /** Returns the earliest pending delivery, and starts it if it is due. Blocks. */

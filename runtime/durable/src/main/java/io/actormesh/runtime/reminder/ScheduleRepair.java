@@ -2,10 +2,12 @@ package io.actormesh.runtime.reminder;
 
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.state.ReminderStore;
+import io.actormesh.runtime.state.ReminderStore.Bounds;
 import io.actormesh.runtime.state.ReminderStore.StoredReminder;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
@@ -25,7 +27,7 @@ final class ScheduleRepair {
   private static final Logger LOG = LoggerFactory.getLogger(ReminderSender.class);
 
   /** The tolerance for the difference between synchronized clocks. */
-  static final long TOLERANCE_MILLIS = 1000;
+  private static final long TOLERANCE_MILLIS = 1000;
 
   private static final int BATCH_SIZE = 1000;
   private static final long MIN_PAUSE_NANOS = Duration.ofSeconds(10).toNanos();
@@ -37,12 +39,16 @@ final class ScheduleRepair {
    */
   private static final int PAUSE_FACTOR = 100;
 
+  /** The factor if the bounds of the earliest reminders are normal, but there are more. */
+  private static final int UNSUSPECTED_PAUSE_FACTOR = 5000;
+
   private final String service;
   private final ReminderStore store;
   private final InstantSource clock;
   private final Ticker ticker;
   private final AtomicBoolean running = new AtomicBoolean();
   private volatile long nextScanNanos;
+  private volatile long nextUnsuspectedScanNanos;
   private volatile boolean failing;
 
   ScheduleRepair(String service, ReminderStore store, InstantSource clock, Ticker ticker) {
@@ -51,11 +57,18 @@ final class ScheduleRepair {
     this.clock = clock;
     this.ticker = ticker;
     this.nextScanNanos = ticker.nowNanos();
+    this.nextUnsuspectedScanNanos = nextScanNanos;
   }
 
-  /** Starts a scan on the executor, if one is due and none is running. */
-  void startIfDue(Executor blocking) {
-    if (ticker.nowNanos() - nextScanNanos >= 0 && running.compareAndSet(false, true)) {
+  /** Starts a scan on the executor, if one is due, none is running, and it can find a reminder. */
+  void startIfDue(Executor blocking, Optional<Bounds> bounds) {
+    Optional<Bounds> normal =
+        bounds.filter(it -> it.latestStart() <= clock.millis() + TOLERANCE_MILLIS);
+    if (normal.filter(Bounds::isComplete).isPresent()) {
+      return;
+    }
+    long dueNanos = normal.isPresent() ? nextUnsuspectedScanNanos : nextScanNanos;
+    if (ticker.nowNanos() - dueNanos >= 0 && running.compareAndSet(false, true)) {
       blocking.execute(this::scan);
     }
   }
@@ -80,8 +93,12 @@ final class ScheduleRepair {
 
   private void pause(long startNanos) {
     long nowNanos = ticker.nowNanos();
-    long pauseNanos = Math.max(MIN_PAUSE_NANOS, PAUSE_FACTOR * (nowNanos - startNanos));
-    nextScanNanos = nowNanos + Math.min(MAX_PAUSE_NANOS, pauseNanos);
+    nextScanNanos = nowNanos + limit(PAUSE_FACTOR * (nowNanos - startNanos));
+    nextUnsuspectedScanNanos = nowNanos + limit(UNSUSPECTED_PAUSE_FACTOR * (nowNanos - startNanos));
+  }
+
+  private static long limit(long pauseNanos) {
+    return Math.max(MIN_PAUSE_NANOS, Math.min(MAX_PAUSE_NANOS, pauseNanos));
   }
 
   private int correctBatch() {

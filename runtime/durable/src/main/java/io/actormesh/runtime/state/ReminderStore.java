@@ -131,8 +131,14 @@ public interface ReminderStore extends AutoCloseable {
    * @param earliestDue the earliest due time, for {@link #countDueBefore}
    * @param latestStart the latest time at which an interval or a backoff can have started, for
    *     {@link #findScheduledAhead}
+   * @param coveredUntil the attempt time from which reminders are omitted because there are too
+   *     many, or {@link Long#MAX_VALUE}
    */
-  record Bounds(long earliestDue, long latestStart) {}
+  record Bounds(long earliestDue, long latestStart, long coveredUntil) {
+    public boolean isComplete() {
+      return coveredUntil == Long.MAX_VALUE;
+    }
+  }
 
   /**
    * Returns the bounds as of up to 10 seconds ago, or empty if they are unknown. Does not block.

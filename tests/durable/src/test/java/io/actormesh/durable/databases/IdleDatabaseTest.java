@@ -40,7 +40,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Tests what idle nodes cost PostgreSQL, as the server sees it, and that they still find work. */
+/**
+ * Tests the statements and connections of idle nodes on PostgreSQL, and that the nodes detect new
+ * work.
+ */
 @Timeout(value = 8, unit = TimeUnit.MINUTES)
 @Tag("full")
 class IdleDatabaseTest {
@@ -110,14 +113,28 @@ class IdleDatabaseTest {
   }
 
   @Test
-  void nodeWithoutAnArbiterIsQuietAfterItsStartAndAfterARestartOfTheServer() throws Exception {
+  void nodeWithManyRemindersAndNoArbiterIsQuietAfterARestartOfTheServer() throws Exception {
     start(leases(), "");
     await().atMost(60, SECONDS).until(() -> connections(0) <= 6);
 
+    server.execute(
+        """
+        INSERT INTO actormesh_reminder
+            (service, actor_key, name, due, every, next_try, failures, message_type, message)
+          SELECT 'lease', key, 'expire', due, 0, due, 0, '1/lease/due', ''
+          FROM generate_series(1, 50000) key, (SELECT 9000000000000 AS due) later
+        """);
     server.crash();
     server.startProcess();
 
     awaitQuiet();
+
+    server.execute(
+        "UPDATE actormesh_reminder SET every = 60000, next_try = due - 1 WHERE actor_key = '1'");
+    await()
+        .atMost(60, SECONDS)
+        .until(
+            () -> server.count("actormesh_reminder WHERE every > 0 AND due = 9000000000000") == 0);
   }
 
   private void awaitQuiet() {
