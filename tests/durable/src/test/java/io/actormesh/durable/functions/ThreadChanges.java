@@ -49,8 +49,8 @@ public final class ThreadChanges {
       byPool = active;
     }
 
-    int changes() {
-      return requireNonNull(byPool).values().stream().mapToInt(count -> count).sum() - 1;
+    long changes() {
+      return requireNonNull(byPool).values().stream().mapToInt(count -> count).sum() - 1L;
     }
   }
 
