@@ -31,6 +31,9 @@ public final class DeliveryEngine {
   /** The interval of acknowledgements, and the resolution of timeouts and retries. */
   private static final Duration TICK = Duration.ofMillis(50);
 
+  /** The interval of the ticks while no event is pending. They share the node's wake-ups. */
+  private static final Duration QUIET_TICK = Duration.ofMillis(250);
+
   private final ConsumerSettings settings;
   private final RegisteredConsumer consumer;
   private final ConsumerStore store;
@@ -45,6 +48,9 @@ public final class DeliveryEngine {
   private final CompletableFuture<Done> closed = new CompletableFuture<>();
   private final DeliveryDelays delays = new DeliveryDelays();
   private volatile boolean stopping;
+
+  /** Whether a tick follows within {@link #TICK}. It changes only under the scheduler's lock. */
+  private volatile boolean tickScheduled;
 
   /** Creates an engine for an active registration, without starting it. */
   public DeliveryEngine(
@@ -79,7 +85,7 @@ public final class DeliveryEngine {
   public void start() {
     ConsumerStore.Subscription subscription = store.listen(consumer.source(), new Commits());
     var unused = closed.thenRun(subscription::cancel).thenRun(workers::close);
-    tick();
+    onQuietTick();
   }
 
   /**
@@ -141,11 +147,25 @@ public final class DeliveryEngine {
     }
   }
 
-  private void tick() {
-    if (closed.isDone()) {
-      return;
+  private void onQuietTick() {
+    if (!closed.isDone()) {
+      environment.timers().schedulePoll(QUIET_TICK, this::onQuietTick);
+      if (!tickScheduled) {
+        tick();
+      }
     }
-    environment.timers().schedule(TICK, this::tick);
+  }
+
+  private void onScheduledTick() {
+    synchronized (scheduler) {
+      tickScheduled = false;
+    }
+    if (!closed.isDone()) {
+      tick();
+    }
+  }
+
+  private void tick() {
     BitSet held = source.held().get();
     List<Task.Deliver> expired = new ArrayList<>();
     boolean nothingPending = store.hadNothingPending(consumer);
@@ -168,10 +188,18 @@ public final class DeliveryEngine {
   private void update(Runnable change) {
     List<Task> tasks;
     boolean stopped;
+    boolean schedulesTick;
     synchronized (scheduler) {
       change.run();
       tasks = closed.isDone() ? List.of() : scheduler.poll();
       stopped = stopping && scheduler.isIdle();
+      schedulesTick = !tickScheduled && !scheduler.isQuiet();
+      if (schedulesTick) {
+        tickScheduled = true;
+      }
+    }
+    if (schedulesTick) {
+      environment.timers().schedule(TICK, this::onScheduledTick);
     }
     for (Task task : tasks) {
       workers.execute(() -> run(task));

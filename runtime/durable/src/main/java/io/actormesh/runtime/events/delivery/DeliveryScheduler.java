@@ -222,6 +222,11 @@ final class DeliveryScheduler {
     return keys.size() == 0;
   }
 
+  /** Returns whether no known event is pending, so that only sweeps and moves need a tick. */
+  boolean isQuiet() {
+    return isIdle() && scans.areAllClean();
+  }
+
   int keysInMemory() {
     return keys.size();
   }

@@ -94,6 +94,10 @@ final class PartitionScans {
     return partitions[partition].clean;
   }
 
+  boolean areAllClean() {
+    return held.stream().allMatch(this::isClean);
+  }
+
   void onLeftBehind(int partition) {
     partitions[partition].clean = false;
     partitions[partition].leftBehind = true;

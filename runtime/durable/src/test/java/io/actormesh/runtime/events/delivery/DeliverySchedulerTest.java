@@ -54,6 +54,27 @@ class DeliverySchedulerTest {
   }
 
   @Test
+  void schedulerIsQuietOnlyWithoutUnacknowledgedEventsAndUnscannedPartitions() {
+    SimulatedNode node = node(SETTINGS);
+    assertThat(node.scheduler.isQuiet()).isTrue();
+
+    node.commit("ann", 1, true);
+    assertThat(node.scheduler.isQuiet()).isFalse();
+    node.runUntil(node.scheduler::isQuiet, 200);
+    assertThat(node.database.pendingKeyCount()).isZero();
+
+    node.held.clear();
+    node.runFor(100);
+    node.commit("ann", 1, false);
+    node.scheduler.setNothingPending(true);
+    node.held.set(0, SimulatedNode.SOURCE.partitions());
+    node.runFor(100);
+    assertThat(node.scheduler.isQuiet()).isFalse();
+    node.runUntil(node.scheduler::isQuiet, 500);
+    assertThat(node.handled("ann")).isEqualTo(2);
+  }
+
+  @Test
   void lostPartitionIsNotDeliveredUntilItIsRegained() {
     SimulatedNode node = node(SETTINGS);
     node.commit("ann", 100, true);
