@@ -6,7 +6,6 @@ import io.actormesh.runtime.events.topic.TopicProtocol.Command;
 import io.actormesh.runtime.events.topic.TopicProtocol.Publish;
 import io.actormesh.runtime.events.topic.TopicProtocol.Published;
 import io.actormesh.runtime.events.topic.TopicProtocol.Subscribe;
-import io.actormesh.runtime.host.CallContexts;
 import java.util.Optional;
 import org.apache.pekko.Done;
 import org.apache.pekko.pattern.StatusReply;
@@ -57,7 +56,7 @@ final class TopicEntity extends EventSourcedBehavior<Command, Published, Done> {
   }
 
   private Effect<Published, Done> onSubscribe(Subscribe subscribe) {
-    host.subscribe(CallContexts.of(subscribe.replyTo()).orElseThrow().caller(), subscribe);
+    host.subscribe(subscribe);
     return Effect().none();
   }
 

@@ -20,6 +20,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * A topic on a node that hosts it. It registers subscriptions, and runs the background tasks that
@@ -41,7 +42,7 @@ public final class HostedTopic {
   /** The warnings of the background tasks whose last run failed, by task. */
   private final Map<String, String> problems = new ConcurrentSkipListMap<>();
 
-  /** The store's version before the last registration of each subscription, if it was complete. */
+  /** The store's version before the last renewal of each subscription that was active. */
   private final Map<String, String> registered = new ConcurrentHashMap<>();
 
   public HostedTopic(Topic<?> topic, TopicStorage storage, TopicEnvironment node) {
@@ -52,7 +53,17 @@ public final class HostedTopic {
   }
 
   public Behavior<TopicProtocol.Command> entity(String key) {
-    return storage.entity(host, key);
+    // A persistent entity would query the database for its recovery at each renewal.
+    return key.equals(TopicProtocol.SUBSCRIPTIONS_KEY)
+        ? Behaviors.receive(TopicProtocol.Command.class)
+            .onMessage(Subscribe.class, this::onSubscribe)
+            .build()
+        : storage.entity(host, key);
+  }
+
+  private Behavior<TopicProtocol.Command> onSubscribe(Subscribe request) {
+    host.subscribe(request);
+    return Behaviors.same();
   }
 
   /** Starts the background tasks, which run until the node shuts down. */
@@ -108,20 +119,25 @@ public final class HostedTopic {
         () -> {
           StateDatabase database = node.database().get().orElseThrow();
           ConsumerStore store = database.consumers();
-          Optional<String> version = store.version();
+          // The version can be 2 s old, so it may not show the removal of a subscription yet.
+          Optional<String> version = store.version().filter(any -> request.waitedMillis() == 0);
           if (version.isPresent() && version.get().equals(registered.get(name))) {
             return Done.getInstance();
           }
+          boolean isNew = store.find(name).isEmpty();
           // If the subscriber has waited since before the oldest message, it receives all messages.
           // A new topic, its publishers and its subscribers can therefore start in any order.
           boolean fromBeginning =
-              store.find(name).isEmpty()
+              isNew
                   && (request.fromBeginning()
                       || !storage.messages(database, topic.name()).anyStoredBy(waitingSince));
           EventSource source =
               new EventSource(
                   topic.name(), TopicProtocol.idPrefix(topic.name()), node.partitions());
-          if (store.register(new ConsumerRegistration(name, source, fromBeginning)).active()) {
+          boolean active =
+              store.register(new ConsumerRegistration(name, source, fromBeginning)).active();
+          // The version from before an insert recurs if the database loses the row again.
+          if (active && !isNew) {
             version.ifPresent(value -> registered.put(name, value));
           }
           return Done.getInstance();
@@ -137,7 +153,7 @@ public final class HostedTopic {
         .execute(
             () -> {
               Duration delay = run(action, task) ? interval : RETRY_INTERVAL;
-              node.timers().schedule(delay, () -> repeat(action, interval, task));
+              node.timers().schedulePoll(delay, () -> repeat(action, interval, task));
             });
   }
 

@@ -3,6 +3,7 @@ package io.actormesh.runtime.events.topic;
 import io.actormesh.runtime.events.Topic;
 import io.actormesh.runtime.events.topic.TopicProtocol.Publish;
 import io.actormesh.runtime.events.topic.TopicProtocol.Subscribe;
+import io.actormesh.runtime.host.CallContexts;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -47,7 +48,8 @@ public final class TopicHost {
    * Registers a subscription and replies to the request. The subscription's name is derived from
    * the caller, so the topic's access rules decide which services receive its messages.
    */
-  public void subscribe(String caller, Subscribe request) {
+  public void subscribe(Subscribe request) {
+    String caller = CallContexts.of(request.replyTo()).orElseThrow().caller();
     Optional<String> conflict = findConflict(request.type());
     if (conflict.isPresent()) {
       request.replyTo().tell(StatusReply.error(conflict.get()));

@@ -26,8 +26,12 @@ public final class TopicProtocol {
   /** The component that contains the entity key. */
   public static final String KEY_FIELD = "key";
 
-  /** The key of the entity that receives {@link Subscribe}. */
-  public static final String SUBSCRIPTIONS_KEY = "#subscriptions";
+  /**
+   * The key of the entity that receives {@link Subscribe}. It is too long for an ordering key, so
+   * its entity need not be persistent. Earlier releases use {@code #subscriptions}, and accept any
+   * key.
+   */
+  public static final String SUBSCRIPTIONS_KEY = "#".repeat(MAX_KEY_LENGTH + 1);
 
   /**
    * The idle time after which an entity is passivated. It is short, because a message without an
