@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The periodic check of PostgreSQL in one statement, which also evaluates the {@link Signals}. It
+ * The periodic check of the database in one statement, which also evaluates the {@link Signals}. It
  * only confirms that nothing has changed. Otherwise, the separate checks run, which find the cause
  * and act on it. This class is not thread-safe.
  */
@@ -28,12 +28,14 @@ final class CombinedCheck {
   /** The number of checks that are skipped after a failure, which may have cost a connection. */
   private static final int PAUSE = 2;
 
+  private final Database database;
   private final DataSource pool;
   private final JdbcStoreMarkers markers;
   private final NodeSignals signals;
   private int paused;
 
-  CombinedCheck(DataSource pool, JdbcStoreMarkers markers, NodeSignals signals) {
+  CombinedCheck(Database database, DataSource pool, JdbcStoreMarkers markers, NodeSignals signals) {
+    this.database = database;
     this.pool = pool;
     this.markers = markers;
     this.signals = signals;
@@ -53,7 +55,7 @@ final class CombinedCheck {
     try {
       if (paused > 0) {
         paused--;
-      } else if (history != null && state.open()) {
+      } else if (database.isMySqlDialect() || (history != null && state.open())) {
         run(history, clock, inspects ? signals.inspection().batch() : null);
         passed = true;
       }
@@ -71,17 +73,25 @@ final class CombinedCheck {
     return passed;
   }
 
-  private void run(DatabaseHistory history, DatabaseClock clock, Signals.@Nullable Batch inspection)
+  /**
+   * Runs the statement.
+   *
+   * @param history null on MariaDB, whose history is not tracked
+   */
+  private void run(
+      @Nullable DatabaseHistory history, DatabaseClock clock, Signals.@Nullable Batch inspection)
       throws SQLException {
     Signals.Batch batch = signals.check().batch();
     String sql =
-        PostgresHistory.positionsQuery(history)
-            + (", (" + Database.POSTGRESQL.timeQuery() + ") AS now, ")
-            + (batch.column() + " AS signals")
-            + (inspection == null ? "" : ", " + inspection.column() + " AS inspection")
-            + " WHERE current_setting('transaction_read_only') = 'off'"
+        (history == null ? "SELECT 1" : PostgresHistory.positionsQuery(history))
+            + (", (" + database.timeQuery() + ") AS now")
+            + batch.columns("signal_")
+            + (inspection == null ? "" : inspection.columns("inspection_"))
+            + (history == null
+                ? " FROM DUAL WHERE NOT (" + MariaDbStatus.READ_ONLY + ")"
+                : " WHERE current_setting('transaction_read_only') = 'off'")
             + (" AND NOT EXISTS (" + Tables.JOURNAL_PROBE + ")")
-            + (" AND EXISTS (" + MarkerTable.query(markers.node()) + ")");
+            + (" AND EXISTS (" + markers.markerQuery() + ")");
     // A plain statement has no cached plan, which could date from an empty table.
     try (Connection connection = HistoryConnection.borrowUnvalidated(pool);
         Statement statement = connection.createStatement()) {
@@ -93,11 +103,13 @@ final class CombinedCheck {
             if (!row.next()) {
               throw new SQLException("The database is read-only, or lacks this node's marker");
             }
-            markers.gate().observe(history, PostgresHistory.positions(row));
-            if (inspection != null) {
-              inspection.complete(row, "inspection");
+            if (history != null) {
+              markers.gate().observe(history, PostgresHistory.positions(row));
             }
-            batch.complete(row, "signals");
+            if (inspection != null) {
+              inspection.complete(row, "inspection_");
+            }
+            batch.complete(row, "signal_");
             return row.getLong("now");
           });
     }

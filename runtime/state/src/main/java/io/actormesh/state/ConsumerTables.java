@@ -166,7 +166,7 @@ final class ConsumerTables {
 
   /** Returns a PostgreSQL expression for the number of enabled triggers. */
   String triggerCount() {
-    String table = Signals.literal(journal.expand("{event_journal}"));
+    String table = database.literal(journal.expand("{event_journal}"));
     return "SELECT count(*) FROM (" + POSTGRESQL_TRIGGERS.replace("?", table) + ") triggers";
   }
 

@@ -1,6 +1,8 @@
 package io.actormesh.state;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -87,6 +89,18 @@ enum Database {
    */
   boolean plainScript() {
     return plainScript;
+  }
+
+  /** Returns whether the periodic statements evaluate {@link Signals}. */
+  boolean hasSignals() {
+    return this == POSTGRESQL || isMySqlDialect();
+  }
+
+  /** Returns a string literal for a signal, whatever the session's rules for backslashes. */
+  String literal(String text) {
+    return isMySqlDialect()
+        ? "_utf8mb4 X'" + HexFormat.of().formatHex(text.getBytes(StandardCharsets.UTF_8)) + "'"
+        : "E'" + text.replace("\\", "\\\\").replace("'", "''") + "'";
   }
 
   /** Returns the clause that follows ORDER BY and selects a range of rows. */

@@ -8,6 +8,7 @@ import io.actormesh.runtime.state.DatabaseHistory;
 import io.actormesh.runtime.state.HistoryGate;
 import io.actormesh.runtime.state.StoreUnavailableException;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
@@ -21,6 +22,17 @@ import org.jspecify.annotations.Nullable;
 final class JdbcAnnouncements implements AnnouncementStore {
 
   private static final int TIMEOUT_MILLIS = 4_000;
+
+  /**
+   * The time after which the server cancels a renewal with signals, which a lock on the reminder
+   * table can delay. A new connection would wait for that lock too.
+   */
+  private static final int SIGNALS_TIMEOUT_SECONDS = 1;
+
+  private static final String QUERY_CANCELED = "57014";
+
+  /** The number of renewals without signals after a failure. */
+  private static final int SIGNALS_PAUSE = 10;
 
   /** The number of writes between deletions, which is about an hour. */
   private static final int CLEAN_UP_EVERY = 3_600;
@@ -68,6 +80,7 @@ final class JdbcAnnouncements implements AnnouncementStore {
   private boolean readsReminders;
   private boolean severalPrimaries;
   private long writes;
+  private int paused;
 
   JdbcAnnouncements(String url, StateSettings settings, HistoryGate gate, Signals signals) {
     this.signals = signals;
@@ -105,49 +118,92 @@ final class JdbcAnnouncements implements AnnouncementStore {
           "Failed to access the state database " + settings + ": " + SqlErrors.describe(e), e);
     } finally {
       if (!succeeded) {
+        paused = SIGNALS_PAUSE;
         close();
       }
     }
   }
 
   /**
-   * Probes PostgreSQL, renews the existing row and evaluates the signals in one statement. Returns
+   * Probes the server, renews the row and evaluates the signals with the fewest statements. Returns
    * null if the row has not been renewed, so that separate statements find the cause.
    */
   private @Nullable Probe renew(Connection open, Announcement own) throws SQLException {
-    DatabaseHistory server = history;
-    if (server == null || primaries.refusal(server).isPresent()) {
+    if (!database().hasSignals()) {
       return null;
     }
-    Signals.Batch batch = readsReminders ? signals.batch() : null;
+    Signals.Batch batch = readsReminders && paused == 0 ? signals.batch() : signals.emptyBatch();
+    paused = Math.max(0, paused - 1);
+    DatabaseHistory server = history;
+    try {
+      return server == null
+          ? renewOnMariaDb(open, own, batch)
+          : renewOnPostgres(open, server, own, batch);
+    } catch (SQLException e) {
+      String state = String.valueOf(e.getSQLState());
+      // Class 42 means a missing table or privilege.
+      if (SqlErrors.isReadOnly(e) || state.startsWith("42") || state.equals(QUERY_CANCELED)) {
+        paused = SIGNALS_PAUSE;
+        return null;
+      }
+      throw e;
+    }
+  }
+
+  private @Nullable Probe renewOnPostgres(
+      Connection open, DatabaseHistory server, Announcement own, Signals.Batch batch)
+      throws SQLException {
+    if (primaries.refusal(server).isPresent()) {
+      return null;
+    }
     String sql =
         ("WITH status AS (" + POSTGRESQL_STATUS + "), renewed AS (")
             + AnnouncementRows.renewal(own.arbiter())
             + " AND writes AND process = ? RETURNING 1)"
-            + (" SELECT status.*" + (batch == null ? "" : ", " + batch.column() + " AS signals"))
-            + " FROM status, renewed";
-    try {
-      return Jdbc.first(
-              open,
-              sql,
+            + (" SELECT status.*" + batch.columns("signal_") + " FROM status, renewed");
+    try (PreparedStatement statement = open.prepareStatement(sql)) {
+      // Without an arbiter, the row itself is in the reminder table.
+      statement.setQueryTimeout(own.arbiter() && !batch.isEmpty() ? SIGNALS_TIMEOUT_SECONDS : 0);
+      List<Probe> probes =
+          Jdbc.rows(
+              statement,
               row -> {
-                if (batch != null) {
-                  batch.complete(row, "signals");
-                }
+                batch.complete(row, "signal_");
                 return toProbe(row, server, false);
               },
               own.arbiter(),
               AnnouncementFormat.format(own),
               AnnouncementRows.key(own),
-              server.process())
-          .orElse(null);
-    } catch (SQLException e) {
-      // Class 42 means a missing table or privilege.
-      if (SqlErrors.isReadOnly(e) || String.valueOf(e.getSQLState()).startsWith("42")) {
-        return null;
-      }
-      throw e;
+              server.process());
+      return probes.isEmpty() ? null : probes.get(0);
     }
+  }
+
+  private @Nullable Probe renewOnMariaDb(Connection open, Announcement own, Signals.Batch batch)
+      throws SQLException {
+    Probe probe = probeMariaDb(open, true, batch);
+    if (!probe.writable()) {
+      return null;
+    }
+    AnnouncementRows.write(open, own, probe.status().now());
+    return probe;
+  }
+
+  private Probe probeMariaDb(Connection open, boolean hasTable, Signals.Batch batch)
+      throws SQLException {
+    String columns = ", (" + database().timeQuery() + ") AS now" + batch.columns("signal_");
+    return Jdbc.query(
+            open,
+            MariaDbStatus.query(columns),
+            row -> {
+              batch.complete(row, "signal_");
+              MariaDbStatus server = MariaDbStatus.of(row, severalPrimaries);
+              return new Probe(
+                  new AnnouncementRows.Status(row.getLong("now"), 0, hasTable, false),
+                  server.instance(),
+                  hasTable && !server.readOnly());
+            })
+        .get(0);
   }
 
   private Probe probe(Connection open, boolean arbiter, boolean beforeJoin) throws SQLException {
@@ -185,14 +241,12 @@ final class JdbcAnnouncements implements AnnouncementStore {
   }
 
   private Probe portableProbe(Connection open) throws SQLException {
-    long now = Jdbc.query(open, database().timeQuery(), row -> row.getLong(1)).get(0);
     boolean exists = Tables.exists(open, ReminderTable.NAME);
-    AnnouncementRows.Status status = new AnnouncementRows.Status(now, 0, exists, false);
-    if (!database().isMySqlDialect()) {
-      return new Probe(status, null, exists);
+    if (database().isMySqlDialect()) {
+      return probeMariaDb(open, exists, signals.emptyBatch());
     }
-    MariaDbStatus server = MariaDbStatus.read(open, severalPrimaries);
-    return new Probe(status, server.instance(), exists && !server.readOnly());
+    long now = Jdbc.query(open, database().timeQuery(), row -> row.getLong(1)).get(0);
+    return new Probe(new AnnouncementRows.Status(now, 0, exists, false), null, exists);
   }
 
   private Connection connect() throws SQLException {
@@ -200,6 +254,8 @@ final class JdbcAnnouncements implements AnnouncementStore {
     if (database() == Database.POSTGRESQL) {
       // A plan that was cached for an empty reminder table may use the wrong index for a signal.
       credentials.put("prepareThreshold", "0");
+      // The driver waits for its cancel request, which must not prolong the network timeout.
+      credentials.put("cancelSignalTimeout", "2");
     }
     Primaries.Session session =
         database() == Database.POSTGRESQL ? primaries.open(credentials) : null;

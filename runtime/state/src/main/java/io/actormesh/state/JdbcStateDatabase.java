@@ -102,8 +102,8 @@ final class JdbcStateDatabase implements StateDatabase {
     this.signals = signals;
     this.combined =
         markers
-            .filter(any -> database == Database.POSTGRESQL)
-            .map(verifying -> new CombinedCheck(pool, verifying, signals));
+            .filter(any -> database.hasSignals())
+            .map(verifying -> new CombinedCheck(database, pool, verifying, signals));
     this.trim = PoolTrimmer.of(pool, database, settings);
     this.journal = ConsumerSchema.journal(config);
     this.consumerErasure =

@@ -125,8 +125,9 @@ final class JdbcStoreMarkers implements StoreMarkers {
     trusted.set(onMarkerLost);
   }
 
-  String node() {
-    return node;
+  /** Returns a query that has a row if this node's marker exists. */
+  String markerQuery() {
+    return table.query(node);
   }
 
   HistoryGate gate() {

@@ -74,7 +74,7 @@ final class JdbcWorkflowIndex implements WorkflowIndex {
 
   @Override
   public Optional<Long> recentlyWaiting(RegisteredConsumer consumer) {
-    String service = Signals.literal(consumer.source().service());
+    String service = database.literal(consumer.source().service());
     return signals
         .read(
             ("SELECT count(CASE WHEN " + IS_DUE + " THEN 1 END) FROM (SELECT name")

@@ -2,6 +2,7 @@ package io.actormesh.state;
 
 import io.actormesh.membership.database.DatabaseInstance;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
@@ -12,15 +13,15 @@ import org.jspecify.annotations.Nullable;
  *     the writes of one database
  */
 record MariaDbStatus(@Nullable DatabaseInstance instance, boolean readOnly) {
+
+  static final String READ_ONLY = "CAST(@@read_only AS CHAR) NOT IN ('0', 'OFF')";
+
   /**
    * Containers share their host name and port with those of other environments. The upper bytes of
    * UUID_SHORT are the server's ID and its start time in seconds, which distinguish such servers.
-   * FOR UPDATE keeps a proxy from sending the query to a replica.
    */
   private static final String STATUS =
-      "SELECT CONCAT_WS('/', @@hostname, @@port, UUID_SHORT() >> 24), DATABASE(),"
-          + " CAST(@@read_only AS CHAR) NOT IN ('0', 'OFF')"
-          + " FOR UPDATE";
+      "SELECT CONCAT_WS('/', @@hostname, @@port, UUID_SHORT() >> 24), DATABASE(), " + READ_ONLY;
 
   private static final String SEVERAL_PRIMARIES =
       "SHOW GLOBAL VARIABLES WHERE Variable_name = 'wsrep_on' AND Value = 'ON'"
@@ -31,18 +32,20 @@ record MariaDbStatus(@Nullable DatabaseInstance instance, boolean readOnly) {
     return Jdbc.exists(connection, SEVERAL_PRIMARIES);
   }
 
-  /** Reads the status of the connection's server and database. Blocks. */
-  static MariaDbStatus read(Connection connection, boolean severalPrimaries) throws SQLException {
-    return Jdbc.query(
-            connection,
-            STATUS,
-            row ->
-                new MariaDbStatus(
-                    severalPrimaries
-                        ? null
-                        : new DatabaseInstance(
-                            row.getString(1), String.valueOf(row.getString(2)), "", 0),
-                    row.getInt(3) != 0))
-        .get(0);
+  /**
+   * Returns the query for the status and further columns. FOR UPDATE keeps a proxy from sending it
+   * to a replica, and locks no rows of subqueries.
+   */
+  static String query(String furtherColumns) {
+    return STATUS + furtherColumns + " FOR UPDATE";
+  }
+
+  /** Returns the status in a row of {@link #query}. */
+  static MariaDbStatus of(ResultSet row, boolean severalPrimaries) throws SQLException {
+    return new MariaDbStatus(
+        severalPrimaries
+            ? null
+            : new DatabaseInstance(row.getString(1), String.valueOf(row.getString(2)), "", 0),
+        row.getInt(3) != 0);
   }
 }

@@ -37,10 +37,10 @@ final class MarkerTable {
     return read(connection, node, NODE);
   }
 
-  /** Returns a PostgreSQL query that has a row if a node's marker exists. */
-  static String query(String node) {
+  /** Returns a query that has a row if a node's marker exists. */
+  String query(String node) {
     return ("SELECT 1 FROM " + ReminderTable.NAME + ALL)
-        + (" AND actor_key = " + Signals.literal(node) + " AND name = '" + NODE + "'");
+        + (" AND actor_key = " + database.literal(node) + " AND name = '" + NODE + "'");
   }
 
   /** Returns whether the table has the row that {@code MeshMarkers} writes for a service. */

@@ -58,7 +58,7 @@ final class PostgresWarnings implements Extension {
       String query =
           ("SELECT p FROM unnest(string_to_array('" + table.getValue() + "', ', ')) p")
               + (" WHERE NOT has_table_privilege(to_regclass("
-                  + Signals.literal(table.getKey())
+                  + Database.POSTGRESQL.literal(table.getKey())
                   + "), p)");
       List<String> denied = signals.isEmpty(query) ? List.of() : Jdbc.strings(connection, query);
       if (!denied.isEmpty()) {

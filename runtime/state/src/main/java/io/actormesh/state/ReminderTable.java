@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 
@@ -67,11 +68,17 @@ final class ReminderTable implements ReminderStore {
           + " every = excluded.every, next_try = excluded.next_try, failures = excluded.failures,"
           + " message_type = excluded.message_type, message = excluded.message";
 
+  private static final String MARIADB_OR_REPLACE =
+      " ON DUPLICATE KEY UPDATE due = VALUES(due), every = VALUES(every),"
+          + " next_try = VALUES(next_try), failures = VALUES(failures),"
+          + " message_type = VALUES(message_type), message = VALUES(message)";
+
   /** The expression for the {@link Bounds}, which are separated by spaces. */
   private static final String BOUNDS =
       """
       SELECT concat_ws(' ', coalesce(min(due), @never), coalesce(max(greatest(
-          CASE WHEN every > 0 THEN due - every END, CASE WHEN next_try > due THEN next_try - @backoff END)), 0),
+          CASE WHEN every > 0 THEN due - every ELSE 0 END,
+          CASE WHEN next_try > due THEN next_try - @backoff ELSE 0 END)), 0),
           CASE WHEN count(*) < @rows THEN @never ELSE max(next_try) END)
         FROM (SELECT due, every, next_try FROM actormesh_reminder WHERE service = @service
           ORDER BY service, next_try LIMIT @rows) r
@@ -163,32 +170,51 @@ final class ReminderTable implements ReminderStore {
   @Override
   public List<StoredReminder> exchange(List<StoredReminder> reminders, int limit) {
     List<StoredReminder> before = new ArrayList<>();
-    if (database != Database.POSTGRESQL || reminders.isEmpty()) {
+    if (!database.hasSignals() || reminders.isEmpty()) {
       for (StoredReminder reminder : reminders) {
         before.addAll(list(reminder.service(), reminder.key(), limit));
         put(reminder);
       }
       return before;
     }
-    // The query reads the snapshot from before the insert.
-    String sql =
-        ("WITH stored AS (" + INSERT + (", " + VALUES).repeat(reminders.size() - 1) + OR_REPLACE)
-            + (") " + SELECT + " AND actor_key = ANY (?) ORDER BY due, name");
-    List<Object> values = new ArrayList<>();
-    reminders.forEach(reminder -> values.addAll(List.of(values(reminder))));
-    values.add(reminders.get(0).service());
-    values.add(reminders.stream().map(StoredReminder::key).toArray(String[]::new));
-    return run(connection -> Jdbc.query(connection, sql, ReminderTable::read, values.toArray()));
+    String insert = INSERT + (", " + VALUES).repeat(reminders.size() - 1);
+    String select =
+        SELECT
+            + " AND actor_key IN (?"
+            + ", ?".repeat(reminders.size() - 1)
+            + ") ORDER BY due, name";
+    List<Object> rows = new ArrayList<>();
+    List<Object> keys = new ArrayList<>(List.of(reminders.get(0).service()));
+    for (StoredReminder reminder : reminders) {
+      rows.addAll(List.of(values(reminder)));
+      keys.add(reminder.key());
+    }
+    return run(
+        connection -> {
+          if (database == Database.POSTGRESQL) {
+            // The query reads the snapshot from before the insert.
+            String sql = "WITH stored AS (" + insert + OR_REPLACE + ") " + select;
+            Object[] all = Stream.concat(rows.stream(), keys.stream()).toArray();
+            return Jdbc.query(connection, sql, ReminderTable::read, all);
+          }
+          before.addAll(Jdbc.query(connection, select, ReminderTable::read, keys.toArray()));
+          Jdbc.update(connection, insert + MARIADB_OR_REPLACE, rows.toArray());
+          return before;
+        });
   }
 
   @Override
   public OptionalLong earliestAttempt(String service) {
     String first =
-        ("SELECT next_try FROM " + NAME + " WHERE service = " + Signals.literal(service))
+        ("SELECT next_try FROM " + NAME + " WHERE service = " + database.literal(service))
             + " ORDER BY service, next_try LIMIT 1";
-    return signals.announcement().read("coalesce((" + first + "), " + Long.MAX_VALUE + ")").stream()
-        .mapToLong(Long::parseLong)
-        .findAny();
+    String expression = "coalesce((" + first + "), " + Long.MAX_VALUE + ")";
+    Optional<String> recent = signals.announcement().read(expression);
+    // The announcement's connection can remain on a server that the pools have left.
+    Optional<String> verified = signals.check().read(expression);
+    return recent.isPresent() && verified.isPresent()
+        ? OptionalLong.of(Math.min(Long.parseLong(recent.get()), Long.parseLong(verified.get())))
+        : OptionalLong.empty();
   }
 
   @Override
@@ -203,7 +229,7 @@ final class ReminderTable implements ReminderStore {
         .read(
             BOUNDS
                 .replace("@backoff", Long.toString(maxBackoffMillis))
-                .replace("@service", Signals.literal(service)))
+                .replace("@service", database.literal(service)))
         .map(text -> Arrays.stream(text.split(" ", -1)).mapToLong(Long::parseLong).toArray())
         .map(numbers -> new Bounds(numbers[0], numbers[1], numbers[2]));
   }

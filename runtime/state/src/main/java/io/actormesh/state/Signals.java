@@ -10,16 +10,18 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The SQL expressions that one periodic PostgreSQL statement evaluates on behalf of other tasks. A
- * task reads its expression's last value from memory, and skips its own queries if that shows no
- * work. The number of statements therefore does not grow with the number of tasks.
+ * The SQL expressions that one periodic statement evaluates on behalf of other tasks. A task reads
+ * its expression's last value from memory, and skips its own queries if that shows no work. The
+ * number of statements therefore does not grow with the number of tasks.
  *
  * <p>An expression is evaluated for as long as a task reads it. Its value is unknown at first,
- * after a failure, and on other databases. The task then runs its own queries, so an expression
- * never delays work by more than the statement's interval. This class is thread-safe.
+ * after a failure, and on databases other than PostgreSQL and MariaDB. The task then runs its own
+ * queries, so an expression never delays work by more than the statement's interval. This class is
+ * thread-safe.
  */
 final class Signals {
 
@@ -88,10 +90,6 @@ final class Signals {
         : Optional.empty();
   }
 
-  static String literal(String text) {
-    return "E'" + text.replace("\\", "\\\\").replace("'", "''") + "'";
-  }
-
   /** Returns a future that completes when the statement has next succeeded or failed. */
   CompletableFuture<Boolean> next() {
     return next;
@@ -102,6 +100,11 @@ final class Signals {
     long now = now();
     signals.values().removeIf(signal -> now - signal.requestedNanos > UNUSED_AFTER_NANOS);
     return new Batch(List.copyOf(signals.keySet()));
+  }
+
+  /** Returns a batch without expressions. */
+  Batch emptyBatch() {
+    return new Batch(List.of());
   }
 
   /** Forgets all expressions, because one may refer to a table that has been dropped. */
@@ -129,21 +132,25 @@ final class Signals {
       this.expressions = expressions;
     }
 
-    /** Returns the column that evaluates the expressions. */
-    String column() {
-      return expressions.stream()
-          .map(expression -> "(" + expression + ")::text")
-          .collect(Collectors.joining(", ", "ARRAY[", "]::text[]"));
+    boolean isEmpty() {
+      return expressions.isEmpty();
     }
 
-    /** Publishes the values of that column. */
-    void complete(ResultSet row, String label) throws SQLException {
-      @Nullable Object[] values = (Object[]) row.getArray(label).getArray();
+    /** Returns the columns that evaluate the expressions, each preceded by a comma. */
+    String columns(String labelPrefix) {
+      return IntStream.range(0, expressions.size())
+          .mapToObj(i -> ", (" + expressions.get(i) + ") AS " + labelPrefix + i)
+          .collect(Collectors.joining());
+    }
+
+    /** Publishes the values of those columns. */
+    void complete(ResultSet row, String labelPrefix) throws SQLException {
       long now = now();
-      for (int i = 0; i < values.length; i++) {
+      for (int i = 0; i < expressions.size(); i++) {
         Signal signal = signals.get(expressions.get(i));
+        String value = row.getString(labelPrefix + i);
         if (signal != null) {
-          signal.reading = values[i] instanceof String text ? new Reading(text, now) : null;
+          signal.reading = value == null ? null : new Reading(value, now);
         }
       }
       notifyReaders(true);

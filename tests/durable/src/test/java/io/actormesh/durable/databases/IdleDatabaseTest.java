@@ -15,13 +15,17 @@ import io.actormesh.fixtures.Wallet;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.events.EventConsumer;
 import io.actormesh.runtime.events.Subscription;
+import io.actormesh.runtime.events.Topic;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.Placement;
 import io.actormesh.runtime.node.Workflow;
 import io.actormesh.runtime.view.View;
+import io.actormesh.test.database.MariaDbServer;
 import io.actormesh.test.database.PostgresServer;
 import io.actormesh.test.database.Sql;
+import java.net.http.HttpResponse;
+import java.sql.Connection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,16 +38,13 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/**
- * Tests the statements and connections of idle nodes on PostgreSQL, and that the nodes detect new
- * work.
- */
+/** Tests the statements and connections of idle nodes, and that the nodes detect new work. */
 @Timeout(value = 8, unit = TimeUnit.MINUTES)
 @Tag("full")
 class IdleDatabaseTest {
@@ -58,10 +59,12 @@ class IdleDatabaseTest {
 
   private final List<MeshNode> nodes = new ArrayList<>();
   private final AtomicInteger consumed = new AtomicInteger();
+  private @Nullable MariaDbServer mariaDb;
+
+  @SuppressWarnings("NullAway.Init") // Only the tests of PostgreSQL start it.
   private PostgresServer server;
 
-  @BeforeEach
-  void startServer() throws Exception {
+  private void startPostgres() throws Exception {
     server = PostgresServer.start();
     server.execute("ALTER SYSTEM SET log_statement = 'all'");
     server.execute("ALTER SYSTEM SET log_line_prefix = '<%a> '");
@@ -69,30 +72,26 @@ class IdleDatabaseTest {
   }
 
   @AfterEach
-  void stop() {
+  void stop() throws Exception {
     nodes.forEach(node -> get(node.kill()));
     if (server != null) {
       server.close();
+    }
+    if (mariaDb != null) {
+      mariaDb.stop();
     }
   }
 
   @Test
   void nodesWithAllFeaturesBecomeQuietAfterABurstAndStillFindWork() throws Exception {
+    startPostgres();
     MeshNode first = start(allFeatures(), "cluster.arbiter = postgresql");
     MeshNode second = start(allFeatures(), "cluster.arbiter = postgresql");
     remind(second, "later", Duration.ofMinutes(30));
-    for (ServiceContract<Wallet.Command> wallets : WALLETS) {
-      get(
-          CompletableFuture.allOf(
-              IntStream.range(0, 30)
-                  .mapToObj(
-                      key ->
-                          Wallet.book(first.client(wallets).asService(), "key" + key, "burst", 1))
-                  .toArray(CompletableFuture<?>[]::new)));
-    }
+    burst(first);
     await().atMost(60, SECONDS).until(() -> consumed.get() >= 90);
 
-    awaitQuiet();
+    awaitQuiet(WINDOW);
 
     remind(second, "now", Duration.ZERO);
     await().atMost(60, SECONDS).until(() -> reminded(second).contains("now"));
@@ -114,6 +113,7 @@ class IdleDatabaseTest {
 
   @Test
   void nodeWithManyRemindersAndNoArbiterIsQuietAfterARestartOfTheServer() throws Exception {
+    startPostgres();
     start(leases(), "");
     await().atMost(60, SECONDS).until(() -> connections(0) <= 6);
 
@@ -127,7 +127,7 @@ class IdleDatabaseTest {
     server.crash();
     server.startProcess();
 
-    awaitQuiet();
+    awaitQuiet(WINDOW);
 
     server.execute(
         "UPDATE actormesh_reminder SET every = 60000, next_try = due - 1 WHERE actor_key = '1'");
@@ -137,15 +137,120 @@ class IdleDatabaseTest {
             () -> server.count("actormesh_reminder WHERE every > 0 AND due = 9000000000000") == 0);
   }
 
-  private void awaitQuiet() {
-    // Partitions move to a new node for a while, and each move causes a scan.
-    await().atMost(200, SECONDS).untilAsserted(this::assertQuietWindow);
+  @Test
+  void renewalsOfSubscriptionsNeedNoStatementsButRestoreALostRegistration() throws Exception {
+    startPostgres();
+    Inbox inbox = new Inbox("inbox");
+    MeshNodeBuilder node = MeshNode.builder().host(inbox.contract, inbox::create);
+    for (int i = 0; i < 10; i++) {
+      Topic<TopicMesh.Note> topic = Topic.of("news" + i, TopicMesh.Note.class);
+      node.host(topic).subscribe(Subscription.fromNow(topic, inbox.contract), TopicMesh::put);
+    }
+    start(node, "cluster.arbiter = postgresql");
+
+    // Each window contains a renewal of every subscription.
+    awaitQuiet(Duration.ofSeconds(32));
+
+    server.execute("DELETE FROM actormesh_consumer WHERE service = 'news0'");
+    await().atMost(90, SECONDS).until(() -> server.count("actormesh_consumer") == 10);
   }
 
-  private void assertQuietWindow() throws Exception {
+  @Test
+  void nodeOnMariaDbBecomesQuietAfterABurstAndStillFindsWorkAndFaults() throws Exception {
+    mariaDb = MariaDbServer.start();
+    String url = mariaDb.createDatabase("shop");
+    MeshNodeBuilder builder = leases();
+    for (String name : List.of("wallet-a", "wallet-b", "wallet-c")) {
+      ServiceContract<Wallet.Command> wallets = ServiceContract.of(name, Wallet.Command.class);
+      builder.host(wallets, Wallet.placement(), id -> new Wallet(wallets, id, () -> {}));
+    }
+    MeshNode node = start(builder, url, "");
+    remind(node, "later", Duration.ofMinutes(30));
+    get(
+        CompletableFuture.allOf(
+            IntStream.range(0, 30)
+                .mapToObj(
+                    key ->
+                        node.client(Lease.CONTRACT)
+                            .asService()
+                            .<Lease.Log>ask(replyTo -> new Lease.Show("key" + key, replyTo)))
+                .toArray(CompletableFuture<?>[]::new)));
+
+    try (Connection admin = Sql.connect(url)) {
+      await().atMost(200, SECONDS).untilAsserted(() -> assertQuietWindow(admin));
+
+      // A signal reads this row, and must not wait for its lock.
+      admin.setAutoCommit(false);
+      Sql.execute(
+          admin, "UPDATE actormesh_reminder SET next_try = due + 1 WHERE service = 'lease'");
+      assertQuietWindow(admin);
+      admin.rollback();
+    }
+
+    remind(node, "now", Duration.ZERO);
+    await().atMost(60, SECONDS).until(() -> reminded(node).contains("now"));
+    Sql.execute(
+        url,
+        """
+        INSERT INTO actormesh_reminder
+            (service, actor_key, name, due, every, next_try, failures, message_type, message)
+          VALUES ('$mesh', 'lease', 'staging', 9000000000000, 0, 9000000000000, 0, '1/marker', ''),
+            ('lease', 'bob', 'expire', 9000000000000, 60000, 9000000000000, 0, '1/lease/due', '')
+        """);
+    await().atMost(60, SECONDS).until(() -> readiness(node).body().contains("also runs lease"));
+    await()
+        .atMost(60, SECONDS)
+        .until(() -> Sql.count(url, "actormesh_reminder WHERE every > 0 AND due = 9e12") == 0);
+    Sql.execute(url, "SET GLOBAL read_only = 1");
+    await().atMost(60, SECONDS).until(() -> readiness(node).body().contains("read-only"));
+    Sql.execute(url, "SET GLOBAL read_only = 0");
+    await().atMost(60, SECONDS).until(() -> !readiness(node).body().contains("read-only"));
+    Sql.execute(url, "DELETE FROM actormesh_reminder WHERE name = 'node'");
+    await().atMost(60, SECONDS).until(() -> readiness(node).statusCode() == 503);
+  }
+
+  private static HttpResponse<String> readiness(MeshNode node) throws Exception {
+    return TopicMesh.admin(node, "GET", "/health/ready");
+  }
+
+  private static void burst(MeshNode node) {
+    for (ServiceContract<Wallet.Command> wallets : WALLETS) {
+      get(
+          CompletableFuture.allOf(
+              IntStream.range(0, 30)
+                  .mapToObj(
+                      key -> Wallet.book(node.client(wallets).asService(), "key" + key, "burst", 1))
+                  .toArray(CompletableFuture<?>[]::new)));
+    }
+  }
+
+  private static void assertQuietWindow(Connection mariaDb) throws Exception {
+    // The second counter includes the pings by which a pool validates its connections.
+    String commands =
+        "SELECT sum(variable_value) FROM information_schema.global_status"
+            + " WHERE variable_name IN ('QUESTIONS', 'COM_ADMIN_COMMANDS')";
+    long start = System.nanoTime();
+    long before = number(mariaDb, commands);
+    Thread.sleep(WINDOW.toMillis());
+    long sent = number(mariaDb, commands) - before - 1;
+    assertThat(sent).isBetween(1L, (long) (4 * (System.nanoTime() - start) / 1e9));
+    assertThat(number(mariaDb, "SELECT count(*) - 1 FROM information_schema.processlist"))
+        .isBetween(1L, 6L);
+  }
+
+  private static long number(Connection connection, String sql) throws Exception {
+    return Sql.query(connection, sql, row -> row.getLong(1)).get(0);
+  }
+
+  private void awaitQuiet(Duration window) {
+    // Partitions move to a new node for a while, and each move causes a scan.
+    await().atMost(200, SECONDS).untilAsserted(() -> assertQuietWindow(window));
+  }
+
+  private void assertQuietWindow(Duration window) throws Exception {
     int offset = server.log().length();
     long start = System.nanoTime();
-    Thread.sleep(WINDOW.toMillis());
+    Thread.sleep(window.toMillis());
     String log = server.log().substring(offset);
     double seconds = (System.nanoTime() - start) / 1e9;
     for (int node = 0; node < nodes.size(); node++) {
@@ -209,8 +314,12 @@ class IdleDatabaseTest {
   }
 
   private MeshNode start(MeshNodeBuilder builder, String settings) {
+    return start(builder, server.url() + "?ApplicationName=n" + nodes.size(), settings);
+  }
+
+  private MeshNode start(MeshNodeBuilder builder, String url, String settings) {
     String text =
-        Sql.settings(server.url() + "?ApplicationName=n" + nodes.size())
+        Sql.settings(url)
             + "actormesh { edition = 2027.1, services.default.deadline = 30 s }\n"
             + ("actormesh {" + settings + "}");
     MeshNode node =

@@ -1,0 +1,103 @@
+package io.actormesh.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.actormesh.membership.NodeId;
+import io.actormesh.membership.arbiter.ArbiterRequest;
+import io.actormesh.membership.arbiter.ArbiterRow;
+import io.actormesh.membership.arbiter.ArbiterStore;
+import io.actormesh.membership.database.Announcement;
+import io.actormesh.runtime.config.StateSettings;
+import io.actormesh.runtime.state.HistoryGate;
+import io.actormesh.runtime.state.ReminderStore.StoredReminder;
+import io.actormesh.test.database.PostgresDatabase;
+import io.actormesh.test.database.Sql;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.apache.pekko.util.ByteString;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Tests that the signal of the next reminder neither stops announcements nor hides reminders. */
+@Tag("full")
+class SignalsTest {
+
+  private static final NodeId NODE = new NodeId("host:1", 1);
+
+  private final NodeSignals signals = new NodeSignals();
+
+  @Test
+  void announcementContinuesWithoutSignalsWhileTheReminderTableIsLocked() throws Exception {
+    Announcement own =
+        new Announcement(NODE, "shop", Announcement.Stage.RUNNING, true, Set.of("lease"), 1);
+    try (PostgresDatabase database = PostgresDatabase.create();
+        ReminderTable reminders = reminders(database);
+        ArbiterStore arbiter = new JdbcStateStore().arbiter(settings(database), "shop");
+        JdbcAnnouncements announcements =
+            new JdbcAnnouncements(
+                database.url(), settings(database), new HistoryGate(), signals.announcement());
+        Connection maintenance = Sql.connect(database.url())) {
+      ArbiterRow row = new ArbiterRow(NODE, ArbiterRow.State.UP, 1, 6_000, 120_000);
+      var unused =
+          arbiter.exchange(new ArbiterRequest(row, 0, Set.of(), Map.of(), List.of(), null));
+      assertThat(announcements.exchange(own, false).written()).isTrue();
+      assertThat(reminders.earliestAttempt("lease")).isEmpty();
+
+      maintenance.setAutoCommit(false);
+      Sql.execute(maintenance, "LOCK TABLE actormesh_reminder");
+
+      for (int renewal = 0; renewal < 5; renewal++) {
+        assertThat(announcements.exchange(own, false).written()).isTrue();
+      }
+    }
+  }
+
+  @Test
+  void reminderIsFoundAlthoughTheAnnouncementReadsAnotherDatabase() throws Exception {
+    try (PostgresDatabase former = PostgresDatabase.create();
+        PostgresDatabase current = PostgresDatabase.create();
+        ReminderTable reminders = reminders(current)) {
+      new JdbcStateStore().prepare(settings(former));
+      reminders.put(
+          new StoredReminder(
+              "lease", "ann", "expire", 7, 0, 7, 0, "1/lease/due", ByteString.fromString("x")));
+
+      await()
+          .untilAsserted(
+              () -> {
+                evaluate(signals.check(), current);
+                evaluate(signals.announcement(), former);
+                assertThat(reminders.earliestAttempt("lease")).isEqualTo(OptionalLong.of(7));
+              });
+    }
+  }
+
+  private static void evaluate(Signals signals, PostgresDatabase database) throws SQLException {
+    Signals.Batch batch = signals.batch();
+    try (Connection connection = Sql.connect(database.url())) {
+      var unused =
+          Sql.query(
+              connection,
+              "SELECT 1" + batch.columns("signal_"),
+              row -> {
+                batch.complete(row, "signal_");
+                return true;
+              });
+    }
+  }
+
+  private ReminderTable reminders(PostgresDatabase database) {
+    new JdbcStateStore().prepare(settings(database));
+    return ReminderTable.of("unverified", database.url(), settings(database), signals);
+  }
+
+  private static StateSettings settings(PostgresDatabase database) {
+    return new StateSettings(database.url(), "shop", "", Path.of("unused"), 1, true);
+  }
+}
