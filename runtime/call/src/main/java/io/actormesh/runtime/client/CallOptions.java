@@ -58,7 +58,13 @@ public record CallOptions(
     @Nullable String idempotencyKey,
     @Nullable String requestId) {
 
-  /** Creates options without a request ID. */
+  /**
+   * Creates options without a request ID.
+   *
+   * <p>Superseded by the methods of {@link ServiceClient}, such as {@link
+   * ServiceClient#withDeadline}, and by the canonical constructor.
+   */
+  @ApiStatus.Obsolete
   public CallOptions(
       @Nullable Duration deadline,
       @Nullable Priority priority,
@@ -92,7 +98,13 @@ public record CallOptions(
         null);
   }
 
-  /** Creates options without an idempotency key. */
+  /**
+   * Creates options without an idempotency key.
+   *
+   * <p>Superseded by the methods of {@link ServiceClient}, such as {@link
+   * ServiceClient#withDeadline}, and by the canonical constructor.
+   */
+  @ApiStatus.Obsolete
   public CallOptions(
       @Nullable Duration deadline,
       @Nullable Priority priority,
@@ -124,7 +136,13 @@ public record CallOptions(
         null);
   }
 
-  /** Creates options without an entity key. */
+  /**
+   * Creates options without an entity key.
+   *
+   * <p>Superseded by the methods of {@link ServiceClient}, such as {@link
+   * ServiceClient#withDeadline}, and by the canonical constructor.
+   */
+  @ApiStatus.Obsolete
   public CallOptions(
       @Nullable Duration deadline,
       @Nullable Priority priority,
@@ -154,7 +172,13 @@ public record CallOptions(
         null);
   }
 
-  /** Creates options for a message of unknown size. */
+  /**
+   * Creates options for a message of unknown size.
+   *
+   * <p>Superseded by the methods of {@link ServiceClient}, such as {@link
+   * ServiceClient#withDeadline}, and by the canonical constructor.
+   */
+  @ApiStatus.Obsolete
   public CallOptions(
       @Nullable Duration deadline,
       @Nullable Priority priority,

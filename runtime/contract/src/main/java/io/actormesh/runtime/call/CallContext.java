@@ -115,11 +115,13 @@ public record CallContext(
    *
    * <p>The result is empty where the call is unknown, such as in an unstashed message, and in tests
    * that send messages directly to the actor. It is a heuristic, which returns another user's
-   * context in work that the application has deferred. Prefer {@code
-   * MeshRequest.of(replyTo).context()}.
+   * context in work that the application has deferred.
+   *
+   * <p>Superseded by {@code MeshRequest.of(replyTo).context()}.
    *
    * @throws IllegalStateException in a service or a route with {@code context = explicit}
    */
+  @ApiStatus.Obsolete
   public static Optional<CallContext> current() {
     AmbientContext.Guard guard = AmbientContext.guard();
     if (guard != null) {
