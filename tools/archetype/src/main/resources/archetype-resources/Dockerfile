@@ -44,10 +44,11 @@ HEALTHCHECK --interval=5s --start-period=1m CMD ["bash", "-c", "\
 
 # The JVM replaces the shell as PID 1, so it receives SIGTERM directly and drains the node. The node binds to all
 # interfaces, because loopback is unreachable from outside the container. The options in JAVA_TOOL_OPTIONS come last, and
-# therefore override the others. The JVM refuses to combine a cache with the options for class archives.
+# therefore override the others. The JVM refuses to combine a cache with the options for class archives, and crashes on a
+# damaged cache unless it verifies the checksum.
 # Temurin's entrypoint adds the certificates in /certificates to the trust store if USE_SYSTEM_CA_CERTS is set.
 ENTRYPOINT ["bash", "-c", "\
-  compgen -G '/app/*.aot' >/dev/null && cache=-XX:AOTCache=/app/$(stat -c %s-%Y /app/app.jar).aot; \
+  compgen -G '/app/*.aot' >/dev/null && cache=\"-XX:+VerifySharedSpaces -XX:AOTCache=/app/$(stat -c %s-%Y /app/app.jar).aot\"; \
   [[ ! $JAVA_TOOL_OPTIONS$JDK_JAVA_OPTIONS =~ -Xshare:|SharedArchiveFile|ClassList|AOTCacheOutput ]] || cache=; \
   export JAVA_TOOL_OPTIONS=\"$IMAGE_JAVA_OPTIONS $cache -Dactormesh.cluster.bind-host=0.0.0.0 $JAVA_TOOL_OPTIONS\"; \
   exec $(command -v /__cacert_entrypoint.sh) java -jar /app/app.jar \"$@\"", "app"]

@@ -180,7 +180,14 @@ public final class WarmUp {
         int target = completedRequests + REQUESTS_PER_ROUND;
         runRound(requests -> requests < target && shouldContinue(maxDuration), ingress);
       } while (rounds < maxRounds && shouldContinue(maxDuration));
-      LOG.info("Warmed up with {} requests in {} ms", completedRequests, elapsed().toMillis());
+      Duration elapsed = elapsed();
+      LOG.info(
+          "Warmed up with {} requests in {} ms{}",
+          completedRequests,
+          elapsed.toMillis(),
+          elapsed.compareTo(maxDuration) < 0
+              ? ""
+              : "; the limit actormesh.warm-up ended it early, so the first calls may be slow");
     } catch (Throwable t) {
       // Throwable is caught so that a LinkageError from an incompatible library does not fail the
       // node's startup. Only the requests that use that library will fail.

@@ -59,7 +59,8 @@ class WarmUpTest {
     warmUp(plan, Duration.ofSeconds(20), http ? () -> IngressStart.settings(plan) : null);
 
     // A round ends with the first request or burst that reaches its 200 requests.
-    assertThat(completedRequests()).isBetween(20 * 200, 20 * 211);
+    // A starved machine can reach the time limit first.
+    assertThat(completedRequests()).isBetween(endedEarly() ? 1 : 20 * 200, 20 * 211);
   }
 
   @Test
@@ -67,6 +68,7 @@ class WarmUpTest {
     warmUp(plan(), Duration.ofNanos(1), null);
 
     assertThat(completedRequests()).isOne();
+    assertThat(endedEarly()).isTrue();
   }
 
   @Test
@@ -82,6 +84,10 @@ class WarmUpTest {
         .singleElement()
         .asString()
         .contains("WARN", "failed after 0 requests", "may be slow");
+  }
+
+  private boolean endedEarly() {
+    return log.events().get(0).getFormattedMessage().contains("ended it early");
   }
 
   private int completedRequests() {

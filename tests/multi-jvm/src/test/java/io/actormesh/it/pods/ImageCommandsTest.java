@@ -95,6 +95,15 @@ class ImageCommandsTest {
   }
 
   @Test
+  void damagedCacheCostsOnlyTime() throws IOException {
+    Program.of("cp", "-a", trained + "/.", folder.toString()).run().assertSuccess();
+    String damage = "dd if=/dev/zero of=$(echo *.aot) bs=1M seek=20 count=4 conv=notrunc";
+    Program.of("bash", "-c", damage).in(folder).run().assertSuccess();
+
+    assertThat(outputUntilReady(folder, "")).containsOnlyOnce("The JVM has rejected the AOT cache");
+  }
+
+  @Test
   void replacedJarNeverRunsCachedClasses() throws IOException {
     Program.of("cp", "-a", trained + "/.", folder.toString()).run().assertSuccess();
     try (FileSystem jar = FileSystems.newFileSystem(folder.resolve("app.jar"))) {
