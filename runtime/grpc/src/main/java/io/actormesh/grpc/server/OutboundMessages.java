@@ -2,7 +2,7 @@ package io.actormesh.grpc.server;
 
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.failure.FailureCode;
-import io.actormesh.runtime.ingress.connection.ReadDeadline;
+import io.actormesh.runtime.ingress.connection.StallTimer;
 import io.actormesh.runtime.ingress.http.ResponseTrailers;
 import io.actormesh.runtime.ingress.http.TruncatedResponseException;
 import io.actormesh.runtime.ingress.stream.StreamSettings;
@@ -21,21 +21,18 @@ final class OutboundMessages extends BufferedPublisher<ByteString> implements Re
 
   private final CallScope call;
   private final StreamSettings settings;
-  private final Ticker ticker;
   private final Runnable onReady;
-  private final ReadDeadline deadline;
+  private final StallTimer stallTimer;
   private ByteString pending = ByteString.emptyByteString();
   private List<HttpHeader> trailers = List.of();
-  private boolean timerRunning;
   private boolean stalled;
 
   /** Creates a body that runs {@code onReady} whenever {@link #isReady} may have become true. */
   OutboundMessages(CallScope call, StreamSettings settings, Ticker ticker, Runnable onReady) {
     this.call = call;
     this.settings = settings;
-    this.ticker = ticker;
     this.onReady = onReady;
-    this.deadline = settings.newReadDeadline(ticker.nowNanos());
+    this.stallTimer = settings.newStallTimer(ticker, this::scheduleCheck);
   }
 
   boolean isReady() {
@@ -45,26 +42,18 @@ final class OutboundMessages extends BufferedPublisher<ByteString> implements Re
   /** Sends one or more framed messages. */
   void send(ByteString frames) {
     pending = pending.concat(frames);
-    deadline.onWrite(frames.size(), ticker.nowNanos());
-    if (!timerRunning && settings.hasFixedWriteTimeout()) {
-      startTimer(settings.writeTimeout());
-    }
+    stallTimer.onWrite(frames.size());
     deliver();
   }
 
-  private void startTimer(Duration delay) {
-    timerRunning = true;
-    var unused = call.schedule(delay, this::checkProgress);
+  private void scheduleCheck(long delayNanos) {
+    if (settings.hasFixedWriteTimeout()) {
+      var unused = call.schedule(Duration.ofNanos(delayNanos), this::checkProgress);
+    }
   }
 
   private void checkProgress() {
-    timerRunning = false;
-    if (hasDemand()) {
-      return;
-    }
-    long left = deadline.remainingNanos(ticker.nowNanos());
-    if (left > 0) {
-      startTimer(Duration.ofNanos(left));
+    if (!stallTimer.hasStalled(!hasDemand())) {
       return;
     }
     stalled = true;

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.ingress.application;
 
+import io.actormesh.runtime.ingress.connection.StallTimer;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
@@ -131,6 +132,8 @@ final class Download extends GraphStage<FlowShape<ByteString, ByteString>>
 
   private final class Logic extends TimerGraphStageLogic {
 
+    private final StallTimer stallTimer =
+        new StallTimer(deadline, ticker, nanos -> scheduleOnce(out, Duration.ofNanos(nanos)));
     private long sent;
 
     Logic() {
@@ -142,8 +145,7 @@ final class Download extends GraphStage<FlowShape<ByteString, ByteString>>
             @Override
             public void onPull() {
               if (sent > 0) {
-                cancelTimer(out);
-                deadline.onAccepted(ticker.nowNanos());
+stallTimer.onAccepted();
               }
               pull(in);
             }
@@ -182,12 +184,7 @@ final class Download extends GraphStage<FlowShape<ByteString, ByteString>>
         sent += chunk.size();
         observer.streamBytes(chunk.size());
         exchange.recordBytes(chunk.size());
-        long nowNanos = ticker.nowNanos();
-        deadline.onWrite(chunk.size(), nowNanos);
-        // A single chunk can be larger than the credit that fast reading earns.
-        long waitNanos =
-            Math.max(deadline.remainingNanos(nowNanos), deadline.transferNanos(chunk.size()));
-        scheduleOnce(out, Duration.ofNanos(Math.max(1, waitNanos)));
+        stallTimer.onUnboundedWrite(chunk.size());
         push(out, chunk);
       }
     }
@@ -203,8 +200,10 @@ final class Download extends GraphStage<FlowShape<ByteString, ByteString>>
 
     @Override
     public void onTimer(Object key) {
+      if (stallTimer.hasStalled(!isAvailable(out))) {
       end(StreamEnd.STALLED);
       failStage(new TruncatedResponseException());
+}
     }
 
     @Override

@@ -49,7 +49,7 @@ final class FileBody extends GraphStage<FlowShape<Object, ByteString>> {
         shape,
         stream,
         problems,
-        new StreamIdleTimer(settings, settings.heartbeat(), ticker.nowNanos()),
+        settings,
         ticker) {
       @Override
       void onElement(Object element) {
@@ -60,7 +60,7 @@ final class FileBody extends GraphStage<FlowShape<Object, ByteString>> {
           return;
         }
         stream.recordBytesSent(chunk.size());
-        idleTimer.recordWrite(chunk.size(), ticker.nowNanos());
+        stallTimer.onWrite(chunk.size());
         push(out, chunk);
       }
 

@@ -1,9 +1,11 @@
 package io.actormesh.runtime.ingress.contract;
 
 import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.ingress.connection.StallTimer;
 import io.actormesh.runtime.ingress.http.TruncatedResponseException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.request.OpenStream;
+import io.actormesh.runtime.ingress.stream.StreamSettings;
 import io.actormesh.runtime.telemetry.StreamEnd;
 import java.time.Duration;
 import java.util.function.Function;
@@ -24,11 +26,13 @@ import org.jspecify.annotations.Nullable;
 abstract class ReplyStageLogic<T> extends TimerGraphStageLogic {
 
   private enum Timer {
-    IDLE_CHECK,
+    CHECK,
     LINGER_ELAPSED
   }
 
-  final StreamIdleTimer idleTimer;
+  private static final long MIN_CHECK_DELAY_NANOS = 1_000_000;
+
+  final StallTimer stallTimer;
 
   /** How the stream has ended, or null while it is open. */
   @Nullable StreamEnd outcome;
@@ -37,21 +41,19 @@ abstract class ReplyStageLogic<T> extends TimerGraphStageLogic {
   private final Outlet<T> out;
   private final OpenStream stream;
   private final Function<Throwable, ProblemDetails> problems;
-  private final Ticker ticker;
 
   ReplyStageLogic(
       FlowShape<Object, T> shape,
       OpenStream stream,
       Function<Throwable, ProblemDetails> problems,
-      StreamIdleTimer idleTimer,
+      StreamSettings settings,
       Ticker ticker) {
     super(shape);
     this.in = shape.in();
     this.out = shape.out();
     this.stream = stream;
     this.problems = problems;
-    this.idleTimer = idleTimer;
-    this.ticker = ticker;
+    this.stallTimer = settings.newStallTimer(ticker, this::scheduleCheck);
     setHandlers(in, out, new Handler());
   }
 
@@ -70,8 +72,13 @@ abstract class ReplyStageLogic<T> extends TimerGraphStageLogic {
 
   void onStarted() {}
 
-  /** Called if the stream is open, and the client has read everything for one heartbeat. */
+  /** Called if a check finds that the stream is open and the client has accepted every write. */
   void onIdle() {}
+
+  /** Schedules the next check of the client, and replaces a pending one. */
+  void scheduleCheck(long delayNanos) {
+    scheduleOnce(Timer.CHECK, Duration.ofNanos(Math.max(delayNanos, MIN_CHECK_DELAY_NANOS)));
+  }
 
   /** Aborts the output after a delay, in which the client can read the problem. */
   final void abortAfter(Duration linger) {
@@ -100,8 +107,7 @@ abstract class ReplyStageLogic<T> extends TimerGraphStageLogic {
         createAsyncCallback(reason -> endEarly(reason.end(), reason.problem()));
     stream.setAbortHandler(onAbort::invoke);
     onStarted();
-    idleTimer.recordWrite(0, ticker.nowNanos());
-    scheduleOnce(Timer.IDLE_CHECK, idleTimer.nextCheckDelay(ticker.nowNanos()));
+    stallTimer.onWrite(0);
   }
 
   @Override
@@ -111,17 +117,13 @@ abstract class ReplyStageLogic<T> extends TimerGraphStageLogic {
 
   @Override
   public final void onTimer(Object key) {
-    long now = ticker.nowNanos();
     if (key == Timer.LINGER_ELAPSED) {
       failStage(abortCause());
-    } else if (!isAvailable(out) && idleTimer.isStalled(now)) {
+    } else if (stallTimer.hasStalled(!isAvailable(out))) {
       outcome = StreamEnd.STALLED;
       failStage(new TruncatedResponseException());
-    } else {
-      if (isAvailable(out) && outcome == null && idleTimer.isHeartbeatDue(now)) {
-        onIdle();
-      }
-      scheduleOnce(Timer.IDLE_CHECK, idleTimer.nextCheckDelay(ticker.nowNanos()));
+    } else if (isAvailable(out) && outcome == null) {
+      onIdle();
     }
   }
 

@@ -86,7 +86,7 @@ final class StreamBody extends GraphStage<FlowShape<Object, ByteString>> {
           shape,
           stream,
           problems,
-          new StreamIdleTimer(settings, settings.heartbeat(), ticker.nowNanos()),
+          settings,
           ticker);
     }
 
@@ -103,10 +103,23 @@ final class StreamBody extends GraphStage<FlowShape<Object, ByteString>> {
 
     @Override
     void onIdle() {
-      if (chunk.size() == 0) {
+      if (chunk.size() == 0 && nanosUntilHeartbeat() <= 0) {
         chunk.writeBytes(encoder.heartbeat());
         write();
+      } else {
+        scheduleCheck(Long.MAX_VALUE);
       }
+    }
+
+    /** Brings the check forward to the next heartbeat, so that one timer serves both. */
+    @Override
+    void scheduleCheck(long delayNanos) {
+      long left = nanosUntilHeartbeat();
+      super.scheduleCheck(Math.min(delayNanos, left > 0 ? left : settings.heartbeat().toNanos()));
+    }
+
+    private long nanosUntilHeartbeat() {
+      return settings.heartbeat().toNanos() - stallTimer.nanosSinceWrite();
     }
 
     @Override
@@ -139,7 +152,7 @@ final class StreamBody extends GraphStage<FlowShape<Object, ByteString>> {
     private void write() {
       push(out, ByteString.fromArrayUnsafe(chunk.toByteArray()));
       stream.recordBytesSent(chunk.size());
-      idleTimer.recordWrite(chunk.size(), ticker.nowNanos());
+      stallTimer.onWrite(chunk.size());
       if (chunk.size() >= chunkLimit) {
         chunkLimit = Math.min(MAX_CHUNK_BYTES, 2 * chunkLimit);
       }

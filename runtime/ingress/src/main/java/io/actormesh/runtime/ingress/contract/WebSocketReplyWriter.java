@@ -75,7 +75,7 @@ final class WebSocketReplyWriter extends GraphStage<FlowShape<Object, String>> {
           shape,
           stream,
           problems,
-          new StreamIdleTimer(settings, settings.writeTimeout(), ticker.nowNanos()),
+          settings,
           ticker);
     }
 
@@ -93,7 +93,7 @@ final class WebSocketReplyWriter extends GraphStage<FlowShape<Object, String>> {
 
     private void write(String message) {
       push(out, message);
-      idleTimer.recordWrite(message.length(), ticker.nowNanos());
+      stallTimer.onWrite(message.length());
     }
 
     @Override

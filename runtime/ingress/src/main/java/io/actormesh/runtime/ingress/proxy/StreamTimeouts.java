@@ -1,7 +1,7 @@
 package io.actormesh.runtime.ingress.proxy;
 
 import io.actormesh.runtime.failure.FailureCode;
-import io.actormesh.runtime.ingress.connection.ReadDeadline;
+import io.actormesh.runtime.ingress.connection.StallTimer;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.request.OpenStream;
 import io.actormesh.runtime.ingress.stream.StreamSettings;
@@ -33,7 +33,7 @@ final class StreamTimeouts {
   private final OpenStream stream;
   private final @Nullable ProxyRequestBody request;
   private final BiConsumer<StreamEnd, ProblemDetails> abort;
-  private final ReadDeadline readDeadline;
+  private final StallTimer stallTimer;
   private final List<ScheduledFuture<?>> timers = new ArrayList<>(3);
   private @Nullable ResponseRelay response;
   private long lastProgressNanos;
@@ -53,7 +53,8 @@ final class StreamTimeouts {
     this.request = request;
     this.abort = abort;
     this.lastProgressNanos = route.ticker.nowNanos();
-    this.readDeadline = route.ingress.stream().newReadDeadline(lastProgressNanos);
+    // The periodic check also polls the stall timer, which therefore needs no task.
+    this.stallTimer = route.ingress.stream().newStallTimer(route.ticker, delayNanos -> {});
     long interval =
         Stream.of(
                 route.ingress.stream().writeTimeout(),
@@ -75,7 +76,7 @@ final class StreamTimeouts {
 
   void onResponseChunk(int bytes) {
     lastProgressNanos = route.ticker.nowNanos();
-    readDeadline.onWrite(bytes, lastProgressNanos);
+    stallTimer.onWrite(bytes);
   }
 
   /** Fails the request after the delay, if the condition still holds then. */
@@ -99,7 +100,7 @@ final class StreamTimeouts {
     long now = route.ticker.nowNanos();
     if (response != null && response.isWaitingForClient()) {
       lastProgressNanos = now;
-      checkReader(now);
+      checkReader();
     } else {
       checkQuiet(now - lastProgressNanos);
     }
@@ -108,10 +109,10 @@ final class StreamTimeouts {
     }
   }
 
-  private void checkReader(long nowNanos) {
+  private void checkReader() {
     StreamSettings settings = route.ingress.stream();
     if ((!route.settings.grpc() || settings.hasFixedWriteTimeout())
-        && readDeadline.remainingNanos(nowNanos) < 0) {
+        && stallTimer.hasStalled(/* blocked= */ true)) {
       abort.accept(
           StreamEnd.STALLED,
           ProxyProblems.timeout(

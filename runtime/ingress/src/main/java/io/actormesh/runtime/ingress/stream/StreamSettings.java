@@ -1,8 +1,11 @@
 package io.actormesh.runtime.ingress.stream;
 
+import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.ingress.connection.ReadDeadline;
+import io.actormesh.runtime.ingress.connection.StallTimer;
 import java.time.Duration;
+import java.util.function.LongConsumer;
 
 /**
  * The settings for streaming over HTTP.
@@ -66,8 +69,10 @@ public record StreamSettings(
         auto ? node.ingress().minReadRate() : 0);
   }
 
-  public ReadDeadline newReadDeadline(long nowNanos) {
-    return new ReadDeadline(writeTimeout, minReadRate, nowNanos);
+  /** Returns a timer for the write timeout; see {@link StallTimer} for the scheduler. */
+  public StallTimer newStallTimer(Ticker ticker, LongConsumer scheduler) {
+    return new StallTimer(
+        new ReadDeadline(writeTimeout, minReadRate, ticker.nowNanos()), ticker, scheduler);
   }
 
   /**
