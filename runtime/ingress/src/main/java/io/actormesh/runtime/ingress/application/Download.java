@@ -1,12 +1,13 @@
 package io.actormesh.runtime.ingress.application;
 
-import io.actormesh.runtime.ingress.connection.StallTimer;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.ingress.connection.FlowStage;
 import io.actormesh.runtime.ingress.connection.ReadDeadline;
 import io.actormesh.runtime.ingress.connection.RequestClient;
+import io.actormesh.runtime.ingress.connection.StallTimer;
 import io.actormesh.runtime.ingress.connection.UnreadResponse;
 import io.actormesh.runtime.ingress.http.TruncatedResponseException;
 import io.actormesh.runtime.ingress.observe.IngressObserver.RouteObserver;
@@ -19,11 +20,7 @@ import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.pekko.stream.Attributes;
-import org.apache.pekko.stream.FlowShape;
-import org.apache.pekko.stream.Inlet;
-import org.apache.pekko.stream.Outlet;
 import org.apache.pekko.stream.stage.AbstractInOutHandler;
-import org.apache.pekko.stream.stage.GraphStage;
 import org.apache.pekko.stream.stage.GraphStageLogic;
 import org.apache.pekko.stream.stage.TimerGraphStageLogic;
 import org.apache.pekko.util.ByteString;
@@ -33,12 +30,8 @@ import org.jspecify.annotations.Nullable;
  * The stage through which a streamed response body passes. It counts the body as an open stream,
  * checks its declared length, and aborts it if the client reads too slowly.
  */
-final class Download extends GraphStage<FlowShape<ByteString, ByteString>>
-    implements UnreadResponse {
+final class Download extends FlowStage<ByteString, ByteString> implements UnreadResponse {
 
-  private final Inlet<ByteString> in = Inlet.create("Download.in");
-  private final Outlet<ByteString> out = Outlet.create("Download.out");
-  private final FlowShape<ByteString, ByteString> shape = FlowShape.of(in, out);
   private final AtomicBoolean ended = new AtomicBoolean();
   private final RequestExchange exchange;
   private final Runnable onEnd;
@@ -120,11 +113,6 @@ final class Download extends GraphStage<FlowShape<ByteString, ByteString>>
   }
 
   @Override
-  public FlowShape<ByteString, ByteString> shape() {
-    return shape;
-  }
-
-  @Override
   public GraphStageLogic createLogic(Attributes attributes) {
     client.onClaimed(this);
     return new Logic();
@@ -145,7 +133,7 @@ final class Download extends GraphStage<FlowShape<ByteString, ByteString>>
             @Override
             public void onPull() {
               if (sent > 0) {
-stallTimer.onAccepted();
+                stallTimer.onAccepted();
               }
               pull(in);
             }
@@ -201,9 +189,9 @@ stallTimer.onAccepted();
     @Override
     public void onTimer(Object key) {
       if (stallTimer.hasStalled(!isAvailable(out))) {
-      end(StreamEnd.STALLED);
-      failStage(new TruncatedResponseException());
-}
+        end(StreamEnd.STALLED);
+        failStage(new TruncatedResponseException());
+      }
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.ingress.application;
 
+import io.actormesh.runtime.ingress.connection.FlowStage;
 import io.actormesh.runtime.ingress.http.TruncatedResponseException;
 import io.actormesh.runtime.ingress.request.OpenStream;
 import io.actormesh.runtime.ingress.request.RequestExchange;
@@ -9,12 +10,8 @@ import io.actormesh.runtime.telemetry.StreamEnd;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.apache.pekko.stream.Attributes;
-import org.apache.pekko.stream.FlowShape;
-import org.apache.pekko.stream.Inlet;
-import org.apache.pekko.stream.Outlet;
 import org.apache.pekko.stream.stage.AbstractInOutHandler;
 import org.apache.pekko.stream.stage.AsyncCallback;
-import org.apache.pekko.stream.stage.GraphStage;
 import org.apache.pekko.stream.stage.GraphStageLogic;
 import org.apache.pekko.util.ByteString;
 
@@ -22,11 +19,8 @@ import org.apache.pekko.util.ByteString;
  * The stage that ends an open-ended response of the application when its credentials expire or are
  * revoked. It must be materialized at most once.
  */
-final class GuardedBody extends GraphStage<FlowShape<ByteString, ByteString>> {
+final class GuardedBody extends FlowStage<ByteString, ByteString> {
 
-  private final Inlet<ByteString> in = Inlet.create("GuardedBody.in");
-  private final Outlet<ByteString> out = Outlet.create("GuardedBody.out");
-  private final FlowShape<ByteString, ByteString> shape = FlowShape.of(in, out);
   private final RequestExchange exchange;
   private final StreamGuard guard;
   private final OpenEndedBody body;
@@ -44,11 +38,6 @@ final class GuardedBody extends GraphStage<FlowShape<ByteString, ByteString>> {
     this.body = body;
     this.retry = retry;
     this.onAborted = onAborted;
-  }
-
-  @Override
-  public FlowShape<ByteString, ByteString> shape() {
-    return shape;
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.ingress.application;
 
 import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.ingress.connection.FlowStage;
 import io.actormesh.runtime.ingress.problem.BodyProblems;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
@@ -15,13 +16,9 @@ import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.http.javadsl.model.RequestEntity;
 import org.apache.pekko.stream.Attributes;
-import org.apache.pekko.stream.FlowShape;
-import org.apache.pekko.stream.Inlet;
-import org.apache.pekko.stream.Outlet;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.stream.stage.AbstractInOutHandler;
 import org.apache.pekko.stream.stage.AsyncCallback;
-import org.apache.pekko.stream.stage.GraphStage;
 import org.apache.pekko.stream.stage.GraphStageLogic;
 import org.apache.pekko.stream.stage.TimerGraphStageLogic;
 import org.apache.pekko.util.ByteString;
@@ -31,11 +28,8 @@ import org.apache.pekko.util.ByteString;
  * budget and fails the request if the client is too slow. If the route stops reading, the stage
  * discards the rest of the body, so that the client can receive the response.
  */
-final class Upload extends GraphStage<FlowShape<ByteString, ByteString>> {
+final class Upload extends FlowStage<ByteString, ByteString> {
 
-  private final Inlet<ByteString> in = Inlet.create("Upload.in");
-  private final Outlet<ByteString> out = Outlet.create("Upload.out");
-  private final FlowShape<ByteString, ByteString> shape = FlowShape.of(in, out);
   private final AtomicBoolean claimed = new AtomicBoolean();
   private final CompletableFuture<Done> aborted = new CompletableFuture<>();
   private final CompletableFuture<Done> ended = new CompletableFuture<>();
@@ -85,11 +79,6 @@ final class Upload extends GraphStage<FlowShape<ByteString, ByteString>> {
    */
   CompletionStage<?> finish() {
     return claimed.compareAndSet(false, true) ? request.discardBody() : ended;
-  }
-
-  @Override
-  public FlowShape<ByteString, ByteString> shape() {
-    return shape;
   }
 
   @Override

@@ -1,16 +1,13 @@
 package io.actormesh.runtime.ingress.contract;
 
 import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.ingress.connection.FlowStage;
 import io.actormesh.runtime.ingress.http.TruncatedResponseException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.request.OpenStream;
 import io.actormesh.runtime.ingress.stream.StreamSettings;
 import java.util.function.Function;
 import org.apache.pekko.stream.Attributes;
-import org.apache.pekko.stream.FlowShape;
-import org.apache.pekko.stream.Inlet;
-import org.apache.pekko.stream.Outlet;
-import org.apache.pekko.stream.stage.GraphStage;
 import org.apache.pekko.stream.stage.GraphStageLogic;
 import org.apache.pekko.util.ByteString;
 
@@ -18,10 +15,7 @@ import org.apache.pekko.util.ByteString;
  * Passes the chunks of a file to the response one at a time. A failure aborts the response, because
  * a file cannot contain an error message.
  */
-final class FileBody extends GraphStage<FlowShape<Object, ByteString>> {
-  private final Inlet<Object> in = Inlet.create("FileBody.in");
-  private final Outlet<ByteString> out = Outlet.create("FileBody.out");
-  private final FlowShape<Object, ByteString> shape = FlowShape.of(in, out);
+final class FileBody extends FlowStage<Object, ByteString> {
   private final OpenStream stream;
   private final Function<Throwable, ProblemDetails> problems;
   private final StreamSettings settings;
@@ -39,18 +33,8 @@ final class FileBody extends GraphStage<FlowShape<Object, ByteString>> {
   }
 
   @Override
-  public FlowShape<Object, ByteString> shape() {
-    return shape;
-  }
-
-  @Override
   public GraphStageLogic createLogic(Attributes attributes) {
-    return new ReplyStageLogic<>(
-        shape,
-        stream,
-        problems,
-        settings,
-        ticker) {
+    return new ReplyStageLogic<>(shape, stream, problems, settings, ticker) {
       @Override
       void onElement(Object element) {
         ByteString chunk = (ByteString) element;

@@ -1,13 +1,10 @@
 package io.actormesh.runtime.ingress.contract;
 
+import io.actormesh.runtime.ingress.connection.FlowStage;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
 import org.apache.pekko.stream.Attributes;
-import org.apache.pekko.stream.FlowShape;
-import org.apache.pekko.stream.Inlet;
-import org.apache.pekko.stream.Outlet;
 import org.apache.pekko.stream.stage.AbstractInOutHandler;
-import org.apache.pekko.stream.stage.GraphStage;
 import org.apache.pekko.stream.stage.GraphStageLogic;
 import org.apache.pekko.stream.stage.TimerGraphStageLogic;
 import org.apache.pekko.util.ByteString;
@@ -17,10 +14,7 @@ import org.apache.pekko.util.ByteString;
  * chunk. After the reader cancels, the rest is discarded up to a limit, because a client that is
  * still sending could otherwise lose its response.
  */
-final class RawUpload extends GraphStage<FlowShape<ByteString, ByteString>> {
-  private final Inlet<ByteString> in = Inlet.create("RawUpload.in");
-  private final Outlet<ByteString> out = Outlet.create("RawUpload.out");
-  private final FlowShape<ByteString, ByteString> shape = FlowShape.of(in, out);
+final class RawUpload extends FlowStage<ByteString, ByteString> {
   private final long maxDiscardedBytes;
   private final Duration discardTimeout;
   private final UnaryOperator<Throwable> onFailure;
@@ -41,11 +35,6 @@ final class RawUpload extends GraphStage<FlowShape<ByteString, ByteString>> {
     this.discardTimeout = discardTimeout;
     this.onFailure = onFailure;
     this.onEnd = onEnd;
-  }
-
-  @Override
-  public FlowShape<ByteString, ByteString> shape() {
-    return shape;
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.ingress.contract;
 
 import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.ingress.connection.FlowStage;
 import io.actormesh.runtime.ingress.http.TruncatedResponseException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.request.OpenStream;
@@ -12,11 +13,7 @@ import java.time.Duration;
 import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.stream.Attributes;
-import org.apache.pekko.stream.FlowShape;
-import org.apache.pekko.stream.Inlet;
-import org.apache.pekko.stream.Outlet;
 import org.apache.pekko.stream.stage.AsyncCallback;
-import org.apache.pekko.stream.stage.GraphStage;
 import org.apache.pekko.stream.stage.GraphStageLogic;
 import org.apache.pekko.util.ByteString;
 
@@ -25,7 +22,7 @@ import org.apache.pekko.util.ByteString;
  * stream is idle, and writes an error message if the stream fails. Buffers at most one chunk, so
  * that a client that does not read applies backpressure to the producer.
  */
-final class StreamBody extends GraphStage<FlowShape<Object, ByteString>> {
+final class StreamBody extends FlowStage<Object, ByteString> {
 
   private static final int MAX_CHUNK_BYTES = 16 * 1024;
 
@@ -40,9 +37,6 @@ final class StreamBody extends GraphStage<FlowShape<Object, ByteString>> {
    */
   private static final Duration LINGER = Duration.ofSeconds(1);
 
-  private final Inlet<Object> in = Inlet.create("StreamBody.in");
-  private final Outlet<ByteString> out = Outlet.create("StreamBody.out");
-  private final FlowShape<Object, ByteString> shape = FlowShape.of(in, out);
   private final StreamEncoder encoder;
   private final OpenStream stream;
   private final Function<Throwable, ProblemDetails> problems;
@@ -63,11 +57,6 @@ final class StreamBody extends GraphStage<FlowShape<Object, ByteString>> {
   }
 
   @Override
-  public FlowShape<Object, ByteString> shape() {
-    return shape;
-  }
-
-  @Override
   public GraphStageLogic createLogic(Attributes attributes) {
     return new Logic();
   }
@@ -82,12 +71,7 @@ final class StreamBody extends GraphStage<FlowShape<Object, ByteString>> {
     private long elements;
 
     Logic() {
-      super(
-          shape,
-          stream,
-          problems,
-          settings,
-          ticker);
+      super(shape, stream, problems, settings, ticker);
     }
 
     @Override

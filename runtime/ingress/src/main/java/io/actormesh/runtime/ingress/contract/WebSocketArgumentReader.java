@@ -1,6 +1,7 @@
 package io.actormesh.runtime.ingress.contract;
 
 import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.ingress.connection.FlowStage;
 import io.actormesh.runtime.ingress.http.WebSocketCloseException;
 import io.actormesh.runtime.ingress.http.WebSocketMessage;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
@@ -9,11 +10,7 @@ import io.actormesh.runtime.ingress.request.OpenStream;
 import io.actormesh.runtime.ingress.stream.ClientStreamException;
 import io.actormesh.runtime.telemetry.StreamEnd;
 import org.apache.pekko.stream.Attributes;
-import org.apache.pekko.stream.FlowShape;
-import org.apache.pekko.stream.Inlet;
-import org.apache.pekko.stream.Outlet;
 import org.apache.pekko.stream.stage.AbstractInOutHandler;
-import org.apache.pekko.stream.stage.GraphStage;
 import org.apache.pekko.stream.stage.GraphStageLogic;
 
 /**
@@ -21,7 +18,7 @@ import org.apache.pekko.stream.stage.GraphStageLogic;
  * keeps reading even after the service has canceled the stream, so that it can detect when the
  * client closes the WebSocket.
  */
-final class WebSocketArgumentReader extends GraphStage<FlowShape<WebSocketMessage, Object>> {
+final class WebSocketArgumentReader extends FlowStage<WebSocketMessage, Object> {
 
   /** A decoder for one message. */
   @FunctionalInterface
@@ -34,9 +31,6 @@ final class WebSocketArgumentReader extends GraphStage<FlowShape<WebSocketMessag
     Object read(byte[] json, long number);
   }
 
-  private final Inlet<WebSocketMessage> in = Inlet.create("WebSocketArgumentReader.in");
-  private final Outlet<Object> out = Outlet.create("WebSocketArgumentReader.out");
-  private final FlowShape<WebSocketMessage, Object> shape = FlowShape.of(in, out);
   private final MessageDecoder decoder;
   private final OpenStream stream;
   private final int maxElement;
@@ -55,11 +49,6 @@ final class WebSocketArgumentReader extends GraphStage<FlowShape<WebSocketMessag
     this.stream = stream;
     this.maxElement = maxElement;
     this.acceptsElements = acceptsElements;
-  }
-
-  @Override
-  public FlowShape<WebSocketMessage, Object> shape() {
-    return shape;
   }
 
   @Override

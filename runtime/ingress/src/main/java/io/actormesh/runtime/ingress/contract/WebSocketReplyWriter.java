@@ -1,6 +1,7 @@
 package io.actormesh.runtime.ingress.contract;
 
 import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.ingress.connection.FlowStage;
 import io.actormesh.runtime.ingress.http.WebSocketCloseException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.request.OpenStream;
@@ -11,10 +12,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.function.Function;
 import org.apache.pekko.stream.Attributes;
-import org.apache.pekko.stream.FlowShape;
-import org.apache.pekko.stream.Inlet;
-import org.apache.pekko.stream.Outlet;
-import org.apache.pekko.stream.stage.GraphStage;
 import org.apache.pekko.stream.stage.GraphStageLogic;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * 1000, and a failure closes it with an error code. The stage buffers nothing, so that a client
  * that does not read applies backpressure to the producer.
  */
-final class WebSocketReplyWriter extends GraphStage<FlowShape<Object, String>> {
+final class WebSocketReplyWriter extends FlowStage<Object, String> {
 
   /**
    * The delay between the error message and the close frame, which ensures that the message is sent
@@ -31,9 +28,6 @@ final class WebSocketReplyWriter extends GraphStage<FlowShape<Object, String>> {
    */
   private static final Duration LINGER = Duration.ofMillis(100);
 
-  private final Inlet<Object> in = Inlet.create("WebSocketReplyWriter.in");
-  private final Outlet<String> out = Outlet.create("WebSocketReplyWriter.out");
-  private final FlowShape<Object, String> shape = FlowShape.of(in, out);
   private final Function<Object, byte[]> json;
   private final String requestId;
   private final OpenStream stream;
@@ -57,11 +51,6 @@ final class WebSocketReplyWriter extends GraphStage<FlowShape<Object, String>> {
   }
 
   @Override
-  public FlowShape<Object, String> shape() {
-    return shape;
-  }
-
-  @Override
   public GraphStageLogic createLogic(Attributes attributes) {
     return new Logic();
   }
@@ -71,12 +60,7 @@ final class WebSocketReplyWriter extends GraphStage<FlowShape<Object, String>> {
     private @Nullable String failureMessage;
 
     Logic() {
-      super(
-          shape,
-          stream,
-          problems,
-          settings,
-          ticker);
+      super(shape, stream, problems, settings, ticker);
     }
 
     @Override

@@ -1,15 +1,12 @@
 package io.actormesh.runtime.ingress.request;
 
+import io.actormesh.runtime.ingress.connection.FlowStage;
 import io.actormesh.runtime.ingress.connection.RequestClient;
 import io.actormesh.runtime.ingress.problem.BodyProblems;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import java.time.Duration;
 import org.apache.pekko.stream.Attributes;
-import org.apache.pekko.stream.FlowShape;
-import org.apache.pekko.stream.Inlet;
-import org.apache.pekko.stream.Outlet;
 import org.apache.pekko.stream.stage.AbstractInOutHandler;
-import org.apache.pekko.stream.stage.GraphStage;
 import org.apache.pekko.stream.stage.GraphStageLogic;
 import org.apache.pekko.stream.stage.TimerGraphStageLogic;
 import org.apache.pekko.util.ByteString;
@@ -18,11 +15,8 @@ import org.apache.pekko.util.ByteString;
  * Fails a streamed request body if its client uses up its {@link TransferAllowance}. Time counts
  * only while the reader waits for a chunk, so backpressure is never attributed to the client.
  */
-final class BodyPace extends GraphStage<FlowShape<ByteString, ByteString>> {
+final class BodyPace extends FlowStage<ByteString, ByteString> {
 
-  private final Inlet<ByteString> in = Inlet.create("BodyPace.in");
-  private final Outlet<ByteString> out = Outlet.create("BodyPace.out");
-  private final FlowShape<ByteString, ByteString> shape = FlowShape.of(in, out);
   private final TransferAllowance allowance;
   private final RequestClient client;
   private final boolean lines;
@@ -37,11 +31,6 @@ final class BodyPace extends GraphStage<FlowShape<ByteString, ByteString>> {
     this.allowance = allowance;
     this.client = client;
     this.lines = lines;
-  }
-
-  @Override
-  public FlowShape<ByteString, ByteString> shape() {
-    return shape;
   }
 
   @Override

@@ -1,11 +1,8 @@
 package io.actormesh.runtime.ingress.request;
 
+import io.actormesh.runtime.ingress.connection.FlowStage;
 import org.apache.pekko.stream.Attributes;
-import org.apache.pekko.stream.FlowShape;
-import org.apache.pekko.stream.Inlet;
-import org.apache.pekko.stream.Outlet;
 import org.apache.pekko.stream.stage.AbstractInOutHandler;
-import org.apache.pekko.stream.stage.GraphStage;
 import org.apache.pekko.stream.stage.GraphStageLogic;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
@@ -15,10 +12,7 @@ import org.jspecify.annotations.Nullable;
  * chunk of the file is held until the stream completes, because a client considers a response
  * complete as soon as it has received the declared number of bytes.
  */
-final class RangeSlice extends GraphStage<FlowShape<ByteString, ByteString>> {
-  private final Inlet<ByteString> in = Inlet.create("RangeSlice.in");
-  private final Outlet<ByteString> out = Outlet.create("RangeSlice.out");
-  private final FlowShape<ByteString, ByteString> shape = FlowShape.of(in, out);
+final class RangeSlice extends FlowStage<ByteString, ByteString> {
   private final ByteRange range;
   private final long offset;
   private final long length;
@@ -33,11 +27,6 @@ final class RangeSlice extends GraphStage<FlowShape<ByteString, ByteString>> {
     this.range = range;
     this.offset = offset;
     this.length = length;
-  }
-
-  @Override
-  public FlowShape<ByteString, ByteString> shape() {
-    return shape;
   }
 
   @Override

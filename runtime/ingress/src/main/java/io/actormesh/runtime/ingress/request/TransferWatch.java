@@ -1,23 +1,17 @@
 package io.actormesh.runtime.ingress.request;
 
+import io.actormesh.runtime.ingress.connection.FlowStage;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.apache.pekko.stream.Attributes;
-import org.apache.pekko.stream.FlowShape;
-import org.apache.pekko.stream.Inlet;
-import org.apache.pekko.stream.Outlet;
 import org.apache.pekko.stream.stage.AbstractInOutHandler;
 import org.apache.pekko.stream.stage.AsyncCallback;
-import org.apache.pekko.stream.stage.GraphStage;
 import org.apache.pekko.stream.stage.GraphStageLogic;
 import org.apache.pekko.util.ByteString;
 
 /** Registers a body as a transfer while it runs, so that a drain can count and abort it. */
-final class TransferWatch extends GraphStage<FlowShape<ByteString, ByteString>> {
+final class TransferWatch extends FlowStage<ByteString, ByteString> {
 
-  private final Inlet<ByteString> in = Inlet.create("TransferWatch.in");
-  private final Outlet<ByteString> out = Outlet.create("TransferWatch.out");
-  private final FlowShape<ByteString, ByteString> shape = FlowShape.of(in, out);
   private final Map<Runnable, Object> transfers;
   private final Object client;
   private final Supplier<Throwable> failure;
@@ -32,11 +26,6 @@ final class TransferWatch extends GraphStage<FlowShape<ByteString, ByteString>> 
     this.transfers = transfers;
     this.client = client;
     this.failure = failure;
-  }
-
-  @Override
-  public FlowShape<ByteString, ByteString> shape() {
-    return shape;
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.ingress.stream;
 
 import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.ingress.connection.FlowStage;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.memory.BufferClaim;
@@ -8,11 +9,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.http.scaladsl.model.EntityStreamException;
 import org.apache.pekko.stream.Attributes;
-import org.apache.pekko.stream.FlowShape;
-import org.apache.pekko.stream.Inlet;
-import org.apache.pekko.stream.Outlet;
 import org.apache.pekko.stream.stage.AbstractInOutHandler;
-import org.apache.pekko.stream.stage.GraphStage;
 import org.apache.pekko.stream.stage.GraphStageLogic;
 import org.apache.pekko.stream.stage.TimerGraphStageLogic;
 import org.apache.pekko.util.ByteString;
@@ -23,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * line is invalid, the rest of the body is read and discarded up to a limit, because closing the
  * connection while the client is still writing could cause the client to lose the response.
  */
-public final class NdjsonElements extends GraphStage<FlowShape<ByteString, Object>> {
+public final class NdjsonElements extends FlowStage<ByteString, Object> {
 
   /** A decoder for one line. */
   @FunctionalInterface
@@ -36,9 +33,6 @@ public final class NdjsonElements extends GraphStage<FlowShape<ByteString, Objec
     Object read(byte[] json, long number);
   }
 
-  private final Inlet<ByteString> in = Inlet.create("NdjsonElements.in");
-  private final Outlet<Object> out = Outlet.create("NdjsonElements.out");
-  private final FlowShape<ByteString, Object> shape = FlowShape.of(in, out);
   private final LineDecoder decoder;
   private final CompletableFuture<Object> bodyFailure;
   private final BufferClaim memory;
@@ -69,11 +63,6 @@ public final class NdjsonElements extends GraphStage<FlowShape<ByteString, Objec
     this.maxElement = maxElement;
     this.maxDropped = maxDropped;
     this.dropTime = dropTime;
-  }
-
-  @Override
-  public FlowShape<ByteString, Object> shape() {
-    return shape;
   }
 
   @Override
