@@ -223,6 +223,28 @@ public record CallOptions(
    */
   @ApiStatus.Internal
   public CallOptions withDeadline(Duration newDeadline) {
+    return copy(newDeadline, entityKey, idempotencyKey);
+  }
+
+  /** Returns a copy of these options with the given entity key. */
+  public CallOptions withEntityKey(String key) {
+    return copy(deadline, key, idempotencyKey);
+  }
+
+  /**
+   * Returns a copy of these options with the given idempotency key.
+   *
+   * @throws IllegalArgumentException if the key is invalid; see {@link
+   *     ServiceClient#withIdempotencyKey}
+   */
+  public CallOptions withIdempotencyKey(String key) {
+    return copy(deadline, entityKey, key);
+  }
+
+  private CallOptions copy(
+      @Nullable Duration newDeadline,
+      @Nullable String newEntityKey,
+      @Nullable String newIdempotencyKey) {
     return new CallOptions(
         newDeadline,
         priority,
@@ -236,53 +258,8 @@ public record CallOptions(
         inline,
         report,
         messageBytes,
-        entityKey,
-        idempotencyKey,
-        requestId);
-  }
-
-  /** Returns a copy of these options with the given entity key. */
-  public CallOptions withEntityKey(String key) {
-    return new CallOptions(
-        deadline,
-        priority,
-        caller,
-        trace,
-        identity,
-        flow,
-        route,
-        baggage,
-        session,
-        inline,
-        report,
-        messageBytes,
-        key,
-        idempotencyKey,
-        requestId);
-  }
-
-  /**
-   * Returns a copy of these options with the given idempotency key.
-   *
-   * @throws IllegalArgumentException if the key is invalid; see {@link
-   *     ServiceClient#withIdempotencyKey}
-   */
-  public CallOptions withIdempotencyKey(String key) {
-    return new CallOptions(
-        deadline,
-        priority,
-        caller,
-        trace,
-        identity,
-        flow,
-        route,
-        baggage,
-        session,
-        inline,
-        report,
-        messageBytes,
-        entityKey,
-        key,
+        newEntityKey,
+        newIdempotencyKey,
         requestId);
   }
 }

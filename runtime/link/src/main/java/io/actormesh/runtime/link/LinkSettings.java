@@ -1,6 +1,7 @@
 package io.actormesh.runtime.link;
 
 import io.actormesh.runtime.link.frame.FrameType;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -61,114 +62,70 @@ public record LinkSettings(
 
   /** Returns a copy that listens on the given port. */
   public LinkSettings withPort(int port) {
-    return new LinkSettings(
-        cluster,
-        self,
-        bindHost,
-        port,
-        oldestVersion,
-        newestVersion,
-        connectionsPerPeer,
-        times,
-        limits,
-        streams,
-        tls);
+    return with(copy -> copy.bindPort = port);
   }
 
   /** Returns a copy with the given range of protocol versions. */
   public LinkSettings withVersions(int oldest, int newest) {
-    return new LinkSettings(
-        cluster,
-        self,
-        bindHost,
-        bindPort,
-        oldest,
-        newest,
-        connectionsPerPeer,
-        times,
-        limits,
-        streams,
-        tls);
+    return with(
+        copy -> {
+          copy.oldestVersion = oldest;
+          copy.newestVersion = newest;
+        });
   }
 
   /** Returns a copy with the given number of connections per peer. */
   public LinkSettings withConnections(int perPeer) {
-    return new LinkSettings(
-        cluster,
-        self,
-        bindHost,
-        bindPort,
-        oldestVersion,
-        newestVersion,
-        perPeer,
-        times,
-        limits,
-        streams,
-        tls);
+    return with(copy -> copy.connectionsPerPeer = perPeer);
   }
 
   /** Returns a copy with the given timeouts and intervals. */
   public LinkSettings withTimes(LinkTimes newTimes) {
-    return new LinkSettings(
-        cluster,
-        self,
-        bindHost,
-        bindPort,
-        oldestVersion,
-        newestVersion,
-        connectionsPerPeer,
-        newTimes,
-        limits,
-        streams,
-        tls);
+    return with(copy -> copy.times = newTimes);
   }
 
   /** Returns a copy with the given limits. */
   public LinkSettings withLimits(LinkLimits newLimits) {
-    return new LinkSettings(
-        cluster,
-        self,
-        bindHost,
-        bindPort,
-        oldestVersion,
-        newestVersion,
-        connectionsPerPeer,
-        times,
-        newLimits,
-        streams,
-        tls);
+    return with(copy -> copy.limits = newLimits);
   }
 
   /** Returns a copy with the given stream limits. */
   public LinkSettings withStreams(StreamLimits newStreams) {
-    return new LinkSettings(
-        cluster,
-        self,
-        bindHost,
-        bindPort,
-        oldestVersion,
-        newestVersion,
-        connectionsPerPeer,
-        times,
-        limits,
-        newStreams,
-        tls);
+    return with(copy -> copy.streams = newStreams);
   }
 
   /** Returns a copy with the given TLS configuration. A null value disables TLS. */
   public LinkSettings withTls(@Nullable LinkTls newTls) {
+    return with(copy -> copy.tls = newTls);
+  }
+
+  private LinkSettings with(Consumer<Copy> change) {
+    Copy copy = new Copy();
+    change.accept(copy);
     return new LinkSettings(
         cluster,
         self,
         bindHost,
-        bindPort,
-        oldestVersion,
-        newestVersion,
-        connectionsPerPeer,
-        times,
-        limits,
-        streams,
-        newTls);
+        copy.bindPort,
+        copy.oldestVersion,
+        copy.newestVersion,
+        copy.connectionsPerPeer,
+        copy.times,
+        copy.limits,
+        copy.streams,
+        copy.tls);
+  }
+
+  /** The components that a copy can change, initialized from these settings. */
+  private final class Copy {
+    int bindPort = bindPort();
+    int oldestVersion = oldestVersion();
+    int newestVersion = newestVersion();
+    int connectionsPerPeer = connectionsPerPeer();
+    LinkTimes times = times();
+    LinkLimits limits = limits();
+    StreamLimits streams = streams();
+    @Nullable LinkTls tls = tls();
   }
 
   private static void check(String name, int value, int min, int max) {
