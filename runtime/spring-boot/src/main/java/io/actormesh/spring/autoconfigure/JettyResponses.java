@@ -11,16 +11,12 @@ import org.eclipse.jetty.server.Server;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationContext;
-import org.springframework.context.SmartLifecycle;
 
 /**
  * Lets Jetty close its connections before it stops. Spring Boot's graceful shutdown ends as soon as
  * no request is in flight, but each open connection can still deliver one more.
  */
-final class JettyResponses implements SmartLifecycle {
-
-  /** The phase between Spring Boot's graceful shutdown and the stop of its web server. */
-  private static final int PHASE = SmartLifecycle.DEFAULT_PHASE - 1536;
+final class JettyResponses extends ShutdownStep {
 
   /** The limit of the wait. During a shutdown, Jetty closes an idle connection after 1 s. */
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
@@ -28,30 +24,14 @@ final class JettyResponses implements SmartLifecycle {
   private static final Logger LOG = LoggerFactory.getLogger(JettyResponses.class);
 
   private final ApplicationContext context;
-  private volatile boolean running;
 
   JettyResponses(ApplicationContext context) {
+    super(BEFORE_SERVER_STOP);
     this.context = context;
   }
 
   @Override
-  public int getPhase() {
-    return PHASE;
-  }
-
-  @Override
-  public boolean isRunning() {
-    return running;
-  }
-
-  @Override
-  public void start() {
-    running = true;
-  }
-
-  @Override
-  public void stop() {
-    running = false;
+  void onStop() {
     WebServers.of(context)
         .flatMap(server -> WebServers.property(server, "server"))
         .filter(Server.class::isInstance)

@@ -1,7 +1,6 @@
 package io.actormesh.spring.autoconfigure;
 
 import org.springframework.context.ApplicationContext;
-import org.springframework.context.SmartLifecycle;
 import org.springframework.core.Ordered;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
@@ -17,16 +16,14 @@ import reactor.core.publisher.Mono;
  * Under load, a connection can deliver another request before it is closed, and that request would
  * run without a response.
  */
-final class NettyResponses implements SmartLifecycle, WebFilter, Ordered {
-
-  /** The phase just before the graceful shutdown, which then waits for every accepted request. */
-  private static final int PHASE = SmartLifecycle.DEFAULT_PHASE - 1023;
+final class NettyResponses extends ShutdownStep implements WebFilter, Ordered {
 
   private final ApplicationContext context;
-  private volatile boolean running;
   private volatile boolean draining;
 
   NettyResponses(ApplicationContext context) {
+    // The graceful shutdown then waits for every accepted request.
+    super(BEFORE_GRACEFUL_SHUTDOWN);
     this.context = context;
   }
 
@@ -36,24 +33,13 @@ final class NettyResponses implements SmartLifecycle, WebFilter, Ordered {
   }
 
   @Override
-  public int getPhase() {
-    return PHASE;
-  }
-
-  @Override
-  public boolean isRunning() {
-    return running;
-  }
-
-  @Override
   public void start() {
-    running = true;
+    super.start();
     draining = false;
   }
 
   @Override
-  public void stop() {
-    running = false;
+  void onStop() {
     // An application on another server can have Reactor Netty for its WebClient.
     draining =
         WebServers.of(context)
