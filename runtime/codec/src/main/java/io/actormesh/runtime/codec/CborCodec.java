@@ -48,6 +48,6 @@ final class CborCodec implements PayloadCodec {
 
   @Override
   public <C> OperationCodec<C> of(Operation<C> operation) {
-    return new CborOperationCodec<>(operation, references);
+    return new FormatOperationCodec<>(operation, new CborPayloadFormat(references));
   }
 }

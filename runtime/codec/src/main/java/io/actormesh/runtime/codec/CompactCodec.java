@@ -33,6 +33,6 @@ public final class CompactCodec implements PayloadCodec {
 
   @Override
   public <C> OperationCodec<C> of(Operation<C> operation) {
-    return new CompactOperationCodec<>(operation, references);
+    return new FormatOperationCodec<>(operation, new CompactPayloadFormat(references));
   }
 }

@@ -17,6 +17,6 @@ final class KryoCodec implements PayloadCodec {
 
   @Override
   public <C> OperationCodec<C> of(Operation<C> operation) {
-    return new KryoOperationCodec<>(operation, references);
+    return new FormatOperationCodec<>(operation, new KryoPayloadFormat(references));
   }
 }
