@@ -1,5 +1,6 @@
 package io.actormesh.runtime.controller;
 
+import io.actormesh.runtime.util.DurableFile;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystemException;

@@ -1,6 +1,6 @@
 package io.actormesh.runtime.external.call;
 
-import io.netty.handler.codec.DateFormatter;
+import io.actormesh.runtime.client.HttpDateParser;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.time.Duration;
@@ -43,7 +43,6 @@ final class RetryAfter {
   }
 
   private static @Nullable Instant parseDate(String text) {
-    var date = DateFormatter.parseHttpDate(text);
-    return date == null ? null : date.toInstant();
+    return HttpDateParser.parseInAnyZone(text.strip()).orElse(null);
   }
 }

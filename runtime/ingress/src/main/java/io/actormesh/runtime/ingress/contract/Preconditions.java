@@ -1,6 +1,6 @@
 package io.actormesh.runtime.ingress.contract;
 
-import io.actormesh.runtime.ingress.connection.HttpDateParser;
+import io.actormesh.runtime.client.HttpDateParser;
 import io.actormesh.runtime.ingress.route.HeaderParameter;
 import io.actormesh.runtime.ingress.route.Route;
 import io.actormesh.runtime.ingress.route.RouteMethod;

@@ -1,6 +1,6 @@
 package io.actormesh.runtime.ingress.request;
 
-import io.actormesh.runtime.ingress.connection.HttpDateParser;
+import io.actormesh.runtime.client.HttpDateParser;
 import java.time.Instant;
 import java.util.Optional;
 import org.apache.pekko.NotUsed;

@@ -1,6 +1,6 @@
 package io.actormesh.runtime.ingress.route;
 
-import io.actormesh.runtime.ingress.connection.HttpDateParser;
+import io.actormesh.runtime.client.HttpDateParser;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;

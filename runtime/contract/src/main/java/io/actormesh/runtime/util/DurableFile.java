@@ -1,4 +1,4 @@
-package io.actormesh.runtime.controller;
+package io.actormesh.runtime.util;
 
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
@@ -14,17 +14,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Writes files atomically and durably. */
-final class DurableFile {
+public final class DurableFile {
 
   private static final String TEMP_SUFFIX = ".new";
 
   private DurableFile() {}
 
+  /** Replaces a file as {@link #replace} does, and flushes the rename. */
+  public static void write(Path file, byte[] content) throws IOException {
+    replace(file, content);
+    syncDirectory(file);
+  }
+
   /**
    * Replaces a file atomically. If the write fails, for example because the disk is full, the old
    * file is unchanged and the temporary file is deleted.
    */
-  static void write(Path file, byte[] content) throws IOException {
+  public static void replace(Path file, byte[] content) throws IOException {
     Path tempFile = file.resolveSibling(file.getFileName() + TEMP_SUFFIX);
     try {
       writeAndSync(tempFile, content);
@@ -37,7 +43,6 @@ final class DurableFile {
       }
       throw failure;
     }
-    syncDirectory(file);
   }
 
   private static void writeAndSync(Path tempFile, byte[] content) throws IOException {
@@ -56,7 +61,7 @@ final class DurableFile {
    * Flushes the file's parent directory so that a rename is durable. Does nothing on non-POSIX file
    * systems, where directories cannot be opened.
    */
-  static void syncDirectory(Path file) throws IOException {
+  public static void syncDirectory(Path file) throws IOException {
     Path directory = file.toAbsolutePath().getParent();
     if (directory != null && file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
       try (FileChannel channel = FileChannel.open(directory, READ)) {
