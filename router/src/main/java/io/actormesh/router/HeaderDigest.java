@@ -1,8 +1,6 @@
 package io.actormesh.router;
 
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import io.actormesh.runtime.util.Sha256;
 import java.util.HexFormat;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -25,7 +23,7 @@ public final class HeaderDigest {
   /** Returns the digest of a value. */
   public static String of(String value) {
     HexFormat hex = HexFormat.of();
-    return PREFIX + hex.toHexDigits(KeyHash.of(value)) + hex.formatHex(sha256(value));
+    return PREFIX + hex.toHexDigits(KeyHash.of(value)) + Sha256.hex(value);
   }
 
   /** Returns whether the text has the format of a digest. */
@@ -46,13 +44,5 @@ public final class HeaderDigest {
     long hash =
         isDigest(text) ? HexFormat.fromHexDigitsToLong(text, PREFIX.length(), KEY_HASH_END) : 0;
     return hash == 0 ? KeyHash.of(text) : hash;
-  }
-
-  private static byte[] sha256(String value) {
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(value.getBytes(StandardCharsets.UTF_8));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("The JVM does not provide SHA-256", e);
-    }
   }
 }

@@ -1,9 +1,9 @@
 package io.actormesh.membership.consul;
 
 import io.actormesh.membership.consul.ConsulException.Kind;
+import io.actormesh.runtime.failure.StageFailures;
 import java.io.IOException;
 import java.net.URI;
-import java.util.concurrent.CompletionException;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -61,7 +61,7 @@ final class ConsulErrors {
   static ConsulException noResponse(URI address, @Nullable Throwable failure) {
     return new ConsulException(
         Kind.UNAVAILABLE,
-        "No response from Consul at " + address + ": " + cause(failure),
+        "No response from Consul at " + address + ": " + StageFailures.unwrapOrNull(failure),
         "Check that the Consul agent is running and that actormesh.consul.address is correct.");
   }
 
@@ -81,14 +81,8 @@ final class ConsulErrors {
 
   /** Converts the failure of a client stage into a {@link ConsulException}. */
   static ConsulException of(URI address, @Nullable Throwable failure) {
-    return cause(failure) instanceof ConsulException consulException
+    return StageFailures.unwrapOrNull(failure) instanceof ConsulException consulException
         ? consulException
         : noResponse(address, failure);
-  }
-
-  private static @Nullable Throwable cause(@Nullable Throwable failure) {
-    return failure instanceof CompletionException && failure.getCause() != null
-        ? failure.getCause()
-        : failure;
   }
 }

@@ -1,11 +1,10 @@
 package io.actormesh.membership.consul;
 
-import io.actormesh.membership.logging.Untraced;
+import io.actormesh.membership.http.TimedExchange;
 import io.actormesh.membership.secrets.CredentialFile;
 import io.actormesh.membership.secrets.CredentialFileException;
 import io.actormesh.membership.secrets.ReloadingFile;
 import io.actormesh.membership.tls.ReloadingHttpClient;
-import io.actormesh.runtime.time.Timers;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -80,24 +79,11 @@ final class ConsulHttp {
     } catch (ConsulException e) {
       return CompletableFuture.failedFuture(e);
     }
-    CompletableFuture<HttpResponse<String>> exchange =
-        Untraced.call(() -> client.get().sendAsync(request, BodyHandlers.ofString()));
-    // The request timeout covers only the response headers, so the body needs a separate timeout.
-    return Timers.system()
-        .orTimeout(exchange.copy(), timeout.plus(settings.timeout()))
-        // Switch to the executor, because on small machines the HTTP client completes its futures
-        // on a pool that starts a thread per task.
-        .whenCompleteAsync(
-            (response, failure) -> {
-              if (failure != null) {
-                exchange.cancel(true);
-              }
-            },
-            executor)
-        .exceptionallyCompose(
-            failure ->
-                CompletableFuture.failedFuture(
-                    ConsulErrors.noResponse(settings.address(), failure)));
+    return TimedExchange.run(
+        () -> client.get().sendAsync(request, BodyHandlers.ofString()),
+        timeout.plus(settings.timeout()),
+        executor,
+        failure -> ConsulErrors.noResponse(settings.address(), failure));
   }
 
   /**

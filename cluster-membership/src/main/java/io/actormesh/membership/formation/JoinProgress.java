@@ -1,5 +1,6 @@
 package io.actormesh.membership.formation;
 
+import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.membership.MembershipException;
 import io.actormesh.membership.logging.NonBlockingLogger;
 import java.util.List;
@@ -34,7 +35,7 @@ final class JoinProgress {
     static final LookupProblem EMPTY = new LookupProblem("the lookup returned no nodes", "");
 
     static LookupProblem of(@Nullable Throwable failure) {
-      Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+      Throwable cause = StageFailures.unwrapOrNull(failure);
       return cause instanceof MembershipException membershipException
           ? new LookupProblem(membershipException.problem(), membershipException.fix())
           : new LookupProblem(String.valueOf(cause), "");

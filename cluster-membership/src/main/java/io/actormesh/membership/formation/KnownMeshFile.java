@@ -2,15 +2,11 @@ package io.actormesh.membership.formation;
 
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
-import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
-import static java.nio.file.StandardOpenOption.WRITE;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.actormesh.runtime.util.DurableFile;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -137,15 +133,9 @@ public final class KnownMeshFile implements KnownMeshSaver.Storage {
             cluster.self(),
             new TreeSet<>(mesh.pending()),
             new TreeMap<>(mesh.pledges()));
-    Path tempFile = Files.createDirectories(directory).resolve(NAME + ".new");
-    try (FileChannel file = FileChannel.open(tempFile, CREATE, TRUNCATE_EXISTING, WRITE)) {
-      ByteBuffer content = ByteBuffer.wrap(JSON.writeValueAsBytes(saved));
-      while (content.hasRemaining()) {
-        file.write(content);
-      }
-      file.force(true);
-    }
-    Files.move(tempFile, directory.resolve(NAME), ATOMIC_MOVE, REPLACE_EXISTING);
+    DurableFile.replace(
+        Files.createDirectories(directory).resolve(NAME), JSON.writeValueAsBytes(saved));
+    syncDirectory();
   }
 
   @Override
@@ -154,9 +144,21 @@ public final class KnownMeshFile implements KnownMeshSaver.Storage {
     Path target = directory.resolve(outdated ? OUTDATED : CURRENT);
     if (Files.exists(source)) {
       Files.move(source, target, ATOMIC_MOVE, REPLACE_EXISTING);
+      syncDirectory();
     } else if (!Files.exists(target)) {
       Files.createDirectories(directory);
       Files.createFile(target);
+      syncDirectory();
+    }
+  }
+
+  /** Flushes the directory, so that a power failure cannot restore the previous list or marker. */
+  private void syncDirectory() {
+    try {
+      DurableFile.syncDirectory(directory.resolve(NAME));
+    } catch (IOException e) {
+      // Some network and FUSE file systems cannot flush a directory. A node must still run on them.
+      LOG.debug("Failed to flush the directory {}: {}", directory, e.toString());
     }
   }
 

@@ -1,6 +1,7 @@
 package io.actormesh.membership.formation;
 
 import io.actormesh.membership.formation.ProbeResult.NodeStatus;
+import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.time.Timers;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -14,7 +15,6 @@ import java.util.Base64;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.regex.Pattern;
 import org.apache.pekko.actor.Address;
@@ -109,7 +109,7 @@ final class NodeProbe {
    * node is absent, as with a container that has not been started.
    */
   static NodeStatus statusAfterFailure(Throwable failure) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    Throwable cause = StageFailures.unwrap(failure);
     boolean absent =
         cause instanceof ConnectException
             || (cause instanceof UnknownHostException

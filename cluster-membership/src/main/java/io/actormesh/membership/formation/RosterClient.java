@@ -1,5 +1,6 @@
 package io.actormesh.membership.formation;
 
+import io.actormesh.runtime.failure.StageFailures;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.actormesh.membership.MembershipException;
@@ -105,7 +106,7 @@ final class RosterClient {
   }
 
   private boolean onResult(@Nullable Boolean succeeded, @Nullable Throwable failure) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    Throwable cause = StageFailures.unwrapOrNull(failure);
     Optional<Obstacle> next =
         Optional.ofNullable(cause)
             .filter(any -> !(any instanceof CancellationException))

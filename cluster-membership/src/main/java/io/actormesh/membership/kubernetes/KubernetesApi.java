@@ -4,14 +4,13 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.actormesh.membership.MembershipException;
-import io.actormesh.membership.logging.Untraced;
+import io.actormesh.membership.http.TimedExchange;
 import io.actormesh.membership.secrets.CredentialFile;
 import io.actormesh.membership.secrets.CredentialFileException;
 import io.actormesh.membership.secrets.ReloadingFile;
 import io.actormesh.membership.tls.CredentialFiles;
 import io.actormesh.membership.tls.Credentials;
 import io.actormesh.membership.tls.TlsFileException;
-import io.actormesh.runtime.time.Timers;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -175,22 +174,15 @@ final class KubernetesApi {
             .header("Accept", accept)
             .timeout(timeout)
             .build();
-    CompletableFuture<HttpResponse<String>> exchange =
-        Untraced.call(() -> client().sendAsync(request, body));
-    // The request timeout covers only the response headers, so the body needs a separate timeout.
-    return Timers.system()
-        .orTimeout(exchange.copy(), timeout)
-        .handleAsync(
-            (response, failure) -> {
-              if (response == null) {
-                // The client's other connections probably lead to the same lost server.
-                exchange.cancel(true);
-                client = null;
-                throw KubernetesErrors.noResponse(api, failure);
-              }
-              return response;
-            },
-            executor);
+    return TimedExchange.run(
+        () -> client().sendAsync(request, body),
+        timeout,
+        executor,
+        failure -> {
+          // The client's other connections probably lead to the same lost server.
+          client = null;
+          return KubernetesErrors.noResponse(api, failure);
+        });
   }
 
   /** Returns the namespace in which pods are listed. */

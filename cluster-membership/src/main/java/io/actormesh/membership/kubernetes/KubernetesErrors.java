@@ -1,6 +1,7 @@
 package io.actormesh.membership.kubernetes;
 
 import io.actormesh.membership.MembershipException;
+import io.actormesh.runtime.failure.StageFailures;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -8,7 +9,6 @@ import java.net.http.HttpTimeoutException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
@@ -22,10 +22,7 @@ final class KubernetesErrors {
 
   /** Returns the exception for an API server that is down or unreachable. */
   static MembershipException noResponse(URI api, @Nullable Throwable failure) {
-    Throwable cause =
-        failure instanceof CompletionException && failure.getCause() != null
-            ? failure.getCause()
-            : failure;
+    Throwable cause = StageFailures.unwrapOrNull(failure);
     return new MembershipException(
         "No response from the Kubernetes API at " + api + ": " + reason(cause),
         "Check that the API server is running and that network policies allow this pod to reach"

@@ -7,7 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
+import jdk.jfr.Recording;
+import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,6 +38,27 @@ class KnownMeshFileTest {
     RememberedCluster later = new RememberedCluster(MESH, "id-1", "10.0.0.1:7355");
     file().save(later);
     assertThat(file().load()).isEqualTo(later);
+  }
+
+  @Test
+  @DisabledOnOs(OS.WINDOWS)
+  void flushesTheDirectoryAfterEachChange() throws IOException {
+    Path events = folder.resolve("events.jfr");
+    try (Recording recording = new Recording()) {
+      recording.enable("jdk.FileForce").withoutThreshold();
+      recording.start();
+      file().save(new RememberedCluster(MESH, "", ""));
+      file().setOutdated(true);
+      file().setOutdated(true);
+      file().setOutdated(false);
+      recording.stop();
+      recording.dump(events);
+    }
+
+    String directory = folder.resolve("a").toString();
+    assertThat(RecordingFile.readAllEvents(events))
+        .filteredOn(event -> event.hasField("path") && directory.equals(event.getString("path")))
+        .hasSize(3);
   }
 
   @Test

@@ -26,6 +26,7 @@ import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import com.tngtech.archunit.library.dependencies.SliceRule;
 import io.actormesh.runtime.SuppressForbidden;
+import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.test.ModuleJvm;
 import java.util.Map;
 import java.util.Random;
@@ -48,6 +49,7 @@ class ArchitectureTest {
   private static final String THROTTLE_STREAM = "io.actormesh.throttle.stream..";
   private static final String RUNTIME = "io.actormesh.runtime..";
   private static final String TIME = "io.actormesh.runtime.time";
+  private static final String UTIL = "io.actormesh.runtime.util";
   private static final String[] PEKKO = {"org.apache.pekko..", "com.typesafe.."};
 
   @ArchTest
@@ -64,6 +66,8 @@ class ArchitectureTest {
           .layer("throttle")
           .definedBy(THROTTLE)
           .ignoreDependency(alwaysTrue(), resideInAPackage(TIME))
+          .ignoreDependency(alwaysTrue(), resideInAPackage(UTIL))
+          .ignoreDependency(alwaysTrue(), equivalentTo(StageFailures.class))
           // The linter checks all modules, and its marker does not exist at run time.
           .ignoreDependency(alwaysTrue(), equivalentTo(SuppressForbidden.class))
           .whereLayer("runtime")

@@ -1,8 +1,9 @@
 package io.actormesh.runtime.grpc;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.ByteArrayOutputStream;
+import io.actormesh.runtime.util.PercentDecoding;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.concurrent.TimeUnit;
@@ -117,18 +118,8 @@ public final class GrpcHeaders {
 
   /** Decodes a {@code grpc-message} value. Invalid escapes are kept as they are. */
   public static String decodeMessage(CharSequence value) {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream(value.length());
-    int i = 0;
-    while (i < value.length()) {
-      boolean escape =
-          value.charAt(i) == '%'
-              && i + 2 < value.length()
-              && HexFormat.isHexDigit(value.charAt(i + 1))
-              && HexFormat.isHexDigit(value.charAt(i + 2));
-      bytes.write(escape ? HexFormat.fromHexDigits(value, i + 1, i + 3) : value.charAt(i));
-      i += escape ? 3 : 1;
-    }
-    return bytes.toString(UTF_8);
+    // A header value has one character per byte.
+    return PercentDecoding.decodeUtf8(value.toString().getBytes(ISO_8859_1), "");
   }
 
   /**

@@ -1,11 +1,10 @@
 package io.actormesh.runtime.contract;
 
+import io.actormesh.runtime.util.Sha256;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
@@ -58,11 +57,7 @@ public interface FileContents {
 
     @Override
     public byte[] sha256() {
-      try {
-        return MessageDigest.getInstance("SHA-256").digest(bytes);
-      } catch (NoSuchAlgorithmException e) {
-        throw new IllegalStateException(e);
-      }
+      return Sha256.of(bytes);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.actormesh.runtime.failure;
 
 import java.util.concurrent.CompletionException;
 import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Unwraps the failures of completion stages.
@@ -17,5 +18,10 @@ public final class StageFailures {
     return failure instanceof CompletionException && failure.getCause() != null
         ? unwrap(failure.getCause())
         : failure;
+  }
+
+  /** Returns the result of {@link #unwrap}, or null if the stage has not failed. */
+  public static @Nullable Throwable unwrapOrNull(@Nullable Throwable failure) {
+    return failure == null ? null : unwrap(failure);
   }
 }

@@ -6,6 +6,7 @@ import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.CallOptions;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.failure.Rejected;
+import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.fault.FaultSource;
 import io.actormesh.runtime.fault.FaultSource.Point;
 import io.actormesh.runtime.reminder.SendWindow.Lane;
@@ -22,7 +23,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -399,7 +399,7 @@ public final class ReminderSender<C> {
   private @Nullable StoredReminder reschedule(
       StoredReminder reminder, @Nullable Throwable failure) {
     long now = clock.millis();
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    Throwable cause = StageFailures.unwrapOrNull(failure);
     if (cause != null && !(cause instanceof Rejected)) {
       long backoffMillis = backoff(reminder.failures()).toMillis();
       failures.add(reminder, cause);

@@ -3,6 +3,7 @@ package io.actormesh.runtime.view;
 import io.actormesh.runtime.events.ConsumerSettings;
 import io.actormesh.runtime.events.ConsumerStatus;
 import io.actormesh.runtime.events.EventProcessor;
+import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.state.ConsumerBacklog;
 import io.actormesh.runtime.state.ConsumerStore;
 import io.actormesh.runtime.state.RegisteredConsumer;
@@ -14,7 +15,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import org.apache.pekko.Done;
@@ -91,7 +91,7 @@ final class ViewMonitor {
     return poll(FIRST_INTERVAL)
         .handle(
             (done, failure) -> {
-              if (cause(failure) instanceof IllegalArgumentException invalid) {
+              if (StageFailures.unwrapOrNull(failure) instanceof IllegalArgumentException invalid) {
                 throw invalid;
               }
               return Done.getInstance();
@@ -117,7 +117,7 @@ final class ViewMonitor {
         .thenCompose(this::checkBuild)
         .whenComplete(
             (done, failure) -> {
-              report(cause(failure));
+              report(StageFailures.unwrapOrNull(failure));
               if (failure != null || !hosted || state.status() != ViewStatus.BUILDING) {
                 settled.complete(Done.getInstance());
               }
@@ -241,9 +241,5 @@ final class ViewMonitor {
       LOG.error("{}", latest);
     }
     problem = latest;
-  }
-
-  private static @Nullable Throwable cause(@Nullable Throwable failure) {
-    return failure instanceof CompletionException ? failure.getCause() : failure;
   }
 }

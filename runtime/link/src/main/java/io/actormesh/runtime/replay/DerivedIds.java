@@ -2,6 +2,7 @@ package io.actormesh.runtime.replay;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.actormesh.runtime.util.Sha256;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.UUID;
@@ -12,7 +13,7 @@ public final class DerivedIds {
 
   /** Returns a UUID that is the same for the same parts on every node. */
   public static UUID of(String... parts) {
-    MessageDigest digest = MessageFingerprint.newDigest();
+    MessageDigest digest = Sha256.newDigest();
     for (String part : parts) {
       digest.update((part.length() + ":" + part).getBytes(UTF_8));
     }

@@ -7,11 +7,11 @@ import io.actormesh.runtime.contract.FormFile;
 import io.actormesh.runtime.contract.Shape;
 import io.actormesh.runtime.contract.UnionShape;
 import io.actormesh.runtime.contract.UnknownSubclasses;
+import io.actormesh.runtime.util.Sha256;
 import java.lang.reflect.Array;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -71,14 +71,14 @@ public final class MessageFingerprint {
 
   /** Returns the hash of a message. The salt prevents guessing a message from its stored hash. */
   public ByteString of(Object value, String salt) {
-    MessageDigest digest = newDigest();
+    MessageDigest digest = Sha256.newDigest();
     putText(digest, salt);
     put(digest, message, value);
     return finish(digest);
   }
 
   public static ByteString ofText(String text) {
-    MessageDigest digest = newDigest();
+    MessageDigest digest = Sha256.newDigest();
     putText(digest, text);
     return finish(digest);
   }
@@ -182,7 +182,7 @@ public final class MessageFingerprint {
   private static <T> void putUnordered(
       MessageDigest out, Collection<T> items, BiConsumer<MessageDigest, T> writer) {
     List<byte[]> hashes = new ArrayList<>(items.size());
-    MessageDigest each = newDigest();
+    MessageDigest each = Sha256.newDigest();
     for (T item : items) {
       writer.accept(each, item);
       hashes.add(each.digest());
@@ -223,13 +223,5 @@ public final class MessageFingerprint {
 
   private static ByteString finish(MessageDigest digest) {
     return ByteString.fromArray(digest.digest(), 0, HASH_BYTES);
-  }
-
-  static MessageDigest newDigest() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("Every JVM is required to provide SHA-256", e);
-    }
   }
 }

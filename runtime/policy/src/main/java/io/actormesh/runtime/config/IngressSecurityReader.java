@@ -1,11 +1,8 @@
 package io.actormesh.runtime.config;
 
-import java.nio.charset.StandardCharsets;
+import io.actormesh.runtime.util.Sha256;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -190,17 +187,7 @@ final class IngressSecurityReader {
           "Set this to the name of a variable, and the variable to the API key");
       return "";
     }
-    return sha256(value);
-  }
-
-  private static String sha256(String key) {
-    try {
-      byte[] digest =
-          MessageDigest.getInstance("SHA-256").digest(key.getBytes(StandardCharsets.UTF_8));
-      return HexFormat.of().formatHex(digest);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is not available in this JVM", e);
-    }
+    return Sha256.hex(value);
   }
 
   private static IngressSecurity.Access access(StrictConfig access) {

@@ -1,10 +1,9 @@
 package io.actormesh.runtime.config;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.actormesh.runtime.util.PercentDecoding;
 import java.util.HexFormat;
-import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jetbrains.annotations.ApiStatus;
@@ -21,7 +20,6 @@ public final class UrlPaths {
   private static final String LITERALS = "\\w.~!$&'()*+,;=:@-";
 
   private static final Pattern LITERAL = Pattern.compile("[" + LITERALS + "]");
-  private static final Pattern ESCAPE = Pattern.compile("%\\p{XDigit}{2}");
   private static final Pattern ESCAPES = Pattern.compile("(?:%\\p{XDigit}{2})++");
   private static final Pattern NOT_ASCII = Pattern.compile("\\P{ASCII}++");
   private static final HexFormat PERCENT = HexFormat.of().withPrefix("%").withUpperCase();
@@ -45,34 +43,22 @@ public final class UrlPaths {
 
   /** Returns the spelling that has only the necessary escapes, in uppercase. */
   public static String normalize(String path) {
-    return ESCAPE
-        .matcher(toAscii(path))
-        .replaceAll(
-            escape -> {
-              String character = new String(PERCENT.parseHex(escape.group()), ISO_8859_1);
-              return LITERAL.matcher(character).matches()
-                  ? Matcher.quoteReplacement(character)
-                  : escape.group().toUpperCase(Locale.ROOT);
-            });
+    return PercentDecoding.decodeOctets(
+        toAscii(path), octet -> !LITERAL.matcher(Character.toString(octet)).matches());
   }
 
   /**
    * Decodes the escapes of a path as UTF-8.
    *
-   * @param reserved the characters that stay encoded
+   * @param reserved the ASCII characters that stay encoded
    */
   public static String decode(String path, String reserved) {
     return ESCAPES
         .matcher(path)
         .replaceAll(
-            escapes -> {
-              String text = new String(PERCENT.parseHex(escapes.group()), UTF_8);
-              for (int i = 0; i < reserved.length(); i++) {
-                String character = reserved.substring(i, i + 1);
-                text = text.replace(character, encode(character));
-              }
-              return Matcher.quoteReplacement(text);
-            });
+            escapes ->
+                Matcher.quoteReplacement(
+                    PercentDecoding.decodeUtf8(escapes.group().getBytes(UTF_8), reserved)));
   }
 
   private static String encode(String text) {

@@ -1,12 +1,9 @@
 package io.actormesh.spring.request;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElse;
 
 import io.actormesh.runtime.call.Identity;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
+import io.actormesh.runtime.util.Sha256;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -38,12 +35,6 @@ final class UserNames {
           Identity.MAX_LENGTH,
           HASHED);
     }
-    try {
-      return HASHED
-          + HexFormat.of()
-              .formatHex(MessageDigest.getInstance("SHA-256").digest(name.getBytes(UTF_8)));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("Every JVM supports SHA-256", e);
-    }
+    return HASHED + Sha256.hex(name);
   }
 }

@@ -1,10 +1,10 @@
 package io.actormesh.runtime.external.call;
 
 import io.actormesh.runtime.external.http.StreamedBody;
+import io.actormesh.runtime.util.Sha256;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.io.IOException;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -30,14 +30,6 @@ final class StepBody implements StreamedBody {
 
   StepBody(StreamedBody source) {
     this.source = source;
-  }
-
-  static MessageDigest newDigest() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("Every JVM is required to provide SHA-256", e);
-    }
   }
 
   /** Returns the hash, and reads the body unless it has been sent. An unreadable one is unique. */
@@ -88,7 +80,7 @@ final class StepBody implements StreamedBody {
 
   private final class Hashing implements Subscriber<ByteString> {
     private final Subscriber<? super ByteString> downstream;
-    private final MessageDigest digest = newDigest();
+    private final MessageDigest digest = Sha256.newDigest();
 
     Hashing(Subscriber<? super ByteString> downstream) {
       this.downstream = downstream;

@@ -2,7 +2,7 @@ package io.actormesh.runtime.external.call;
 
 import io.actormesh.runtime.external.http.UpstreamRequest;
 import io.actormesh.runtime.replay.StepRequest;
-import java.util.HexFormat;
+import io.actormesh.runtime.util.Sha256;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -39,8 +39,7 @@ final class StepRequests {
             .sorted(Map.Entry.comparingByKey())
             .map(header -> header.getKey() + ": " + header.getValue())
             .collect(Collectors.joining("\n"));
-    String body =
-        HexFormat.of().formatHex(StepBody.newDigest().digest(http.body().toArrayUnsafe()));
+    String body = Sha256.hex(http.body().toArrayUnsafe());
     return new StepRequest(
         String.join("\n", http.method(), http.target(), body, headers),
         http.stream() instanceof StepBody stream ? stream::hash : null);

@@ -1,8 +1,8 @@
 package io.actormesh.runtime.ingress.auth;
 
+import io.actormesh.runtime.util.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
@@ -46,7 +46,7 @@ final class ApiKeyTable {
    * lookup takes the same time for known and unknown keys.
    */
   @Nullable AuthenticatedCaller find(String key) {
-    byte[] digest = sha256(key);
+    byte[] digest = Sha256.of(key.getBytes(StandardCharsets.UTF_8));
     AuthenticatedCaller found = null;
     for (Key candidate : keys) {
       if (MessageDigest.isEqual(candidate.digest, digest)) {
@@ -66,13 +66,5 @@ final class ApiKeyTable {
       }
     }
     return false;
-  }
-
-  private static byte[] sha256(String key) {
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(key.getBytes(StandardCharsets.UTF_8));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is not available", e);
-    }
   }
 }

@@ -2,8 +2,7 @@ package io.actormesh.runtime.ingress.auth;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.ByteArrayOutputStream;
-import java.util.HexFormat;
+import io.actormesh.runtime.util.PercentDecoding;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -115,33 +114,6 @@ record ProxiedPath(Set<String> interpretations, Set<String> aliases, boolean amb
 
   /** Decodes a path as UTF-8, but keeps an encoded slash as {@code %2F}. */
   private static String decodeExceptSlashes(String path) {
-    if (path.indexOf('%') < 0) {
-      return path;
-    }
-    byte[] bytes = path.getBytes(UTF_8);
-    ByteArrayOutputStream decoded = new ByteArrayOutputStream(bytes.length);
-    int position = 0;
-    while (position < bytes.length) {
-      int octet = escapedOctet(bytes, position);
-      if (octet == '/') {
-        decoded.writeBytes("%2F".getBytes(UTF_8));
-      } else {
-        decoded.write(octet < 0 ? bytes[position] : octet);
-      }
-      position += octet < 0 ? 1 : 3;
-    }
-    return decoded.toString(UTF_8);
-  }
-
-  /** Returns the octet that is percent-encoded at the index, or -1 if there is none. */
-  private static int escapedOctet(byte[] bytes, int index) {
-    boolean escaped =
-        bytes[index] == '%'
-            && index + 2 < bytes.length
-            && HexFormat.isHexDigit(bytes[index + 1])
-            && HexFormat.isHexDigit(bytes[index + 2]);
-    return escaped
-        ? HexFormat.fromHexDigit(bytes[index + 1]) << 4 | HexFormat.fromHexDigit(bytes[index + 2])
-        : -1;
+    return path.indexOf('%') < 0 ? path : PercentDecoding.decodeUtf8(path.getBytes(UTF_8), "/");
   }
 }

@@ -7,10 +7,8 @@ import io.actormesh.runtime.ingress.observe.IngressObserver.RouteObserver;
 import io.actormesh.runtime.ingress.request.IngressContext;
 import io.actormesh.runtime.ingress.request.IngressRoute;
 import io.actormesh.runtime.ingress.request.RequestExchange;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import io.actormesh.runtime.util.Sha256;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -114,11 +112,6 @@ public final class StaticPage implements IngressRoute {
   }
 
   private static String digest(byte[] bytes) {
-    try {
-      byte[] hash = MessageDigest.getInstance("SHA-256").digest(bytes);
-      return HexFormat.of().formatHex(hash, 0, 16);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is not available", e);
-    }
+    return Sha256.hex(bytes).substring(0, 32);
   }
 }

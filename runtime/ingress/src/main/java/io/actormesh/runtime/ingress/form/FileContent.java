@@ -5,9 +5,9 @@ import static java.util.Objects.requireNonNullElse;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.actormesh.runtime.contract.FormFile;
+import io.actormesh.runtime.util.Sha256;
 import java.io.ByteArrayOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.util.ByteString;
@@ -41,11 +41,7 @@ final class FileContent {
   }
 
   static FileContent forFormFile(SpoolFile spool) {
-    try {
-      return new FileContent(spool, MessageDigest.getInstance("SHA-256"), false);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("Every JDK supports SHA-256", e);
-    }
+    return new FileContent(spool, Sha256.newDigest(), false);
   }
 
   /** Adds bytes. They are kept even if the stage fails because the spool has rejected them. */

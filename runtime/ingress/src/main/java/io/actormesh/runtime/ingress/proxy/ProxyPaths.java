@@ -3,8 +3,8 @@ package io.actormesh.runtime.ingress.proxy;
 import io.actormesh.runtime.config.UrlChange;
 import io.actormesh.runtime.config.UrlPaths;
 import io.actormesh.runtime.ingress.request.RequestExchange;
+import io.actormesh.runtime.util.PercentDecoding;
 import java.util.HexFormat;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -13,8 +13,6 @@ import java.util.regex.Pattern;
  * segment in it, so it cannot leave the prefix or the path that the access rules have checked.
  */
 final class ProxyPaths {
-
-  private static final Pattern ESCAPE = Pattern.compile("%(\\p{XDigit}{2})");
 
   /**
    * A dot segment, also with a backslash as separator or followed by path parameters or a query.
@@ -99,14 +97,7 @@ final class ProxyPaths {
   }
 
   private static String decode(String path) {
-    return path.indexOf('%') < 0
-        ? path
-        : ESCAPE
-            .matcher(path)
-            .replaceAll(
-                escape ->
-                    Matcher.quoteReplacement(
-                        Character.toString(HexFormat.fromHexDigits(escape.group(1)))));
+    return PercentDecoding.decodeOctets(path, octet -> false);
   }
 
   /**
