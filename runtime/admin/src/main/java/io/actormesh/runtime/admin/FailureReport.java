@@ -70,7 +70,7 @@ public record FailureReport(
         detail.operation(),
         detail.code().code(),
         detail.message(),
-        detail.code().fix(),
+        call.fix(),
         detail.started().name(),
         call.phase() == null ? "" : call.phase().name().toLowerCase(Locale.ROOT),
         call.elapsedNanos() / 1000,

@@ -37,7 +37,15 @@ final class FakeHistory implements MeshHistory {
   @Override
   public CompletionStage<RecentFailuresPage> failures() {
     FailedCall call =
-        new FailedCall(1_000_000_000, "cart", 15_000_000, "0af7", ENDPOINT_LOST, null, 7);
+        new FailedCall(
+            1_000_000_000,
+            "cart",
+            15_000_000,
+            "0af7",
+            ENDPOINT_LOST,
+            ENDPOINT_LOST.code().fix(),
+            null,
+            7);
     return CompletableFuture.completedFuture(
         new RecentFailuresPage(
             List.of(FailureReport.of("n1", call, 3_000_000_000L)), List.of("n3")));

@@ -170,7 +170,7 @@ public record AttemptFailure(
   public MeshFailure toFailure(Call<?> call) {
     FailureDetail detail = call.detail(code, started, message, retryAfter);
     if (code != FailureCode.DEADLINE) {
-      return MeshFailure.of(limit == null ? detail : detail.by(limit));
+      return call.failure(limit == null ? detail : detail.by(limit));
     }
     return new DeadlineExceeded(detail, phase);
   }

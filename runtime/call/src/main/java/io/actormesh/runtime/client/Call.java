@@ -483,7 +483,7 @@ public final class Call<C> implements LimitedCall, Work, Claimant {
   public void fail(
       FailureCode code, Started started, String message, @Nullable Duration retryAfter) {
     if (!isCompleted()) {
-      fail(MeshFailure.of(detail(code, started, message, retryAfter)));
+      fail(failure(detail(code, started, message, retryAfter)));
     }
   }
 
@@ -498,7 +498,7 @@ public final class Call<C> implements LimitedCall, Work, Claimant {
       @Nullable Duration retryAfter,
       LimitReached limit) {
     if (!isCompleted()) {
-      fail(MeshFailure.of(detail(code, started, message, retryAfter).by(limit)));
+      fail(failure(detail(code, started, message, retryAfter).by(limit)));
     }
   }
 
@@ -521,6 +521,13 @@ public final class Call<C> implements LimitedCall, Work, Claimant {
         last == null ? 0 : last.queuedMicros(),
         last == null ? 0 : last.servedMicros());
     report.replayed = last != null && last.isReplayed();
+  }
+
+  /** Creates a failure whose advice suits the kind of the called service. */
+  public MeshFailure failure(FailureDetail detail) {
+    MeshFailure failure = MeshFailure.of(detail);
+    String advice = target.protocol().advice(detail.code());
+    return advice == null ? failure : failure.withAdvice(advice, null);
   }
 
   public FailureDetail detail(

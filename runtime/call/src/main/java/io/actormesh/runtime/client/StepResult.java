@@ -60,7 +60,7 @@ record StepResult(Kind kind, Outcome outcome) {
       FailureCode code = codeOf(error, earlier, rules.retriesUnauthenticated());
       outcome =
           Outcome.failed(
-              MeshFailure.of(sent.detail(code, code.started(), error.text(), error.retryAfter())));
+              sent.failure(sent.detail(code, code.started(), error.text(), error.retryAfter())));
       if (code == FailureCode.IDEMPOTENCY_KEY_IN_USE) {
         return new StepResult(Kind.CONFLICT, outcome);
       }

@@ -375,7 +375,7 @@ record StoredStep<C>(
   }
 
   private Outcome failure(FailureCode code, Started started, String message) {
-    return Outcome.failed(MeshFailure.of(call.detail(code, started, message, null)));
+    return Outcome.failed(call.failure(call.detail(code, started, message, null)));
   }
 
   private static String describe(MeshFailure failure) {

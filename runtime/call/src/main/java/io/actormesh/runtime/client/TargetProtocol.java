@@ -3,6 +3,7 @@ package io.actormesh.runtime.client;
 import io.actormesh.router.Endpoint;
 import io.actormesh.runtime.client.limit.CallerBytes;
 import io.actormesh.runtime.codec.DiagnosticJson;
+import io.actormesh.runtime.failure.FailureCode;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import org.jetbrains.annotations.ApiStatus;
@@ -60,6 +61,11 @@ public interface TargetProtocol {
 
   /** Returns a sentence that explains why the service has no endpoints. */
   String describeNoEndpoints();
+
+  /** Returns the advice that replaces the error code's suggested fix, or null if that applies. */
+  default @Nullable String advice(FailureCode code) {
+    return null;
+  }
 
   /** Returns whether the request can be sent again and the reply is complete. */
   boolean canMirror(Call<?> call, Object reply);

@@ -10,6 +10,7 @@ import io.actormesh.runtime.client.RequestBinding;
 import io.actormesh.runtime.client.StepLimit;
 import io.actormesh.runtime.config.ExternalSettings;
 import io.actormesh.runtime.external.call.ExternalCalls;
+import io.actormesh.runtime.external.call.ExternalFailures;
 import io.actormesh.runtime.external.call.ExternalRequest;
 import io.actormesh.runtime.external.http.UpstreamResponse;
 import io.actormesh.runtime.failure.DeadlineExceeded;
@@ -227,7 +228,8 @@ public final class ExternalClient {
     } catch (RuntimeException e) {
       String message = "Failed to build the HTTP request: " + e + ".";
       return CompletableFuture.failedFuture(
-          MeshFailure.of(FailureDetail.of(FailureCode.NOT_SERIALIZABLE, service(), path, message)));
+          MeshFailure.of(FailureDetail.of(FailureCode.NOT_SERIALIZABLE, service(), path, message))
+              .withAdvice(ExternalFailures.INVALID_REQUEST_ADVICE, null));
     }
     CompletableFuture<UpstreamResponse> exchange = exchange(request, options);
     CompletableFuture<ExternalReply> reply = DeliveryStep.futureFor(exchange);
@@ -266,7 +268,7 @@ public final class ExternalClient {
             detail.limitOrNull());
     return original instanceof DeadlineExceeded expired
         ? new DeadlineExceeded(renamed, expired.phase())
-        : MeshFailure.of(renamed);
+        : MeshFailure.of(renamed).withAdvice(original.advice(), original.getCause());
   }
 
   /**

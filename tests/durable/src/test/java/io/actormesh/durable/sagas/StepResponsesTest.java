@@ -344,6 +344,24 @@ class StepResponsesTest {
     assertThat(results).containsOnly(expected);
   }
 
+  @ParameterizedTest
+  @CsvSource({"429, send fewer requests", "500, external service's log", "409, earlier request"})
+  void adviceIsAboutTheExternalServiceInsteadOfActors(String script, String advice) {
+    deliver(
+        clients -> {
+          runAsWorkflowStep(clients, EarlierAttempts.UNRECORDED);
+          return send(clients.external("partner").step("ship"), "POST", script)
+              .handle((reply, thrown) -> StageFailures.unwrap(thrown).toString());
+        });
+    assertThat(results)
+        .isNotEmpty()
+        .allSatisfy(
+            message ->
+                assertThat(message.toString())
+                    .contains(advice)
+                    .doesNotContain(" actor", "instance", "entity"));
+  }
+
   @Test
   void workflowStepStoresNoResponseAndSendsStableKeys() {
     deliver(

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param elapsedNanos the time from the start of the call to its failure
  * @param traceId the trace ID in hexadecimal, or an empty string if the call has no trace
  * @param detail the details of the failure
+ * @param fix the suggested fix
  * @param phase the phase in which the deadline expired, or null for any other failure
  * @param suppressed the number of failures with the same code that were skipped since the previous
  *     recorded failure
@@ -22,5 +23,6 @@ public record FailedCall(
     long elapsedNanos,
     String traceId,
     FailureDetail detail,
+    String fix,
     @Nullable Phase phase,
     long suppressed) {}

@@ -9,7 +9,6 @@ import io.actormesh.runtime.client.limit.CallerBytes;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.FailureDetail;
 import io.actormesh.runtime.failure.LimitReached;
-import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.Started;
 import io.actormesh.throttle.Decision.Reason;
 import io.actormesh.throttle.Decision.Refused;
@@ -40,7 +39,7 @@ final class AdmissionLayer implements CallLayer {
               Started.NO,
               message(rejection, call.target.limits().holderOf(rejection)),
               rejection.retryAfter());
-      call.fail(MeshFailure.of(detail.by(limit(rejection))));
+      call.fail(call.failure(detail.by(limit(rejection))));
     }
   }
 

@@ -107,6 +107,7 @@ final class ObservationLayer implements CallLayer {
               elapsed,
               traceId,
               failure.detail(),
+              failure.advice(),
               failure instanceof DeadlineExceeded expired ? expired.phase() : null,
               suppressed));
     }

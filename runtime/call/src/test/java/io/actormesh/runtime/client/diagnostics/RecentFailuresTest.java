@@ -32,7 +32,7 @@ class RecentFailuresTest {
     long suppressed = failures.trySample(code, now);
     if (suppressed >= 0) {
       FailureDetail detail = FailureDetail.of(code, "stock", "reserve", "It failed.");
-      failures.add(new FailedCall(now, "cart", 5 * MILLIS, "", detail, null, suppressed));
+      failures.add(new FailedCall(now, "cart", 5 * MILLIS, "", detail, "", null, suppressed));
     }
   }
 }

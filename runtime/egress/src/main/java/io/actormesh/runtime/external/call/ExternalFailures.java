@@ -18,7 +18,10 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /** Classifies the results of exchanges with external services. */
-final class ExternalFailures {
+public final class ExternalFailures {
+
+  public static final String INVALID_REQUEST_ADVICE =
+      "Correct the HTTP request; the error message names the cause.";
 
   private static final AsciiString GRPC_STATUS = AsciiString.cached("grpc-status");
   private static final String UNAVAILABLE = "14";
@@ -142,6 +145,23 @@ final class ExternalFailures {
 
   private static AttemptFailure lost(String message) {
     return failure(FailureCode.ENDPOINT_LOST, true, Evidence.MAY_HAVE_RUN, message);
+  }
+
+  /** Returns the advice for a code whose suggested fix assumes actors or nodes, or else null. */
+  static @Nullable String advice(FailureCode code) {
+    return switch (code) {
+      case OVERLOADED ->
+          "Retry after the suggested delay. If the error persists, send fewer requests, or ask the external service's operator for a higher limit.";
+      case SERVICE_FAILED ->
+          "Check the external service's log, or report the error to its operator.";
+      case NO_CREDIT -> "Retry later, or raise the connection limits of the external service.";
+      case REPLY_TOO_LARGE ->
+          "Request a smaller response, or raise max-reply in the settings of the external service. The service has already processed the request.";
+      case NOT_SERIALIZABLE -> INVALID_REQUEST_ADVICE;
+      case IDEMPOTENCY_KEY_IN_USE ->
+          "Retry later with the same key. If the error persists, check whether the external service has processed the earlier request.";
+      default -> null;
+    };
   }
 
   /** Returns whether a response shows that the service is overloaded. */

@@ -13,6 +13,7 @@ import io.actormesh.runtime.client.limit.CallerBytes;
 import io.actormesh.runtime.codec.DiagnosticJson;
 import io.actormesh.runtime.external.http.UpstreamRequest;
 import io.actormesh.runtime.external.http.UpstreamResponse;
+import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.limit.HttpResource;
 import io.actormesh.runtime.link.Refusal;
 import io.netty.buffer.ByteBuf;
@@ -38,6 +39,11 @@ record ExternalProtocol(ExternalDestination.Discovery discovery, OperationAccess
   public <C> @Nullable CallArgument argumentOf(
       OperationTarget<C> target, C message, int maxPayload, @Nullable CallerBytes bytes) {
     return null;
+  }
+
+  @Override
+  public @Nullable String advice(FailureCode code) {
+    return ExternalFailures.advice(code);
   }
 
   @Override

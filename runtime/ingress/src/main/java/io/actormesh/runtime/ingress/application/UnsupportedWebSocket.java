@@ -29,6 +29,7 @@ final class UnsupportedWebSocket implements WebSocketUpgrade {
               FailureCode.BAD_REQUEST,
               "The ingress does not support WebSockets in Pekko HTTP routes. Expose a streaming"
                   + " operation instead, or serve this route with Pekko's server on another port.")
+          .withFix("Change the application's route; the client cannot correct this error.")
           .status(StatusCodes.NOT_IMPLEMENTED.intValue());
 
   private final List<String> protocols;

@@ -112,10 +112,12 @@ final class TrustedClusters {
     if (verdict.clusters().size() != 1) {
       throw new InvalidRequestException(
           ProblemDetails.of(
-              FailureCode.FORBIDDEN,
-              "The client is not a trusted remote cluster: "
-                  + verdict.problem()
-                  + " (see actormesh.remote-clusters in the receiving cluster)."));
+                  FailureCode.FORBIDDEN,
+                  "The client is not a trusted remote cluster: "
+                      + verdict.problem()
+                      + " (see actormesh.remote-clusters in the receiving cluster).")
+              .withFix(
+                  "Check the calling cluster's certificate and its entry in actormesh.remote-clusters."));
     }
     return verdict.clusters().get(0);
   }

@@ -229,10 +229,11 @@ final class ContractCalls {
               if (!authorized) {
                 throw new InvalidRequestException(
                     ProblemDetails.of(
-                        FailureCode.FORBIDDEN,
-                        "Explaining a request requires an admin token. Send the header "
-                            + RequestHead.EXPLAIN
-                            + ": Bearer <token>."));
+                            FailureCode.FORBIDDEN,
+                            "Explaining a request requires an admin token. Send the header "
+                                + RequestHead.EXPLAIN
+                                + ": Bearer <token>.")
+                        .withFix("Send a valid admin token in the header, or remove the header."));
               }
               exchange.responseFactory = Responses::explanation;
               return wiring

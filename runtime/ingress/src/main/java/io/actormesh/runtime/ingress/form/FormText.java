@@ -57,8 +57,9 @@ public final class FormText {
     } catch (IllegalArgumentException unknown) {
       throw new InvalidRequestException(
           ProblemDetails.of(
-              FailureCode.MEDIA_TYPE,
-              "The " + place + " has an unsupported charset (expected: UTF-8)."));
+                  FailureCode.MEDIA_TYPE,
+                  "The " + place + " has an unsupported charset (expected: UTF-8).")
+              .withFix("Encode the text as UTF-8."));
     }
   }
 

@@ -136,9 +136,11 @@ public final class Spool {
     }
     return new InvalidRequestException(
         ProblemDetails.of(
-            FailureCode.INGRESS_LIMIT,
-            "The node cannot store the upload in actormesh.ingress.spool.directory. Its log has the"
-                + " cause."));
+                FailureCode.INGRESS_LIMIT,
+                "The node cannot store the upload in actormesh.ingress.spool.directory. Its log has the"
+                    + " cause.")
+            .withFix(
+                "Retry later. Check that the spool directory is writable and has free space."));
   }
 
   public SpoolStats stats() {

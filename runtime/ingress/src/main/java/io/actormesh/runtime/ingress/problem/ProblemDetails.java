@@ -83,6 +83,7 @@ public record ProblemDetails(
     builder.phase = failure instanceof DeadlineExceeded exceeded ? exceeded.phase() : null;
     builder.retryAfter = failure.detail().retryAfterOrNull();
     builder.limit = failure.detail().limitOrNull();
+    builder.fix = failure.advice().equals(failure.code().fix()) ? null : failure.advice();
     return builder.build();
   }
 

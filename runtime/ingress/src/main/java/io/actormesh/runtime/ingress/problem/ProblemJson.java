@@ -79,18 +79,27 @@ public final class ProblemJson {
     if (problem.fix() != null) {
       return problem.fix();
     }
-    // The advice of these codes names only their most common limit.
+    if (code == FailureCode.BAD_REQUEST && problem.path() == null && problem.fields().isEmpty()) {
+      return "Correct the request; the problem's detail describes the error.";
+    }
+    // The advice of these codes assumes their most common limit.
     String limit = problem.limit() == null ? "" : problem.limit().name();
-    if (code == FailureCode.BODY_TOO_LARGE && !code.fix().contains(limit)) {
-      return "Send a smaller body, or raise the limit " + limit + ".";
+    if (code.fix().contains(limit)) {
+      return code.fix();
     }
-    if (code == FailureCode.INGRESS_LIMIT && !code.fix().contains(limit)) {
-      return "Retry after the suggested delay, or "
-          + (limit.startsWith("memory.")
-              ? "give the node a larger heap."
-              : "raise the limit " + limit + ".");
-    }
-    return code.fix();
+    String raise = "raise the limit " + limit + ".";
+    return switch (code) {
+      case BODY_TOO_LARGE -> "Send a smaller body, or " + raise;
+      case BODY_TIMEOUT -> "Send the body without long pauses, or " + raise;
+      case REPLY_TOO_LARGE ->
+          "Return a smaller reply, or " + raise + " The service has already processed the call.";
+      case DEADLINE ->
+          problem.phase() == null ? "Make the service respond sooner, or " + raise : code.fix();
+      case INGRESS_LIMIT ->
+          "Retry after the suggested delay, or "
+              + (limit.startsWith("memory.") ? "give the node a larger heap." : raise);
+      default -> code.fix();
+    };
   }
 
   private static void writeErrors(ProblemDetails problem, JsonGenerator json) throws IOException {

@@ -84,14 +84,18 @@ final class ProxyRule {
             .isEmpty()) {
       throw new InvalidRequestException(
           ProblemDetails.of(
-              FailureCode.FORBIDDEN, "The client's address is not allowed to use this route."));
+                  FailureCode.FORBIDDEN, "The client's address is not allowed to use this route.")
+              .withFix(
+                  "Send the request from an allowed address, or change the addresses that the proxy route allows."));
     }
     // The ingress has already responded to a preflight request from an allowed origin.
     if (cors != null
         && cors.isEnabled()
         && MatchConditions.announcedMethod(request.exchange) != null) {
       throw new InvalidRequestException(
-          ProblemDetails.of(FailureCode.FORBIDDEN, "The origin is not allowed to use this route."));
+          ProblemDetails.of(FailureCode.FORBIDDEN, "The origin is not allowed to use this route.")
+              .withFix(
+                  "Send the request from an allowed origin, or change the route's CORS settings."));
     }
     if (settings.maxBody() < Long.MAX_VALUE
         && request.http().entity().getContentLengthOption().orElse(0) > settings.maxBody()) {

@@ -28,12 +28,13 @@ final class BodyCoding {
     if (isEncoded(head) && !CompressedBodies.isSupported(String.valueOf(coding))) {
       throw new InvalidRequestException(
           ProblemDetails.of(
-              FailureCode.MEDIA_TYPE,
-              "Unsupported Content-Encoding '"
-                  + coding
-                  + "' (expected: "
-                  + CompressedBodies.SUPPORTED_CODINGS
-                  + ", or none)."));
+                  FailureCode.MEDIA_TYPE,
+                  "Unsupported Content-Encoding '"
+                      + coding
+                      + "' (expected: "
+                      + CompressedBodies.SUPPORTED_CODINGS
+                      + ", or none).")
+              .withFix("Send the body uncompressed, or with a supported Content-Encoding."));
     }
   }
 

@@ -230,12 +230,14 @@ public final class HeaderTemplate {
     if (length > MAX_LENGTH) {
       throw new InvalidRequestException(
           ProblemDetails.of(
-              FailureCode.REPLY_TOO_LARGE,
-              "The response header '"
-                  + name
-                  + "' exceeds the limit of "
-                  + MAX_LENGTH
-                  + " characters."));
+                  FailureCode.REPLY_TOO_LARGE,
+                  "The response header '"
+                      + name
+                      + "' exceeds the limit of "
+                      + MAX_LENGTH
+                      + " characters.")
+              .withFix(
+                  "Return a shorter value for the header. The service has already processed the call."));
     }
   }
 }
