@@ -42,11 +42,6 @@ public final class PauseAwareClock {
     this.last = new AtomicReference<>(new Reading(ticker.getAsLong(), 0));
   }
 
-  /** Creates a clock that is based on the clock of the timers. */
-  public static PauseAwareClock of(Timers timers) {
-    return new PauseAwareClock(timers::nowMillis);
-  }
-
   /**
    * Returns the system's monotonic time in milliseconds, which keeps advancing while the process is
    * paused.

@@ -69,14 +69,6 @@ public record ConsulSettings(
         tags);
   }
 
-  /**
-   * Returns the PEM file with the CA certificates that verify Consul's certificate, or empty if the
-   * JVM's default trust store is used.
-   */
-  public Optional<Path> authority() {
-    return tls.files().authorities();
-  }
-
   /** Returns the agent's address only, because the token is a secret. */
   @Override
   public String toString() {

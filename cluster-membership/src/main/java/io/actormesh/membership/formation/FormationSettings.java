@@ -48,12 +48,6 @@ public record FormationSettings(
         OutsiderMode.SERVE);
   }
 
-  /** Returns a copy with the given formation method. */
-  public FormationSettings with(FormationMethod other) {
-    return new FormationSettings(
-        other, joinTimeout, lookupInterval, formsNew, lostNodes, replacesSilentNodes, outsider);
-  }
-
   private static void requirePositive(String key, Duration value) {
     if (value.isNegative() || value.isZero()) {
       throw new MembershipException(

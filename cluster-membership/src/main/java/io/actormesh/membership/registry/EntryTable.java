@@ -50,13 +50,6 @@ record EntryTable(Map<NodeId, NodeEntry> entries) {
     return new EntryTable(merged);
   }
 
-  /** Returns a table with the newer revision of each entry in the two tables. */
-  EntryTable merge(EntryTable other) {
-    Map<NodeId, NodeEntry> merged = new TreeMap<>(entries);
-    other.entries.forEach((id, entry) -> merged.merge(id, entry, NodeEntry::newer));
-    return new EntryTable(merged);
-  }
-
   /** Returns a table with only the entries of the nodes that match the predicate. */
   EntryTable retain(Predicate<NodeId> predicate) {
     Map<NodeId, NodeEntry> retained = new TreeMap<>(entries);

@@ -32,7 +32,7 @@ class ConsulSettingsTest {
             false,
             List.of());
 
-    assertThat(settings.authority()).contains(authority);
+    assertThat(settings.tls().files().authorities()).contains(authority);
     assertThat(settings.tls().files().certificate()).isEmpty();
   }
 }

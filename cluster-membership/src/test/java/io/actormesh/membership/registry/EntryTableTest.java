@@ -19,7 +19,7 @@ class EntryTableTest {
 
   @Property(seed = "1")
   void mergingIsCommutative(@ForAll("tables") EntryTable a, @ForAll("tables") EntryTable b) {
-    assertThat(a.merge(b)).isEqualTo(b.merge(a));
+    assertThat(merge(a, b)).isEqualTo(merge(b, a));
   }
 
   @Property(seed = "1")
@@ -27,13 +27,13 @@ class EntryTableTest {
       @ForAll("tables") EntryTable a,
       @ForAll("tables") EntryTable b,
       @ForAll("tables") EntryTable c) {
-    assertThat(a.merge(b).merge(c)).isEqualTo(a.merge(b.merge(c)));
+    assertThat(merge(merge(a, b), c)).isEqualTo(merge(a, merge(b, c)));
   }
 
   @Property(seed = "1")
   void mergingIsIdempotent(@ForAll("tables") EntryTable a, @ForAll("tables") EntryTable b) {
-    assertThat(a.merge(a)).isEqualTo(a);
-    assertThat(a.merge(b).merge(b)).isEqualTo(a.merge(b));
+    assertThat(merge(a, a)).isEqualTo(a);
+    assertThat(merge(merge(a, b), b)).isEqualTo(merge(a, b));
   }
 
   @Property(seed = "1")
@@ -50,6 +50,10 @@ class EntryTableTest {
     EntryTable retained = table.retain(id -> id.incarnation() == 1);
     assertThat(retained.entries().keySet()).allMatch(id -> id.incarnation() == 1);
     assertThat(table.retain(id -> true)).isSameAs(table);
+  }
+
+  private static EntryTable merge(EntryTable base, EntryTable other) {
+    return merged(base, List.copyOf(other.entries().values()));
   }
 
   @Provide
@@ -85,6 +89,10 @@ class EntryTableTest {
   }
 
   private static EntryTable merged(EntryTable table, List<NodeEntry> entries) {
-    return entries.stream().reduce(table, EntryTable::merge, EntryTable::merge);
+    EntryTable merged = table;
+    for (NodeEntry entry : entries) {
+      merged = merged.merge(entry);
+    }
+    return merged;
   }
 }

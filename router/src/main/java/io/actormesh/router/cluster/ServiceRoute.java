@@ -276,11 +276,6 @@ public final class ServiceRoute {
     return snapshot.endpoints();
   }
 
-  /** Returns the effective settings. */
-  public RouteSettings settings() {
-    return snapshot.settings();
-  }
-
   /**
    * Returns whether the service is a singleton. If a singleton has no endpoint, it is probably
    * moving to another node, so calls should wait instead of failing.

@@ -33,25 +33,6 @@ public final class TrafficPicker implements Picker {
   }
 
   /**
-   * Creates a picker that applies the given rules, or returns the balancer's picker if there are no
-   * rules.
-   *
-   * @param mirrorRules the rules for mirrored calls, which are evaluated first
-   * @param rules the traffic rules, in evaluation order
-   * @param pickerFactory creates the picker for a set of endpoints
-   * @param random a thread-safe random number generator for splitting calls without a key
-   */
-  public static Picker of(
-      List<TrafficRule> mirrorRules,
-      List<TrafficRule> rules,
-      Groups groups,
-      EndpointSet endpoints,
-      Function<EndpointSet, Picker> pickerFactory,
-      RandomGenerator random) {
-    return of(mirrorRules, rules, groups, endpoints, pickerFactory, null, random);
-  }
-
-  /**
    * Creates a picker whose rules may also send calls to other clusters.
    *
    * @param remotePickers returns the picker for a remote cluster; null if the service's calls must

@@ -238,6 +238,7 @@ class TrafficPickerTest {
         GROUPS,
         new EndpointSet(1, endpoints),
         balancers.create(BalanceSettings.DEFAULTS)::newPicker,
+        null,
         balancers.random());
   }
 

@@ -32,11 +32,6 @@ public final class MeshCheck {
 
   private MeshCheck() {}
 
-  /** Runs all checks and returns the findings, most severe first. */
-  public static List<MeshFinding> of(MeshSnapshot snapshot) {
-    return of(snapshot, true);
-  }
-
   /** Runs all checks, with the private details of warnings or only with their summaries. */
   public static List<MeshFinding> of(MeshSnapshot snapshot, boolean detailed) {
     List<Symptom> symptoms =

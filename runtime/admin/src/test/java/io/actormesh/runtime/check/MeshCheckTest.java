@@ -183,9 +183,9 @@ class MeshCheckTest {
 
   @Test
   void reportsIngressThatRejectsMoreThanOnePercent() {
-    assertThat(MeshCheck.of(withRejections("a", 10))).isEmpty();
+    assertThat(MeshCheck.of(withRejections("a", 10), true)).isEmpty();
 
-    assertThat(MeshCheck.of(withRejections("b", 50)))
+    assertThat(MeshCheck.of(withRejections("b", 50), true))
         .singleElement()
         .satisfies(
             found -> {
@@ -346,7 +346,7 @@ class MeshCheckTest {
         new MeshSnapshot("a", NOW, List.of(A), List.of(), List.of())
             .withLost(Map.of("a", lost(20), "b", lost(299), "c", lost(301)));
 
-    assertThat(MeshCheck.of(snapshot))
+    assertThat(MeshCheck.of(snapshot, true))
         .extracting(each -> each.about() + " " + each.severity())
         .containsExactly("node b WARNING", "node a INFO");
   }
@@ -378,7 +378,7 @@ class MeshCheckTest {
     MeshSnapshot snapshot =
         new MeshSnapshot("a", NOW, List.of(A), List.of(failing("stock", "MESH-MOVING")), List.of());
 
-    assertThat(MeshCheck.of(snapshot.withLost(Map.of("b", lost(0)))))
+    assertThat(MeshCheck.of(snapshot.withLost(Map.of("b", lost(0))), true))
         .extracting(MeshFinding::code)
         .containsExactly(FindingCode.LOST);
   }
@@ -448,7 +448,7 @@ class MeshCheckTest {
   }
 
   private static List<MeshFinding> check(List<NodeSnapshot> nodes, List<ServiceSnapshot> services) {
-    return MeshCheck.of(new MeshSnapshot("a", NOW, nodes, services, List.of()));
+    return MeshCheck.of(new MeshSnapshot("a", NOW, nodes, services, List.of()), true);
   }
 
   private static MeshFinding singleFinding(

@@ -45,7 +45,8 @@ class MissingMajorityTest {
   private static List<MeshFinding> check(ServiceSnapshot... services) {
     return MeshCheck.of(
         new MeshSnapshot(
-            "a", NOW, List.of(DEAD, survivor("b"), survivor("a")), List.of(services), List.of()));
+            "a", NOW, List.of(DEAD, survivor("b"), survivor("a")), List.of(services), List.of()),
+        true);
   }
 
   private static NodeSnapshot survivor(String name) {

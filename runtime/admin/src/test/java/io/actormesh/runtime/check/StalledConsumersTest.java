@@ -85,14 +85,14 @@ class StalledConsumersTest {
 
   @Test
   void recentlyFailedStepIsNoWarning() {
-    assertThat(MeshCheck.of(workflow(0, A)))
+    assertThat(MeshCheck.of(workflow(0, A), true))
         .extracting(MeshFinding::severity)
         .containsExactly(Severity.INFO);
   }
 
   @Test
   void workflowThatNoNodeHostsHasOneFinding() {
-    assertThat(MeshCheck.of(workflow(3, NONE)))
+    assertThat(MeshCheck.of(workflow(3, NONE), true))
         .singleElement()
         .asString()
         .contains("CONSUMER_STOPPED", "7 unfinished instances", "without compensation");
@@ -132,6 +132,6 @@ class StalledConsumersTest {
 
   private static List<MeshFinding> check(Listing listing) {
     return MeshCheck.of(
-        new MeshSnapshot("a", NOW, List.of(), List.of(), List.of()).withConsumers(listing));
+        new MeshSnapshot("a", NOW, List.of(), List.of(), List.of()).withConsumers(listing), true);
   }
 }

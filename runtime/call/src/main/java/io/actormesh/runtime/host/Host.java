@@ -451,9 +451,4 @@ public final class Host implements InboundHandler, AutoCloseable {
     // Actors and deferred replies may be waiting for the next sweep, which will never run.
     spawner.checkKeyExecutors();
   }
-
-  /** Returns the node-wide inputs to access control. */
-  public AccessGate access() {
-    return environment.access();
-  }
 }

@@ -12,10 +12,6 @@ final class StreamFaultMapping {
 
   private StreamFaultMapping() {}
 
-  static StreamFailure cancelled() {
-    return new StreamFailure(StreamFault.CANCELLED, "the consumer canceled the stream");
-  }
-
   /** Wraps an exception from the producer. A {@link StreamFailure} is returned unchanged. */
   static StreamFailure ofProducer(Throwable cause) {
     StatusError chosen = StatusError.of(StageFailures.unwrap(cause));

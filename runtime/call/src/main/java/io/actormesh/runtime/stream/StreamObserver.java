@@ -29,9 +29,4 @@ public interface StreamObserver {
    *     the stream, or null if the stream completed normally
    */
   default void onTerminated(@Nullable StreamFault fault) {}
-
-  /** Returns an observer that does nothing. */
-  static StreamObserver none() {
-    return new StreamObserver() {};
-  }
 }

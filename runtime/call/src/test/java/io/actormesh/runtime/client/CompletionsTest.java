@@ -119,7 +119,7 @@ class CompletionsTest {
       Runnable runBurst =
           () -> {
             addBurst.run();
-            DeferredWakeUps.resume(DeferredWakeUps.suspend());
+            endBatch();
             tasks.remove().run();
           };
       loops.next().submit(runBurst).get(10, TimeUnit.SECONDS);
@@ -140,6 +140,11 @@ class CompletionsTest {
     } finally {
       assertThat(loops.shutdown(Duration.ZERO)).succeedsWithin(Duration.ofSeconds(10));
     }
+  }
+
+  /** Runs the event loop's deferred wake-ups, by exceeding the maximum age of their batch. */
+  private static void endBatch() {
+    DeferredWakeUps.submit(() -> {}, TimeUnit.HOURS.toNanos(1));
   }
 
   @Test
@@ -164,7 +169,7 @@ class CompletionsTest {
           () -> {
             batching.addReply(blockingCallback);
             IntStream.range(0, 10).forEach(i -> batching.addReply(runCount::incrementAndGet));
-            DeferredWakeUps.resume(DeferredWakeUps.suspend());
+            endBatch();
             await(release);
           };
       loops.next().execute(addBurstAndBlock);

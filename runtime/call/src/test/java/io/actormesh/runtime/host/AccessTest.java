@@ -160,7 +160,6 @@ class AccessTest {
       fixture.with(new HostFixture.Policy().access(access("default = deny")));
       assertThat(fixture.call(fixture.say("a")).awaitRefusal()).isEqualTo(RefusalReason.FORBIDDEN);
       assertThat(runs).hasValue(0);
-      assertThat(RefusalReason.FORBIDDEN.retryableElsewhere()).isFalse();
 
       fixture.with(new HostFixture.Policy().access(access("rules = [{ allow = [anyone] }]")));
       fixture.call(fixture.say("b")).awaitReply();

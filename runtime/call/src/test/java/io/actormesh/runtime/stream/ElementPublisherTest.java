@@ -30,7 +30,7 @@ class ElementPublisherTest extends PublisherContract<ByteBuf> {
   protected Flow.Publisher<ByteBuf> open() {
     return new ElementPublisher(
         Source.fromPublisher(FlowAdapters.toPublisher(source)),
-        new StreamLifecycle("the stream", StreamObserver.none()),
+        new StreamLifecycle("the stream", new StreamObserver() {}),
         new StreamRunner(KIT.system(), "pekko.actor.default-dispatcher"),
         new ElementPublisher.Encoding(new TextCodec(), ByteBufAllocator.DEFAULT, 1024));
   }

@@ -84,15 +84,6 @@ public final class Externals implements AutoCloseable {
   }
 
   /**
-   * Returns the client of a service. Repeated calls return the same instance.
-   *
-   * @throws io.actormesh.membership.MembershipException if the service's CA file cannot be loaded
-   */
-  public ExternalClient client(String service) {
-    return client(service, null);
-  }
-
-  /**
    * Returns the client through which a hosted service calls an external service.
    *
    * @param owner the name of the calling service, or null if the node is the caller

@@ -11,9 +11,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The gRPC service of a contract that implements an existing {@code .proto} service. */
 public final class BoundSchema<C> implements ServiceSchema<C> {
@@ -103,18 +100,6 @@ public final class BoundSchema<C> implements ServiceSchema<C> {
     if (files.putIfAbsent(file.getName(), file.toProto().toByteArray()) == null) {
       file.getDependencies().forEach(imported -> collect(imported, files));
     }
-  }
-
-  @Override
-  public Set<String> symbols() {
-    return Stream.of(
-            List.of(service),
-            service.getMethods(),
-            service.getFile().getMessageTypes(),
-            service.getFile().getEnumTypes())
-        .flatMap(List::stream)
-        .map(symbol -> symbol.getFullName())
-        .collect(Collectors.toSet());
   }
 
   @Override

@@ -4,7 +4,6 @@ import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.ingress.ExposedService;
 import io.actormesh.runtime.ingress.route.Route;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -86,14 +85,6 @@ final class ContractSchema<C> implements ServiceSchema<C> {
       descriptors = result;
     }
     return result;
-  }
-
-  @Override
-  public Set<String> symbols() {
-    Set<String> symbols = new LinkedHashSet<>(List.of(fullName));
-    methods.forEach(method -> symbols.add(fullName + "." + method.name()));
-    file.types().forEach(type -> symbols.add(file.fullName(type)));
-    return symbols;
   }
 
   @Override

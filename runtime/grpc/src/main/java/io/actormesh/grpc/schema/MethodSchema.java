@@ -61,11 +61,6 @@ public interface MethodSchema<C> {
     return false;
   }
 
-  /** Decodes a request that has no bound metadata. */
-  default C decodeRequest(byte[] bytes, int offset, int length) {
-    return decodeRequest(bytes, offset, length, Map.of());
-  }
-
   /**
    * Fails if a route binds the entity key to a component whose value in the message differs from
    * the key. Over HTTP both come from one path parameter, so an entity can rely on their equality.

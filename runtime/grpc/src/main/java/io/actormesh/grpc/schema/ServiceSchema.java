@@ -5,7 +5,6 @@ import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.ingress.ExposedService;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * The gRPC service of an exposed contract. Immutable and thread-safe.
@@ -52,9 +51,6 @@ public interface ServiceSchema<C> {
    * then the well-known files that it imports. Callers must not modify the arrays.
    */
   Map<String, byte[]> fileDescriptors();
-
-  /** Returns the fully qualified names of the service, its methods, messages and enums. */
-  Set<String> symbols();
 
   /** Returns the changes to the contract that may have broken existing clients. */
   List<String> warnings();

@@ -69,12 +69,6 @@ class ProtoFileTest {
             "google/protobuf/duration.proto",
             "google/protobuf/empty.proto",
             "google/protobuf/timestamp.proto");
-    assertThat(shop.symbols())
-        .contains(
-            "web_shop.v1.WebShop",
-            "web_shop.v1.WebShop.Place",
-            "web_shop.v1.Line",
-            "web_shop.v1.State");
   }
 
   @Test

@@ -16,6 +16,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -78,7 +79,7 @@ final class SchemaClient<C> {
     bytes.write(0xff);
     Stream.of(parts).forEach(bytes::writeBytes);
     bytes.write(0xff);
-    return method(method).decodeRequest(bytes.toByteArray(), 1, bytes.size() - 2);
+    return method(method).decodeRequest(bytes.toByteArray(), 1, bytes.size() - 2, Map.of());
   }
 
   /** Decodes a request that consists of the given parts in the text format. */

@@ -56,7 +56,9 @@ class IngressSecurityFindingsTest {
                         + " } ], auth.api-keys.file = \"/no/such/file\"")
                 .security(),
             List.of(Shop.EXPOSED),
-            false);
+            List.of(),
+            false,
+            List.of());
     assertThat(findings)
         .extracting(Finding::problem)
         .anyMatch(problem -> problem.contains("/no/such/file"))

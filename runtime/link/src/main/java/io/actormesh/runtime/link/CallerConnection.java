@@ -133,10 +133,6 @@ final class CallerConnection implements Connection, ConnectionMonitor.Monitored,
     }
   }
 
-  int inFlight() {
-    return table.size();
-  }
-
   /** Returns whether nothing has been received from the peer within the silence timeout. */
   boolean isSilent() {
     return liveness.isSilent();

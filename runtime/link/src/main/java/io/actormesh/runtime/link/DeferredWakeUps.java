@@ -4,15 +4,13 @@ import io.netty.channel.EventLoop;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.RejectedExecutionException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Defers the wake-ups of other threads until an event loop has finished its current round of reads.
  * Otherwise the first message of a burst would wake a thread, which would go idle again before the
  * next message is decoded. Such a wake-up costs more than a call.
  *
- * <p>Each event loop has one instance, which only its thread uses. Wake-ups never wait for the
- * handler of a service, because the loop calls {@link #suspend} before it runs one.
+ * <p>Each event loop has one instance, which only its thread uses.
  */
 public final class DeferredWakeUps {
 
@@ -26,7 +24,6 @@ public final class DeferredWakeUps {
   private final Queue<Runnable> wakeUps = new ArrayDeque<>();
   private final Runnable afterReads = this::afterReads;
   private boolean scheduled;
-  private int suspensions;
   private int messages;
   private long startNanos;
 
@@ -42,30 +39,10 @@ public final class DeferredWakeUps {
    */
   public static void submit(Runnable wakeUp, long nowNanos) {
     DeferredWakeUps current = LoopThreads.wakeUps();
-    if (current == null || current.suspensions > 0) {
+    if (current == null) {
       wakeUp.run();
     } else {
       current.add(wakeUp, nowNanos);
-    }
-  }
-
-  /**
-   * Runs the current thread's deferred wake-ups and stops deferring until {@link #resume} is called
-   * with the result.
-   */
-  public static @Nullable DeferredWakeUps suspend() {
-    DeferredWakeUps current = LoopThreads.wakeUps();
-    if (current != null) {
-      current.flush();
-      current.suspensions++;
-    }
-    return current;
-  }
-
-  /** Ends the suspension for which {@link #suspend} returned the given value. */
-  public static void resume(@Nullable DeferredWakeUps suspended) {
-    if (suspended != null) {
-      suspended.suspensions--;
     }
   }
 

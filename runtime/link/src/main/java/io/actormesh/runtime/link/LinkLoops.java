@@ -109,11 +109,6 @@ public final class LinkLoops {
     return loops;
   }
 
-  /** Returns whether the current thread belongs to one of these event loops. */
-  public boolean inLoop() {
-    return current() != null;
-  }
-
   /**
    * Returns the event loop of the current thread, or null if the thread does not belong to this
    * group.

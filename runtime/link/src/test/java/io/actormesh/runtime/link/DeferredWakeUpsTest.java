@@ -46,21 +46,6 @@ class DeferredWakeUpsTest {
         });
   }
 
-  @Test
-  void wakeUpsDoNotWaitForAHandlerOnTheLoop() throws Exception {
-    onLoop(
-        () -> {
-          submit(3);
-          DeferredWakeUps suspended = DeferredWakeUps.suspend();
-          assertThat(wakeUps).hasValue(1);
-          submit(1);
-          assertThat(wakeUps).hasValue(2);
-          DeferredWakeUps.resume(suspended);
-          submit(1);
-          assertThat(wakeUps).hasValue(2);
-        });
-  }
-
   private void submit(int messages) {
     for (int i = 0; i < messages; i++) {
       DeferredWakeUps.submit(wakeUp, 0);

@@ -81,7 +81,7 @@ class HandoverLoopTest {
   void inlineTaskIsNotInTheEventLoop() {
     CompletableFuture<Boolean> inLoop = new CompletableFuture<>();
 
-    startInline(lane, () -> inLoop.complete(loop.inEventLoop() || loops.inLoop()));
+    startInline(lane, () -> inLoop.complete(loop.inEventLoop() || loops.current() != null));
 
     assertThat(inLoop.join()).isFalse();
   }

@@ -25,12 +25,10 @@ class LinkLoopsTest {
   }
 
   @Test
-  void inLoopIsTrueOnlyOnOwnThreads() throws Exception {
+  void onlyOwnThreadsHaveACurrentLoop() throws Exception {
     EventLoop loop = loops.next();
     assertThat(loop.submit(loops::current).get(10, TimeUnit.SECONDS)).isSameAs(loop);
-    assertThat(loop.submit(loops::inLoop).get(10, TimeUnit.SECONDS)).isTrue();
-    assertThat(loop.submit(others::inLoop).get(10, TimeUnit.SECONDS)).isFalse();
-    assertThat(loops.inLoop()).isFalse();
+    assertThat(loop.submit(others::current).get(10, TimeUnit.SECONDS)).isNull();
     assertThat(loops.current()).isNull();
   }
 

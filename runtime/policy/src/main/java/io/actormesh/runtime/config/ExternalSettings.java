@@ -3,7 +3,6 @@ package io.actormesh.runtime.config;
 import io.actormesh.membership.formation.DiscoveredNodes;
 import io.actormesh.membership.formation.HostPort;
 import io.actormesh.membership.tls.ClientFiles;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -84,13 +83,6 @@ public record ExternalSettings(
     return discovery.equals(DiscoveredNodes.DNS) && query.portName().isEmpty()
         ? Optional.of(query.name().orElse(service))
         : Optional.empty();
-  }
-
-  /**
-   * Returns the PEM file with the trusted CA certificates, or empty to use the JVM's trust store.
-   */
-  public Optional<Path> authority() {
-    return tls.files().authorities();
   }
 
   /** Returns the query for the discovery method. */

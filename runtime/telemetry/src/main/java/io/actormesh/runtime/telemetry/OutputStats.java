@@ -17,11 +17,6 @@ public final class OutputStats {
     this.name = name;
   }
 
-  /** Returns the name of the output, such as {@code spans} or {@code access-log}. */
-  public String name() {
-    return name;
-  }
-
   /** Counts records that were delivered to the destination. */
   public void written(int records) {
     written.add(records);

@@ -14,17 +14,4 @@ public record RecentSnapshot(
     double failuresPerSecond,
     double rejectedPerSecond,
     double retriedPerSecond,
-    LatencyDistribution latency) {
-
-  /** Returns the median latency of recent calls in microseconds, or 0 if there were none. */
-  public double p50Micros() {
-    return latency.percentileMicros(0.5);
-  }
-
-  /**
-   * Returns the 99th percentile latency of recent calls in microseconds, or 0 if there were none.
-   */
-  public double p99Micros() {
-    return latency.percentileMicros(0.99);
-  }
-}
+    LatencyDistribution latency) {}

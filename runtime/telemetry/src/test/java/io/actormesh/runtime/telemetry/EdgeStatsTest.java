@@ -126,7 +126,7 @@ class EdgeStatsTest {
     recordSuccesses(10, 1_000_000L);
     EdgeSnapshot snapshot = edge.snapshot();
     assertThat(snapshot.recent().latency().count()).isEqualTo(10);
-    assertThat(snapshot.recent().p99Micros()).isCloseTo(1000, within(125.0));
+    assertThat(snapshot.recent().latency().percentileMicros(0.99)).isCloseTo(1000, within(125.0));
     assertThat(snapshot.latency().percentileMicros(0.99)).isCloseTo(1e6, within(0.125e6));
   }
 

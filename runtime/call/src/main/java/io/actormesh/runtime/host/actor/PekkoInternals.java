@@ -167,13 +167,6 @@ public final class PekkoInternals {
             replaceSupervisors((Behavior<Object>) layer.nestedBehavior(), replacement));
   }
 
-  /**
-   * Returns the persistence ID of a started behavior, or empty if the behavior is not persistent.
-   */
-  public static Optional<String> persistenceId(Behavior<?> started) {
-    return PersistenceSetup.of(started).map(PersistenceSetup::persistenceId);
-  }
-
   /** Returns the {@code BehaviorSetup} of a started behavior, or empty if it is not persistent. */
   static Optional<Object> behaviorSetup(Behavior<?> started) {
     Behavior<?> behavior = started;

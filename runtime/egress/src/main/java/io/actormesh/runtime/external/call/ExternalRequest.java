@@ -29,11 +29,6 @@ public record ExternalRequest(
     @Nullable Supplier<UpstreamRequest> recreate,
     @Nullable Duration attemptTimeout) {
 
-  /** Creates a request that the ingress forwards. */
-  public static ExternalRequest proxied(String operation, UpstreamRequest http) {
-    return new ExternalRequest(operation, http, true, false, null, null);
-  }
-
   /** Returns whether the request is a gRPC call, which requires HTTP/2. */
   public boolean isGrpc() {
     String type = http.headers().get(HttpHeaderNames.CONTENT_TYPE);

@@ -35,7 +35,6 @@ final class PooledUpstream implements Upstream {
   private final Map<String, CompletableFuture<List<InetAddress>>> lookups =
       new ConcurrentHashMap<>();
 
-  private volatile @Nullable UpstreamFailure connectFailure;
   private volatile boolean closed;
 
   PooledUpstream(
@@ -93,11 +92,6 @@ final class PooledUpstream implements Upstream {
   }
 
   @Override
-  public @Nullable UpstreamFailure connectFailure() {
-    return connectFailure;
-  }
-
-  @Override
   public int openConnections() {
     return openConnections.get();
   }
@@ -140,7 +134,6 @@ final class PooledUpstream implements Upstream {
   }
 
   void onConnectResult(@Nullable UpstreamFailure failure) {
-    connectFailure = failure;
     listener.onConnectResult(failure);
   }
 

@@ -30,9 +30,6 @@ public interface Upstream {
    */
   CompletionStage<Void> connect();
 
-  /** Returns the failure of the latest connection attempt, or null if it did not fail. */
-  @Nullable UpstreamFailure connectFailure();
-
   UpstreamSettings settings();
 
   /** Returns the number of established connections. */

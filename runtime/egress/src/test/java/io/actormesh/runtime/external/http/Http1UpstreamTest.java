@@ -91,7 +91,6 @@ class Http1UpstreamTest {
     send(upstream, streaming("/", body)).fails(Kind.CONNECT, false);
 
     assertThat(body.produced).hasValue(0);
-    assertThat(upstream.connectFailure()).hasMessageContaining("refused");
   }
 
   @Test

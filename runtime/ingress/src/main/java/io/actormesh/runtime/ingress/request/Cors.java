@@ -5,7 +5,6 @@ import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.connection.ClientAddresses;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
@@ -72,22 +71,6 @@ public final class Cors {
     allowOriginHeaders(origin).forEach(exchange::addResponseHeader);
     (preflight ? preflightHeaders : responseHeaders).forEach(exchange::addResponseHeader);
     return preflight;
-  }
-
-  /**
-   * Returns the CORS response headers for a request from the given origin, which is null if the
-   * request has no {@code Origin} header.
-   */
-  public List<HttpHeader> headers(@Nullable String origin) {
-    List<HttpHeader> headers = new ArrayList<>();
-    if (isEnabled()) {
-      headers.add(VARY);
-      if (origin != null && allows(origin)) {
-        headers.addAll(allowOriginHeaders(origin));
-        headers.addAll(responseHeaders);
-      }
-    }
-    return headers;
   }
 
   private List<HttpHeader> allowOriginHeaders(String origin) {

@@ -2,7 +2,6 @@ package io.actormesh.runtime.ingress.request;
 
 import io.actormesh.runtime.call.MeshCaller;
 import io.actormesh.runtime.ingress.ExposedService;
-import io.actormesh.runtime.ingress.Form;
 import io.actormesh.runtime.ingress.auth.AccessRules;
 import io.actormesh.runtime.ingress.auth.GuardedRoute;
 import io.actormesh.runtime.ingress.form.FormReader;
@@ -12,7 +11,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
@@ -103,23 +101,6 @@ public final class IngressContext {
 
   public AccessRules accessRules() {
     return accessRules;
-  }
-
-  /**
-   * Reads the body as a form, whose files are deleted when the request ends.
-   *
-   * @param limit the limit of the body, or empty if {@code ingress.max-body} applies
-   * @return a stage that fails with {@code InvalidRequestException} if the form is rejected
-   */
-  public CompletionStage<Form> readForm(RequestExchange exchange, OptionalLong limit) {
-    exchange.bodyConsumed = true;
-    FormReader.Reading<Form> reading =
-        forms.read(
-            bodies.limitedBytes(exchange, limit),
-            exchange.client().contentType(),
-            size -> bodies.reserveForm(exchange, size, OptionalLong.empty()));
-    exchange.releaseWithBody(reading.release());
-    return reading.form();
   }
 
   /**

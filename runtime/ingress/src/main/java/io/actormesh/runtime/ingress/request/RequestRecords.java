@@ -4,15 +4,11 @@ import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.call.TraceContext;
 import io.actormesh.runtime.ingress.http.RequestLine;
 import io.actormesh.runtime.ingress.log.AccessLog;
-import io.actormesh.runtime.ingress.log.AccessLogRecord;
-import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.tracing.MeshSpan;
 import io.actormesh.runtime.tracing.SpanAttributes;
 import io.actormesh.runtime.tracing.Tracing;
 import io.opentelemetry.api.trace.SpanKind;
 import java.time.InstantSource;
-import java.util.List;
-import java.util.Locale;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.jspecify.annotations.Nullable;
 
@@ -77,42 +73,6 @@ public final class RequestRecords {
       exchange.trace = Tracing.withSampled(exchange.trace, parent.sampled());
     }
     return tracing.start(spanName(exchange), SpanKind.SERVER, parent);
-  }
-
-  /**
-   * Writes an access log entry for a request that the HTTP parser rejected. No span is created.
-   *
-   * @param client the client's address, or null if it is unknown
-   */
-  public void recordRejected(
-      String requestId, ProblemDetails problem, @Nullable String client, RequestLine line) {
-    if (log == null || !log.shouldLog(true, 0)) {
-      return;
-    }
-    log.add(
-        new AccessLogRecord(
-            clock.millis(),
-            requestId,
-            null,
-            new AccessLogRecord.Head(
-                client,
-                null,
-                null,
-                line.protocol(),
-                line.method(),
-                line.path(),
-                line.query(),
-                null),
-            problem.status(),
-            problem.code().code(),
-            List.of(),
-            problem.detail(),
-            problem.started().name().toLowerCase(Locale.ROOT),
-            AccessLogRecord.Called.NOTHING,
-            AccessLogRecord.Times.UNKNOWN,
-            -1,
-            -1,
-            null));
   }
 
   /** Returns the initial span name, following the OpenTelemetry semantic conventions for HTTP. */

@@ -21,7 +21,6 @@ import io.actormesh.runtime.ingress.request.StreamShutdown;
 import io.actormesh.runtime.memory.MemoryUsage;
 import io.actormesh.runtime.telemetry.HardLimitUsage;
 import io.actormesh.runtime.telemetry.NodeWarning;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -177,20 +176,7 @@ public final class Ingress {
             });
   }
 
-  /**
-   * Validates the security settings against the exposed services. Returns findings for problems
-   * such as unreadable files and access rules that match no route.
-   *
-   * @param applicationRoutes whether the node also serves Pekko HTTP routes
-   */
-  public static List<Finding> check(
-      IngressSecurity security,
-      Collection<? extends ExposedService<?>> services,
-      boolean applicationRoutes) {
-    return check(security, services, List.of(), applicationRoutes, List.of());
-  }
-
-  /** Validates the security settings of a node that also has plain handlers or proxy routes. */
+  /** Validates the security settings against the routes of a node. */
   public static List<Finding> check(
       IngressSecurity security,
       Collection<? extends ExposedService<?>> services,
@@ -203,14 +189,6 @@ public final class Ingress {
                 security, ExposedService.guardedRoutes(services, handlers), applicationRoutes)
             .errors(proxied));
     return findings;
-  }
-
-  /**
-   * Returns the bound address. If port 0 was configured, the address contains the ephemeral port
-   * that was assigned.
-   */
-  public InetSocketAddress address() {
-    return server.localAddress();
   }
 
   /**

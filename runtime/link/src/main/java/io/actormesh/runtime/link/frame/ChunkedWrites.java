@@ -23,10 +23,6 @@ public final class ChunkedWrites {
     this.chunkBytes = chunkBytes;
   }
 
-  boolean isEmpty() {
-    return transfers.isEmpty();
-  }
-
   /** Returns the number of bytes that have not been written yet. */
   public long waitingBytes() {
     return waitingBytes;
