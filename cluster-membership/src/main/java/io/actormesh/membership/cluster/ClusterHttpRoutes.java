@@ -1,5 +1,6 @@
 package io.actormesh.membership.cluster;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
@@ -17,7 +18,8 @@ public final class ClusterHttpRoutes {
   public static final String PATH = "cluster";
 
   private final ActorSystem<?> system;
-  private @Nullable Function<HttpRequest, CompletionStage<HttpResponse>> routes;
+
+  @GuardedBy("this") private @Nullable Function<HttpRequest, CompletionStage<HttpResponse>> routes;
 
   private ClusterHttpRoutes(ActorSystem<?> system) {
     this.system = system;

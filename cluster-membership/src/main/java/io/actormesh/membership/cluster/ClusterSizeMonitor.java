@@ -1,5 +1,6 @@
 package io.actormesh.membership.cluster;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.logging.NonBlockingLogger;
 import java.time.Duration;
@@ -18,7 +19,8 @@ final class ClusterSizeMonitor implements Consumer<MembershipView> {
 
   private final Duration stableAfter;
   private final Duration acceptablePause;
-  private Duration highestRequired = Duration.ZERO;
+
+  @GuardedBy("this") private Duration highestRequired = Duration.ZERO;
 
   ClusterSizeMonitor(Duration stableAfter, Duration acceptablePause) {
     this.stableAfter = stableAfter;

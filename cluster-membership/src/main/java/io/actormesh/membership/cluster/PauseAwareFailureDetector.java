@@ -1,5 +1,6 @@
 package io.actormesh.membership.cluster;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.typesafe.config.Config;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -38,10 +39,12 @@ public final class PauseAwareFailureDetector extends PhiAccrualFailureDetector {
   private static final Map<EventStream, ToLongFunction<String>> EXTENSIONS =
       new ConcurrentHashMap<>();
 
-  private final PauseAwareClock clock;
+  @GuardedBy("this") private final PauseAwareClock clock;
+
   private final ToLongFunction<String> extensionMillis;
   private volatile String address = "";
-  private long lastAvailableAt;
+
+  @GuardedBy("this") private long lastAvailableAt;
 
   /**
    * Creates a detector. Pekko calls this constructor reflectively.

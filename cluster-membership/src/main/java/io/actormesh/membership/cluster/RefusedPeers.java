@@ -1,5 +1,6 @@
 package io.actormesh.membership.cluster;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.membership.logging.NonBlockingLogger;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -24,7 +25,8 @@ final class RefusedPeers {
   private static final int MAX_TRACKED = 100;
 
   private final InstantSource clock;
-  private final Map<String, Instant> lastLoggedAt = new LinkedHashMap<>();
+
+  @GuardedBy("this") private final Map<String, Instant> lastLoggedAt = new LinkedHashMap<>();
 
   RefusedPeers(InstantSource clock) {
     this.clock = clock;

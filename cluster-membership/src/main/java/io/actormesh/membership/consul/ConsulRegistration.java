@@ -1,5 +1,6 @@
 package io.actormesh.membership.consul;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.membership.consul.ConsulException.Kind;
 import io.actormesh.membership.logging.NonBlockingLogger;
 import java.time.Duration;
@@ -32,7 +33,8 @@ public final class ConsulRegistration {
   private final int ticksPerUpdate;
   private final AtomicBoolean refreshing = new AtomicBoolean();
   private final TurnBackoff backoff;
-  private CompletionStage<Void> lastStep = CompletableFuture.completedFuture(null);
+
+  @GuardedBy("this") private CompletionStage<Void> lastStep = CompletableFuture.completedFuture(null);
 
   // The following fields are accessed only by queued steps, which run one at a time.
   private boolean registered;

@@ -1,5 +1,7 @@
 package io.actormesh.membership.consul;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+
 /**
  * An exponential backoff measured in timer ticks. No ticks are skipped after a success, and each
  * consecutive failure increases the number of skipped ticks from n to 2n + 1. This class is
@@ -8,8 +10,10 @@ package io.actormesh.membership.consul;
 final class TurnBackoff {
 
   private final int maxSkips;
-  private int skips;
-  private int remainingSkips;
+
+  @GuardedBy("this") private int skips;
+
+  @GuardedBy("this") private int remainingSkips;
 
   /**
    * Creates a backoff.

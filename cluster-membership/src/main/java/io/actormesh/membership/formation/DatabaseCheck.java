@@ -1,5 +1,6 @@
 package io.actormesh.membership.formation;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.membership.NodeId;
 import io.actormesh.membership.database.DatabaseInstance;
 import io.actormesh.membership.database.DatabaseMatch;
@@ -62,8 +63,10 @@ final class DatabaseCheck {
   private static final Obstacle NONE = new Obstacle("", "");
 
   private final Evidence evidence;
-  private final Map<String, Finding> members = new TreeMap<>();
-  private final Set<NodeId> proven = new HashSet<>();
+
+  @GuardedBy("this") private final Map<String, Finding> members = new TreeMap<>();
+
+  @GuardedBy("this") private final Set<NodeId> proven = new HashSet<>();
 
   DatabaseCheck(Evidence evidence) {
     this.evidence = evidence;
@@ -111,7 +114,7 @@ final class DatabaseCheck {
     return proven.contains(process);
   }
 
-  private Optional<Obstacle> first(Outcome outcome) {
+  @GuardedBy("this") private Optional<Obstacle> first(Outcome outcome) {
     return members.values().stream()
         .filter(finding -> finding.outcome() == outcome)
         .map(Finding::obstacle)

@@ -1,5 +1,6 @@
 package io.actormesh.membership.formation;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.membership.Member;
 import io.actormesh.membership.MemberStatus;
 import io.actormesh.membership.MembershipView;
@@ -17,7 +18,7 @@ final class DownedMembers {
 
   static final int CAPACITY = 100;
 
-  private final Map<String, NodeId> byAddress = new LinkedHashMap<>();
+  @GuardedBy("this") private final Map<String, NodeId> byAddress = new LinkedHashMap<>();
 
   /**
    * Records the members that are down. Missing members are ignored, because Pekko removes all

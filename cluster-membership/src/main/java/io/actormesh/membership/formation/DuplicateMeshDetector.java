@@ -1,5 +1,6 @@
 package io.actormesh.membership.formation;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.formation.Introductions.Introduced;
 import io.actormesh.membership.logging.NonBlockingLogger;
@@ -45,9 +46,13 @@ public final class DuplicateMeshDetector {
   private final Map<String, String> localSettings;
   private final Address self;
   private final Supplier<CompletionStage<Collection<String>>> listed;
-  private final Set<String> formerMembers = new LinkedHashSet<>();
-  private Set<String> members = Set.of();
-  private int consecutiveDetections;
+
+  @GuardedBy("this") private final Set<String> formerMembers = new LinkedHashSet<>();
+
+  @GuardedBy("this") private Set<String> members = Set.of();
+
+  @GuardedBy("this") private int consecutiveDetections;
+
   private volatile Collection<String> lastListed = List.of();
   private volatile List<String> warnings = List.of();
 
@@ -152,7 +157,7 @@ public final class DuplicateMeshDetector {
     lastListed = List.copyOf(found);
     Set<String> currentMembers = new TreeSet<>();
     view.get().members().forEach(member -> currentMembers.add(member.id().address()));
-    members.stream().filter(node -> !currentMembers.contains(node)).forEach(formerMembers::add);
+    formerMembers.addAll(members.stream().filter(node -> !currentMembers.contains(node)).toList());
     while (formerMembers.size() > MAX_FORMER_MEMBERS) {
       formerMembers.remove(formerMembers.iterator().next());
     }

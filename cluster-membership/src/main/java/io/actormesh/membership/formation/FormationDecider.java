@@ -2,6 +2,7 @@ package io.actormesh.membership.formation;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.typesafe.config.Config;
 import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.formation.FormationRule.Verdict;
@@ -93,10 +94,14 @@ final class FormationDecider implements Extension {
   private volatile @Nullable Admission admission;
   private volatile long evaluatedAt;
   private volatile Verdict.Wait lastWait = new Verdict.Wait("", false);
-  private Object stableView = Map.of();
-  private long stableSince;
-  private long obstacleSince = Long.MAX_VALUE;
-  private Optional<Obstacle> loggedObstacle = Optional.empty();
+
+  @GuardedBy("this") private Object stableView = Map.of();
+
+  @GuardedBy("this") private long stableSince;
+
+  @GuardedBy("this") private long obstacleSince = Long.MAX_VALUE;
+
+  @GuardedBy("this") private Optional<Obstacle> loggedObstacle = Optional.empty();
 
   private FormationDecider(ActorSystem<?> system) {
     this.self = Cluster.get(system).selfMember().address();
@@ -266,7 +271,9 @@ final class FormationDecider implements Extension {
             .roster
             .filter(any -> formsNew)
             .map(keeper -> new RosterFormation(keeper, majority, state().lost));
-    stableSince = nowMillis();
+    synchronized (this) {
+      stableSince = nowMillis();
+    }
     state().lost.addAll(lost);
     if (knownMesh().hasVoter(remembered.self())) {
       var unused = state().lease.onReady();

@@ -1,5 +1,6 @@
 package io.actormesh.membership.formation;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -17,8 +18,9 @@ final class FormationPromise {
    */
   private static final long TTL_MILLIS = Duration.ofSeconds(10).toMillis();
 
-  private String candidate = "";
-  private long expiresAt;
+  @GuardedBy("this") private String candidate = "";
+
+  @GuardedBy("this") private long expiresAt;
 
   /**
    * Grants or renews the promise for the requester. Returns {@code false} if another candidate

@@ -1,5 +1,6 @@
 package io.actormesh.membership.formation;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.membership.Member;
 import io.actormesh.membership.MemberStatus;
 import io.actormesh.membership.MembershipView;
@@ -34,8 +35,10 @@ public final class Guests {
   private final Timers timers;
   private final InstantSource clock;
   private final Published<MembershipView> peers;
-  private final Map<String, Guest> byAddress = new HashMap<>();
-  private MembershipView members;
+
+  @GuardedBy("this") private final Map<String, Guest> byAddress = new HashMap<>();
+
+  @GuardedBy("this") private MembershipView members;
 
   public Guests(MembershipView initial, Timers timers, InstantSource clock) {
     this.timers = timers;
@@ -97,17 +100,17 @@ public final class Guests {
     }
   }
 
-  private void publishIfChanged() {
+  @GuardedBy("this") private void publishIfChanged() {
     if (!List.copyOf(merge().members()).equals(List.copyOf(peers.get().members()))) {
       publish();
     }
   }
 
-  private void publish() {
+  @GuardedBy("this") private void publish() {
     peers.publish(merge().withVersion(peers.get().version() + 1));
   }
 
-  private MembershipView merge() {
+  @GuardedBy("this") private MembershipView merge() {
     if (byAddress.isEmpty()) {
       return members;
     }

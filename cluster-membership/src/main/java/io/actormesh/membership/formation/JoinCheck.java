@@ -1,9 +1,11 @@
 package io.actormesh.membership.formation;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.membership.formation.ProbeResult.NodeStatus;
 import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -54,23 +56,32 @@ final class JoinCheck {
   private final Timers timers;
 
   /** The nodes that have replied as members, in the order in which they refresh the list. */
-  private final Set<String> sources = new LinkedHashSet<>();
+  @GuardedBy("this") private final Set<String> sources = new LinkedHashSet<>();
 
-  private final Set<String> reached = new HashSet<>();
+  @GuardedBy("this") private final Set<String> reached = new HashSet<>();
 
   /** The members that have replied, but could not connect to this node's link port. */
-  private final Set<String> withoutLink = new TreeSet<>();
+  @GuardedBy("this") private final Set<String> withoutLink = new TreeSet<>();
 
-  private final Map<String, Long> nextProbeMillis = new HashMap<>();
-  private List<String> required = List.of();
-  private Map<String, String> names = Map.of();
-  private CompletableFuture<Void> found = new CompletableFuture<>();
-  private CompletableFuture<Boolean> passed = new CompletableFuture<>();
-  private @Nullable String link;
-  private boolean replacesMember;
-  private long nextRefreshMillis;
-  private long progressMillis;
-  private String loggedProblem = "";
+  @GuardedBy("this") private final Map<String, Long> nextProbeMillis = new HashMap<>();
+
+  @GuardedBy("this") private List<String> required = List.of();
+
+  @GuardedBy("this") private Map<String, String> names = Map.of();
+
+  @GuardedBy("this") private CompletableFuture<Void> found = new CompletableFuture<>();
+
+  @GuardedBy("this") private CompletableFuture<Boolean> passed = new CompletableFuture<>();
+
+  @GuardedBy("this") private @Nullable String link;
+
+  @GuardedBy("this") private boolean replacesMember;
+
+  @GuardedBy("this") private long nextRefreshMillis;
+
+  @GuardedBy("this") private long progressMillis;
+
+  @GuardedBy("this") private String loggedProblem = "";
 
   JoinCheck(String self, Prober prober, Timers timers) {
     this.self = self;
@@ -122,7 +133,7 @@ final class JoinCheck {
     completeIfPassed();
   }
 
-  private void onMember(String node, ProbeResult result) {
+  @GuardedBy("this") private void onMember(String node, ProbeResult result) {
     if (nextProbeMillis.isEmpty()) {
       progressMillis = timers.nowMillis();
     }
@@ -161,7 +172,7 @@ final class JoinCheck {
     return timers.completeOnTimeout(passed, false, MAX_WAIT).thenApply(ignored -> contacts());
   }
 
-  private void probeUnreached() {
+  @GuardedBy("this") private void probeUnreached() {
     long now = timers.nowMillis();
     for (String node : closedLinkPort().isPresent() ? required : unreached()) {
       if (now >= nextProbeMillis.getOrDefault(node, now)) {
@@ -197,20 +208,25 @@ final class JoinCheck {
     return sources.contains(node) || !Collections.disjoint(result.members(), sources);
   }
 
-  private void completeIfPassed() {
+  @GuardedBy("this") private void completeIfPassed() {
     if (!contacts().isEmpty()) {
       passed.complete(true);
     }
   }
 
-  private List<String> unreached() {
-    return required.stream().filter(node -> hasFoundMesh() && !reached.contains(node)).toList();
+  @GuardedBy("this") private List<String> unreached() {
+    List<String> unreached = new ArrayList<>(hasFoundMesh() ? required : List.of());
+    unreached.removeAll(reached);
+    return unreached;
   }
 
   private synchronized List<String> contacts() {
-    return unreached().isEmpty() && closedLinkPort().isEmpty()
-        ? required.stream().filter(sources::contains).limit(MAX_CONTACTS).toList()
-        : List.of();
+    if (!unreached().isEmpty() || closedLinkPort().isPresent()) {
+      return List.of();
+    }
+    List<String> contacts = new ArrayList<>(required);
+    contacts.retainAll(sources);
+    return contacts.stream().limit(MAX_CONTACTS).toList();
   }
 
   /** Returns the time since this node found the mesh or last reached another member. */
@@ -224,13 +240,14 @@ final class JoinCheck {
   }
 
   private List<String> displayNames(List<String> nodes) {
-    return nodes.stream()
-        .map(node -> (names.getOrDefault(node, "") + " (" + node + ")").strip())
-        .sorted()
-        .toList();
+    return nodes.stream().map(this::displayName).sorted().toList();
   }
 
-  private void logProblem() {
+  private synchronized String displayName(String node) {
+    return (names.getOrDefault(node, "") + " (" + node + ")").strip();
+  }
+
+  @GuardedBy("this") private void logProblem() {
     if (sinceProgress().toMillis() >= WARN_AFTER_MILLIS) {
       String problem =
           unreached().isEmpty()

@@ -1,10 +1,10 @@
 package io.actormesh.membership.formation;
 
-import io.actormesh.runtime.failure.StageFailures;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.membership.MembershipException;
 import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.failure.StageFailures;
 import java.util.List;
-import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,10 +19,14 @@ final class JoinProgress {
   private static final int LOOKUPS_PER_WARNING = 12;
 
   private final String method;
-  private List<HostPort> points = List.of();
-  private LookupProblem problem = LookupProblem.NONE;
-  private String lastMessage = "";
-  private int repeats;
+
+  @GuardedBy("this") private List<HostPort> points = List.of();
+
+  @GuardedBy("this") private LookupProblem problem = LookupProblem.NONE;
+
+  @GuardedBy("this") private String lastMessage = "";
+
+  @GuardedBy("this") private int repeats;
 
   JoinProgress(String method) {
     this.method = method;
@@ -85,7 +89,7 @@ final class JoinProgress {
   }
 
   /** Records the message and returns how many consecutive times it was recorded before. */
-  private int countRepeats(String text) {
+  @GuardedBy("this") private int countRepeats(String text) {
     repeats = text.equals(lastMessage) ? repeats + 1 : 0;
     lastMessage = text;
     return repeats;

@@ -1,5 +1,6 @@
 package io.actormesh.membership.formation;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.membership.Member;
 import io.actormesh.membership.MemberStatus;
 import io.actormesh.membership.MembershipView;
@@ -42,7 +43,8 @@ public final class KnownMeshKeeper {
   private final ClusterIdAgreement agreement;
   private final AtomicBoolean updateScheduled = new AtomicBoolean();
   private volatile boolean hasSaved;
-  private Map<String, String> lastSeenMembers = Map.of();
+
+  @GuardedBy("this") private Map<String, String> lastSeenMembers = Map.of();
 
   private KnownMeshKeeper(
       ActorSystem<?> system,
@@ -200,7 +202,7 @@ public final class KnownMeshKeeper {
     }
   }
 
-  private void save(KnownMesh mesh) {
+  @GuardedBy("this") private void save(KnownMesh mesh) {
     RememberedCluster before = decider.remembered();
     String id = decider.clusterId().isEmpty() ? before.id() : decider.clusterId();
     store(
@@ -214,7 +216,7 @@ public final class KnownMeshKeeper {
     return established.test(view.get().self()) ? Map.of() : decider.knownMesh().pledges();
   }
 
-  private void store(RememberedCluster now) {
+  @GuardedBy("this") private void store(RememberedCluster now) {
     if (!now.equals(decider.remembered())) {
       // The saver comes first, so that it does not report the stored list after this newer one.
       saver.ifPresent(target -> target.save(now));

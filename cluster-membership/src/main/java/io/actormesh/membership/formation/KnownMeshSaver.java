@@ -1,5 +1,6 @@
 package io.actormesh.membership.formation;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.runtime.time.Timers;
 import java.io.IOException;
@@ -41,14 +42,20 @@ final class KnownMeshSaver {
   private final Timers timers;
   private final Executor writer;
   private final Executor marker;
+  @GuardedBy("this")
   private RememberedCluster saved = RememberedCluster.NONE;
+  @GuardedBy("this")
   private RememberedCluster latest = RememberedCluster.NONE;
 
   /** Whether the latest list has yet to be saved, or the mark has yet to be cleared. */
+  @GuardedBy("this")
   private boolean pending;
 
+  @GuardedBy("this")
   private boolean retryScheduled;
+  @GuardedBy("this")
   private int unsavedIntervals;
+  @GuardedBy("this")
   private String problem = "";
 
   KnownMeshSaver(Storage storage, Timers timers) {
@@ -185,6 +192,7 @@ final class KnownMeshSaver {
     }
   }
 
+  @GuardedBy("this")
   private void scheduleRetry() {
     if (!retryScheduled) {
       retryScheduled = true;

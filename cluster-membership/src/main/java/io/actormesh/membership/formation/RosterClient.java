@@ -1,18 +1,18 @@
 package io.actormesh.membership.formation;
 
-import io.actormesh.runtime.failure.StageFailures;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.membership.MembershipException;
 import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.membership.roster.Roster;
 import io.actormesh.membership.roster.Roster.Change;
 import io.actormesh.membership.roster.Roster.Role;
 import io.actormesh.membership.roster.Roster.Snapshot;
+import io.actormesh.runtime.failure.StageFailures;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -31,7 +31,8 @@ final class RosterClient {
 
   private final Roster roster;
 
-  private CompletableFuture<?> last = completedFuture(null);
+  @GuardedBy("this") private CompletableFuture<?> last = completedFuture(null);
+
   private volatile Optional<Snapshot> snapshot = Optional.empty();
   private volatile Optional<Obstacle> problem = Optional.empty();
   private volatile boolean closed;

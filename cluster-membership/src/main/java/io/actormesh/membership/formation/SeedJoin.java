@@ -1,5 +1,6 @@
 package io.actormesh.membership.formation;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.List;
 import java.util.Set;
 import org.apache.pekko.actor.Address;
@@ -12,7 +13,7 @@ final class SeedJoin {
 
   private final ActorSystem<?> system;
 
-  private Set<Address> joining = Set.of();
+  @GuardedBy("this") private Set<Address> joining = Set.of();
 
   SeedJoin(ActorSystem<?> system) {
     this.system = system;

@@ -1,5 +1,6 @@
 package io.actormesh.membership.formation;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.membership.database.DatabaseMatch;
 import io.actormesh.membership.database.DatabaseReport;
 import io.actormesh.membership.logging.NonBlockingLogger;
@@ -27,7 +28,7 @@ final class Strangers {
     }
   }
 
-  private final Map<String, Stranger> byAddress = new TreeMap<>();
+  @GuardedBy("this") private final Map<String, Stranger> byAddress = new TreeMap<>();
 
   synchronized void onProbe(
       String address, String name, DatabaseReport own, DatabaseReport peer, long now) {
@@ -54,7 +55,7 @@ final class Strangers {
     return byAddress.values().stream().filter(Stranger::isReported).map(Stranger::warning).toList();
   }
 
-  private void expire(long now) {
+  @GuardedBy("this") private void expire(long now) {
     byAddress.values().removeIf(stranger -> now - stranger.lastAt() > MEMORY_MILLIS);
   }
 }

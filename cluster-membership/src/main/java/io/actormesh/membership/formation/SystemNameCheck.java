@@ -1,5 +1,6 @@
 package io.actormesh.membership.formation;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.membership.formation.ProbeResult.NodeStatus;
 import io.actormesh.membership.logging.NonBlockingLogger;
 import java.util.HashMap;
@@ -25,8 +26,10 @@ final class SystemNameCheck {
           + " nodes first.";
 
   private final Address self;
-  private final Map<String, Integer> unansweredProbes = new HashMap<>();
-  private final Map<String, String> otherNames = new TreeMap<>();
+
+  @GuardedBy("this") private final Map<String, Integer> unansweredProbes = new HashMap<>();
+
+  @GuardedBy("this") private final Map<String, String> otherNames = new TreeMap<>();
 
   SystemNameCheck(Address self) {
     this.self = self;

@@ -1,5 +1,6 @@
 package io.actormesh.membership.formation;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.membership.arbiter.ArbiterRow;
 import io.actormesh.membership.arbiter.ArbiterStatus;
 import java.util.HashMap;
@@ -20,10 +21,14 @@ final class UnreachedVoters {
   private static final long EXCLUDED_AFTER_MILLIS = 500;
 
   private final long outsiderAfterMillis;
-  private final Map<String, Long> unansweredSince = new HashMap<>();
-  private final Set<String> seenAlive = new TreeSet<>();
-  private List<String> running = List.of();
-  private @Nullable ArbiterStatus lastStatus;
+
+  @GuardedBy("this") private final Map<String, Long> unansweredSince = new HashMap<>();
+
+  @GuardedBy("this") private final Set<String> seenAlive = new TreeSet<>();
+
+  @GuardedBy("this") private List<String> running = List.of();
+
+  @GuardedBy("this") private @Nullable ArbiterStatus lastStatus;
 
   /**
    * Creates an empty set.

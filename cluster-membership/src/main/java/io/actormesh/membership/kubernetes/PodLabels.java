@@ -1,6 +1,9 @@
 package io.actormesh.membership.kubernetes;
 
+import static java.util.function.Predicate.not;
+
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.membership.MembershipException;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
@@ -33,11 +36,16 @@ final class PodLabels {
   private final String namespace;
   private final Runnable listener;
   private final Executor executor;
-  private final Map<PodId, Map<String, String>> labels = new HashMap<>();
-  private Set<PodId> wanted = Set.of();
-  private boolean busy;
-  private Duration retryDelay = MIN_RETRY_DELAY;
-  private @Nullable String failure;
+
+  @GuardedBy("this") private final Map<PodId, Map<String, String>> labels = new HashMap<>();
+
+  @GuardedBy("this") private Set<PodId> wanted = Set.of();
+
+  @GuardedBy("this") private boolean busy;
+
+  @GuardedBy("this") private Duration retryDelay = MIN_RETRY_DELAY;
+
+  @GuardedBy("this") private @Nullable String failure;
 
   /**
    * Creates an empty cache.
@@ -91,8 +99,8 @@ final class PodLabels {
 
   /** Reads the unknown pods in batches, until none is left or a request fails. */
   private synchronized CompletableFuture<Void> readUnknown(Duration timeout) {
-    List<PodId> batch =
-        wanted.stream().filter(pod -> !labels.containsKey(pod)).limit(MAX_READS).toList();
+    Set<PodId> known = labels.keySet();
+    List<PodId> batch = wanted.stream().filter(not(known::contains)).limit(MAX_READS).toList();
     if (batch.isEmpty()) {
       return CompletableFuture.completedFuture(null);
     }

@@ -1,6 +1,7 @@
 package io.actormesh.membership.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
@@ -33,18 +34,23 @@ final class ResourceWatch {
   private final KubernetesApi api;
   private final ResourceQuery query;
   private final Executor executor;
-  private final Map<String, JsonNode> resources = new TreeMap<>();
+
+  @GuardedBy("this") private final Map<String, JsonNode> resources = new TreeMap<>();
 
   /**
    * The resource version from which the next watch starts, or an empty string if a list is needed.
    */
-  private String version = "";
+  @GuardedBy("this") private String version = "";
 
-  private @Nullable Events watch;
-  private @Nullable Throwable failure;
-  private @Nullable String refusal;
-  private int listsBeforeWatch;
-  private CompletableFuture<Boolean> changed = new CompletableFuture<>();
+  @GuardedBy("this") private @Nullable Events watch;
+
+  @GuardedBy("this") private @Nullable Throwable failure;
+
+  @GuardedBy("this") private @Nullable String refusal;
+
+  @GuardedBy("this") private int listsBeforeWatch;
+
+  @GuardedBy("this") private CompletableFuture<Boolean> changed = new CompletableFuture<>();
 
   ResourceWatch(KubernetesApi api, ResourceQuery query, Executor executor) {
     this.api = api;
@@ -110,7 +116,7 @@ final class ResourceWatch {
     return List.copyOf(resources.values());
   }
 
-  private void start(Duration timeout) {
+  @GuardedBy("this") private void start(Duration timeout) {
     Events events = new Events();
     ResourceQuery request =
         query
@@ -173,14 +179,14 @@ final class ResourceWatch {
     }
   }
 
-  private void onRefused(String reason) {
+  @GuardedBy("this") private void onRefused(String reason) {
     refusal = reason;
     listsBeforeWatch = LISTS_AFTER_REFUSAL;
     stop(null);
   }
 
   /** Abandons the watch, so that the resources are listed again. */
-  private void stop(@Nullable Throwable cause) {
+  @GuardedBy("this") private void stop(@Nullable Throwable cause) {
     watch = null;
     version = "";
     failure = cause;

@@ -1,5 +1,6 @@
 package io.actormesh.membership.publication;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.membership.logging.NonBlockingLogger;
 import java.util.function.Consumer;
 
@@ -9,8 +10,11 @@ final class ListenerRunner<T> {
   private static final NonBlockingLogger LOG = NonBlockingLogger.of(ListenerRunner.class);
 
   private final Consumer<T> consumer;
-  private boolean delivered;
-  private long deliveredVersion;
+
+  @GuardedBy("this") private boolean delivered;
+
+  @GuardedBy("this") private long deliveredVersion;
+
   private volatile boolean closed;
 
   ListenerRunner(Consumer<T> consumer) {

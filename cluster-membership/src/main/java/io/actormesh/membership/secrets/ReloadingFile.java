@@ -1,5 +1,6 @@
 package io.actormesh.membership.secrets;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,9 @@ public final class ReloadingFile<T> {
   private final String setting;
   private final Path path;
   private final Parser<T> parser;
-  private @Nullable T lastValid;
+
+  @GuardedBy("this") private @Nullable T lastValid;
+
   private volatile @Nullable String warning;
 
   /** Creates the source for the file that a setting names, without reading it. */

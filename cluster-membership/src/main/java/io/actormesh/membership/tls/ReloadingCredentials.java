@@ -1,5 +1,6 @@
 package io.actormesh.membership.tls;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.membership.logging.NonBlockingLogger;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -44,15 +45,15 @@ public final class ReloadingCredentials {
   private volatile @Nullable String reloadError;
 
   /** The digest of the files at the last load attempt, whether or not it succeeded. */
-  private String loadedDigest;
+  @GuardedBy("this") private String loadedDigest;
 
   /**
    * The digest of the files at the last poll. A change is loaded only after two polls see the same
    * digest, which leaves time to replace both the certificate and the key.
    */
-  private String polledDigest;
+  @GuardedBy("this") private String polledDigest;
 
-  private @Nullable Instant lastWarnedAt;
+  @GuardedBy("this") private @Nullable Instant lastWarnedAt;
 
   private ReloadingCredentials(
       String purpose,
@@ -211,7 +212,7 @@ public final class ReloadingCredentials {
     }
   }
 
-  private void warnOfExpiry() {
+  private synchronized void warnOfExpiry() {
     List<TlsWarning> expiryWarnings = expiryWarnings();
     Instant now = clock.instant();
     Instant before = lastWarnedAt;

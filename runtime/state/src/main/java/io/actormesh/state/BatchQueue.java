@@ -2,6 +2,7 @@ package io.actormesh.state;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -26,9 +27,9 @@ final class BatchQueue<R> {
   private final int maxRows;
 
   /** The requests by entity type. The types take turns, so a backlog delays only its own type. */
-  private final Map<String, Queue<Request<R>>> queue = new LinkedHashMap<>();
+  @GuardedBy("itself") private final Map<String, Queue<Request<R>>> queue = new LinkedHashMap<>();
 
-  private int permits;
+  @GuardedBy("queue") private int permits;
 
   /**
    * Creates an empty queue.

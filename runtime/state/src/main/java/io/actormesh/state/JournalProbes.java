@@ -1,5 +1,6 @@
 package io.actormesh.state;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.typesafe.config.Config;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -45,7 +46,8 @@ final class JournalProbes implements Extension {
   }
 
   private final boolean sharesDatabase;
-  private final Map<String, Probe> byId = new LinkedHashMap<>();
+
+  @GuardedBy("this") private final Map<String, Probe> byId = new LinkedHashMap<>();
 
   JournalProbes(Config config) {
     Config journal = config.getConfig(JOURNAL);

@@ -1,5 +1,6 @@
 package io.actormesh.state;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -44,7 +45,7 @@ final class LockHolders {
    * The start times by transaction ID. PostgreSQL hides the start time of another role's
    * transaction, so the time of its first observation is used instead.
    */
-  private Map<String, Double> starts = Map.of();
+  @GuardedBy("this") private Map<String, Double> starts = Map.of();
 
   /** Returns a warning for each old transaction. Blocks. */
   synchronized List<String> warnings(Connection connection, Signals signals) throws SQLException {

@@ -2,6 +2,7 @@ package io.actormesh.state;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -57,7 +58,8 @@ final class PacedReplays {
     int used;
   }
 
-  private final Map<ActorPath, Slots> byParent = new HashMap<>();
+  @GuardedBy("this") private final Map<ActorPath, Slots> byParent = new HashMap<>();
+
   private final Executor executor;
 
   PacedReplays(Executor executor) {

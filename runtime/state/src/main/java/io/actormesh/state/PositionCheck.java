@@ -1,5 +1,6 @@
 package io.actormesh.state;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.runtime.state.EventSource;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.state.Positions.Position;
@@ -58,7 +59,7 @@ final class PositionCheck {
   }
 
   /** Continues the scans, and returns the current warnings. Blocks. */
-  synchronized List<String> warnings(Connection connection) {
+  List<String> warnings(Connection connection) {
     List<String> warnings = new ArrayList<>();
     for (Scan scan : scans.values()) {
       try {
@@ -80,7 +81,7 @@ final class PositionCheck {
     volatile @Nullable String aheadKey;
 
     /** The last examined position, or null if the scan is complete. */
-    private @Nullable Position after = Position.START;
+    @GuardedBy("this") private @Nullable Position after = Position.START;
 
     Scan(Positions positions) {
       this.positions = positions;
@@ -91,7 +92,7 @@ final class PositionCheck {
       LOG.warn("The key '{}' of '{}' is ahead of the journal.", key, positions.consumer().name());
     }
 
-    void advance(Connection connection) throws SQLException {
+    synchronized void advance(Connection connection) throws SQLException {
       String known = aheadKey;
       if (known != null) {
         if (positions.isAhead(connection, known)) {

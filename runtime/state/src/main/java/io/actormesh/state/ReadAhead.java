@@ -1,5 +1,6 @@
 package io.actormesh.state;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +28,7 @@ final class ReadAhead<R> {
    */
   record Page<R>(long from, long highest, List<R> rows) {}
 
-  private final Map<String, Page<R>> pages = new LinkedHashMap<>();
+  @GuardedBy("this") private final Map<String, Page<R>> pages = new LinkedHashMap<>();
 
   synchronized void put(String id, Page<R> page) {
     pages.remove(id);

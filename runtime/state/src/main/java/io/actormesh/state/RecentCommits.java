@@ -1,5 +1,6 @@
 package io.actormesh.state;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.typesafe.config.Config;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -44,7 +45,8 @@ final class RecentCommits implements Extension {
 
   private final SqlTemplate journal;
   private final SqlTemplate states;
-  private final Deque<Write> writes = new ArrayDeque<>();
+
+  @GuardedBy("this") private final Deque<Write> writes = new ArrayDeque<>();
 
   private RecentCommits(Config config) {
     this.journal = ConsumerSchema.journal(config);

@@ -1,5 +1,6 @@
 package io.actormesh.state;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.apache.pekko.actor.ActorRef;
@@ -11,7 +12,7 @@ final class RecoveringActors {
   /** A limit is needed because Pekko skips the replay if an actor has disabled its recovery. */
   private static final int MAX_ACTORS = 1024;
 
-  private final Map<String, ActorRef> byId = new LinkedHashMap<>();
+  @GuardedBy("this") private final Map<String, ActorRef> byId = new LinkedHashMap<>();
 
   synchronized void put(String id, ActorRef actor) {
     byId.remove(id);

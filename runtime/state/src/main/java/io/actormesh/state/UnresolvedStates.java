@@ -1,5 +1,6 @@
 package io.actormesh.state;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -34,8 +35,10 @@ final class UnresolvedStates {
   private final PooledStatements statements;
   private final SqlTemplate tables;
   private final boolean postgres;
-  private CompletableFuture<Boolean> suspect = CompletableFuture.completedFuture(false);
-  private Deadline nextCheck = Deadline.now();
+
+  @GuardedBy("this") private CompletableFuture<Boolean> suspect = CompletableFuture.completedFuture(false);
+
+  @GuardedBy("this") private Deadline nextCheck = Deadline.now();
 
   UnresolvedStates(PooledStatements statements, SqlTemplate tables, boolean postgres) {
     this.statements = statements;

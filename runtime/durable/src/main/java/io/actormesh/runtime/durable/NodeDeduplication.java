@@ -1,5 +1,6 @@
 package io.actormesh.runtime.durable;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.router.keyed.DeduplicatedOperations;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.Findings;
@@ -47,7 +48,7 @@ public final class NodeDeduplication {
   private final IdempotencyStats stats;
   private final RandomGenerator random;
 
-  private @Nullable CompletionStage<Deduplication.Environment> environment;
+  @GuardedBy("this") private @Nullable CompletionStage<Deduplication.Environment> environment;
 
   public NodeDeduplication(DurableNode node, IdempotencyStats stats, RandomGenerator random) {
     this.node = node;

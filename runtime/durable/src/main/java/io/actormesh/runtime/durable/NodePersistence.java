@@ -1,5 +1,6 @@
 package io.actormesh.runtime.durable;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.runtime.access.StoredDataAccess;
 import io.actormesh.runtime.config.StateSettings;
 import io.actormesh.runtime.entity.Entities;
@@ -43,8 +44,11 @@ public final class NodePersistence {
   private final Executor blocking;
   private final StateHealth health;
   private final NodeVerification verification;
-  private @Nullable CompletionStage<Done> prepared;
-  private @Nullable EntityServer server;
+
+  @GuardedBy("this") private @Nullable CompletionStage<Done> prepared;
+
+  @GuardedBy("this") private @Nullable EntityServer server;
+
   private volatile boolean warmedUp;
 
   /**

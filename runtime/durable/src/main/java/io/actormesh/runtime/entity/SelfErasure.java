@@ -1,5 +1,6 @@
 package io.actormesh.runtime.entity;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jetbrains.annotations.ApiStatus;
@@ -15,8 +16,10 @@ import org.jspecify.annotations.Nullable;
 public final class SelfErasure {
   private final String service;
   private final String key;
-  private @Nullable RoutedEntities requested;
-  private boolean closed;
+
+  @GuardedBy("this") private @Nullable RoutedEntities requested;
+
+  @GuardedBy("this") private boolean closed;
 
   public SelfErasure(String service, String key) {
     this.service = service;

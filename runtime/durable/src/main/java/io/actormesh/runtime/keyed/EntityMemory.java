@@ -1,5 +1,6 @@
 package io.actormesh.runtime.keyed;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.health.HeapPressure;
@@ -76,7 +77,9 @@ public final class EntityMemory {
   private final AtomicInteger total = new AtomicInteger();
   private final LongAdder passivations = new LongAdder();
   private final LongAdder rejections = new LongAdder();
-  private final HeapLimit heapLimit = new HeapLimit();
+
+  @GuardedBy("this") private final HeapLimit heapLimit = new HeapLimit();
+
   private final Heap heap;
   private final Ticker ticker;
   private volatile long collections = -1;

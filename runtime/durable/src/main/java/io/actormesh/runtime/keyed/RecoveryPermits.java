@@ -1,5 +1,6 @@
 package io.actormesh.runtime.keyed;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -11,7 +12,8 @@ import java.util.Map;
  */
 public final class RecoveryPermits {
 
-  private final Map<String, Integer> used = new HashMap<>();
+  @GuardedBy("this") private final Map<String, Integer> used = new HashMap<>();
+
   private final int permits;
 
   public RecoveryPermits(int permits) {
@@ -32,7 +34,7 @@ public final class RecoveryPermits {
     return granted;
   }
 
-  private int countTaken() {
+  @GuardedBy("this") private int countTaken() {
     int taken = 0;
     for (int count : used.values()) {
       taken += Math.max(1, count);

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.reminder;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.state.ReminderStore.StoredReminder;
 import java.util.concurrent.TimeUnit;
@@ -16,9 +17,12 @@ final class FailedReminders {
   private static final long LOG_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private final Ticker ticker;
-  private int count;
-  private String lastFailure = "";
-  private long lastLogNanos;
+
+  @GuardedBy("this") private int count;
+
+  @GuardedBy("this") private String lastFailure = "";
+
+  @GuardedBy("this") private long lastLogNanos;
 
   FailedReminders(Ticker ticker) {
     this.ticker = ticker;

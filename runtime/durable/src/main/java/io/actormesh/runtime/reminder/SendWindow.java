@@ -1,5 +1,6 @@
 package io.actormesh.runtime.reminder;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -32,20 +33,22 @@ final class SendWindow {
 
   private record Id(String key, String name) {}
 
-  private final Map<Id, Lane> inFlight = new HashMap<>();
+  @GuardedBy("this") private final Map<Id, Lane> inFlight = new HashMap<>();
 
   /** The reminders that the current query may return although their delivery has completed. */
-  private final Set<Id> releasedDuringRead = new HashSet<>();
+  @GuardedBy("this") private final Set<Id> releasedDuringRead = new HashSet<>();
 
   /** The reminders in flight whose outcome must not be stored. */
-  private final Set<Id> discarded = new HashSet<>();
+  @GuardedBy("this") private final Set<Id> discarded = new HashSet<>();
 
   /** Whether the current query may have read rows that the database has lost. */
-  private boolean readDiscarded;
+  @GuardedBy("this") private boolean readDiscarded;
 
-  private int main;
-  private int express;
-  private int expressLimit;
+  @GuardedBy("this") private int main;
+
+  @GuardedBy("this") private int express;
+
+  @GuardedBy("this") private int expressLimit;
 
   /**
    * Allows the express lane to send up to eight reminders in addition to those that it has in
@@ -104,7 +107,7 @@ final class SendWindow {
     }
   }
 
-  private void adjustCount(Lane lane, int delta) {
+  @GuardedBy("this") private void adjustCount(Lane lane, int delta) {
     if (lane == Lane.MAIN) {
       main += delta;
     } else {

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.state;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -33,17 +34,18 @@ public final class HistoryGate {
 
   private record Lineage(String database, String system) {}
 
-  private final Map<Lineage, DatabaseHistory> latest = new HashMap<>();
+  @GuardedBy("this") private final Map<Lineage, DatabaseHistory> latest = new HashMap<>();
+
   private volatile State state = new State(0, null, true);
   private volatile @Nullable Runnable onClosed;
   private volatile CountDownLatch confirmation = new CountDownLatch(0);
   private volatile @Nullable DatabaseHistory used;
 
   /** The highest durable position that this node has seen in the current history. */
-  private long flushed;
+  @GuardedBy("this") private long flushed;
 
   /** Whether this node has kept its knowledge across the last restart of the server. */
-  private boolean carriedOver;
+  @GuardedBy("this") private boolean carriedOver;
 
   /** Sets the action that runs whenever the gate closes. It must not block. */
   public void onClosed(Runnable action) {
@@ -146,7 +148,7 @@ public final class HistoryGate {
     return true;
   }
 
-  private void close(@Nullable DatabaseHistory next) {
+  @GuardedBy("this") private void close(@Nullable DatabaseHistory next) {
     carriedOver = false;
     state = new State(state.epoch() + 1, next, false);
     confirmation.countDown();

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.view;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.runtime.events.EventBatch;
 import io.actormesh.runtime.events.EventProcessor;
 import io.actormesh.runtime.view.RowUpdates.Delivery;
@@ -33,9 +34,12 @@ final class ViewWriter implements EventProcessor {
 
   private final RowUpdates<?> updates;
   private final Executor executor;
-  private final Queue<Delivery> unread = new ArrayDeque<>();
-  private final Queue<Folded> unwritten = new ArrayDeque<>();
-  private boolean draining;
+
+  @GuardedBy("this") private final Queue<Delivery> unread = new ArrayDeque<>();
+
+  @GuardedBy("this") private final Queue<Folded> unwritten = new ArrayDeque<>();
+
+  @GuardedBy("this") private boolean draining;
 
   ViewWriter(RowUpdates<?> updates, Executor executor) {
     this.updates = updates;
@@ -49,7 +53,7 @@ final class ViewWriter implements EventProcessor {
       return CompletableFuture.completedFuture(Done.getInstance());
     }
     CompletableFuture<Done> result = new CompletableFuture<>();
-    enqueue(unread, new Delivery(batch, batch.first(), false, result));
+    addUnread(new Delivery(batch, batch.first(), false, result));
     return result;
   }
 
@@ -80,7 +84,7 @@ final class ViewWriter implements EventProcessor {
     }
   }
 
-  private synchronized <T> void enqueue(Queue<T> queue, T element) {
+  @GuardedBy("this") private <T> void enqueue(Queue<T> queue, T element) {
     if (!draining) {
       executor.execute(this::drain);
       draining = true;
@@ -88,17 +92,31 @@ final class ViewWriter implements EventProcessor {
     queue.add(element);
   }
 
+  private synchronized void addUnread(Delivery delivery) {
+    enqueue(unread, delivery);
+  }
+
+  private synchronized void addUnwritten(Folded row) {
+    enqueue(unwritten, row);
+  }
+
+  private synchronized List<Delivery> nextUnread() {
+    return nextGroup(unread, Delivery::key);
+  }
+
+  private synchronized List<Folded> nextUnwritten() {
+    return nextGroup(unwritten, folded -> folded.change().key());
+  }
+
   private void drain() {
     do {
-      List<Delivery> deliveries = nextGroup(unread, Delivery::key);
+      List<Delivery> deliveries = nextUnread();
       if (!deliveries.isEmpty()) {
-        updates
-            .read(deliveries, folded -> enqueue(unwritten, folded))
-            .forEach(later -> enqueue(unread, later));
+        updates.read(deliveries, this::addUnwritten).forEach(this::addUnread);
       }
-      List<Folded> rows = nextGroup(unwritten, folded -> folded.change().key());
+      List<Folded> rows = nextUnwritten();
       if (!rows.isEmpty()) {
-        updates.write(rows).forEach(remainder -> enqueue(unread, remainder));
+        updates.write(rows).forEach(this::addUnread);
       }
     } while (continueDraining());
   }
@@ -109,7 +127,7 @@ final class ViewWriter implements EventProcessor {
   }
 
   /** Removes elements with different keys. A key is queued twice if a delivery has timed out. */
-  private synchronized <T> List<T> nextGroup(Queue<T> queue, Function<T, String> key) {
+  private static <T> List<T> nextGroup(Queue<T> queue, Function<T, String> key) {
     Map<String, T> group = new LinkedHashMap<>();
     Iterator<T> queued = queue.iterator();
     while (queued.hasNext() && group.size() < MAX_KEYS) {

@@ -2,6 +2,7 @@ package io.actormesh.runtime.durable.partition;
 
 import static com.typesafe.config.ConfigValueFactory.fromAnyRef;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.membership.EntryConfirmation;
@@ -108,7 +109,9 @@ public final class KeyedServices {
 
   private final MajorityLease lease;
   private final EntityMemory memory;
-  private @Nullable DurableLimits limits;
+
+  @GuardedBy("this") private @Nullable DurableLimits limits;
+
   private final Map<String, KeyedService> services = new ConcurrentHashMap<>();
   private final List<Supplier<CompletionStage<EntryConfirmation>>> publishers =
       new CopyOnWriteArrayList<>();

@@ -2,6 +2,7 @@ package io.actormesh.runtime.durable.partition;
 
 import static java.util.stream.Collectors.joining;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.runtime.telemetry.NodeWarning;
 import io.actormesh.runtime.time.Timers;
@@ -32,7 +33,8 @@ final class OverdueHandOffs {
   private final String service;
   private final Supplier<String> nodeName;
   private final Timers timers;
-  private final Map<Integer, Retention> byPartition = new TreeMap<>();
+
+  @GuardedBy("this") private final Map<Integer, Retention> byPartition = new TreeMap<>();
 
   OverdueHandOffs(String service, Supplier<String> nodeName, Timers timers) {
     this.service = service;

@@ -2,6 +2,7 @@ package io.actormesh.runtime.durable.partition;
 
 import static java.util.stream.Collectors.toMap;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.router.keyed.MovingPartitions;
 import io.actormesh.router.keyed.RetainedKeys;
@@ -102,15 +103,18 @@ final class PartitionHandOff {
 
   private final Holder holder;
   private final Timers timers;
-  private final PeerMoves peers;
-  private final Map<Integer, Offer> offers = new HashMap<>();
-  private final BitSet incoming = new BitSet();
+
+  @GuardedBy("this") private final PeerMoves peers;
+
+  @GuardedBy("this") private final Map<Integer, Offer> offers = new HashMap<>();
+
+  @GuardedBy("this") private final BitSet incoming = new BitSet();
 
   /**
    * The available partitions that wait for former members to stop. The value identifies the wait,
    * because an abandoned one does not cover the members that were removed after it began.
    */
-  private final Map<Integer, Object> waits = new HashMap<>();
+  @GuardedBy("this") private final Map<Integer, Object> waits = new HashMap<>();
 
   PartitionHandOff(String service, Holder holder, Timers timers) {
     this.holder = holder;
@@ -141,7 +145,7 @@ final class PartitionHandOff {
     return labels;
   }
 
-  private Map<Integer, Set<String>> retained() {
+  @GuardedBy("this") private Map<Integer, Set<String>> retained() {
     return offers.entrySet().stream()
         .filter(entry -> !entry.getValue().retained.isEmpty())
         .collect(toMap(Map.Entry::getKey, entry -> entry.getValue().retained));
@@ -177,7 +181,7 @@ final class PartitionHandOff {
     holder.onChanged();
   }
 
-  private void acquireAvailable() {
+  @GuardedBy("this") private void acquireAvailable() {
     waits.keySet().removeIf(partition -> !isAvailable(partition));
     for (int partition : incoming.stream().filter(this::isAvailable).toArray()) {
       Object wait = new Object();
@@ -187,7 +191,7 @@ final class PartitionHandOff {
     }
   }
 
-  private boolean isAvailable(int partition) {
+  private synchronized boolean isAvailable(int partition) {
     Offer offer = offers.get(partition);
     return incoming.get(partition)
         && (offer == null || !offer.retained.isEmpty())
@@ -254,7 +258,7 @@ final class PartitionHandOff {
     return offer.released;
   }
 
-  private void release(int partition, Offer offer) {
+  @GuardedBy("this") private void release(int partition, Offer offer) {
     if (!offer.releasing) {
       offer.releasing = true;
       var unused =

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.durable.partition;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.membership.MemberStatus;
 import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.NodeId;
@@ -21,7 +22,8 @@ final class PartitionOwnerCrashDetector {
   private final String service;
   private final Supplier<MembershipView> members;
   private final Runnable onCrash;
-  private Set<NodeId> owners = Set.of();
+
+  @GuardedBy("this") private Set<NodeId> owners = Set.of();
 
   PartitionOwnerCrashDetector(String service, Supplier<MembershipView> members, Runnable onCrash) {
     this.members = members;

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.durable.partition;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.membership.NodeId;
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.membership.ServiceInstance;
@@ -24,12 +25,13 @@ final class PeerRetentions {
   private final String service;
   private final Supplier<CompletionStage<Void>> removedMembersStopped;
   private final Consumer<List<Retainer>> listener;
-  private final Map<NodeId, Retainer> byNode = new HashMap<>();
+
+  @GuardedBy("this") private final Map<NodeId, Retainer> byNode = new HashMap<>();
 
   /** The retaining nodes that have left the registry. The value identifies the wait for each. */
-  private final Map<NodeId, Object> waits = new HashMap<>();
+  @GuardedBy("this") private final Map<NodeId, Object> waits = new HashMap<>();
 
-  private List<Retainer> reported = List.of();
+  @GuardedBy("this") private List<Retainer> reported = List.of();
 
   /**
    * Creates a tracker.
@@ -77,7 +79,7 @@ final class PeerRetentions {
     }
   }
 
-  private void report() {
+  @GuardedBy("this") private void report() {
     List<Retainer> current = List.copyOf(byNode.values());
     if (!current.equals(reported)) {
       reported = current;

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.durable.partition;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.BitSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,13 +23,14 @@ final class UnownedPartitions {
   private final String service;
 
   /** The partitions that have had no owner since {@link #since}. */
-  private BitSet unowned = new BitSet();
+  @GuardedBy("this") private BitSet unowned = new BitSet();
 
   /** The regions that a coordinator on this node has had, from the oldest to the newest. */
-  private final Set<ActorRef> regions = new LinkedHashSet<>();
+  @GuardedBy("this") private final Set<ActorRef> regions = new LinkedHashSet<>();
 
-  private long since;
-  private boolean overdue;
+  @GuardedBy("this") private long since;
+
+  @GuardedBy("this") private boolean overdue;
 
   UnownedPartitions(String service) {
     this.service = service;

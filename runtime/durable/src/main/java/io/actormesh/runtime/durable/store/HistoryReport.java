@@ -1,5 +1,6 @@
 package io.actormesh.runtime.durable.store;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.runtime.state.DatabaseHistory;
 import io.actormesh.runtime.telemetry.MetricWriter;
 import io.actormesh.runtime.time.Timers;
@@ -20,10 +21,14 @@ public final class HistoryReport {
 
   private final String location;
   private final Timers timers;
-  private final Map<String, Long> counts = new TreeMap<>(Map.of("promotion", 0L, "restore", 0L));
-  private String change = "";
-  private long changedAt;
-  private String wait = "";
+
+  @GuardedBy("this") private final Map<String, Long> counts = new TreeMap<>(Map.of("promotion", 0L, "restore", 0L));
+
+  @GuardedBy("this") private String change = "";
+
+  @GuardedBy("this") private long changedAt;
+
+  @GuardedBy("this") private String wait = "";
 
   HistoryReport(String location, Timers timers) {
     this.location = location;
@@ -66,7 +71,7 @@ public final class HistoryReport {
     }
   }
 
-  private void warn(String cause, String event) {
+  @GuardedBy("this") private void warn(String cause, String event) {
     counts.merge(cause, 1L, Long::sum);
     change =
         "The state database "

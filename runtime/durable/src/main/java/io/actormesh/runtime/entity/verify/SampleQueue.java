@@ -1,5 +1,6 @@
 package io.actormesh.runtime.entity.verify;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.state.StoredSnapshots.Comparison;
 import io.actormesh.runtime.state.StoredSnapshots.Verdict;
@@ -39,11 +40,13 @@ final class SampleQueue {
   private final BiConsumer<String, Verdict> receiver;
   private final Executor blocking;
   private final Timers timers;
-  private final Set<String> keys = new LinkedHashSet<>();
-  private boolean running;
+
+  @GuardedBy("this") private final Set<String> keys = new LinkedHashSet<>();
+
+  @GuardedBy("this") private boolean running;
 
   /** The time at which the budget is full again. */
-  private long refilledNanos;
+  @GuardedBy("this") private long refilledNanos;
 
   SampleQueue(
       Function<String, CompletionStage<Comparison>> comparisons,

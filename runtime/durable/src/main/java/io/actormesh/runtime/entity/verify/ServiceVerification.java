@@ -1,5 +1,6 @@
 package io.actormesh.runtime.entity.verify;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.runtime.state.StoredSnapshots.Verdict;
 import io.actormesh.runtime.telemetry.MetricWriter;
 import io.actormesh.runtime.telemetry.NodeWarning;
@@ -31,7 +32,8 @@ public final class ServiceVerification {
   private final SampleQueue shortHistories;
   private final SampleQueue longHistories;
   private final AtomicBoolean recheckScheduled = new AtomicBoolean();
-  private final Map<String, Expiring> runs = new HashMap<>();
+
+  @GuardedBy("this") private final Map<String, Expiring> runs = new HashMap<>();
 
   /** Creates an instance for the node with a cluster address. */
   public ServiceVerification(VerifiedService service, String address) {

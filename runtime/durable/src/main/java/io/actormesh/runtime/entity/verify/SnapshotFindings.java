@@ -1,5 +1,6 @@
 package io.actormesh.runtime.entity.verify;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.runtime.state.StoredSnapshots.Outcome;
 import io.actormesh.runtime.state.StoredSnapshots.Verdict;
 import io.actormesh.runtime.telemetry.MetricWriter;
@@ -23,8 +24,10 @@ final class SnapshotFindings {
 
   private final String service;
   private final Runnable onOpened;
-  private final Map<String, Verdict> open = new LinkedHashMap<>();
-  private final Map<Outcome, Long> counts = new EnumMap<>(Outcome.class);
+
+  @GuardedBy("this") private final Map<String, Verdict> open = new LinkedHashMap<>();
+
+  @GuardedBy("this") private final Map<Outcome, Long> counts = new EnumMap<>(Outcome.class);
 
   /** Creates an instance that runs {@code onOpened} whenever it reports a further key. */
   SnapshotFindings(String service, Runnable onOpened) {

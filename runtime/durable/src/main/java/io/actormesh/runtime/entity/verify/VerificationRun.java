@@ -1,5 +1,6 @@
 package io.actormesh.runtime.entity.verify;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.runtime.entity.verify.VerificationPage.Result;
 import io.actormesh.runtime.state.StoredSnapshots.Outcome;
 import java.time.Duration;
@@ -23,15 +24,24 @@ final class VerificationRun implements EntityVerifier.Progress {
   private final VerifiedService service;
   private final EntityVerifier verifier;
   private final boolean allKeys;
-  private final List<Result> results = new ArrayList<>();
-  private VerificationCursor cursor;
-  private CompletableFuture<VerificationPage> page = new CompletableFuture<>();
-  private long requestedPage = -1;
-  private String after;
-  private int equal;
-  private int chars;
-  private boolean stepping;
-  private boolean ended;
+
+  @GuardedBy("this") private final List<Result> results = new ArrayList<>();
+
+  @GuardedBy("this") private VerificationCursor cursor;
+
+  @GuardedBy("this") private CompletableFuture<VerificationPage> page = new CompletableFuture<>();
+
+  @GuardedBy("this") private long requestedPage = -1;
+
+  @GuardedBy("this") private String after;
+
+  @GuardedBy("this") private int equal;
+
+  @GuardedBy("this") private int chars;
+
+  @GuardedBy("this") private boolean stepping;
+
+  @GuardedBy("this") private boolean ended;
 
   VerificationRun(
       VerifiedService service, SnapshotFindings findings, String key, VerificationCursor start) {

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.events.consumer;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.runtime.SuppressForbidden;
 import io.actormesh.runtime.host.actor.PersistenceSetup;
 import io.actormesh.runtime.host.actor.PersistenceSetup.Adapter;
@@ -32,7 +33,7 @@ final class EventDecoder {
   private final Optional<Adapter> sample;
   private final boolean shared;
 
-  private final Map<String, Optional<Adapter>> byKey =
+  @GuardedBy("itself") private final Map<String, Optional<Adapter>> byKey =
       new LinkedHashMap<>(16, 0.75f, true) {
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, Optional<Adapter>> eldest) {

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.events.consumer;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.runtime.events.ConsumerSettings;
 import io.actormesh.runtime.events.ConsumerStats;
 import io.actormesh.runtime.events.EventProcessor;
@@ -39,7 +40,8 @@ final class LocalConsumer {
   private volatile @Nullable String problem;
   private volatile boolean stopped;
   private volatile boolean paused;
-  private boolean suspended;
+
+  @GuardedBy("this") private boolean suspended;
 
   LocalConsumer(
       ConsumerSettings settings,

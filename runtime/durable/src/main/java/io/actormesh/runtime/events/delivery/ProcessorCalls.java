@@ -1,5 +1,6 @@
 package io.actormesh.runtime.events.delivery;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.runtime.call.AmbientContext;
 import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.CallContext;
@@ -240,8 +241,10 @@ final class ProcessorCalls {
     private final CallContext context;
     private final @Nullable MeshSpan span;
     private final CompletableFuture<?> outcome;
-    private int threads;
-    private boolean blocked;
+
+    @GuardedBy("this") private int threads;
+
+    @GuardedBy("this") private boolean blocked;
 
     Scope(String key, CallContext context, @Nullable MeshSpan span, CompletableFuture<?> outcome) {
       this.key = key;

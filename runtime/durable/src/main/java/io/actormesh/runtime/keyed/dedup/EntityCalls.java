@@ -1,5 +1,6 @@
 package io.actormesh.runtime.keyed.dedup;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.runtime.host.actor.ActorPhase;
 import io.actormesh.runtime.host.instance.ReplyRef;
 import io.actormesh.runtime.state.IdempotencyStore;
@@ -50,7 +51,7 @@ public final class EntityCalls {
   private final Timers timers;
 
   /** The calls, oldest first. The actor is attached to the store while there are any. */
-  private final Set<FirstCall> open = new LinkedHashSet<>(2);
+  @GuardedBy("this") private final Set<FirstCall> open = new LinkedHashSet<>(2);
 
   /** The calls to which the current message, or the write that it caused, belongs. */
   private final List<FirstCall> handled = new ArrayList<>(1);

@@ -3,6 +3,7 @@ package io.actormesh.runtime.keyed.dedup;
 import static java.util.Objects.requireNonNull;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.runtime.host.actor.PendingReplies;
 import io.actormesh.runtime.host.instance.ReplyGuard;
 import io.actormesh.runtime.link.Refusal;
@@ -41,43 +42,45 @@ final class FirstCall implements ReplyGuard {
   private final Deduplication service;
   private final EntityCalls entity;
   private final KeyedRequest request;
-  private final List<KeyedRequest> repeats = new ArrayList<>(0);
+
+  @GuardedBy("this") private final List<KeyedRequest> repeats = new ArrayList<>(0);
 
   /** Whether the behavior's current message, or a write that the journal has not taken, is ours. */
-  private boolean handling;
+  @GuardedBy("this") private boolean handling;
 
   /** Whether the key is part of a write in flight. */
-  private boolean writing;
+  @GuardedBy("this") private boolean writing;
 
   /** Whether a redelivery could succeed with the entry that has committed or is being written. */
-  private boolean impliesSuccess;
+  @GuardedBy("this") private boolean impliesSuccess;
 
   /** The entry with a failure that the behavior has sent before its write, or null. */
-  private @Nullable KeyEntry earlyFailure;
+  @GuardedBy("this") private @Nullable KeyEntry earlyFailure;
 
   /** The entry that has committed with events, or null if there is none. */
-  private @Nullable KeyEntry committed;
+  @GuardedBy("this") private @Nullable KeyEntry committed;
 
   /** The entry with the reply that the behavior will send after its write, or null. */
-  private @Nullable KeyEntry announced;
+  @GuardedBy("this") private @Nullable KeyEntry announced;
 
-  private @Nullable HeldReply reply;
-  private boolean storing;
+  @GuardedBy("this") private @Nullable HeldReply reply;
+
+  @GuardedBy("this") private boolean storing;
 
   /** Whether the call belongs to a group of commands whose write has not begun. */
-  private boolean staged;
+  @GuardedBy("this") private boolean staged;
 
   /** Whether the call is known to cause no event, although it waits for the write of its group. */
-  private boolean withoutEvents;
+  @GuardedBy("this") private boolean withoutEvents;
 
   /** Whether the behavior has handled the call without a write or a reply. */
-  private boolean deferred;
+  @GuardedBy("this") private boolean deferred;
 
   /** Whether the call's own message or write has failed, so that a repeat may run. */
-  private boolean failed;
+  @GuardedBy("this") private boolean failed;
 
   /** Whether repeats no longer wait for this call, and must look up the key instead. */
-  private boolean forgotten;
+  @GuardedBy("this") private boolean forgotten;
 
   FirstCall(Deduplication service, EntityCalls entity, KeyedRequest request) {
     this.service = service;

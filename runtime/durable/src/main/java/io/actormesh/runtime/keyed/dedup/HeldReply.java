@@ -1,5 +1,6 @@
 package io.actormesh.runtime.keyed.dedup;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.runtime.call.IdempotencyKeys;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.replay.DeliveryTag;
@@ -28,8 +29,10 @@ final class HeldReply {
   /** The entry with the encoded reply, or null if the reply cannot be encoded. */
   private final @Nullable KeyEntry entry;
 
-  private @Nullable Object duplicate;
-  private boolean sent;
+  @GuardedBy("this") private @Nullable Object duplicate;
+
+  @GuardedBy("this") private boolean sent;
+
   private volatile boolean permitsFailure;
 
   HeldReply(Deduplication service, KeyedRequest request, Object message) {
