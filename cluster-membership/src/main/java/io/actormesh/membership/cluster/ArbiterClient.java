@@ -10,6 +10,7 @@ import io.actormesh.membership.arbiter.ArbiterStore;
 import io.actormesh.membership.lease.MajorityLease;
 import io.actormesh.membership.lease.Quorum;
 import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.time.Threads;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,13 +47,7 @@ public final class ArbiterClient {
     this.store = store;
     this.lease = lease;
     this.view = view;
-    this.thread =
-        Executors.newSingleThreadExecutor(
-            task -> {
-              Thread created = new Thread(task, "actormesh-arbiter");
-              created.setDaemon(true);
-              return created;
-            });
+    this.thread = Executors.newSingleThreadExecutor(Threads.daemonFactory("actormesh-arbiter"));
   }
 
   /** Starts a client that closes the store when the actor system terminates. */

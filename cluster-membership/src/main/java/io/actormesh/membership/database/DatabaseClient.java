@@ -1,5 +1,6 @@
 package io.actormesh.membership.database;
 
+import io.actormesh.runtime.time.Threads;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.actormesh.membership.MembershipException;
@@ -68,11 +69,7 @@ public final class DatabaseClient {
     this.thread =
         new ScheduledThreadPoolExecutor(
             1,
-            task -> {
-              Thread created = new Thread(task, "actormesh-announcements");
-              created.setDaemon(true);
-              return created;
-            });
+            Threads.daemonFactory("actormesh-announcements"));
   }
 
   /** Starts a client, which runs until it is closed. */

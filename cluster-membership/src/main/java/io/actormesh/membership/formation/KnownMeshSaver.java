@@ -2,6 +2,7 @@ package io.actormesh.membership.formation;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.time.Threads;
 import io.actormesh.runtime.time.Timers;
 import java.io.IOException;
 import java.time.Duration;
@@ -42,21 +43,19 @@ final class KnownMeshSaver {
   private final Timers timers;
   private final Executor writer;
   private final Executor marker;
-  @GuardedBy("this")
-  private RememberedCluster saved = RememberedCluster.NONE;
-  @GuardedBy("this")
-  private RememberedCluster latest = RememberedCluster.NONE;
+
+  @GuardedBy("this") private RememberedCluster saved = RememberedCluster.NONE;
+
+  @GuardedBy("this") private RememberedCluster latest = RememberedCluster.NONE;
 
   /** Whether the latest list has yet to be saved, or the mark has yet to be cleared. */
-  @GuardedBy("this")
-  private boolean pending;
+  @GuardedBy("this") private boolean pending;
 
-  @GuardedBy("this")
-  private boolean retryScheduled;
-  @GuardedBy("this")
-  private int unsavedIntervals;
-  @GuardedBy("this")
-  private String problem = "";
+  @GuardedBy("this") private boolean retryScheduled;
+
+  @GuardedBy("this") private int unsavedIntervals;
+
+  @GuardedBy("this") private String problem = "";
 
   KnownMeshSaver(Storage storage, Timers timers) {
     this(
@@ -192,8 +191,7 @@ final class KnownMeshSaver {
     }
   }
 
-  @GuardedBy("this")
-  private void scheduleRetry() {
+  @GuardedBy("this") private void scheduleRetry() {
     if (!retryScheduled) {
       retryScheduled = true;
       timers.schedule(RETRY_INTERVAL, this::retry);
@@ -221,11 +219,7 @@ final class KnownMeshSaver {
             10,
             TimeUnit.SECONDS,
             new ArrayBlockingQueue<>(1),
-            task -> {
-              Thread thread = new Thread(task, name);
-              thread.setDaemon(true);
-              return thread;
-            },
+            Threads.daemonFactory(name),
             new ThreadPoolExecutor.DiscardPolicy());
     executor.allowCoreThreadTimeOut(true);
     return executor;

@@ -1,5 +1,6 @@
 package io.actormesh.membership.formation;
 
+import io.actormesh.runtime.time.Threads;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -29,11 +30,7 @@ public final class PortProbe {
           3,
           TimeUnit.SECONDS,
           new SynchronousQueue<>(),
-          task -> {
-            Thread thread = new Thread(task, "actormesh-port-probe");
-            thread.setDaemon(true);
-            return thread;
-          });
+          Threads.daemonFactory("actormesh-port-probe"));
 
   private PortProbe() {}
 

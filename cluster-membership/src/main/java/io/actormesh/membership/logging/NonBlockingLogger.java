@@ -1,5 +1,6 @@
 package io.actormesh.membership.logging;
 
+import io.actormesh.runtime.time.Threads;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -97,11 +98,7 @@ public final class NonBlockingLogger {
             2,
             TimeUnit.SECONDS,
             new ArrayBlockingQueue<>(MAX_PENDING_MESSAGES),
-            task -> {
-              Thread thread = new Thread(task, "actormesh-log");
-              thread.setDaemon(true);
-              return thread;
-            },
+            Threads.daemonFactory("actormesh-log"),
             (task, executor) -> DROPPED.incrementAndGet());
     writer.allowCoreThreadTimeOut(true);
     return writer;

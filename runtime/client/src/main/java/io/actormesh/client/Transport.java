@@ -1,6 +1,7 @@
 package io.actormesh.client;
 
 import io.actormesh.runtime.codec.JsonMessages;
+import io.actormesh.runtime.time.Threads;
 import io.actormesh.runtime.time.Timers;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -19,12 +20,7 @@ final class Transport {
 
   /** Runs token suppliers and the callbacks of futures, both of which may block. */
   static final Executor EXECUTOR =
-      Executors.newCachedThreadPool(
-          task -> {
-            Thread thread = new Thread(task, "actormesh-client");
-            thread.setDaemon(true);
-            return thread;
-          });
+      Executors.newCachedThreadPool(Threads.daemonFactory("actormesh-client"));
 
   /** Each call needs a connection, and the ingress resets connections that arrive in a flood. */
   static final int MAX_ACTIVE_CALLS = 256;

@@ -20,7 +20,7 @@ final class LargeStack {
   private LargeStack() {}
 
   /** Runs a task on a new thread with a large stack, waits for it, and rethrows its exception. */
-  @SuppressForbidden("the task only computes, and would otherwise run on this thread")
+  @SuppressForbidden("the thread needs a stack size; the task only computes, so waiting is safe")
   static <T> T call(Supplier<T> task) {
     CompletableFuture<T> result =
         CompletableFuture.supplyAsync(

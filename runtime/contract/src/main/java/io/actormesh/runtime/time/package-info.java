@@ -1,4 +1,4 @@
-/** The monotonic clock and the timers of a node, which tests replace with virtual time. */
+/** The threads of a node, and its monotonic clock and timers, which tests can replace. */
 @ApiStatus.Internal
 @NullMarked
 package io.actormesh.runtime.time;

@@ -5,6 +5,7 @@ import io.actormesh.runtime.access.StoredDataAccess;
 import io.actormesh.runtime.events.Consumers;
 import io.actormesh.runtime.policy.OperationNames;
 import io.actormesh.runtime.state.StateDatabase;
+import io.actormesh.runtime.time.Threads;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -101,11 +102,7 @@ public final class LocalViews {
             1,
             TimeUnit.MINUTES,
             new LinkedBlockingQueue<>(),
-            task -> {
-              Thread thread = new Thread(task, "actormesh-" + name);
-              thread.setDaemon(true);
-              return thread;
-            });
+            Threads.daemonFactory("actormesh-" + name));
     pool.allowCoreThreadTimeOut(true);
     pools.add(pool);
     return pool;

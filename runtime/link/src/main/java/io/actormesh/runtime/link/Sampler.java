@@ -1,6 +1,7 @@
 package io.actormesh.runtime.link;
 
 import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.SuppressForbidden;
 import io.actormesh.runtime.call.Ticker;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -37,6 +38,8 @@ public final class Sampler implements AutoCloseable {
   private static final Ticker TICKER = Ticker.system();
   private static final ScheduledThreadPoolExecutor THREAD = newScheduler();
 
+  @SuppressForbidden(
+      "the subclass identifies the thread, which must inherit no thread-local values")
   private static final class SamplerThread extends Thread {
     SamplerThread(Runnable task) {
       super(null, task, "actormesh-sampler", 0, false);

@@ -2,6 +2,7 @@ package io.actormesh.runtime.node;
 
 import io.actormesh.runtime.host.dispatch.ServicePool;
 import io.actormesh.runtime.memory.ResourceLimits;
+import io.actormesh.runtime.time.Threads;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.SynchronousQueue;
@@ -44,7 +45,7 @@ final class CallbackExecutor {
         new ServicePool(
             threads,
             task ->
-                newDaemonThread(task, node + "-callback-step-" + threadNumber.getAndIncrement()));
+                Threads.daemon(node + "-callback-step-" + threadNumber.getAndIncrement(), task));
     // The clients limit the number of their workers.
     completions =
         new ThreadPoolExecutor(
@@ -53,7 +54,7 @@ final class CallbackExecutor {
             KEEP_ALIVE_SECONDS,
             TimeUnit.SECONDS,
             new SynchronousQueue<>(),
-            task -> newDaemonThread(task, node + "-callback-" + threadNumber.getAndIncrement()));
+            task -> Threads.daemon(node + "-callback-" + threadNumber.getAndIncrement(), task));
   }
 
   /** Returns the executor for the asynchronous stages of futures. */
@@ -69,11 +70,5 @@ final class CallbackExecutor {
   void close() {
     asyncPool.shutdown();
     completions.shutdown();
-  }
-
-  private static Thread newDaemonThread(Runnable task, String name) {
-    Thread thread = new Thread(task, name);
-    thread.setDaemon(true);
-    return thread;
   }
 }

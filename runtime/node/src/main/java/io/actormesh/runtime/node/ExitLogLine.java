@@ -1,6 +1,7 @@
 package io.actormesh.runtime.node;
 
 import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.time.Threads;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -21,7 +22,7 @@ final class ExitLogLine {
 
   static void logAfter(String text, CompletionStage<?> terminated) {
     ExitLogLine line = new ExitLogLine(text);
-    Thread hook = new Thread(line::logOnce, "actormesh-last-line");
+    Thread hook = Threads.nonDaemon("actormesh-last-line", line::logOnce);
     try {
       Runtime.getRuntime().addShutdownHook(hook);
     } catch (IllegalStateException shuttingDown) {

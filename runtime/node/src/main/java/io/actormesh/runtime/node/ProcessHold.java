@@ -1,5 +1,6 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.runtime.time.Threads;
 import java.util.concurrent.CountDownLatch;
 
 /**
@@ -15,9 +16,7 @@ final class ProcessHold {
 
   static ProcessHold start(String node) {
     ProcessHold hold = new ProcessHold();
-    Thread thread = new Thread(hold::await, node + "-hold");
-    thread.setDaemon(false);
-    thread.start();
+    Threads.nonDaemon(node + "-hold", hold::await).start();
     return hold;
   }
 

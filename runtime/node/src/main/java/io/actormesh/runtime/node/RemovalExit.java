@@ -2,6 +2,7 @@ package io.actormesh.runtime.node;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.actormesh.runtime.time.Threads;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -63,11 +64,9 @@ record RemovalExit(int code) {
   void exitAfter(CompletionStage<?> terminated) {
     CountDownLatch latch = new CountDownLatch(1);
     var unused = terminated.thenRun(latch::countDown);
-    Thread thread = new Thread(() -> exit(latch), "actormesh-exit");
     // This must not be a daemon thread. Otherwise, the JVM could exit with code 0 before the thread
     // exits with the configured code.
-    thread.setDaemon(false);
-    thread.start();
+    Threads.nonDaemon("actormesh-exit", () -> exit(latch)).start();
   }
 
   private void exit(CountDownLatch latch) {
@@ -78,15 +77,12 @@ record RemovalExit(int code) {
 
   /** Uses a thread of its own, because any shared thread may be blocked. */
   private void haltAfter(Duration timeout) {
-    Thread thread =
-        new Thread(
-            () -> {
-              await(new CountDownLatch(1), timeout);
-              Runtime.getRuntime().halt(code);
-            },
-            "actormesh-halt");
-    thread.setDaemon(true);
-    thread.start();
+    Runnable halt =
+        () -> {
+          await(new CountDownLatch(1), timeout);
+          Runtime.getRuntime().halt(code);
+        };
+    Threads.daemon("actormesh-halt", halt).start();
   }
 
   private static void await(CountDownLatch latch, Duration timeout) {

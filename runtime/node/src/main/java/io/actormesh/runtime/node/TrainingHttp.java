@@ -2,6 +2,7 @@ package io.actormesh.runtime.node;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.actormesh.runtime.time.Threads;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -24,9 +25,7 @@ final class TrainingHttp implements AutoCloseable {
   TrainingHttp() throws IOException {
     upstream = new ServerSocket();
     upstream.bind(new InetSocketAddress(HOST, 0));
-    Thread thread = new Thread(this::serve, "actormesh-training-upstream");
-    thread.setDaemon(true);
-    thread.start();
+    Threads.daemon("actormesh-training-upstream", this::serve).start();
   }
 
   String upstreamAddress() {

@@ -2,6 +2,7 @@ package io.actormesh.runtime.warmup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.actormesh.runtime.time.Threads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -36,9 +37,7 @@ public final class ClassPreloader {
   public static ClassPreloader start() {
     ClassPreloader preloader = new ClassPreloader();
     if (FIRST_NODE.getAndSet(false) && Runtime.getRuntime().availableProcessors() > 1) {
-      Thread thread = new Thread(preloader::run, "actormesh-preload");
-      thread.setDaemon(true);
-      thread.start();
+      Threads.daemon("actormesh-preload", preloader::run).start();
     }
     return preloader;
   }

@@ -3,6 +3,7 @@ package io.actormesh.spring.autoconfigure;
 import static java.util.Objects.requireNonNullElse;
 
 import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.runtime.time.Threads;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -61,9 +62,8 @@ final class NodeCallers {
   /** Stops the callers on another thread, unless that has already been started. */
   CompletableFuture<Void> stop() {
     if (stopping.compareAndSet(false, true)) {
-      Thread thread = new Thread(this::stopOnce, "actormesh-spring-drain");
+      Thread thread = Threads.daemon("actormesh-spring-drain", this::stopOnce);
       thread.setContextClassLoader(context.getClassLoader());
-      thread.setDaemon(true);
       thread.start();
     }
     return stopped;

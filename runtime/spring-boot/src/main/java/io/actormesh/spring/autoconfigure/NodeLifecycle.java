@@ -1,6 +1,7 @@
 package io.actormesh.spring.autoconfigure;
 
 import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.runtime.time.Threads;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -154,17 +155,16 @@ final class NodeLifecycle
       return;
     }
     Thread thread =
-        new Thread(
+        Threads.nonDaemon(
+            "actormesh-spring-exit",
             () -> {
               if (context.isActive()) {
                 LOG.info("Closing the application, because node {} has terminated", node.name());
                 AvailabilityChangeEvent.publish(context, LivenessState.BROKEN);
                 context.close();
               }
-            },
-            "actormesh-spring-exit");
+            });
     thread.setContextClassLoader(context.getClassLoader());
-    thread.setDaemon(false);
     thread.start();
   }
 }

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.telemetry;
 
+import io.actormesh.runtime.time.Threads;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,8 +51,7 @@ public final class BatchWorker<T> {
     this.stats = stats;
     this.sink = sink;
     this.onClose = onClose;
-    this.thread = new Thread(this::run, name);
-    thread.setDaemon(true);
+    this.thread = Threads.daemon(name, this::run);
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.host.dispatch;
 
+import io.actormesh.runtime.time.Threads;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
@@ -31,8 +32,7 @@ public final class WorkerPool implements Executor {
             new SynchronousQueue<>(),
             task -> {
               String name = prefix + "-" + sequence.incrementAndGet();
-              Thread thread = new Thread(task, name);
-              thread.setDaemon(true);
+              Thread thread = Threads.daemon(name, task);
               thread.setContextClassLoader(classLoader);
               return thread;
             });

@@ -10,6 +10,7 @@ import io.actormesh.runtime.ingress.auth.AuthenticatedCaller;
 import io.actormesh.runtime.ingress.auth.AuthenticationResult;
 import io.actormesh.runtime.ingress.auth.CredentialRejection;
 import io.actormesh.runtime.time.LogThrottle;
+import io.actormesh.runtime.time.Threads;
 import io.actormesh.runtime.time.Timers;
 import java.net.http.HttpHeaders;
 import java.time.Duration;
@@ -37,12 +38,7 @@ final class ApplicationAuthenticator {
   /** The threads, which end when they are idle. Only requests that are in flight wait for one. */
   private final Bulkheads pool =
       new Bulkheads(
-          Executors.newCachedThreadPool(
-              task -> {
-                Thread thread = new Thread(task, "actormesh-authenticator");
-                thread.setDaemon(true);
-                return thread;
-              }));
+          Executors.newCachedThreadPool(Threads.daemonFactory("actormesh-authenticator")));
 
   ApplicationAuthenticator(
       Function<HttpHeaders, CompletionStage<Optional<HttpCaller>>> function, Timers timers) {
