@@ -1,5 +1,6 @@
 package io.actormesh.runtime.events.delivery;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.runtime.events.ConsumerSettings;
 import io.actormesh.runtime.events.ConsumerStats;
 import io.actormesh.runtime.events.EventProcessor;
@@ -19,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import org.apache.pekko.Done;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +41,9 @@ public final class DeliveryEngine {
   private final ConsumerStore store;
   private final LocalSource source;
   private final DeliveryEnvironment environment;
-  private final DeliveryScheduler scheduler;
+
+  @GuardedBy("itself") private final DeliveryScheduler scheduler;
+
   private final WorkerPool workers;
   private final ProcessorCalls calls;
   private final FailureLog deliveryFailures;
@@ -96,7 +100,7 @@ public final class DeliveryEngine {
    */
   public CompletionStage<Done> stop(Duration timeout) {
     stopping = true;
-    update(scheduler::stop);
+    update(DeliveryScheduler::stop);
     return environment.timers().completeOnTimeout(closed, Done.done(), timeout);
   }
 
@@ -121,7 +125,7 @@ public final class DeliveryEngine {
   public void rescan(BitSet partitions) {
     BitSet held = (BitSet) partitions.clone();
     held.and(source.held().get());
-    update(() -> scheduler.rescan(held));
+    update(locked -> locked.rescan(held));
   }
 
   public RegisteredConsumer registration() {
@@ -138,12 +142,12 @@ public final class DeliveryEngine {
   private final class Commits implements ConsumerStore.Listener {
     @Override
     public void onCommitted(List<StoredEvent> events, boolean contiguous) {
-      update(() -> scheduler.onCommitted(events, contiguous));
+      update(locked -> locked.onCommitted(events, contiguous));
     }
 
     @Override
     public void onErased(String key) {
-      update(() -> scheduler.onErased(key));
+      update(locked -> locked.onErased(key));
     }
   }
 
@@ -170,9 +174,9 @@ public final class DeliveryEngine {
     List<Task.Deliver> expired = new ArrayList<>();
     boolean nothingPending = store.hadNothingPending(consumer);
     update(
-        () -> {
-          scheduler.setNothingPending(nothingPending);
-          expired.addAll(scheduler.onTick(held));
+        locked -> {
+          locked.setNothingPending(nothingPending);
+          expired.addAll(locked.onTick(held));
         });
     for (Task.Deliver task : expired) {
       CompletableFuture<?> outcome = outcomes.get(task.id());
@@ -185,12 +189,12 @@ public final class DeliveryEngine {
   }
 
   /** Applies a change to the scheduler, and starts the tasks that it enables. */
-  private void update(Runnable change) {
+  private void update(Consumer<DeliveryScheduler> change) {
     List<Task> tasks;
     boolean stopped;
     boolean schedulesTick;
     synchronized (scheduler) {
-      change.run();
+      change.accept(scheduler);
       tasks = closed.isDone() ? List.of() : scheduler.poll();
       stopped = stopping && scheduler.isIdle();
       schedulesTick = !tickScheduled && !scheduler.isQuiet();
@@ -232,7 +236,7 @@ public final class DeliveryEngine {
               }
               String error = failure == null ? null : FailureLog.describe(failure);
               Duration delay = failure == null ? Duration.ZERO : HandlerOutcome.retryDelay(failure);
-              update(() -> scheduler.onDelivered(task, error, delay));
+              update(locked -> locked.onDelivered(task, error, delay));
               if (failure != null && task.events().size() == 1 && !closed.isDone()) {
                 long number = task.events().get(0).sequenceNumber();
                 deliveryFailures.log("handle event " + number + " of key " + task.key(), failure);
@@ -242,28 +246,29 @@ public final class DeliveryEngine {
   }
 
   /** Runs a read, and returns the change that reports its outcome. */
-  private Runnable read(Task.Read task) {
+  private Consumer<DeliveryScheduler> read(Task.Read task) {
     try {
       List<StoredEvent> page = store.events(consumer, task.key(), task.after(), task.limit());
-      return () -> scheduler.onRead(task, page);
+      return locked -> locked.onRead(task, page);
     } catch (StoreUnavailableException e) {
       onDatabaseFailure(e);
-      return () -> scheduler.onReadFailed(task, null);
+      return locked -> locked.onReadFailed(task, null);
     } catch (Throwable e) {
       deliveryFailures.log("read the events of key " + task.key(), e);
       String error = FailureLog.describe(e);
-      return () -> scheduler.onReadFailed(task, error);
+      return locked -> locked.onReadFailed(task, error);
     }
   }
 
   /** Runs a serial task, and returns the change that reports its outcome. */
-  private Runnable query(Task.Serial task) {
+  private Consumer<DeliveryScheduler> query(Task.Serial task) {
     try {
-      return SerialQueries.run(task, store, consumer, scheduler.serial());
+      Consumer<SerialTasks> report = SerialQueries.run(task, store, consumer);
+      return locked -> report.accept(locked.serial());
     } catch (Throwable e) {
       // Without an outcome, no further serial task would start.
       onDatabaseFailure(e);
-      return () -> scheduler.serial().onFailed(task);
+      return locked -> locked.serial().onFailed(task);
     }
   }
 
