@@ -1,10 +1,16 @@
 package io.actormesh.state;
 
+import static java.util.Objects.requireNonNull;
+
+import io.actormesh.runtime.config.StartRejectedException;
 import io.actormesh.runtime.config.StateSettings;
+import io.actormesh.runtime.state.HistoryGate;
+import io.actormesh.runtime.state.StoreUnavailableException;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 
 /** The tables of the arbiter, which exist only on PostgreSQL. */
 final class ArbiterSchema {
@@ -45,6 +51,28 @@ final class ArbiterSchema {
           + " HAVING bool_and(has_table_privilege(?, privilege))";
 
   private ArbiterSchema() {}
+
+  /** Returns a connection to the tables, which verifies them whenever it connects. */
+  static DedicatedConnection connection(StateSettings settings, HistoryGate gate) {
+    DedicatedConnection.Setup setup =
+        (connection, history) -> {
+          ensure(connection, settings);
+          gate.learn(requireNonNull(history));
+        };
+    return new DedicatedConnection("arbiter", settings.url(), settings, gate, Map.of(), setup);
+  }
+
+  /** Verifies the tables if the database is reachable. */
+  static void verify(StateSettings settings, HistoryGate gate) {
+    try (DedicatedConnection first = connection(settings, gate)) {
+      var unused = first.run(connection -> true);
+    } catch (StoreUnavailableException e) {
+      // The first renewal reports the outage.
+    } catch (IllegalStateException e) {
+      throw new StartRejectedException(
+          "This node cannot use its arbiter.", List.of(e.getMessage() + "."), e);
+    }
+  }
 
   /**
    * Creates the tables if the settings allow it, and verifies this user's access to them.

@@ -6,22 +6,27 @@ import io.actormesh.membership.database.DatabaseInstance;
 import io.actormesh.runtime.config.StateSettings;
 import io.actormesh.runtime.state.DatabaseHistory;
 import io.actormesh.runtime.state.HistoryGate;
-import io.actormesh.runtime.state.StoreUnavailableException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Properties;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link AnnouncementStore} on a dedicated connection, which is replaced after any failure. The
- * pools are closed until the node has joined, and busy entities must not delay a renewal.
+ * The {@link AnnouncementStore} on a {@link DedicatedConnection}. The pools are closed until the
+ * node has joined, and busy entities must not delay a renewal.
  */
 final class JdbcAnnouncements implements AnnouncementStore {
 
-  private static final int TIMEOUT_MILLIS = 4_000;
+  private static final Map<String, String> POSTGRESQL_PROPERTIES =
+      Map.of(
+          // A plan that was cached for an empty reminder table may use the wrong index for a
+          // signal.
+          "prepareThreshold", "0",
+          // The driver waits for its cancel request, which must not prolong the network timeout.
+          "cancelSignalTimeout", "2");
 
   /**
    * The time after which the server cancels a renewal with signals, which a lock on the reminder
@@ -65,14 +70,8 @@ final class JdbcAnnouncements implements AnnouncementStore {
   private record Probe(
       AnnouncementRows.Status status, @Nullable DatabaseInstance instance, boolean writable) {}
 
-  private final String url;
-  private final StateSettings settings;
-  private final Primaries primaries;
+  private final DedicatedConnection connection;
   private final Signals signals;
-  private @Nullable Connection connection;
-
-  /** The history at the start of the connection, or null if the database is not PostgreSQL. */
-  private @Nullable DatabaseHistory history;
 
   /** Whether the last exchange has written this node's row, so that the next can just renew it. */
   private boolean renews;
@@ -84,44 +83,47 @@ final class JdbcAnnouncements implements AnnouncementStore {
 
   JdbcAnnouncements(String url, StateSettings settings, HistoryGate gate, Signals signals) {
     this.signals = signals;
-    this.url = url;
-    this.settings = settings;
-    this.primaries = new Primaries(url, gate);
+    this.connection =
+        new DedicatedConnection(
+            "state database",
+            url,
+            settings,
+            gate,
+            POSTGRESQL_PROPERTIES,
+            (opened, history) -> onConnected(opened));
+  }
+
+  private void onConnected(Connection opened) throws SQLException {
+    renews = false;
+    severalPrimaries = database().isMySqlDialect() && MariaDbStatus.hasSeveralPrimaries(opened);
   }
 
   @Override
   public Reply exchange(@Nullable Announcement own, boolean reads) {
-    boolean succeeded = false;
     try {
-      Connection open = connection == null ? connect() : connection;
-      Probe probe = renews && own != null && !reads ? renew(open, own) : null;
-      if (probe == null) {
-        probe = probe(open, own != null && own.arbiter(), reads);
-        if (own != null && probe.writable()) {
-          AnnouncementRows.write(open, own, probe.status().now());
-        }
-      }
-      renews = own != null && probe.writable();
-      readsReminders = probe.status().reminders();
-      if (own != null && renews && writes++ % CLEAN_UP_EVERY == 0) {
-        AnnouncementRows.cleanUp(open, own.arbiter(), probe.status().now());
-      }
-      Reply reply =
-          new Reply(
-              probe.instance(),
-              own != null && probe.writable(),
-              reads ? AnnouncementRows.read(open, probe.status()) : List.of());
-      succeeded = true;
-      return reply;
-    } catch (SQLException e) {
-      throw new StoreUnavailableException(
-          "Failed to access the state database " + settings + ": " + SqlErrors.describe(e), e);
-    } finally {
-      if (!succeeded) {
-        paused = SIGNALS_PAUSE;
-        close();
+      return connection.run(open -> exchange(open, own, reads));
+    } catch (RuntimeException | LinkageError e) {
+      paused = SIGNALS_PAUSE;
+      throw e;
+    }
+  }
+
+  private Reply exchange(Connection open, @Nullable Announcement own, boolean reads)
+      throws SQLException {
+    Probe probe = renews && own != null && !reads ? renew(open, own) : null;
+    if (probe == null) {
+      probe = probe(open, own != null && own.arbiter(), reads);
+      if (own != null && probe.writable()) {
+        AnnouncementRows.write(open, own, probe.status().now());
       }
     }
+    renews = own != null && probe.writable();
+    readsReminders = probe.status().reminders();
+    if (own != null && renews && writes++ % CLEAN_UP_EVERY == 0) {
+      AnnouncementRows.cleanUp(open, own.arbiter(), probe.status().now());
+    }
+    return new Reply(
+        probe.instance(), renews, reads ? AnnouncementRows.read(open, probe.status()) : List.of());
   }
 
   /**
@@ -134,7 +136,7 @@ final class JdbcAnnouncements implements AnnouncementStore {
     }
     Signals.Batch batch = readsReminders && paused == 0 ? signals.batch() : signals.emptyBatch();
     paused = Math.max(0, paused - 1);
-    DatabaseHistory server = history;
+    DatabaseHistory server = connection.history();
     try {
       return server == null
           ? renewOnMariaDb(open, own, batch)
@@ -153,9 +155,6 @@ final class JdbcAnnouncements implements AnnouncementStore {
   private @Nullable Probe renewOnPostgres(
       Connection open, DatabaseHistory server, Announcement own, Signals.Batch batch)
       throws SQLException {
-    if (primaries.refusal(server).isPresent()) {
-      return null;
-    }
     String sql =
         ("WITH status AS (" + POSTGRESQL_STATUS + "), renewed AS (")
             + AnnouncementRows.renewal(own.arbiter())
@@ -207,12 +206,9 @@ final class JdbcAnnouncements implements AnnouncementStore {
   }
 
   private Probe probe(Connection open, boolean arbiter, boolean beforeJoin) throws SQLException {
-    DatabaseHistory server = history;
+    DatabaseHistory server = connection.history();
     if (server == null) {
       return portableProbe(open);
-    }
-    if (primaries.refusal(server).isPresent()) {
-      throw new SQLException("The server is a former primary");
     }
     boolean subscriber = beforeJoin && isSubscriber(open);
     return Jdbc.query(open, POSTGRESQL_STATUS, row -> toProbe(row, server, subscriber), arbiter)
@@ -249,24 +245,6 @@ final class JdbcAnnouncements implements AnnouncementStore {
     return new Probe(new AnnouncementRows.Status(now, 0, exists, false), null, exists);
   }
 
-  private Connection connect() throws SQLException {
-    Properties credentials = Connections.credentials(url, settings);
-    if (database() == Database.POSTGRESQL) {
-      // A plan that was cached for an empty reminder table may use the wrong index for a signal.
-      credentials.put("prepareThreshold", "0");
-      // The driver waits for its cancel request, which must not prolong the network timeout.
-      credentials.put("cancelSignalTimeout", "2");
-    }
-    Primaries.Session session =
-        database() == Database.POSTGRESQL ? primaries.open(credentials) : null;
-    Connection opened = session == null ? StateDriver.open(url, credentials) : session.connection();
-    connection = opened;
-    history = session == null ? null : session.history();
-    opened.setNetworkTimeout(Runnable::run, TIMEOUT_MILLIS);
-    severalPrimaries = database().isMySqlDialect() && MariaDbStatus.hasSeveralPrimaries(opened);
-    return opened;
-  }
-
   private static boolean isSubscriber(Connection open) throws SQLException {
     try {
       return Jdbc.exists(open, ACTIVE_SUBSCRIPTION);
@@ -280,20 +258,11 @@ final class JdbcAnnouncements implements AnnouncementStore {
   }
 
   private Database database() throws SQLException {
-    return Database.of(url).orElseThrow(() -> new SQLException("The database is not supported"));
+    return connection.database();
   }
 
   @Override
   public void close() {
-    Connection open = connection;
-    connection = null;
-    renews = false;
-    try {
-      if (open != null) {
-        open.close();
-      }
-    } catch (SQLException e) {
-      // The server ends the session by its own timeouts.
-    }
+    connection.disconnect();
   }
 }

@@ -243,10 +243,8 @@ public final class JdbcStateStore implements StateStore {
 
   @Override
   public ArbiterStore arbiter(StateSettings settings, String mesh) {
-    try (ArbiterConnection first = new ArbiterConnection(settings, history)) {
-      first.prepare();
-    }
-    return new MemberTable(new ArbiterConnection(settings, history), mesh);
+    ArbiterSchema.verify(settings, history);
+    return new MemberTable(ArbiterSchema.connection(settings, history), mesh);
   }
 
   @Override
@@ -256,7 +254,7 @@ public final class JdbcStateStore implements StateStore {
 
   @Override
   public PolicyArchive policies(StateSettings settings, String mesh) {
-    return new PolicyCopies(new ArbiterConnection(settings, history), mesh);
+    return new PolicyCopies(ArbiterSchema.connection(settings, history), mesh);
   }
 
   @Override

@@ -139,12 +139,12 @@ final class MemberTable implements ArbiterStore {
 
   private record Result(ArbiterRow row, long token, String history) {}
 
-  private final ArbiterConnection database;
+  private final DedicatedConnection database;
   private final String mesh;
   private long exchanges;
   private boolean cleanUpDue;
 
-  MemberTable(ArbiterConnection database, String mesh) {
+  MemberTable(DedicatedConnection database, String mesh) {
     this.database = database;
     this.mesh = mesh;
   }

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The {@link PolicyArchive} on PostgreSQL, with one row for each policy. */
-record PolicyCopies(ArbiterConnection database, String mesh) implements PolicyArchive {
+record PolicyCopies(DedicatedConnection database, String mesh) implements PolicyArchive {
 
   private static final String WRITE =
       """
