@@ -1,6 +1,5 @@
 package io.actormesh.membership.database;
 
-import io.actormesh.runtime.time.Threads;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.actormesh.membership.MembershipException;
@@ -11,14 +10,17 @@ import io.actormesh.membership.database.AnnouncementStore.Entry;
 import io.actormesh.membership.database.FoundingRule.Decision;
 import io.actormesh.membership.lease.MajorityLease;
 import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.time.Threads;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -38,9 +40,10 @@ public final class DatabaseClient {
 
   private final NodeId self;
   private final DatabaseUse use;
-  private final MajorityLease lease;
+  private final BooleanSupplier leaseEnded;
+  private final BooleanSupplier lacksMajority;
   private final Supplier<MembershipView> view;
-  private final ScheduledThreadPoolExecutor thread;
+  private final ExecutorService thread;
   private final CompletableFuture<MembershipException> rejected = new CompletableFuture<>();
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
   private volatile @Nullable DatabaseReport report;
@@ -59,25 +62,31 @@ public final class DatabaseClient {
   /** Whether this node may have formed its mesh while it could not exchange announcements. */
   private boolean unchecked;
 
-  private DatabaseClient(
-      NodeId self, DatabaseUse use, MajorityLease lease, Supplier<MembershipView> view) {
+  /** Creates a client whose caller runs {@link #onTimer} periodically on the given thread. */
+  DatabaseClient(
+      NodeId self,
+      DatabaseUse use,
+      BooleanSupplier leaseEnded,
+      BooleanSupplier lacksMajority,
+      Supplier<MembershipView> view,
+      ExecutorService thread) {
     this.self = self;
     this.use = use;
-    this.lease = lease;
+    this.leaseEnded = leaseEnded;
+    this.lacksMajority = lacksMajority;
     this.view = view;
     this.rule = new FoundingRule(self, use);
-    this.thread =
-        new ScheduledThreadPoolExecutor(
-            1,
-            Threads.daemonFactory("actormesh-announcements"));
+    this.thread = thread;
   }
 
   /** Starts a client, which runs until it is closed. */
   public static DatabaseClient start(
       NodeId self, DatabaseUse use, MajorityLease lease, Supplier<MembershipView> view) {
-    DatabaseClient client = new DatabaseClient(self, use, lease, view);
+    var thread =
+        new ScheduledThreadPoolExecutor(1, Threads.daemonFactory("actormesh-announcements"));
+    var client = new DatabaseClient(self, use, lease::hasEnded, lease::lacksMajority, view, thread);
     var unused =
-        client.thread.scheduleWithFixedDelay(
+        thread.scheduleWithFixedDelay(
             client::onTimer, 0, AnnouncementStore.RENEWAL_INTERVAL_MILLIS, MILLISECONDS);
     return client;
   }
@@ -137,7 +146,7 @@ public final class DatabaseClient {
     }
   }
 
-  private void onTimer() {
+  void onTimer() {
     if (candidacy > 0 && --candidacy == 0) {
       rule.reset();
       decision = FoundingRule.CHECKING;
@@ -225,11 +234,11 @@ public final class DatabaseClient {
   }
 
   private Stage stage(boolean joined) {
-    if (lease.hasEnded() || rejected.isDone()) {
+    if (leaseEnded.getAsBoolean() || rejected.isDone()) {
       return Stage.STOPPED;
     }
     if (joined && (verified || use.arbiter())) {
-      return lease.lacksMajority() ? Stage.WITHOUT_MAJORITY : Stage.RUNNING;
+      return lacksMajority.getAsBoolean() ? Stage.WITHOUT_MAJORITY : Stage.RUNNING;
     }
     return rule.isCandidate() ? Stage.FOUNDING : Stage.STOPPED;
   }
