@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the signal of the next reminder neither stops announcements nor hides reminders. */
-@Tag("full")
+@Tag("extended")
 class SignalsTest {
 
   private static final NodeId NODE = new NodeId("host:1", 1);

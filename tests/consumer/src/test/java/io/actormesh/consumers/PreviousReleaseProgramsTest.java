@@ -76,6 +76,7 @@ class PreviousReleaseProgramsTest {
     assertTemplatePasses(release, folder);
   }
 
+  @Tag("soak")
   @Test
   @UsesRelease(PREVIEW_6)
   void samplesOfPreview6PassTheirTests(EarlierRelease release, @TempDir Path folder)
@@ -84,12 +85,14 @@ class PreviousReleaseProgramsTest {
         release, folder, Stream.concat(PREVIEW_5_SAMPLES.stream(), Stream.of("conduit")).toList());
   }
 
+  @Tag("soak")
   @Test
   @UsesRelease(PREVIEW_6)
   void springSampleOfPreview6PassesItsTests(EarlierRelease release, @TempDir Path folder) {
     assertSpringSamplePasses(release, folder);
   }
 
+  @Tag("soak")
   @Test
   @UsesRelease(PREVIEW_6)
   void projectFromTheTemplateOfPreview6PassesItsTests(EarlierRelease release, @TempDir Path folder)

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the formation and recovery of a mesh through its Lease in a real API server. */
 @JvmMeshTest(ProbeNode.class)
-@Tag("full")
+@Tag("extended")
 @StartsJvms
 @Timeout(value = 6, unit = TimeUnit.MINUTES)
 class MeshLeaseTest {
@@ -103,6 +103,7 @@ class MeshLeaseTest {
         .untilAsserted(() -> assertThat(Http.get(node.adminUri("/health/ready"))).contains(text));
   }
 
+  @Tag("full")
   @Test
   void applicationsFormOneMeshThatContinuesWhenMostContainersHaveTerminated(JvmMesh mesh)
       throws IOException {
@@ -138,6 +139,7 @@ class MeshLeaseTest {
     awaitRecorded();
   }
 
+  @Tag("full")
   @Test
   void podsThatSelectEachOtherFormOneMeshAlthoughTheirLeasesDiffer(JvmMesh mesh)
       throws IOException {
@@ -178,6 +180,7 @@ class MeshLeaseTest {
     awaitRecorded("next");
   }
 
+  @Tag("full")
   @Test
   void deletedPodPreventsASecondMeshUntilItHasStopped(JvmMesh mesh) throws IOException {
     JvmNode first = launch(mesh, "first", "greeter");

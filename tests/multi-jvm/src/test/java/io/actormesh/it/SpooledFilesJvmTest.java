@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @JvmMeshTest(value = Scans.class, seeds = 1)
-@Tag("full")
+@Tag("extended")
 @StartsJvms
 class SpooledFilesJvmTest {
 

@@ -24,9 +24,11 @@ final class BuildLock implements BeforeAllCallback {
     ExtensionContext.Store store = context.getStore(Namespace.create(BuildLock.class));
     // A nested class already has the lock of its enclosing class.
     if (store.get(FileChannel.class) == null) {
+      boolean beside =
+          Tier.isFull() && context.getRequiredTestClass().isAnnotationPresent(MostlyWaits.class);
+      String name = beside ? "waiting-jvms.lock" : "jvms.lock";
       FileChannel file =
-          FileChannel.open(
-              Files.createDirectories(ROOT_TARGET).resolve("jvms.lock"), CREATE, WRITE);
+          FileChannel.open(Files.createDirectories(ROOT_TARGET).resolve(name), CREATE, WRITE);
       // JUnit closes the channel after the class, which releases the lock.
       store.put(FileChannel.class, file);
       file.lock();

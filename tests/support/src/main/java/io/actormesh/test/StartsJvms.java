@@ -11,7 +11,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * The marker of a test class that runs nodes in separate JVMs. Only one such class runs at a time
  * in the whole build, because the nodes of several meshes starve each other on two cores, and are
  * then removed from their clusters. {@code ./test} runs these classes in one queue, with the class
- * path and the working directory of their module. Under Surefire, they take a file lock.
+ * path and the working directory of their module. Under Surefire, they take a file lock. {@link
+ * MostlyWaits} is the only exception.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

@@ -4,7 +4,7 @@ import io.actormesh.test.database.PostgresDatabase;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 
-@Tag("full")
+@Tag("extended")
 class PostgresDeletionTest extends DeletionContract {
 
   private @Nullable PostgresDatabase database;

@@ -1,6 +1,7 @@
 package io.actormesh.it.durable;
 
 import io.actormesh.it.durable.ArbiterRun.Fault;
+import io.actormesh.test.MostlyWaits;
 import io.actormesh.test.Needs;
 import io.actormesh.test.StartsJvms;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 12, unit = TimeUnit.MINUTES)
 @Tag("extended")
 @StartsJvms
+@MostlyWaits
 @Needs({"iproute2", "nftables"})
 class ArbiterFaultsTest {
 

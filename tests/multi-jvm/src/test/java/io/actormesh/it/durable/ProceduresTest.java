@@ -2,6 +2,7 @@ package io.actormesh.it.durable;
 
 import io.actormesh.it.durable.ProcedureRun.Scenario;
 import io.actormesh.test.EarlierRelease;
+import io.actormesh.test.MostlyWaits;
 import io.actormesh.test.Needs;
 import io.actormesh.test.StartsJvms;
 import io.actormesh.test.UsesRelease;
@@ -18,8 +19,9 @@ import org.junit.jupiter.api.io.TempDir;
  * nodes without an operator. New nodes have new addresses, and the former addresses are silent.
  */
 @Timeout(value = 12, unit = TimeUnit.MINUTES)
-@Tag("full")
+@Tag("extended")
 @StartsJvms
+@MostlyWaits
 @Needs({"iproute2", "nftables"})
 class ProceduresTest {
 
@@ -30,41 +32,49 @@ class ProceduresTest {
     run(Scenario.DUMP);
   }
 
+  @Tag("full")
   @Test
   void databaseIsMovedByEachMethodAndUpgraded() throws Exception {
     run(Scenario.MOVE);
   }
 
+  @Tag("full")
   @Test
   void meshResumesAfterAFullStopInEitherOrder() throws Exception {
     run(Scenario.FULL_STOP);
   }
 
+  @Tag("full")
   @Test
   void meshResumesOnABaseBackupOfRunningNodes() throws Exception {
     run(Scenario.BASE_BACKUP);
   }
 
+  @Tag("full")
   @Test
   void rebootedNodesResumeWithTheirDirectories() throws Exception {
     run(Scenario.REBOOT);
   }
 
+  @Tag("full")
   @Test
   void greenTakesOverFromBlueOnlyAsASuccessor() throws Exception {
     run(Scenario.BLUE_GREEN);
   }
 
+  @Tag("full")
   @Test
   void isolatedZoneStopsItsSingletonBeforeItIsReplaced() throws Exception {
     run(Scenario.ZONE);
   }
 
+  @Tag("full")
   @Test
   void replacementThatNeverJoinedDoesNotCountAsASilentMember() throws Exception {
     run(Scenario.KILLED_REPLACEMENT);
   }
 
+  @Tag("full")
   @Test
   @UsesRelease("73f62d39")
   void loneNodeOutlastsADatabaseRestartButStopsBeforePreview7ReplacesIt(EarlierRelease release)

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Timeout;
  * their steps, and compares the results with the records of the {@link Partner}.
  */
 @JvmMeshTest(OrderNode.class)
-@Tag("full")
+@Tag("extended")
 @StartsJvms
 class WorkflowCrashTest {
   private static final long TIMEOUT_SECONDS = Customers.TIMEOUT.toSeconds();
