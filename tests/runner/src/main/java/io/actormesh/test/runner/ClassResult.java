@@ -19,6 +19,9 @@ record ClassResult(int passed, List<String> failures, List<String> skips, Durati
   /** The maximum length of a message. The output file of the class has the complete text. */
   private static final int MAX_MESSAGE_LENGTH = 2_000;
 
+  /** The prefix of the skip reasons that {@code Prerequisites} gives. */
+  private static final String MISSING = "Missing prerequisite: ";
+
   static ClassResult failed(String message, Duration duration) {
     return new ClassResult(0, List.of(message), List.of(), duration);
   }
@@ -26,6 +29,14 @@ record ClassResult(int passed, List<String> failures, List<String> skips, Durati
   ClassResult withFailure(String message) {
     return new ClassResult(
         passed, Stream.concat(failures.stream(), Stream.of(message)).toList(), skips, duration);
+  }
+
+  /** Returns the programs and system features for lack of which tests were skipped. */
+  List<String> missingPrerequisites() {
+    return skips.stream()
+        .filter(reason -> reason.startsWith(MISSING))
+        .map(reason -> reason.substring(MISSING.length()))
+        .toList();
   }
 
   static ClassResult readFrom(DataInput in) throws IOException {

@@ -15,9 +15,6 @@ import java.util.function.Supplier;
 /** Prints the progress and the summary of a run. Thread-safe. */
 final class Report {
 
-  /** The prefix of the skip reasons that {@code Prerequisites} gives. */
-  private static final String MISSING = "Missing prerequisite: ";
-
   private static final int SLOWEST_CLASSES = 10;
   private static final int MAX_LISTED_FAILURES = 50;
 
@@ -26,6 +23,8 @@ final class Report {
   private final List<TestClass> classes;
   private final Map<TestClass, ClassResult> results = new LinkedHashMap<>();
   private final Map<String, Duration> phases = new LinkedHashMap<>();
+  private int earlierPasses;
+  private List<String> repeats = List.of();
 
   /**
    * Creates a report for the given classes.
@@ -44,6 +43,20 @@ final class Report {
 
   synchronized void addPhase(String name, Duration duration) {
     phases.put(name, duration);
+  }
+
+  /** Announces that this run omits classes that have passed on the same commit. */
+  synchronized void resume(int passedClasses) {
+    earlierPasses = passedClasses;
+    out.printf(
+        "Resuming: %d of %d classes have already passed on this commit, and are not run again."
+            + " To run them all, pass --fresh.%n",
+        passedClasses, passedClasses + classes.size());
+  }
+
+  /** Sets the earlier failures of the classes that have passed since. */
+  synchronized void setRepeats(List<String> repeats) {
+    this.repeats = repeats;
   }
 
   /** Records a result. Prints a line for a failed class, and for a module that has finished. */
@@ -78,7 +91,7 @@ final class Report {
   /** Returns whether every class has run, at least one test has passed, and none has failed. */
   synchronized boolean passed() {
     return results.size() == classes.size()
-        && results.values().stream().anyMatch(result -> result.passed() > 0)
+        && (earlierPasses > 0 || results.values().stream().anyMatch(result -> result.passed() > 0))
         && results.values().stream().allMatch(result -> result.failures().isEmpty());
   }
 
@@ -86,10 +99,12 @@ final class Report {
   synchronized void printSummary(Optional<Duration> budget) {
     printTimes();
     printFailures();
+    if (!repeats.isEmpty()) {
+      out.println("These classes failed on this commit before they passed. Each is a bug to fix:");
+      repeats.forEach(repeat -> out.println("  " + repeat));
+    }
     results.values().stream()
-        .flatMap(result -> result.skips().stream())
-        .filter(reason -> reason.startsWith(MISSING))
-        .map(reason -> reason.substring(MISSING.length()))
+        .flatMap(result -> result.missingPrerequisites().stream())
         .distinct()
         .sorted()
         .forEach(missing -> out.println("Did not run the tests that need " + missing + "."));
@@ -109,7 +124,9 @@ final class Report {
   private void printTimes() {
     out.printf("%nTime by phase:%n");
     phases.forEach((name, duration) -> out.printf("%6s  %s%n", format(duration), name));
-    out.printf("%nSlowest classes:%n");
+    if (!results.isEmpty()) {
+      out.printf("%nSlowest classes:%n");
+    }
     results.entrySet().stream()
         .sorted(Map.Entry.comparingByValue(comparing(ClassResult::duration).reversed()))
         .limit(SLOWEST_CLASSES)

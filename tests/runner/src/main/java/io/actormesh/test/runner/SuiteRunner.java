@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toSet;
 import io.actormesh.test.selection.TestSource;
 import io.actormesh.test.selection.TestSources;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,6 +14,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
@@ -21,14 +23,20 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The main class, which {@code ./test} starts in the repository's root after the build. One lane
- * runs the multi-JVM queue while the others run the light tests.
+ * runs the multi-JVM queue, another begins with the meshes that mostly wait, and the rest of their
+ * time and the other lanes go to the light tests.
  *
  * <p>The system property {@code test.only} restricts the run to the classes that {@link
  * TestSources#testsMatching} returns. {@code test.modules} and {@code test.run} replace the
  * directories of the module descriptions and of this run.
+ *
+ * <p>If {@code test.commit} is not empty, the run adds to that commit's {@link CommitResults} in
+ * the directory {@code test.results}, under the name {@code test.phase}. With {@code test.resume},
+ * it omits the classes that have passed.
  */
 public final class SuiteRunner {
 
@@ -50,17 +58,36 @@ public final class SuiteRunner {
   private final List<TestClass> classes;
   private final Report report;
   private final FailedClasses failed;
+  private final @Nullable CommitResults recorded;
+  private final int earlierPasses;
   private final long startNanos;
 
   private SuiteRunner(Suite suite, String options, Duration earlierPhases) throws IOException {
     this.suite = suite;
     this.startNanos = System.nanoTime();
     this.durations = Durations.parse(Files.readAllLines(Durations.FILE), suite.full());
-    this.classes = find(suite, System.getProperty("test.only", ""));
+    this.recorded = openResults(System.getProperty("test.commit", ""));
+    List<TestClass> selected = find(suite, System.getProperty("test.only", ""));
+    this.classes =
+        recorded != null && Boolean.getBoolean("test.resume")
+            ? recorded.remaining(selected)
+            : selected;
+    this.earlierPasses = selected.size() - classes.size();
     this.report = new Report(System.out, () -> earlierPhases.plus(elapsed()), classes);
     // Some tests write to the directory target of their working directory.
     Files.createDirectories(RUN.resolve("target"));
     this.failed = new FailedClasses(RUN.resolve("failed.txt"), options, classes);
+  }
+
+  private static @Nullable CommitResults openResults(String commit) throws IOException {
+    if (commit.isEmpty()) {
+      return null;
+    }
+    return new CommitResults(
+        Path.of(System.getProperty("test.results", ""), commit),
+        System.getProperty("test.phase", ""),
+        !System.getenv().getOrDefault("CI", "").matches("|false|0"),
+        () -> WorkTree.isAt(Path.of(""), commit));
   }
 
   private static List<TestClass> find(Suite suite, String only) throws IOException {
@@ -108,18 +135,14 @@ public final class SuiteRunner {
   }
 
   private boolean run() throws IOException, InterruptedException, ExecutionException {
-    Schedule queue = schedule(true);
-    Schedule light = schedule(false);
+    if (earlierPasses > 0) {
+      report.resume(earlierPasses);
+    }
+    Schedule light = schedule(Workload.LIGHT);
     List<Callable<Duration>> lanes = new ArrayList<>();
-    lanes.add(
-        () -> {
-          Lane lane = lane(0);
-          lane.drain(queue);
-          Duration queueTime = elapsed();
-          lane.drain(light);
-          return queueTime;
-        });
-    for (int number = 1; number < LANES; number++) {
+    lanes.add(queueThenLight(lane(0), schedule(Workload.QUEUE), light));
+    lanes.add(queueThenLight(lane(1), schedule(Workload.WAITING), light));
+    for (int number = 2; number < LANES; number++) {
       Lane lane = lane(number);
       lanes.add(
           () -> {
@@ -134,15 +157,41 @@ public final class SuiteRunner {
     }
     report.addPhase("Tests", elapsed());
     report.addPhase("  The multi-JVM queue", ends.get(0));
-    report.addPhase("  The light tests beside it", Collections.max(ends.subList(1, ends.size())));
-    // A leak is reported after a garbage collection, which can follow the end of its class.
-    for (TestClass test : classes) {
-      Leaks.find(test).ifPresent(leak -> report.addFailure(test, leak));
+    if (suite.full()) {
+      report.addPhase("  The waiting meshes beside it", ends.get(1));
     }
-    report.results().forEach((test, result) -> failed.add(test, !result.failures().isEmpty()));
+    if (LANES > 2) {
+      report.addPhase("  The light tests beside it", Collections.max(ends.subList(2, LANES)));
+    }
+    addLateLeaks();
     Files.write(RUN.resolve(Durations.FILE.getFileName()), durations.format(report.results()));
+    if (recorded != null) {
+      report.setRepeats(recorded.saveRepeats());
+    }
     report.printSummary(suite.budget());
     return report.passed();
+  }
+
+  /** Returns a task that runs both schedules, and returns the time at which the queue ended. */
+  private Callable<Duration> queueThenLight(Lane lane, Schedule queue, Schedule light) {
+    return () -> {
+      lane.drain(queue);
+      Duration queueTime = elapsed();
+      lane.drain(light);
+      return queueTime;
+    };
+  }
+
+  /** Fails the classes whose leak was reported by a garbage collection after their end. */
+  private void addLateLeaks() throws IOException {
+    for (Map.Entry<TestClass, ClassResult> each : report.results().entrySet()) {
+      TestClass test = each.getKey();
+      Optional<String> leak = Leaks.find(test);
+      if (leak.isPresent() && each.getValue().failures().isEmpty()) {
+        report.addFailure(test, leak.get());
+        save(test, each.getValue().withFailure(leak.get()));
+      }
+    }
   }
 
   private Lane lane(int number) {
@@ -150,13 +199,26 @@ public final class SuiteRunner {
   }
 
   private void addResult(TestClass test, ClassResult result) {
-    report.add(test, result);
-    failed.add(test, !result.failures().isEmpty());
+    try {
+      // An interrupted run must not leave a pass of a class that has leaked.
+      ClassResult checked = Leaks.find(test).map(result::withFailure).orElse(result);
+      report.add(test, checked);
+      save(test, checked);
+    } catch (IOException e) {
+      throw new UncheckedIOException("Failed to record the result of " + test.label(), e);
+    }
   }
 
-  private Schedule schedule(boolean queued) {
+  private void save(TestClass test, ClassResult result) throws IOException {
+    failed.add(test, !result.failures().isEmpty());
+    if (recorded != null) {
+      recorded.add(test, result);
+    }
+  }
+
+  private Schedule schedule(Workload workload) {
     List<TestClass> selected = new ArrayList<>(classes);
-    selected.removeIf(test -> test.has(TestClass.STARTS_JVMS) != queued);
+    selected.removeIf(test -> Workload.of(test, suite) != workload);
     if (suite.seed().isEmpty()) {
       return Schedule.longestFirst(selected, durations);
     }

@@ -13,6 +13,9 @@ record TestClass(TestModule module, String name, TestJvm jvm, Set<String> tags) 
   /** The tag of {@code @StartsJvms}, whose classes form the multi-JVM queue. */
   static final String STARTS_JVMS = "starts-jvms";
 
+  /** The tag of {@code @MostlyWaits}, whose classes form a second queue in the full suite. */
+  static final String MOSTLY_WAITS = "mostly-waits";
+
   /** The tag of {@code @ModuleJvm}, whose classes do not share a JVM with other modules. */
   static final String MODULE_JVM = "module-jvm";
 

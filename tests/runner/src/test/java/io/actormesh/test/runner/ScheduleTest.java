@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -52,6 +53,19 @@ class ScheduleTest {
     Schedule schedule = new Schedule(List.of(first, other, last), Durations.parse(List.of()));
     assertThat(schedule.next(null)).containsExactly(first, last);
     assertThat(schedule.next(first.jvm())).containsExactly(other);
+  }
+
+  @Test
+  void waitingMeshLeavesTheQueueOnlyInTheFullSuite() {
+    TestClass mesh = Fixtures.testClass("a/Mesh", TestClass.STARTS_JVMS);
+    TestClass waiting =
+        Fixtures.testClass("a/Waiting", TestClass.STARTS_JVMS, TestClass.MOSTLY_WAITS);
+    Suite all = Suite.named("all", OptionalLong.empty());
+
+    assertThat(Workload.of(waiting, all)).isEqualTo(Workload.WAITING);
+    assertThat(Workload.of(waiting, Suite.named("ci", all.seed()))).isEqualTo(Workload.QUEUE);
+    assertThat(Workload.of(mesh, all)).isEqualTo(Workload.QUEUE);
+    assertThat(Workload.of(Fixtures.testClass("a/Unit"), all)).isEqualTo(Workload.LIGHT);
   }
 
   @Test
