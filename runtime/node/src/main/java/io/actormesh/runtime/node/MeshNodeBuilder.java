@@ -41,7 +41,44 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
-/** A builder that configures and starts a {@link MeshNode}. Not thread-safe. */
+/**
+ * A builder that configures and starts a {@link MeshNode}. Not thread-safe.
+ *
+ * <pre>{@code
+ * MeshNode node = MeshNode.builder()
+ *     .host(Greeter.CONTRACT, Greeter::create)
+ *     .host(Counter.ENTITY, Placement.keyed("id"))
+ *     .expose(Greeter.CONTRACT, http -> http.get("/greet/{name}", Greet.class))
+ *     .start();
+ * }</pre>
+ *
+ * <p>Set {@code actormesh.edition} in {@code application.conf} to select the current defaults.
+ *
+ * <table>
+ *   <caption>The forms of a service</caption>
+ *   <tr><th>Form</th><th>Use it for</th><th>Method</th></tr>
+ *   <tr>
+ *     <td>Actor</td>
+ *     <td>In-memory state, timers, children or ordered messages</td>
+ *     <td>{@link #host(ServiceContract, Supplier)}, optionally with a {@link Placement}</td>
+ *   </tr>
+ *   <tr>
+ *     <td>Functions</td>
+ *     <td>Stateless handlers that query a database or call other services</td>
+ *     <td>{@link #hostWith(ServiceContract, Function)} with {@link ServiceClients#handlers}</td>
+ *   </tr>
+ *   <tr>
+ *     <td>{@link DurableEntity}</td>
+ *     <td>Stored state for each key, such as a cart or an account</td>
+ *     <td>{@link #host(DurableEntity, KeyedPlacement)}</td>
+ *   </tr>
+ *   <tr>
+ *     <td>{@link Workflow}</td>
+ *     <td>A process with steps, compensations, signals and timeouts</td>
+ *     <td>{@link #host(Workflow)}</td>
+ *   </tr>
+ * </table>
+ */
 public final class MeshNodeBuilder {
 
   private final List<Hosting<?>> hostings = new ArrayList<>();
@@ -60,11 +97,14 @@ public final class MeshNodeBuilder {
   MeshNodeBuilder() {}
 
   /**
-   * Hosts a service on this node, unless {@code MESH_SERVICES} excludes it. The service's policy
-   * sets the number of instances, which is 1 by default.
+   * Hosts a stateless service on this node, unless {@code MESH_SERVICES} excludes it.
    *
-   * @param behavior creates the behavior of an instance; called once per instance and on each
-   *     restart
+   * <p>The policy's {@code instances} sets the number of actors. With an edition, the default is 1.
+   * Without one, it is {@code auto}, which adds actors while calls queue behind blocked handlers.
+   *
+   * @param behavior creates the behavior of an actor; called for each actor, including those that
+   *     {@code auto} adds, and on each restart. Create shared resources, such as a connection pool,
+   *     outside of it
    */
   @CanIgnoreReturnValue
   public <C> MeshNodeBuilder host(ServiceContract<C> contract, Supplier<Behavior<C>> behavior) {
@@ -72,7 +112,9 @@ public final class MeshNodeBuilder {
   }
 
   /**
-   * Hosts a service that calls other services.
+   * Hosts a stateless service that calls other services, or that consists of {@linkplain
+   * ServiceClients#handlers functions}. It otherwise behaves like {@link #host(ServiceContract,
+   * Supplier)}.
    *
    * @param behavior creates the behavior of an instance, given access to the clients of other
    *     services
@@ -111,7 +153,8 @@ public final class MeshNodeBuilder {
   }
 
   /**
-   * Hosts a keyed service, which has one actor (entity) per key.
+   * Hosts a keyed service, which has one actor (entity) per key. For stored state, prefer {@link
+   * #host(DurableEntity, KeyedPlacement)}, unless the entity needs timers, a stash or calls.
    *
    * @param placement the result of {@link Placement#keyed}; must be the same on every node that
    *     hosts the service

@@ -6,9 +6,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Defines where the instances of a service run, either on every node that hosts the service or as a
- * cluster singleton, and sets their labels and weight. All nodes that host a service must agree on
- * whether it is a singleton. Immutable.
+ * The nodes on which a service runs: {@linkplain #everywhere every node} that hosts it, {@linkplain
+ * #single one node}, or {@linkplain #keyed(String) one node for each key}. It also sets the labels
+ * and the weight of the instances. All nodes that host a service must use the same kind of
+ * placement. Immutable.
  */
 public final class Placement {
 
@@ -58,15 +59,19 @@ public final class Placement {
   /**
    * Returns the placement of a keyed service, which has one actor (entity) per key, such as a cart,
    * an account or a device. Each entity runs on one node at a time. It is created by the first call
-   * for its key, on the node that owns the key, and is passivated when idle. The entity's behavior
-   * is created from the key:
+   * for its key, on the node that owns the key, and is passivated when idle. A {@link
+   * DurableEntity} stores its state, and recovers it after a passivation or a move:
+   *
+   * <pre>{@code
+   * .host(Cart.ENTITY, Placement.keyed("cartId"))
+   * }</pre>
+   *
+   * <p>An entity can also be any behavior, which is created from the key. It then loses its state,
+   * unless it is a Pekko Persistence behavior, such as an {@code EventSourcedBehavior}:
    *
    * <pre>{@code
    * .host(Cart.CONTRACT, Placement.keyed("cartId"), cartId -> Cart.create(cartId))
    * }</pre>
-   *
-   * <p>An entity loses its in-memory state when it is passivated or moved. A Pekko Persistence
-   * behavior, such as an {@code EventSourcedBehavior}, recovers its state.
    *
    * @param field the name of the record component that contains the key in every message of the
    *     service. The key must be a string, an integer, a UUID or an enum constant. Use a path such

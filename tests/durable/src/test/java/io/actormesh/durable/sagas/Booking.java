@@ -1,17 +1,16 @@
 package io.actormesh.durable.sagas;
 
+import static io.actormesh.runtime.node.EntityDecision.persist;
+import static io.actormesh.runtime.node.EntityDecision.reply;
+
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.node.DurableEntity;
+import io.actormesh.runtime.node.EntityDecision;
 import java.util.Map;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.persistence.typed.PersistenceId;
-import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
-import org.apache.pekko.persistence.typed.javadsl.Effect;
-import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 
 /** The entity of docs/how-to/sagas.md. */
-final class Booking
-    extends EventSourcedBehavior<Booking.Command, Booking.Changed, Booking.Changed> {
+final class Booking {
   static final ServiceContract<Command> CONTRACT =
       ServiceContract.builder("booking", Command.class)
           .operation(Advance.class, op -> op.internal().idempotent())
@@ -49,47 +48,27 @@ final class Booking
 
   record Changed(Stage stage, String wallet, long cents) {}
 
-  Booking(String id) {
-    super(PersistenceId.of("booking", id));
-  }
+  static final DurableEntity<Command, Changed, Changed> ENTITY =
+      DurableEntity.builder(CONTRACT, Changed.class, Changed.class)
+          .emptyState(id -> new Changed(Stage.NEW, "", 0))
+          .fold((state, event) -> event)
+          .on(
+              Place.class,
+              Place::replyTo,
+              (state, place) -> change(state, Stage.PLACED, place.wallet(), place.cents()))
+          .on(
+              Advance.class,
+              Advance::replyTo,
+              (state, advance) -> change(state, advance.stage(), state.wallet(), state.cents()))
+          .build();
 
-  @Override
-  public Changed emptyState() {
-    return new Changed(Stage.NEW, "", 0);
-  }
-
-  @Override
-  public CommandHandler<Command, Changed, Changed> commandHandler() {
-    return newCommandHandlerBuilder()
-        .forAnyState()
-        .onCommand(
-            Place.class,
-            (state, place) ->
-                change(
-                    state,
-                    new Changed(Stage.PLACED, place.wallet(), place.cents()),
-                    place.replyTo()))
-        .onCommand(
-            Advance.class,
-            (state, advance) ->
-                change(
-                    state,
-                    new Changed(advance.stage(), state.wallet(), state.cents()),
-                    advance.replyTo()))
-        .build();
-  }
-
-  private Effect<Changed, Changed> change(Changed state, Changed input, ActorRef<Stage> replyTo) {
-    Stage next = state.stage().after(input.stage());
+  private static EntityDecision<Changed, Changed, Stage> change(
+      Changed state, Stage input, String wallet, long cents) {
+    Stage next = state.stage().after(input);
     return next == state.stage()
-        ? Effect().reply(replyTo, next)
-        : Effect()
-            .persist(new Changed(next, input.wallet(), input.cents()))
-            .thenReply(replyTo, Changed::stage);
+        ? reply(next)
+        : persist(new Changed(next, wallet, cents), Changed::stage);
   }
 
-  @Override
-  public EventHandler<Changed, Changed> eventHandler() {
-    return (state, event) -> event;
-  }
+  private Booking() {}
 }

@@ -114,8 +114,8 @@ abstract class StepContract {
         .consume(
             EventConsumer.fromNow("steps", Item.CONTRACT, Item.Put.class),
             (event, clients) -> requireNonNull(handlers.get(event.key())).apply(clients))
-        .host(Funds.CONTRACT, Placement.keyed("id").storing(Funds.Change.class), Funds::new)
-        .host(Booking.CONTRACT, Placement.keyed("id").storing(Booking.Changed.class), Booking::new)
+        .host(Funds.ENTITY, Placement.keyed("id"))
+        .host(Booking.ENTITY, Placement.keyed("id"))
         .consume(
             EventConsumer.fromNow("unsafe", Booking.CONTRACT, Booking.Changed.class),
             StepContract::timeOutWithReminder);
