@@ -1,4 +1,11 @@
-/** Database storage for the state of persistent actors, based on the Pekko JDBC plugin. */
+/**
+ * Database storage for entities, reminders, consumers, views, topics and the arbiter, based on the
+ * Pekko JDBC plugin.
+ *
+ * <p>{@code JdbcStateStore} is the entry point. {@code FunctionEntity} runs a {@code
+ * DurableEntity}, and {@code BatchingJournal} commits its events. "The write path" in {@code
+ * docs/internals/ARCHITECTURE.md} follows a write through these classes and their threads.
+ */
 @ApiStatus.Internal
 @NullMarked
 package io.actormesh.state;
