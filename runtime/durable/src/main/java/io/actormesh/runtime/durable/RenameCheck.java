@@ -277,9 +277,7 @@ final class RenameCheck {
     }
     String advice = problem + " To use them, " + fix;
     PrefixCheck mode = node.settings().state().prefixCheck();
-    if (!postponed
-        && (mode == PrefixCheck.STRICT
-            || (mode == PrefixCheck.RENAMES && formerNames.contains(writer)))) {
+    if (!postponed && mode == PrefixCheck.STRICT) {
       throw new StartRejectedException(
           "The entities of " + service.name() + " would start without their stored data.",
           List.of(

@@ -54,8 +54,6 @@ final class StateKeys {
             Map.of(
                 "warn",
                 PrefixCheck.WARN,
-                "renames",
-                PrefixCheck.RENAMES,
                 "strict",
                 PrefixCheck.STRICT)));
   }

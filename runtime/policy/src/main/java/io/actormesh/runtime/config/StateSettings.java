@@ -42,8 +42,6 @@ public record StateSettings(
   public enum PrefixCheck {
     /** None. The node only warns. */
     WARN,
-    /** The data belongs to a former name of the service. */
-    RENAMES,
     /** The data belongs to the current or a former name of the service. */
     STRICT
   }
@@ -67,7 +65,7 @@ public record StateSettings(
         createsTables,
         true,
         "",
-        PrefixCheck.RENAMES);
+        PrefixCheck.WARN);
   }
 
   /** Returns whether the node uses an embedded database, which other nodes cannot read. */

@@ -44,7 +44,7 @@ class RenamedServiceTest {
   private static final ServiceContract<Add> BASKET = Tally.contract("basket");
   private static final ServiceContract<Add> CART = Tally.contract("cart");
   private static final String STRICT = "actormesh.edition = 2027.1";
-  private static final String RENAMES = "actormesh.state.prefix-check = renames";
+  private static final String EARLIER = "actormesh.edition = 2027";
 
   interface Plain {
     record Item(int amount) {}
@@ -119,7 +119,7 @@ class RenamedServiceTest {
     Queue<String> received = new ConcurrentLinkedQueue<>();
     deploy(basket, host(basket).andThen(RenamedServiceTest::remindCarl), 1, received);
 
-    assertRejected(RENAMES, host(cart), "basket|");
+    assertRejected(STRICT, host(cart), "basket|");
     String update = "UPDATE actormesh_reminder SET service = 'cart' WHERE service = 'basket';";
     log.awaitMessage("The reminders of basket", update);
     Sql.execute(url, update);
@@ -188,7 +188,7 @@ class RenamedServiceTest {
   void prefixWithoutItsSeparatorIsRejected() {
     assertThat(add(BASKET, STRICT, host(Annotated.named(BASKET)))).isOne();
 
-    assertRejected(RENAMES, host(Annotated.named(CART), "basket"), "basket|");
+    assertRejected(STRICT, host(Annotated.named(CART), "basket"), "basket|");
   }
 
   @Test
@@ -222,7 +222,7 @@ class RenamedServiceTest {
     assertThat(add(CART, STRICT, host(cart, "Cart-"))).isOne();
 
     assertRejected(STRICT, host(cart), "Cart-");
-    Tally.start(url, RENAMES, host(cart)).close();
+    Tally.start(url, EARLIER, host(cart)).close();
     assertThat(add(CART, STRICT + "\nactormesh.state.prefix-check = warn", host(cart))).isOne();
     assertThat(add(CART, STRICT, host(cart))).isEqualTo(2);
 
@@ -245,10 +245,20 @@ class RenamedServiceTest {
   }
 
   @Test
-  void behaviorWhoseIdContainsTheServiceIsRejected() {
-    assertThat(add(BASKET, RENAMES, behavior(BASKET, "Basket"))).isOne();
+  void newServiceWithAnnotatedTypesOnlyWarnsBeforeTheEdition() {
+    assertThat(add(BASKET, STRICT, host(Plain.named(BASKET)))).isOne();
+    ServiceContract<Add> wishes = Tally.contract("wishes");
 
-    assertRejected(RENAMES, behavior(CART, "Cart"), "Basket|");
+    assertThat(add(wishes, EARLIER, host(Annotated.named(wishes)))).isOne();
+
+    assertThat(warnings()).singleElement().asString().contains("persistenceIdPrefix");
+  }
+
+  @Test
+  void behaviorWhoseIdContainsTheServiceIsRejected() {
+    assertThat(add(BASKET, STRICT, behavior(BASKET, "Basket"))).isOne();
+
+    assertRejected(STRICT, behavior(CART, "Cart"), "Basket|");
 
     assertThat(add(CART, STRICT, behavior(CART, "Basket"))).isEqualTo(2);
   }
