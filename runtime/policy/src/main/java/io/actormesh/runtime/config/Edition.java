@@ -46,6 +46,7 @@ public final class Edition {
                   Map.entry("actormesh.ingress.auth.jwt.allow-id-tokens", "off"),
                   Map.entry("actormesh.ingress.auth.recheck-streams", "on"),
                   Map.entry("actormesh.ingress.limit-file-streams", "on"),
+                  Map.entry("actormesh.node.exempt-nested-calls", "on"),
                   Map.entry("actormesh.node.interrupt-functions-after", "10 s"),
                   Map.entry("actormesh.node.max-call-depth", "100"),
                   Map.entry("actormesh.node.retry-unauthenticated-steps", "on"),

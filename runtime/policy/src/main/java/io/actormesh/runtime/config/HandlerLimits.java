@@ -10,17 +10,19 @@ import org.jetbrains.annotations.ApiStatus;
  *
  * @param maxCallDepth the maximum number of calls in a chain of nested calls
  * @param interruptAfter the time past its deadline after which a function is interrupted, if ever
+ * @param exemptsNestedCalls whether nested calls may exceed a configured concurrency limit
  * @hidden
  */
 @ApiStatus.Internal
-public record HandlerLimits(int maxCallDepth, Optional<Duration> interruptAfter) {
+public record HandlerLimits(
+    int maxCallDepth, Optional<Duration> interruptAfter, boolean exemptsNestedCalls) {
   private static final String DEPTH = "max-call-depth";
 
   /** Reads the settings from a configuration that the node validates. */
   public static HandlerLimits of(Config config) {
     return config.hasPath("actormesh.node." + DEPTH)
         ? read(StrictConfig.of(Edition.resolved(config), "actormesh", new Findings()))
-        : new HandlerLimits(Integer.MAX_VALUE, Optional.empty());
+        : new HandlerLimits(Integer.MAX_VALUE, Optional.empty(), false);
   }
 
   static HandlerLimits read(StrictConfig root) {
@@ -34,6 +36,7 @@ public record HandlerLimits(int maxCallDepth, Optional<Duration> interruptAfter)
             Duration.ZERO);
     return new HandlerLimits(
         node.integerOr(DEPTH, 100_000, "unlimited", Integer.MAX_VALUE),
-        after.isZero() ? Optional.empty() : Optional.of(after));
+        after.isZero() ? Optional.empty() : Optional.of(after),
+        node.flag("exempt-nested-calls"));
   }
 }

@@ -278,7 +278,7 @@ public final class Instance<C> {
       return tooDeep(call, maxDepth + " calls (actormesh.node.max-call-depth)");
     }
     call.reentrant =
-        !call.oneWay() && actors.functions() != null && call.chain().isAwaitedBy(service.name());
+        !call.oneWay() && call.chain().isAwaitedBy(service.name()) && actors.mayReserveThreads();
     return call.reentrant ? reserved.check(call) : null;
   }
 

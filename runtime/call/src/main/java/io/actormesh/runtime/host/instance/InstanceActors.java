@@ -218,6 +218,15 @@ public final class InstanceActors {
     return boundedPool() != null || !load.permits().isDefault();
   }
 
+  /**
+   * Returns whether nested calls may run on {@link ReservedThreads}. They then exceed a configured
+   * limit even if their caller does not wait for them, because the node cannot observe that.
+   */
+  boolean mayReserveThreads() {
+    return functions() != null
+        && (service.host().dispatchers().limits().exemptsNestedCalls() || !hasConfiguredLimit());
+  }
+
   private void start(int actors, long now) {
     for (int i = 0; i < actors; i++) {
       starting++;

@@ -268,7 +268,7 @@ public final class InstanceScheduler<C> {
   private void resolveMutualWait(long now) {
     if (load.queued() > 0
         && now - load.lastStartNanos() > STALL_NANOS
-        && actors.functions() != null) {
+        && actors.mayReserveThreads()) {
       MutualWait<C> wait = new MutualWait<>();
       openCalls.forEach(wait);
       for (HostedCall<C> call : wait.blockedCalls(actors.hasConfiguredLimit())) {
