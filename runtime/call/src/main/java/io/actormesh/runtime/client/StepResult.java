@@ -21,6 +21,9 @@ record StepResult(Kind kind, Outcome outcome) {
 
   private static final Set<Integer> UNAUTHENTICATED = Set.of(401, 407);
 
+  /** The statuses that reject the form of a request, so no attempt can have been processed. */
+  private static final Set<Integer> MALFORMED = Set.of(411, 414, 415, 431);
+
   /** The status for a request whose {@code Idempotency-Key} is still being processed. */
   private static final int CONFLICT = 409;
 
@@ -45,8 +48,13 @@ record StepResult(Kind kind, Outcome outcome) {
    * @param earlier the attempts before the call, whose own retries are in its history
    * @param limited whether the step has a limit
    * @param retriesUnauthenticated whether 401 and 407 are failures instead of rejections
+   * @param inWorkflow whether the call belongs to a workflow's step
    */
-  record Rules(EarlierAttempts earlier, boolean limited, boolean retriesUnauthenticated) {}
+  record Rules(
+      EarlierAttempts earlier,
+      boolean limited,
+      boolean retriesUnauthenticated,
+      boolean inWorkflow) {}
 
   static StepResult of(Call<?> sent, StepReplies replies, Rules rules, Instant now) {
     boolean retried =
@@ -68,9 +76,11 @@ record StepResult(Kind kind, Outcome outcome) {
     if (!(outcome.failure() instanceof Rejected)) {
       return new StepResult(outcome.failure() == null ? Kind.SUCCEEDED : Kind.FAILED, outcome);
     }
+    boolean malformed = error != null && MALFORMED.contains(error.status());
     boolean conclusive =
         earlier == EarlierAttempts.NONE
             || (sent.idempotency != null && sent.target.operation().deduplicated())
+            || (malformed && !rules.limited() && !rules.inWorkflow())
             || (!rules.limited()
                 && (earlier == EarlierAttempts.UNRECORDED || replies.isIdempotent(sent)));
     return new StepResult(conclusive ? Kind.REJECTED : Kind.UNKNOWN, outcome);

@@ -230,7 +230,10 @@ record StoredStep<C>(
     StepRecord known = accepted ? before.with(EarlierAttempts.NONE) : before;
     var rules =
         new StepResult.Rules(
-            known.earlier(), step.limit() != null, isInWorkflow() || steps.retriesUnauthenticated);
+            known.earlier(),
+            step.limit() != null,
+            isInWorkflow() || steps.retriesUnauthenticated,
+            isInWorkflow());
     StepResult result = StepResult.of(sent, replies, rules, steps.node.clock().instant());
     return switch (result.kind()) {
       case SUCCEEDED -> storeReply(before, result.outcome());

@@ -196,6 +196,9 @@ class StepResponsesTest {
     "POST, 504-429-409-201, 201",
     "POST, 504-422-201, 201",
     "POST, 504-401-201, 201",
+    "POST, 503-402-201, 201",
+    "POST, 503-415-201, rejected",
+    "PUT, 503-411-201, rejected",
     "POST, 409-201, rejected",
     "POST, 429-409-201, rejected",
     "POST, 429-422-201, rejected",
@@ -214,6 +217,7 @@ class StepResponsesTest {
     "504-409-201, SUCCEEDED",
     "504-409, UNKNOWN",
     "504-422-201, UNKNOWN",
+    "504-415-201, UNKNOWN",
     "409, REJECTED"
   })
   void limitedStepRetriesAConflictUntilItsLimit(String script, StepOutcome expected) {
