@@ -273,7 +273,7 @@ record StoredStep<C>(
             : isInWorkflow() ? FailureCode.STEP_ABANDONED : FailureCode.SERVICE_FAILED;
     return retryLater(
         next,
-        MeshFailure.of(
+        sent.failure(
             sent.detail(code, Started.MAYBE, message, response.retryAfter().orElse(null))));
   }
 
