@@ -60,6 +60,11 @@ class TokenTypesTest {
           JWT                      | {"typ":"Bearer","at_hash":"x"}       | accepted   | accepted
           JWT                      | {"events":["a:b"],"type":"offline"}  | accepted   | accepted
           JWT                      | {"events":{"concert":1},"typ":[7]}   | accepted   | accepted
+          JWT                      | {"events":{"conf:2027":"organizer"}} | accepted   | accepted
+          JWT                      | {"events":{"conf:2027":{"seat":4}}}  | accepted   | accepted
+          JWT                      | {"events":{"https://a.example":[1]}} | accepted   | accepted
+          JWT | {"events":{"http://schemas.openid.net/event/backchannel-logout":{},"revoke_offline_access":true}} | token-type | token-type
+          JWT | {"events":{"https://schemas.openid.net/secevent/risc/event-type/account-disabled":{"reason":"x"}}} | token-type | token-type
           logout+jwt               | {}                                   | token-type | token-type
           Application/SecEvent+JWT | {}                                   | token-type | token-type
           token-introspection+jwt  | {}                                   | token-type | token-type

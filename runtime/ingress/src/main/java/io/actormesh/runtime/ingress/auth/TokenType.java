@@ -25,6 +25,8 @@ enum TokenType {
   private static final Pattern AFFIXES =
       Pattern.compile("^application/|[-_]?token(\\+jwt)?$|\\+jwt$");
 
+  private static final Pattern EVENT_TYPE = Pattern.compile("(?i)[a-z][a-z0-9+.-]*://|urn:");
+
   /** Returns the most restricted type that the header or a claim declares. */
   static TokenType of(JWSHeader header, Map<String, Object> claims) {
     // Applications also use these two claims for their own data, so only exact forms count.
@@ -43,10 +45,12 @@ enum TokenType {
         .orElseThrow();
   }
 
-  /** Returns whether an {@code events} claim has a URI as a key (RFC 8417, section 2.2). */
+  /** Returns whether a claim maps a URL or a URN to an object (RFC 8417, section 2.2). */
   private static boolean isSecurityEvent(@Nullable Object claim) {
     return claim instanceof Map<?, ?> events
-        && events.keySet().stream().anyMatch(name -> String.valueOf(name).contains(":"));
+        && events.entrySet().stream()
+            .filter(event -> event.getValue() instanceof Map<?, ?>)
+            .anyMatch(event -> EVENT_TYPE.matcher(String.valueOf(event.getKey())).lookingAt());
   }
 
   private static TokenType named(@Nullable Object declaration) {
