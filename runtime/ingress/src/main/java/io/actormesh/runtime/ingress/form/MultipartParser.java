@@ -168,10 +168,19 @@ final class MultipartParser {
   private int findDelimiter() {
     int last = delimiter.length - 1;
     int i = position;
-    while (i < buffer.length && (buffer[i] != '\n' || endOfDelimiter(i) == NO_DELIMITER)) {
+    while (i < buffer.length && (!endsLine(i) || endOfDelimiter(i) == NO_DELIMITER)) {
       i += i + last < buffer.length ? shifts[buffer[i + last] & 0xff] : 1;
     }
     return i;
+  }
+
+  /**
+   * Returns whether a line ends at an index. A bare LF is content in a part that began with CRLF. A
+   * CR at the end of the input stays in the buffer, so the result does not depend on the chunks.
+   */
+  private boolean endsLine(int index) {
+    return buffer[index] == '\n'
+        && (!usesCrLf || (index == position ? afterHeaders : buffer[index - 1] == '\r'));
   }
 
   /**

@@ -116,13 +116,22 @@ class MultipartParserTest {
       strings = {
         "preamble\r\n" + START + "x\r\n--b--epilogue",
         "--b\n" + FIELD + "\n\nx\n--b--",
-        START + "x\n--b--",
         "--b \t\r\nContent-Disposition: form-data;\r\n name=f\r\nX-Other: 1\r\n\r\nx\r\n--b--",
         "--b\r\ncontent-disposition:name=f\r\n\r\nx\r\n--b--",
         "--b\r\n" + FIELD + "; filename=\"\"\r\n\r\n\r\n" + START + "x\r\n--b--"
       })
   void acceptsTheFramingOfHandwrittenClients(String body) {
     assertThat(parse(body)).isEqualTo("[f|null|null|x]");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"x\n--b--\ny", "\n--b--", "x\n--b\r\ny", "\r\n\n--b\n", "\rx\n--b--\r"})
+  void boundaryAfterABareLineFeedIsContentOfACrLfForm(String content) {
+    byte[] body = (START + content + "\r\n--b--").getBytes(UTF_8);
+    for (int size = 1; size <= body.length; size++) {
+      int chunkSize = size;
+      assertThat(parse(TYPE, body, () -> chunkSize)).isEqualTo("[f|null|null|" + content + "]");
+    }
   }
 
   @Test
@@ -136,6 +145,7 @@ class MultipartParserTest {
   void rejectsWhatItCannotRead() {
     assertRejected("other", "lacks the boundary");
     assertRejected(START + "x\r\n--b", "ends before its closing boundary");
+    assertRejected(START + "x\n--b--", "ends before its closing boundary");
     assertRejected(form("Content-Type: a/b"), "has no name");
     assertRejected(form(FIELD + "\r\ntext"), "has no colon");
     assertRejected(form(FIELD + "; filename=a\0.txt"), "control character");
