@@ -25,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.jspecify.annotations.Nullable;
 
@@ -217,7 +218,17 @@ final class BodyValues {
     if (typeComponent != null) {
       // RFC 7578, section 4.4, defines the type of a part that has none.
       String absent = content.isForm() ? "text/plain; charset=UTF-8" : OCTETS;
-      texts.put(typeComponent, List.of(requireNonNullElse(mediaType, absent)));
+      String type = requireNonNullElse(mediaType, absent);
+      texts.put(typeComponent, List.of(content.isForm() ? normalize(type) : type));
+    }
+  }
+
+  /** Returns Pekko HTTP's spelling of a media type, or the text itself if Pekko rejects it. */
+  private static String normalize(String mediaType) {
+    try {
+      return ContentTypes.parse(mediaType).toString();
+    } catch (IllegalArgumentException unparsable) {
+      return mediaType;
     }
   }
 }
