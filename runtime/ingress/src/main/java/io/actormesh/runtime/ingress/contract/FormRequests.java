@@ -143,7 +143,7 @@ final class FormRequests {
     }
     AtomicLong size = new AtomicLong();
     Source<ByteString, NotUsed> body =
-        exchange.metered(bodies.limitedBytes(exchange, bodyLimit(route)), size);
+        exchange.metered(bodies.limitedBytes(exchange, bodyLimit(route), () -> true), size);
     String type = exchange.client().contentType();
     exchange.bodyConsumed = true;
     permits.release(exchange);

@@ -26,11 +26,11 @@ final class RequestBodyStream {
   }
 
   /**
-   * Returns whether the ingress ends the body of a route if its client stalls. Elements in both
-   * directions form a conversation, which may be idle for any time.
+   * Returns whether the ingress ends the body of a route if its client stalls during the call.
+   * Streams in both directions form a conversation, which may be idle for any time.
    */
   static boolean isPaced(Route<?> route) {
-    return route.request().content().isPresent() || !route.operation().streamsReply();
+    return !route.operation().streamsReply();
   }
 
   /** Returns the elements of an NDJSON body. */

@@ -43,6 +43,9 @@ final class StreamedUpload<C> {
    */
   private final AtomicBoolean claimed = new AtomicBoolean();
 
+  /** Whether a slow client fails the body. Before the call, nothing else limits the wait. */
+  private final AtomicBoolean paced = new AtomicBoolean(true);
+
   /**
    * Creates an upload without reading it.
    *
@@ -63,7 +66,9 @@ final class StreamedUpload<C> {
     this.bodyFailure = bodyFailure;
     this.body =
         context.bodies.limitedBytes(
-            exchange, route.request().bodyLimit(context.settings().requests().maxBody()));
+            exchange,
+            route.request().bodyLimit(context.settings().requests().maxBody()),
+            paced::get);
     Materializer materializer = SystemMaterializer.get(context.system()).materializer();
     this.reader =
         route.request().isForm()
@@ -100,6 +105,7 @@ final class StreamedUpload<C> {
             part -> {
               values.addAll(form);
               values.describeFile(name, part.fileName(), part.mediaType());
+              paced.set(RequestBodyStream.isPaced(route));
               return new Upload<>(
                   messages.read(route, values, parameters, chunks(file, stream)), this::discard);
             })

@@ -5,6 +5,7 @@ import io.actormesh.runtime.ingress.connection.RequestClient;
 import io.actormesh.runtime.ingress.problem.BodyProblems;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.stage.AbstractInOutHandler;
 import org.apache.pekko.stream.stage.GraphStageLogic;
@@ -20,17 +21,21 @@ final class BodyPace extends FlowStage<ByteString, ByteString> {
   private final TransferAllowance allowance;
   private final RequestClient client;
   private final boolean lines;
+  private final BooleanSupplier enforced;
 
   /**
    * Creates the stage for one body.
    *
    * @param lines whether each complete line restores the allowance, because the client sends events
    *     as they occur
+   * @param enforced whether the allowance still applies; once false, it must remain false
    */
-  BodyPace(TransferAllowance allowance, RequestClient client, boolean lines) {
+  BodyPace(
+      TransferAllowance allowance, RequestClient client, boolean lines, BooleanSupplier enforced) {
     this.allowance = allowance;
     this.client = client;
     this.lines = lines;
+    this.enforced = enforced;
   }
 
   @Override
@@ -50,7 +55,7 @@ final class BodyPace extends FlowStage<ByteString, ByteString> {
             public void onPull() {
               Duration wait = allowance.startWaiting();
               // A chunk never brings the expiry closer, so one timer serves many chunks.
-              if (!isTimerActive(in)) {
+              if (!isTimerActive(in) && enforced.getAsBoolean()) {
                 scheduleOnce(in, wait);
               }
               pull(in);
@@ -72,7 +77,7 @@ final class BodyPace extends FlowStage<ByteString, ByteString> {
 
     @Override
     public void onTimer(Object key) {
-      if (!hasBeenPulled(in)) {
+      if (!hasBeenPulled(in) || !enforced.getAsBoolean()) {
         return;
       }
       long remainingNanos = allowance.remainingWaitNanos();

@@ -17,6 +17,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.Cancellable;
@@ -174,11 +175,13 @@ public final class RequestBody {
   /**
    * Returns the decompressed body as a stream that fails if it exceeds the limit or its client is
    * too slow.
+   *
+   * @param paced whether a slow client still fails the stream; once false, it must remain false
    */
   public Source<ByteString, NotUsed> limitedBytes(
-      RequestExchange exchange, OptionalLong routeLimit) {
+      RequestExchange exchange, OptionalLong routeLimit, BooleanSupplier paced) {
     return upload(exchange.request)
-        .via(pace(exchange, false))
+        .via(pace(exchange, false, paced))
         .via(BodyCoding.decompressionFlow(exchange.head))
         .limitWeighted(
             routeLimit.orElse(settings.requests().maxBody()), bytes -> (long) bytes.size())
@@ -197,9 +200,10 @@ public final class RequestBody {
         .via(streams.upload(request));
   }
 
-  private Flow<ByteString, ByteString, NotUsed> pace(RequestExchange exchange, boolean lines) {
+  private Flow<ByteString, ByteString, NotUsed> pace(
+      RequestExchange exchange, boolean lines, BooleanSupplier enforced) {
     var allowance = new TransferAllowance(settings, exchange.uploadDeadline, ticker);
-    return Flow.fromGraph(new BodyPace(allowance, exchange.client(), lines));
+    return Flow.fromGraph(new BodyPace(allowance, exchange.client(), lines, enforced));
   }
 
   /**
@@ -376,7 +380,7 @@ public final class RequestBody {
         .getDataBytes()
         .mapMaterializedValue(value -> NotUsed.getInstance())
         .via(BodyCoding.decompressionFlow(exchange.head))
-        .via(paced ? pace(exchange, true) : Flow.<ByteString>create())
+        .via(paced ? pace(exchange, true, () -> true) : Flow.<ByteString>create())
         .via(
             new NdjsonElements(
                 line,
