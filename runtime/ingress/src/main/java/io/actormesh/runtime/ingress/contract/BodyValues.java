@@ -25,8 +25,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.scaladsl.model.ContentType;
 import org.jspecify.annotations.Nullable;
 
 /** The values that a form or a raw body supplies to one message. Not thread-safe. */
@@ -225,10 +225,7 @@ final class BodyValues {
 
   /** Returns Pekko HTTP's spelling of a media type, or the text itself if Pekko rejects it. */
   private static String normalize(String mediaType) {
-    try {
-      return ContentTypes.parse(mediaType).toString();
-    } catch (IllegalArgumentException unparsable) {
-      return mediaType;
-    }
+    var parsed = ContentType.parse(mediaType);
+    return parsed.isRight() ? parsed.toOption().get().toString() : mediaType;
   }
 }
