@@ -36,7 +36,7 @@ class RawUploadTest {
                     .post("/form", Echo.class, r -> r.form().produces("text/plain")));
     IngressSettings s = IngressFixture.withConfig("");
     Duration timeout = Duration.ofMillis(300);
-    Duration patient = Duration.ofMinutes(2);
+    Duration patient = Duration.ofSeconds(30);
     IngressSettings settings =
         new IngressSettings(
             s.listener(),
