@@ -85,12 +85,16 @@ public final class ExposedService<C> {
           .filter(Operation::hasDefaultRoute)
           .forEach(operation -> routes.add(defaultRoute(contract, operation)));
     }
+    List<Route<C>> defaults = List.copyOf(routes);
     routes.addAll(builder.routes());
     Map<Class<?>, ErrorCase> errors = builder.errors();
     Map<Operation<C>, InputLimits> limits = inputLimits(routes);
     routes.replaceAll(
         route ->
-            route.withShared(errors, limits.getOrDefault(route.operation(), InputLimits.NONE)));
+            route.withShared(
+                errors,
+                limits.getOrDefault(route.operation(), InputLimits.NONE),
+                defaults.contains(route)));
     String subject = "service '" + contract.name() + "'";
     new RouteConflicts(findings).check(routes);
     checkJsonMapping(contract, routes, findings);
@@ -114,7 +118,7 @@ public final class ExposedService<C> {
                         Collectors.<RequestContent>toList(), InputLimits::of))));
   }
 
-  /** Returns the limits that apply to an operation on every route and protocol. */
+  /** Returns the limits that the routes of an operation declare for its input. */
   public InputLimits inputLimits(Operation<C> operation) {
     return limits.getOrDefault(operation, InputLimits.NONE);
   }

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the limits of an upload route apply to all routes of its operation. */
@@ -55,6 +56,9 @@ class InputLimitsTest {
 
   private static IngressFixture ingress;
 
+  /** An ingress with the default of the editions before 2027.1. */
+  private static IngressFixture lenient;
+
   @CanIgnoreReturnValue
   private static RouteOptions image(RouteOptions route) {
     return route.rawBody("file", "image/*").fileType("file", "type");
@@ -75,12 +79,14 @@ class InputLimitsTest {
 
   @BeforeAll
   static void start() throws Exception {
-    ingress = start("");
+    ingress = start("limit-file-streams = on");
+    lenient = start("");
   }
 
   @AfterAll
   static void stop() {
     ingress.close();
+    lenient.close();
   }
 
   private static String element(int size) {
@@ -113,7 +119,7 @@ class InputLimitsTest {
   @ParameterizedTest
   @ValueSource(strings = {"/files/upload", "/lines", "/small", "/undeclared"})
   void limitAppliesToWebSockets(String path) throws Exception {
-    WebSocketClient client = WebSocketClient.open(ingress, path);
+    WebSocketClient client = WebSocketClient.open(lenient, path);
     client.send(element(50));
     client.send(element(51));
     assertThat(client.awaitClose()).isEqualTo(1009);
@@ -131,11 +137,42 @@ class InputLimitsTest {
   @Test
   void defaultLimitAppliesToOtherRoutesOfAFileOnlyIfEnabled() throws Exception {
     String body = element(501).repeat(2);
-    assertThat(send(ingress, "POST", "/files/store", NDJSON, body).body()).isEqualTo("1002");
-    try (IngressFixture limited = start("limit-file-streams = on")) {
-      assertThat(send(limited, "POST", "/files/store", NDJSON, body).statusCode()).isEqualTo(413);
-      assertThat(send(limited, "POST", "/files/pipe", NDJSON, body).body()).isEqualTo("1002");
-    }
+    assertThat(send(lenient, "POST", "/files/store", NDJSON, body).body()).isEqualTo("1002");
+    assertThat(send(ingress, "POST", "/files/store", NDJSON, body).statusCode()).isEqualTo(413);
+    assertThat(send(ingress, "POST", "/files/pipe", NDJSON, body).body()).isEqualTo("1002");
+  }
+
+  @Test
+  void declaredRoutesHaveOnlyTheirOwnLimitsUnlessEnabled() throws Exception {
+    String file = "x".repeat(101);
+    assertThat(send(lenient, "PUT", "/undeclared", "image/png", file).body()).isEqualTo("101");
+    assertThat(send(lenient, "PUT", "/small", "image/png", file).statusCode()).isEqualTo(413);
+    assertThat(send(lenient, "POST", "/lines?type=text/html", NDJSON, element(101)).body())
+        .isEqualTo("101");
+    assertThat(send(lenient, "POST", "/files/upload", NDJSON, element(101)).statusCode())
+        .isEqualTo(413);
+    assertThat(lenient.send(crossSite(lenient, "/lines")).statusCode()).isEqualTo(200);
+    assertThat(ingress.send(crossSite(ingress, "/lines")).statusCode()).isEqualTo(403);
+    assertThat(lenient.send(crossSite(lenient, "/files/upload")).statusCode()).isEqualTo(403);
+  }
+
+  private static HttpRequest.Builder crossSite(IngressFixture server, String path) {
+    return server.request("POST", path).header("Origin", "https://other.example");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Content-Type, application/json, 200",
+    "Content-Type, application/x-ndjson, 200",
+    "Authorization, Bearer abc, 200",
+    "Content-Type, text/plain; a=application/json, 403",
+    "Content-Type, application/x-www-form-urlencoded, 403",
+    "Authorization, Basic YTpi, 403"
+  })
+  void originIsNotCheckedIfABrowserNeedsAPreflight(String header, String value, int status)
+      throws Exception {
+    HttpRequest.Builder request = crossSite(ingress, "/files/upload").setHeader(header, value);
+    assertThat(ingress.send(request).statusCode()).isEqualTo(status);
   }
 
   @Test

@@ -16,8 +16,8 @@ import org.jetbrains.annotations.ApiStatus;
  * @param maxConcurrentStreams the maximum number of concurrent streams on an HTTP/2 connection, or
  *     0 for {@code auto}
  * @param unknownInput the handling of input that does not match a route's declaration
- * @param limitsFileStreams whether {@code ingress.max-body} limits a streamed file without {@code
- *     maxBody} on every route and protocol of its operation
+ * @param limitsFileStreams whether the limits of an upload route, including {@code
+ *     ingress.max-body} for a streamed file, apply to every route and protocol of its operation
  * @param spool the place and the budget for large uploads
  * @hidden
  */

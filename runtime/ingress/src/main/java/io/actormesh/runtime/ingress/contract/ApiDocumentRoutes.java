@@ -12,6 +12,7 @@ import io.actormesh.runtime.ingress.openapi.OpenApi;
 import io.actormesh.runtime.ingress.request.ApiSettings;
 import io.actormesh.runtime.ingress.request.IngressSettings;
 import io.actormesh.runtime.ingress.request.IngressWiring;
+import io.actormesh.runtime.ingress.route.RequestMapping;
 import io.actormesh.runtime.ingress.route.Route;
 import io.actormesh.runtime.ingress.route.RouteMethod;
 import io.actormesh.runtime.ingress.route.RouteStream;
@@ -70,7 +71,10 @@ public final class ApiDocumentRoutes {
           ContentTypes.APPLICATION_JSON,
           () ->
               OpenApi.document(
-                  info, routes.all().stream().map(r -> toApiRoute(r, streams.get(r))).toList()),
+                  info,
+                  routes.all().stream()
+                      .map(r -> toApiRoute(r, r.request().forHttp(settings.http()), streams.get(r)))
+                      .toList()),
           List.of());
     }
     if (api.docs()) {
@@ -146,6 +150,11 @@ public final class ApiDocumentRoutes {
   }
 
   public static ApiRoute toApiRoute(Route<?> route, @Nullable RouteStream stream) {
+    return toApiRoute(route, route.request(), stream);
+  }
+
+  private static ApiRoute toApiRoute(
+      Route<?> route, RequestMapping request, @Nullable RouteStream stream) {
     return new ApiRoute(
         route.method().name(),
         route.template().text(),
@@ -156,7 +165,7 @@ public final class ApiDocumentRoutes {
         List.copyOf(route.query()),
         route.method().takesBody(),
         stream == null ? Optional.empty() : stream.lastEventId(),
-        route.request(),
+        request,
         route.response(),
         route.operationId());
   }

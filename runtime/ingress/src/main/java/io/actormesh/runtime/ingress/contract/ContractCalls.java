@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.regex.Pattern;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
@@ -37,6 +38,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Decodes the message of a request to a contract's route, and calls the service. Thread-safe. */
 final class ContractCalls {
+
+  private static final Pattern JSON_TYPE = Pattern.compile("(?i)application/[\\w.+-]*json");
+  private static final String BEARER = "Bearer ";
 
   private final IngressContext context;
   private final IngressWiring wiring;
@@ -80,9 +84,10 @@ final class ContractCalls {
     RequestedOptions requested =
         new RequestedOptions(
             headerParser.deadline(head.deadline()), headerParser.priority(head.priority()));
-    if (route.request().limits().checksOrigin()
+    if (messages.httpLimits(route).checksOrigin()
         && request.method() == HttpMethods.POST
-        && request.entity().isKnownEmpty()) {
+        && request.entity().isKnownEmpty()
+        && !needsPreflight(exchange)) {
       // An empty body needs no JSON media type, so browsers send it without a preflight request.
       cors.requireAllowedOrigin(request, proxies);
     }
@@ -138,6 +143,18 @@ final class ContractCalls {
               return send(exchange, route, parameters, requested, body);
             })
         .handle((reply, failure) -> completion.finish(exchange, reply, failure));
+  }
+
+  /**
+   * Returns whether a request has a JSON media type or a bearer token, which a browser sends to
+   * another site only after a preflight request. It adds Basic credentials without one.
+   */
+  private static boolean needsPreflight(RequestExchange exchange) {
+    String type = exchange.client().contentType();
+    String credentials =
+        exchange.request.getHeader("authorization").map(HttpHeader::value).orElse("");
+    return (type != null && JSON_TYPE.matcher(type).lookingAt())
+        || credentials.regionMatches(true, 0, BEARER, 0, BEARER.length());
   }
 
   /** Declares to the call path that the ingress times the client of the message's stream. */

@@ -11,6 +11,7 @@ import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.request.IngressSettings;
+import io.actormesh.runtime.ingress.route.InputLimits;
 import io.actormesh.runtime.ingress.route.Route;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -114,6 +115,15 @@ final class RequestMessages {
       byte[] body,
       Map<String, List<String>> parameters,
       @Nullable Source<?, NotUsed> argument) {
+    return read(route, body, parameters, argument, httpLimits(route));
+  }
+
+  private <C> C read(
+      Route<C> route,
+      byte[] body,
+      Map<String, List<String>> parameters,
+      @Nullable Source<?, NotUsed> argument,
+      InputLimits limits) {
     if (body.length > MAX_EMPTY_BODY
         || (body.length > 0
             && !EMPTY_BODY.matcher(new String(body, StandardCharsets.UTF_8)).matches())) {
@@ -126,8 +136,19 @@ final class RequestMessages {
             parameters,
             BodyParts.NONE,
             argument);
-    route.request().limits().check(route.operation(), message);
+    limits.check(route.operation(), message);
     return message;
+  }
+
+  /** Decodes the message of a WebSocket, which always has the limits of its operation. */
+  <C> C readWebSocket(
+      Route<C> route, Map<String, List<String>> parameters, @Nullable Source<?, NotUsed> argument) {
+    return read(route, new byte[0], parameters, argument, route.request().limits());
+  }
+
+  /** Returns the limits of a route for requests other than WebSockets. */
+  InputLimits httpLimits(Route<?> route) {
+    return route.request().forHttp(settings.http()).limits();
   }
 
   /** Decodes a message from a form or a raw body, and from the parameters. */
@@ -195,9 +216,9 @@ final class RequestMessages {
     }
   }
 
-  /** Returns a function that applies the operation's size limit to the elements of one request. */
-  UnaryOperator<Object> newStreamCheck(Route<?> route) {
-    return route.request().limits().newStreamCheck(settings.http(), settings.requests().maxBody());
+  /** Returns a function that applies a size limit to the elements of one request. */
+  UnaryOperator<Object> newStreamCheck(InputLimits limits) {
+    return limits.newStreamCheck(settings.http(), settings.requests().maxBody());
   }
 
   /**

@@ -67,7 +67,10 @@ final class StreamedUpload<C> {
     this.body =
         context.bodies.limitedBytes(
             exchange,
-            route.request().bodyLimit(context.settings().requests().maxBody()),
+            route
+                .request()
+                .forHttp(context.settings().http())
+                .bodyLimit(context.settings().requests().maxBody()),
             paced::get);
     Materializer materializer = SystemMaterializer.get(context.system()).materializer();
     this.reader =

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The limits that the forms and raw bodies of an operation's routes declare. They also apply to the
- * operation's other routes, to its WebSockets and to its gRPC method. Immutable.
+ * operation's default route, to its WebSockets and to its gRPC method, and {@linkplain
+ * RequestMapping#forHttp optionally} to its other routes. Immutable.
  */
 public final class InputLimits {
 

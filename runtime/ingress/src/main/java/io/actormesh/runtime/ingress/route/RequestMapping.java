@@ -1,5 +1,6 @@
 package io.actormesh.runtime.ingress.route;
 
+import io.actormesh.runtime.config.HttpOptions;
 import io.actormesh.runtime.codec.JsonBinding;
 import io.actormesh.runtime.codec.JsonText;
 import io.actormesh.runtime.contract.CompositeShape;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 
 /** The bindings of a route for the entity key, the whole body, headers and cookies. Immutable. */
@@ -25,6 +27,9 @@ public final class RequestMapping {
   private final Optional<RequestContent> content;
   private final JsonBinding json;
   private final InputLimits limits;
+
+  /** This mapping without the limits of other routes, or null if it always has them. */
+  private final @Nullable RequestMapping independent;
 
   public RequestMapping(
       Optional<String> entityKey,
@@ -50,20 +55,35 @@ public final class RequestMapping {
         });
     this.json = new JsonBinding(body, labels);
     this.limits = InputLimits.NONE;
+    this.independent = null;
   }
 
-  private RequestMapping(RequestMapping declared, InputLimits limits) {
+  private RequestMapping(
+      RequestMapping declared, InputLimits limits, @Nullable RequestMapping independent) {
     this.entityKey = declared.entityKey;
     this.headers = declared.headers;
     this.commaSeparated = declared.commaSeparated;
     this.content = declared.content;
     this.json = declared.json;
     this.limits = limits;
+    this.independent = independent;
   }
 
   /** Returns a copy with the limits of the route's operation. */
-  RequestMapping withLimits(InputLimits operation) {
-    return new RequestMapping(this, operation.forRoute(content));
+  RequestMapping withLimits(InputLimits operation, boolean isDefaultRoute) {
+    InputLimits own = InputLimits.of(content.stream().toList());
+    return new RequestMapping(
+        this,
+        operation.forRoute(content),
+        isDefaultRoute ? null : new RequestMapping(this, own, null));
+  }
+
+  /**
+   * Returns the mapping for requests other than WebSockets. A declared route has the limits of the
+   * operation's other routes only if {@code ingress.limit-file-streams} is on.
+   */
+  public RequestMapping forHttp(HttpOptions options) {
+    return independent == null || options.limitsFileStreams() ? this : independent;
   }
 
   public InputLimits limits() {

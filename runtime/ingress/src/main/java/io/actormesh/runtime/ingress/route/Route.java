@@ -68,14 +68,15 @@ public final class Route<C> {
    * @param errors the cases for the errors that have none yet
    * @param limits the limits of the operation
    */
-  public Route<C> withShared(Map<Class<?>, ErrorCase> errors, InputLimits limits) {
+  public Route<C> withShared(
+      Map<Class<?>, ErrorCase> errors, InputLimits limits, boolean isDefaultRoute) {
     return new Route<>(
         method,
         template,
         contract,
         operation,
         List.copyOf(query),
-        request.withLimits(limits),
+        request.withLimits(limits, isDefaultRoute),
         response.withErrors(errors),
         operationId);
   }
