@@ -113,10 +113,10 @@ topologySpreadConstraints: []
 podSecurityContext: {}
 securityContext: {}
 
-# JVM options. Each overrides the same option of the chart or the image, and keeps the others. The memory limit must
-# cover the heap (-XX:MaxRAMPercentage=50), the direct buffers (-XX:MaxDirectMemorySize=128m) and about 200 MiB for
-# classes and compiled code.
-javaOptions: ""
+# JVM options. Each overrides the same option of the image. The memory limit must cover the heap
+# (-XX:MaxRAMPercentage=50), the direct buffers and about 200 MiB for classes and compiled code. Your value replaces this
+# limit on direct memory, unless it sets MaxRAMPercentage and no other limit.
+javaOptions: -XX:MaxDirectMemorySize=128m
 resources:
   requests: { cpu: 500m, memory: 768Mi }
   limits: { memory: 768Mi }

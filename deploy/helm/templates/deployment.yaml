@@ -115,8 +115,10 @@ spec:
             {{- $limits := (.Values.resources | default dict).limits | default dict }}
             {{- $small := and (not $limits.cpu) (regexMatch "^([0-9]{3}Mi?|1024Mi?|1Gi?)$" (toString $limits.memory)) }}
             {{- $threads := ternary "-XX:ParallelGCThreads=4 -XX:CICompilerCount=3" "" $small }}
+            {{- /* Direct memory defaults to the heap's size, so a larger share for the heap would count twice. */}}
+            {{- $direct := ternary "-XX:MaxDirectMemorySize=128m" "" (contains "MaxRAMPercentage" (toString .Values.javaOptions)) }}
             {{- /* The JVM uses the last occurrence of an option, so javaOptions overrides the defaults. */}}
-            {{- $options := list "-Dconfig.file=/etc/mesh/application.conf" $threads "-XX:MaxDirectMemorySize=128m" .Values.javaOptions }}
+            {{- $options := list "-Dconfig.file=/etc/mesh/application.conf" $threads $direct .Values.javaOptions }}
             - name: JAVA_TOOL_OPTIONS
               value: {{ compact $options | join " " | trim | quote }}
             {{- with .Values.env }}

@@ -289,12 +289,18 @@ class HelmChartTest {
 
   @Tag("full")
   @Test
-  void javaOptionsFollowTheDefaults() throws Exception {
-    Container node = render("shop", List.of("--set", "javaOptions=-Dnote=a: #b")).container();
-
-    assertThat(node.getEnv().get(node.getEnv().size() - 1).getValue())
+  void javaOptionsReplaceTheLimitOnDirectMemoryUnlessTheyResizeTheHeap() throws Exception {
+    assertThat(jvmOptions("-XX:MaxRAMPercentage=60 -Dnote=a: #b"))
         .startsWith("-Dconfig.file=")
-        .endsWith(" -XX:MaxDirectMemorySize=128m -Dnote=a: #b");
+        .endsWith(" -XX:MaxDirectMemorySize=128m -XX:MaxRAMPercentage=60 -Dnote=a: #b");
+    for (String value : List.of("-Dnote=a", "", "null")) {
+      assertThat(jvmOptions(value)).doesNotContain("MaxDirectMemorySize");
+    }
+  }
+
+  private String jvmOptions(String javaOptions) throws Exception {
+    Container node = render("shop", List.of("--set", "javaOptions=" + javaOptions)).container();
+    return node.getEnv().get(node.getEnv().size() - 1).getValue();
   }
 
   @Tag("full")
