@@ -8,7 +8,7 @@ FROM eclipse-temurin:25-jre
 
 # An empty JAR would make COPY copy the whole build context.
 ARG JAR
-RUN case "$JAR" in *.jar) ;; *) echo "ERROR: Pass the path of the application's jar, as in --build-arg JAR=target/app.jar." >&2; exit 1 ;; esac
+RUN case "$JAR" in *.jar|*.war) ;; *) echo "ERROR: Pass the path of the application's jar, as in --build-arg JAR=target/app.jar." >&2; exit 1 ;; esac
 COPY ${JAR} /app/app.jar
 
 # The JVM options of the training run and of the node. The heap is limited to half of the container's memory, which
@@ -21,16 +21,18 @@ ENV IMAGE_JAVA_OPTIONS="-XX:MaxRAMPercentage=50 -XX:+AlwaysActAsServerClassMachi
 --enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow -Dio.netty.tryReflectionSetAccessible=true"
 
 # A training run creates an AOT cache, which shortens the startup and adds 160 MB to the image. The run is isolated, and
-# needs no database or secrets. To skip it, pass --build-arg TRAINING=false. If the container's JAVA_TOOL_OPTIONS will
+# needs no database or secrets. If it fails, the build warns and continues without a cache. Pass --build-arg TRAINING=true
+# to fail the build instead, or TRAINING=false to skip the run. If the container's JAVA_TOOL_OPTIONS will
 # select ZGC or add modules, pass these options in --build-arg JAVA_TOOL_OPTIONS, or the JVM rejects the cache.
 # The cache is named after the jar's size and timestamp, so that a replaced jar never runs the cached classes.
-ARG TRAINING=true
+ARG TRAINING=auto
 ARG JAVA_TOOL_OPTIONS
 RUN java --dry-run -jar /app/app.jar && case $TRAINING in \
-  true) MESH_TRAINING=on JAVA_TOOL_OPTIONS="$IMAGE_JAVA_OPTIONS -Xmx1g $JAVA_TOOL_OPTIONS" timeout 900 \
-    java -Xlog:aot=error -XX:AOTCacheOutput=/app/$(stat -c %s-%Y /app/app.jar).aot -jar /app/app.jar && ls /app/*.aot ;; \
+  auto|true) MESH_TRAINING=on JAVA_TOOL_OPTIONS="$IMAGE_JAVA_OPTIONS -Xmx1g $JAVA_TOOL_OPTIONS" timeout 900 \
+    java -Xlog:aot=error -XX:AOTCacheOutput=/app/$(stat -c %s-%Y /app/app.jar).aot -jar /app/app.jar && ls /app/*.aot \
+    || { rm -f /app/*.aot*; echo "WARNING: The training run failed, so there is no AOT cache." >&2; [ $TRAINING = auto ]; } ;; \
   false) ;; \
-  *) echo "ERROR: TRAINING must be true or false, but is $TRAINING." >&2; exit 1 ;; esac
+  *) echo "ERROR: TRAINING must be auto, true or false, but is $TRAINING." >&2; exit 1 ;; esac
 
 # The user ID is numeric so that Kubernetes can verify runAsNonRoot.
 USER 10001:10001
@@ -43,9 +45,11 @@ EXPOSE 7355 7356 8080 7626 7627
 # interfaces, because loopback is unreachable from outside the container. The options in JAVA_TOOL_OPTIONS come last, and
 # therefore override the others. The JVM refuses to combine a cache with the options for class archives, and crashes on a
 # damaged cache unless it verifies the checksum.
-# Temurin's entrypoint adds the certificates in /certificates to the trust store if USE_SYSTEM_CA_CERTS is set.
+# Temurin's entrypoint adds the certificates in /certificates to the trust store if USE_SYSTEM_CA_CERTS is set. It would
+# replace a trust store that the options name.
 ENTRYPOINT ["bash", "-c", "\
   compgen -G '/app/*.aot' >/dev/null && cache=\"-XX:+VerifySharedSpaces -XX:AOTCache=/app/$(stat -c %s-%Y /app/app.jar).aot\"; \
   [[ ! $JAVA_TOOL_OPTIONS$JDK_JAVA_OPTIONS =~ -Xshare:|SharedArchiveFile|ClassList|AOTCacheOutput ]] || cache=; \
+  [[ ! $JAVA_TOOL_OPTIONS$JDK_JAVA_OPTIONS =~ javax.net.ssl.trustStore= ]] || unset USE_SYSTEM_CA_CERTS; \
   export JAVA_TOOL_OPTIONS=\"$IMAGE_JAVA_OPTIONS $cache -Dactormesh.cluster.bind-host=0.0.0.0 $JAVA_TOOL_OPTIONS\"; \
   exec $(command -v /__cacert_entrypoint.sh) java -jar /app/app.jar \"$@\"", "app"]

@@ -123,7 +123,7 @@ class ImageCommandsTest {
   void imageWithoutTrainingStartsWithoutWarnings() throws IOException {
     Files.copy(
         trained.resolve("app.jar"), folder.resolve("app.jar"), StandardCopyOption.COPY_ATTRIBUTES);
-    assertThat(build(folder, "no").run().assertExitCode(1)).contains("must be true or false");
+    assertThat(build(folder, "no").run().assertExitCode(1)).contains("must be auto, true or false");
     build(folder, "false").run().assertSuccess();
     assertThat(folder.toFile().list()).containsExactly("app.jar");
     String certificate =
@@ -137,6 +137,20 @@ class ImageCommandsTest {
       assertThat(isHealthy(node.awaitOutput(READY).group(1))).as("over HTTPS").isTrue();
       assertThat(node.output()).doesNotContainPattern(JDK_WARNING).doesNotContain("AOTCache");
     }
+  }
+
+  @Test
+  void failedTrainingFailsTheBuildOnlyOnRequest() throws IOException {
+    Files.writeString(
+        folder.resolve("App.java"),
+        "class App { public static void main(String[] args) { System.exit(3); } }");
+    String compile = "javac App.java && jar cfe app.jar App App.class && rm App.*";
+    inImage(folder, "sh", "-c", compile).run().assertSuccess();
+
+    build(folder, "true").run().assertExitCode(1);
+    assertThat(build(folder, instruction("ARG TRAINING=(.*)")).run().assertSuccess())
+        .contains("WARNING: The training run failed");
+    assertThat(folder.toFile().list()).containsExactly("app.jar");
   }
 
   private static String outputUntilReady(Path app, String options) throws IOException {
