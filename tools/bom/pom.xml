@@ -215,12 +215,6 @@
         <artifactId>lz4-java</artifactId>
         <version>${lz4.version}</version>
       </dependency>
-      <!-- This version is a relocation to the fork above, so an application gets only one copy of the classes. -->
-      <dependency>
-        <groupId>org.lz4</groupId>
-        <artifactId>lz4-java</artifactId>
-        <version>1.8.1</version>
-      </dependency>
       <dependency>
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>

@@ -71,7 +71,7 @@ class OtherLibrariesTest {
   }
 
   @Test
-  void bomLeavesOneCopyOfLz4BesideKafkaAndPekkoJackson(@TempDir Path directory) throws IOException {
+  void exclusionsLeaveOneCopyOfLz4(@TempDir Path directory) throws IOException {
     String libraries =
         """
         <dependencies>
@@ -79,10 +79,16 @@ class OtherLibrariesTest {
             <groupId>org.apache.kafka</groupId>
             <artifactId>kafka-clients</artifactId>
             <version>3.9.1</version>
+            <exclusions>
+              <exclusion><groupId>org.lz4</groupId><artifactId>lz4-java</artifactId></exclusion>
+            </exclusions>
           </dependency>
           <dependency>
             <groupId>org.apache.pekko</groupId>
             <artifactId>pekko-serialization-jackson_2.13</artifactId>
+            <exclusions>
+              <exclusion><groupId>org.lz4</groupId><artifactId>lz4-java</artifactId></exclusion>
+            </exclusions>
           </dependency>
         """;
     MavenProject project =
