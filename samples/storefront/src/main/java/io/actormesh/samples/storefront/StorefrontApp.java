@@ -5,6 +5,8 @@ import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.Placement;
 import io.actormesh.runtime.node.ServiceClients;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.UUID;
 import org.apache.pekko.actor.typed.Behavior;
 
@@ -18,8 +20,18 @@ public final class StorefrontApp {
   private StorefrontApp() {}
 
   public static void main(String[] args) {
-    MeshNode node = shop().start();
+    MeshNode node = shop().environment(withOrderPlacement(System.getenv())).start();
     System.out.println(node.name() + " has started");
+  }
+
+  /** Adds the checkout's workflow to a {@code MESH_SERVICES} that lists only the checkout. */
+  static Map<String, String> withOrderPlacement(Map<String, String> environment) {
+    Map<String, String> result = new HashMap<>(environment);
+    String services = environment.get("MESH_SERVICES");
+    if (services != null && !services.contains("order-placement")) {
+      result.put("MESH_SERVICES", services.replace("checkout", "checkout,order-placement"));
+    }
+    return result;
   }
 
   /** Creates a node builder with all services and HTTP routes of the shop. */

@@ -44,7 +44,7 @@ class StorefrontMeshTest {
   @BeforeAll
   static void open() throws IOException {
     tap = new WireTap();
-    front = node("front", "catalog,inventory,checkout,order-placement", "", ConfigFactory.empty());
+    front = node("front", "catalog,inventory,checkout", "", ConfigFactory.empty());
     pricing = node("pricing", "pricing,orders", "127.0.0.1:" + front.clusterPort(), throughTap());
     tap.forwardTo(pricing.linkPort());
   }
@@ -174,21 +174,22 @@ class StorefrontMeshTest {
     return StorefrontApp.shop()
         .config(overrides.withFallback(STATE))
         .environment(
-            Map.of(
-                "MESH_NODE",
-                name,
-                "MESH_PORT",
-                "0",
-                "MESH_HTTP_PORT",
-                "0",
-                "MESH_ADMIN_PORT",
-                "0",
-                "MESH_SEEDS",
-                seeds,
-                "MESH_SERVICES",
-                services,
-                "MESH_LABELS",
-                "warehouse=north"))
+            StorefrontApp.withOrderPlacement(
+                Map.of(
+                    "MESH_NODE",
+                    name,
+                    "MESH_PORT",
+                    "0",
+                    "MESH_HTTP_PORT",
+                    "0",
+                    "MESH_ADMIN_PORT",
+                    "0",
+                    "MESH_SEEDS",
+                    seeds,
+                    "MESH_SERVICES",
+                    services,
+                    "MESH_LABELS",
+                    "warehouse=north")))
         .start();
   }
 
