@@ -36,6 +36,9 @@ final class CachedNodes {
     /** The running tests, of which there can be several if they run in parallel. */
     final List<Object> tests = new ArrayList<>();
 
+    /** Whether {@link MeshTestListener} has seen this context, and can therefore resume it. */
+    boolean resumable;
+
     boolean suspended;
 
     Entry(ApplicationContext context, MeshNode node) {
@@ -63,7 +66,8 @@ final class CachedNodes {
   synchronized void activate(ApplicationContext context) {
     List<Entry> own = entriesOf(context);
     for (Entry other : entries) {
-      if (!other.suspended
+      if (other.resumable
+          && !other.suspended
           && other.tests.isEmpty()
           && !own.contains(other)
           && own.stream().anyMatch(entry -> entry.schema.competesWith(other.schema))) {
@@ -75,7 +79,16 @@ final class CachedNodes {
         await(other, other.schema.suspend());
       }
     }
-    for (Entry entry : own) {
+    resume(own);
+  }
+
+  /** Resumes all nodes before a test class whose context {@link MeshTestListener} will not see. */
+  synchronized void resumeAll() {
+    resume(entries);
+  }
+
+  private static void resume(List<Entry> nodes) {
+    for (Entry entry : nodes) {
       if (entry.suspended) {
         entry.suspended = false;
         await(entry, entry.schema.resume());
@@ -86,7 +99,10 @@ final class CachedNodes {
   /** Activates a context, and keeps its nodes from being suspended until {@link #onTestEnded}. */
   synchronized void onTestStarted(ApplicationContext context, Object test) {
     activate(context);
-    entriesOf(context).forEach(entry -> entry.tests.add(test));
+    for (Entry entry : entriesOf(context)) {
+      entry.resumable = true;
+      entry.tests.add(test);
+    }
   }
 
   synchronized void onTestEnded(Object test) {

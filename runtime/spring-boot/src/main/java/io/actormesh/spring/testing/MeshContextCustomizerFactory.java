@@ -13,6 +13,7 @@ import org.springframework.test.context.ContextCustomizer;
 import org.springframework.test.context.ContextCustomizerFactory;
 import org.springframework.test.context.MergedContextConfiguration;
 import org.springframework.test.context.TestContextAnnotationUtils;
+import org.springframework.test.context.TestExecutionListeners;
 import org.springframework.util.ClassUtils;
 
 /** Isolates the node of every context that Spring's test framework creates. */
@@ -23,9 +24,19 @@ public final class MeshContextCustomizerFactory implements ContextCustomizerFact
   @Override
   public ContextCustomizer createContextCustomizer(
       Class<?> test, List<ContextConfigurationAttributes> attributes) {
+    if (replacesDefaultListeners(test)) {
+      CachedNodes.INSTANCE.resumeAll();
+    }
     return new Customizer(
         ClassUtils.isPresent("org.springframework.boot.test.context.SpringBootTest", LOADER)
             && usesDefinedPort(test));
+  }
+
+  private static boolean replacesDefaultListeners(Class<?> test) {
+    TestExecutionListeners annotation =
+        TestContextAnnotationUtils.findMergedAnnotation(test, TestExecutionListeners.class);
+    return annotation != null
+        && annotation.mergeMode() == TestExecutionListeners.MergeMode.REPLACE_DEFAULTS;
   }
 
   private static boolean usesDefinedPort(Class<?> test) {

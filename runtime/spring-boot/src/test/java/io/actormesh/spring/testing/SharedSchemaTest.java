@@ -37,7 +37,9 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.test.context.TestContextManager;
+import org.springframework.test.context.TestExecutionListeners;
 import org.springframework.test.context.TestPropertySource;
+import org.springframework.test.context.support.DependencyInjectionTestExecutionListener;
 
 /** Runs test classes with different cached contexts on one PostgreSQL schema. */
 @Tag("full")
@@ -107,6 +109,9 @@ class SharedSchemaTest {
 
   @TestPropertySource(properties = "actormesh.node.zone=second")
   static class SecondWithArbiter extends WithArbiter {}
+
+  @TestExecutionListeners(DependencyInjectionTestExecutionListener.class)
+  static class WithOwnListeners extends First {}
 
   /** A test method that Spring's framework runs until it is closed. */
   private final class RunningTest implements AutoCloseable {
@@ -206,6 +211,24 @@ class SharedSchemaTest {
     try (RunningTest test = new RunningTest(new Second())) {
       assertThat(test.append("ann", "after the reset")).isEqualTo(1);
       await().atMost(30, SECONDS).until(() -> second.events.contains("after the reset"));
+    }
+  }
+
+  @Test
+  void classThatReplacesTheListenersResumesItsCachedContext() throws Exception {
+    Work first;
+    try (RunningTest test = new RunningTest(new First())) {
+      first = test.work;
+    }
+    RunningTest second = new RunningTest(new Second());
+    second.close();
+    // Closes the second context, so that only the first can deliver the event.
+    second.manager.getTestContext().markApplicationContextDirty(null);
+
+    try (RunningTest test = new RunningTest(new WithOwnListeners())) {
+      assertThat(test.work).isSameAs(first);
+      assertThat(test.append("ann", "one")).isEqualTo(1);
+      await().atMost(30, SECONDS).until(() -> first.events.contains("one"));
     }
   }
 
