@@ -51,6 +51,7 @@ final class KubernetesRoster {
                 system.settings().config(),
                 nodes.name(),
                 nodes.portName(),
+                nodes.formsNew(),
                 self.id(),
                 self.name(),
                 executor),

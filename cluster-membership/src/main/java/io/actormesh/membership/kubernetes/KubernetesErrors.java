@@ -85,7 +85,8 @@ final class KubernetesErrors {
             + Pod.MESH_LABEL
             + ", but none of them has this node's name or host name "
             + names,
-        "Set MESH_NODE to the pod's metadata.name.");
+        "Set MESH_NODE to the pod's metadata.name. If the discovery does not select this pod, set"
+            + " actormesh.discovery.forms-new = off.");
   }
 
   static MembershipException ownPodNotRunning(String name) {

@@ -37,6 +37,7 @@ public final class LeaseRoster implements Roster {
   private final PodStatuses statuses;
   private final String selector;
   private final Optional<String> portName;
+  private final boolean formsNew;
   private final NodeId self;
   private final String name;
 
@@ -49,11 +50,13 @@ public final class LeaseRoster implements Roster {
    * @param system the configuration of the actor system
    * @param discoveryName the name that the discovery looks up
    * @param portName the name of a port of the node's container
+   * @param formsNew whether the node may form a new mesh
    */
   public LeaseRoster(
       Config system,
       String discoveryName,
       Optional<String> portName,
+      boolean formsNew,
       NodeId self,
       String name,
       Executor executor) {
@@ -62,6 +65,7 @@ public final class LeaseRoster implements Roster {
     this.statuses = new PodStatuses(api, portName, settings.container(), TIMEOUT);
     this.selector = settings.selector(discoveryName);
     this.portName = portName;
+    this.formsNew = formsNew;
     this.self = self;
     this.name = name;
   }
@@ -94,7 +98,9 @@ public final class LeaseRoster implements Roster {
 
   private Optional<Pod> identify(List<Pod> pods) {
     Optional<Pod> found = settings.ownPod(pods);
-    if (found.isEmpty() && pods.stream().anyMatch(pod -> !pod.mesh().isEmpty())) {
+    // A misnamed member could form a second mesh without the Lease. A node that only joins cannot,
+    // and may be a pod outside the selector, such as a gateway.
+    if (formsNew && found.isEmpty() && pods.stream().anyMatch(pod -> !pod.mesh().isEmpty())) {
       throw KubernetesErrors.ownPodNotFound(settings.podNames());
     }
     if (found.isEmpty() || found.get().mesh().isEmpty()) {

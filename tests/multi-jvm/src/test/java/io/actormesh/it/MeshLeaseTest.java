@@ -141,6 +141,18 @@ class MeshLeaseTest {
 
   @Tag("full")
   @Test
+  void podOutsideTheSelectorJoinsWithoutAnEntry(JvmMesh mesh) throws IOException {
+    JvmNode member = launch(mesh, "a", "greeter");
+    awaitMesh(member, 1);
+    JvmNodeBuilder gateway = mesh.node("gateway").jvm("-Dactormesh.discovery.forms-new=off");
+    pods.create("gateway", gateway.adminPort(), Map.of("app", "gateway"));
+
+    awaitMesh(pods.launch("gateway", gateway), 2);
+    awaitRecorded("a");
+  }
+
+  @Tag("full")
+  @Test
   void podsThatSelectEachOtherFormOneMeshAlthoughTheirLeasesDiffer(JvmMesh mesh)
       throws IOException {
     client
