@@ -55,7 +55,9 @@ class SharedSchemaTest {
   static final class Work {
     final List<String> events = new CopyOnWriteArrayList<>();
     final List<String> entities = new CopyOnWriteArrayList<>();
-    final CompletableFuture<ServiceClients> clients = new CompletableFuture<>();
+
+    /** A starting node inspects stored keys with disabled clients, so only the last ones work. */
+    final List<ServiceClients> clients = new CopyOnWriteArrayList<>();
   }
 
   @Configuration(proxyBeanMethods = false)
@@ -75,7 +77,7 @@ class SharedSchemaTest {
                   (clients, key) -> {
                     // The node inspects the behavior with numeric keys.
                     if (Character.isLetter(key.charAt(0))) {
-                      work.clients.complete(clients);
+                      work.clients.add(clients);
                       work.entities.add(key);
                     }
                     return new Diary(PersistenceId.of("diary", key));
@@ -145,7 +147,8 @@ class SharedSchemaTest {
 
     void remindNow(String key) {
       get(
-          get(work.clients)
+          work.clients
+              .get(work.clients.size() - 1)
               .reminders(Diary.CONTRACT)
               .<Done>at("ring", Instant.EPOCH, replyTo -> new Diary.Ring(key, "ring", replyTo)));
     }
