@@ -130,7 +130,7 @@ final class ArbiterChanges {
       return true;
     }
     // Such a member has stopped its work, which no other node may start while it is a member.
-    if (rows.isPastBound(peer.id)) {
+    if (rows.isPastBound(peer.id, peer.link.createdAt())) {
       return true;
     }
     long brokenFor = now - peer.link.brokenSince;

@@ -117,10 +117,17 @@ final class ArbiterRows {
     return Math.max(contactSince, seen == null ? NEVER : seen.renewedBy());
   }
 
-  /** Returns whether a process has not renewed for as long as its row permits it to run. */
-  boolean isPastBound(NodeId process) {
-    Seen seen = rows.get(process);
-    return seen != null && idleFor(process) > Math.max(seen.row().bound(), terms.longestHold());
+  /**
+   * Returns whether a member has not renewed for as long as its row permits it to run.
+   *
+   * @param joinedAt the time of its join, before which this node can have read a row without a
+   *     bound
+   */
+  boolean isPastBound(NodeId member, long joinedAt) {
+    Seen seen = rows.get(member);
+    return seen != null
+        && Math.min(idleFor(member), readAt - joinedAt)
+            > Math.max(seen.row().bound(), terms.longestHold());
   }
 
   /**

@@ -97,6 +97,18 @@ class BoundSimulationTest {
   }
 
   @Test
+  void nodeThatHadLostTheDatabaseBeforeItsJoinIsNotRemoved() {
+    UnaryOperator<Schedule> waiting =
+        s -> s.absent(2).isolate(2).start(2).waitSeconds(5).withoutDatabase(2).waitSeconds(30);
+    assertThat(
+            run(
+                2,
+                BOUNDED,
+                s -> waiting.apply(s).heal().waitSeconds(5).withoutDatabase().expectWhole(20)))
+        .allMatch(outcome -> outcome.ended().isEmpty());
+  }
+
+  @Test
   void survivorDoesNotHaltWhenTheOtherMemberLeavesDuringAnOutage() {
     run(
         2,
