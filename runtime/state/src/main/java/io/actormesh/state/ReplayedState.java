@@ -58,18 +58,16 @@ final class ReplayedState<S> {
     return replayed;
   }
 
-  /** Throws an {@link IllegalStateException} if the events do not yield the given state. */
-  void requireEqual(S state) {
-    Optional<String> difference =
-        StateComparison.difference(replay(), state, StateComparison.Scope.STORED);
-    if (difference.isPresent()) {
-      throw new IllegalStateException(
-          "The fold or the emptyState function of service "
-              + functions.service()
-              + " yields another state in a replay: "
-              + difference.get()
-              + " (expected: deterministic functions). Let the decision put times, random values and"
-              + " other inputs into the event");
-    }
+  /** Describes the problem if the events do not yield the given state. */
+  Optional<String> difference(S state) {
+    return StateComparison.difference(replay(), state, StateComparison.Scope.STORED)
+        .map(
+            difference ->
+                "The fold or the emptyState function of service "
+                    + functions.service()
+                    + " yields another state in a replay: "
+                    + difference
+                    + " (expected: deterministic functions). Let the decision put times, random values and"
+                    + " other inputs into the event");
   }
 }

@@ -51,7 +51,8 @@ public final class Edition {
                   Map.entry("actormesh.node.max-call-depth", "100"),
                   Map.entry("actormesh.node.retry-unauthenticated-steps", "on"),
                   Map.entry("actormesh.state.idle-connections", "2"),
-                  Map.entry("actormesh.state.prefix-check", "strict"))));
+                  Map.entry("actormesh.state.prefix-check", "strict"),
+                  Map.entry("actormesh.state.purity-check", "strict"))));
 
   public static final String LATEST = "2027.1";
 

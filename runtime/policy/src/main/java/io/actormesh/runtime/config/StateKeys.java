@@ -26,10 +26,12 @@ final class StateKeys {
       NodeSettings.Cluster cluster) {
     boolean dev = profile == NodeSettings.Profile.DEV;
     DatabaseUrl url = url(state);
-    // The entities read this setting from their actor system, because they can run without a node.
+    // The entities read these settings from their actor system, because they can run without a
+    // node.
     var unused =
         state.choice(
             "replay-check", Map.of("sample", true, "always", true, "off", false, "false", false));
+    var unusedPurity = state.choice("purity-check", Map.of("warn", false, "strict", true));
 
     int connections = state.integer("connections", 1, MAX_CONNECTIONS);
     return new StateSettings(
@@ -50,12 +52,7 @@ final class StateKeys {
         state.choice("serializer", Map.of("actormesh", true, "application", false)),
         state.optionalString("replaces", TextRule.LINE).orElse("").strip(),
         state.choice(
-            "prefix-check",
-            Map.of(
-                "warn",
-                PrefixCheck.WARN,
-                "strict",
-                PrefixCheck.STRICT)));
+            "prefix-check", Map.of("warn", PrefixCheck.WARN, "strict", PrefixCheck.STRICT)));
   }
 
   private static DatabaseUrl url(StrictConfig state) {

@@ -63,7 +63,10 @@ class ModifiedStateTest {
         MeshCluster.builder()
             .nodes(1)
             .config(
-                "actormesh.services { bag.deadline = 60 s, wrapped.deadline = 60 s, shared.deadline = 60 s }")
+                """
+                actormesh.edition = 2027.1
+                actormesh.services { bag.deadline = 60 s, wrapped.deadline = 60 s, shared.deadline = 60 s }
+                """)
             .each(
                 (node, index) ->
                     node.host(Bags.builder(BAG).build(), Placement.keyed("id"))
@@ -249,7 +252,7 @@ class ModifiedStateTest {
   }
 
   @Test
-  void unitTestStartsFromEventsSuppliesAContextAndDetectsAModification() {
+  void unitTestStartsFromEventsAndSuppliesAContext() {
     DurableEntity<Command, Added, Bag> entity = Bags.builder(BAG).build();
     Bag bag = entity.replay("ann", List.of(Added.of("a")));
     var replyTo = TestInbox.<Bag>create().getRef();
@@ -263,7 +266,5 @@ class ModifiedStateTest {
         .containsExactly("a", "ann 1 eve [clerk] 1970-01-01T00:00:00Z");
     assertThatThrownBy(() -> entity.apply(bag, new Bags.Stamp("ann", replyTo)))
         .hasMessageContaining("DecisionContext.of(key)");
-    assertThatThrownBy(() -> entity.apply(bag, new Bags.Preview("ann", 0, replyTo)))
-        .hasMessageContaining("decision for Preview");
   }
 }
