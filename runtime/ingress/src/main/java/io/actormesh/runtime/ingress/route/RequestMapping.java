@@ -1,8 +1,8 @@
 package io.actormesh.runtime.ingress.route;
 
-import io.actormesh.runtime.config.HttpOptions;
 import io.actormesh.runtime.codec.JsonBinding;
 import io.actormesh.runtime.codec.JsonText;
+import io.actormesh.runtime.config.HttpOptions;
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.Shape;
 import java.util.HashMap;
@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.jspecify.annotations.Nullable;
 
 /** The bindings of a route for the entity key, the whole body, headers and cookies. Immutable. */
 public final class RequestMapping {
