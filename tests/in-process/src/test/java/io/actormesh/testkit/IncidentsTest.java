@@ -1,5 +1,6 @@
 package io.actormesh.testkit;
 
+import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
@@ -388,6 +389,8 @@ class IncidentsTest {
     try (MeshCluster mesh =
         MeshCluster.builder()
             .nodes(3)
+            // The shipped default. A busy machine can exceed the test kit's shorter timeout.
+            .config("actormesh.drain.patience = 20 s")
             .environment(index -> Map.of("MESH_VERSION", index < 3 ? "1.0.0" : "1.1.0"))
             .each(
                 (node, index) ->
@@ -414,13 +417,18 @@ class IncidentsTest {
                 mesh.drain(old.get(2));
               });
 
-      do {
-        assertThat(problems(observer)).isEmpty();
-
-      } while (!update.isDone());
+      List<String> seen = new ArrayList<>();
+      await()
+          .atMost(150, TimeUnit.SECONDS)
+          .pollInSameThread()
+          .until(
+              () -> {
+                boolean done = update.isDone();
+                seen.addAll(problems(observer));
+                return done;
+              });
       update.get();
-      assertThat(problems(observer)).isEmpty();
-
+      assertThat(seen).isEmpty();
     } finally {
       operator.shutdownNow();
     }
