@@ -240,7 +240,8 @@ class FormationTest {
   @Tag("full")
   @Test
   void failedSaveOfMemberListIsReportedAndRepeated(@TempDir Path folder) throws IOException {
-    Path obstacle = Files.createDirectory(folder.resolve("members.json.new"));
+    // A failed save deletes its temporary file, which succeeds for an empty directory.
+    Path obstacle = Files.createDirectories(folder.resolve("members.json.new/obstacle"));
     TestNode first = node("first");
     FormationMethod seeds = FormationMethod.seeds(List.of(first.address));
     Membership membership = first.start(settings(seeds), Optional.of(folder));
