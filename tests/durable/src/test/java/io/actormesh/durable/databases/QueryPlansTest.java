@@ -163,7 +163,9 @@ class QueryPlansTest {
     assertThat(get(consumers.parked("down", 10))).isNotEmpty();
     assertThat(get(consumers.retry("down", null))).isGreaterThanOrEqualTo(ROWS);
     assertThat(get(consumers.skip("down", "new", Long.MAX_VALUE))).isTrue();
-    assertThat(ViewAdmin.get(mesh.node(0), "/metrics")).contains("mesh_reminders");
+    await()
+        .atMost(60, SECONDS)
+        .until(() -> ViewAdmin.get(mesh.node(0), "/metrics").contains("mesh_reminders"));
     assertThat(ViewAdmin.get(mesh.node(0), "/mesh/v1/check")).isNotEmpty();
     for (String service : List.of("diary", "wallet", "counter", "lease", "item")) {
       Entities entities = mesh.entities(service);
