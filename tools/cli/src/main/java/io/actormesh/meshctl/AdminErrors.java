@@ -47,8 +47,8 @@ final class AdminErrors {
             + String.join(", ", nodes)
             + "."
             + possiblyHttps.map(node -> HTTPS_HINT + node.getAuthority()).orElse("")
-            + "\nCheck the address, or specify another node with --address or $MESHCTL_ADDRESS. The"
-            + " admin port is 7626 unless the node sets MESH_ADMIN_PORT.");
+            + "\nCheck the address, or specify another node with --address or $MESHCTL_ADDRESS. If"
+            + " the node sets MESH_ADMIN_PORT, the address must have that port instead of 7626.");
   }
 
   static CommandFailure incompleteResponse(URI node, IOException cause) {
