@@ -313,7 +313,8 @@ class WorkflowTest {
     assertThat(statusOf("PUT", "", "{\"sku\":7,\"colour\":\"red\"}")).isEqualTo(400);
     assertThat(statusOf("PUT", "", "{\"sku\":\"tea\"}")).isEqualTo(202);
     assertThat(statusOf("PUT", "", "{\"sku\":\"coffee\"}")).isEqualTo(409);
-    var result = send("GET", " result", "");
+    // A move of the instance's partition breaks the stream, and the manual advises a repeat.
+    var result = send("GET", " result", "").exceptionallyCompose(moved -> send("GET", " result", ""));
 
     assertThat(statusOf("POST", " signals approval", "{\"who\":\"ann\"}")).isEqualTo(400);
     assertThat(statusOf("POST", " signals approval", "{\"by\":\"ann\"}")).isEqualTo(204);
