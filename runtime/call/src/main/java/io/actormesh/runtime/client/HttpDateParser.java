@@ -20,7 +20,7 @@ public final class HttpDateParser {
 
   private static final Pattern ZONE =
       Pattern.compile(
-          "(?<date>.*:\\d\\d)(?: ?(?:GMT|UTC?|Z))?(?: ?(?<offset>[+-](?:0\\d|1[0-4]):?[0-5]\\d))?");
+          "(?<date>.*:\\d\\d:\\d\\d)(?: ?(?:GMT|UTC?|Z))?(?: ?(?<offset>[+-](?:0\\d|1[0-4]):?[0-5]\\d))?");
 
   private HttpDateParser() {}
 
