@@ -27,6 +27,7 @@ class BuildPlanTest {
       Set.of(
           "test-support/ReleaseExtension",
           "ingress/IdleConnectionsTest",
+          "runtime/StartupCacheTest",
           "integration-tests/GeneratedClientsTest",
           "integration-tests/ShippedMeshctlTest");
 
