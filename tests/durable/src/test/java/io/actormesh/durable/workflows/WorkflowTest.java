@@ -314,7 +314,8 @@ class WorkflowTest {
     assertThat(statusOf("PUT", "", "{\"sku\":\"tea\"}")).isEqualTo(202);
     assertThat(statusOf("PUT", "", "{\"sku\":\"coffee\"}")).isEqualTo(409);
     // A move of the instance's partition breaks the stream, and the manual advises a repeat.
-    var result = send("GET", " result", "").exceptionallyCompose(moved -> send("GET", " result", ""));
+    var result =
+        send("GET", " result", "").exceptionallyCompose(moved -> send("GET", " result", ""));
 
     assertThat(statusOf("POST", " signals approval", "{\"who\":\"ann\"}")).isEqualTo(400);
     assertThat(statusOf("POST", " signals approval", "{\"by\":\"ann\"}")).isEqualTo(204);
