@@ -1,5 +1,6 @@
 package io.actormesh.test;
 
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Lists the live threads, so that tests can detect thread leaks. */
@@ -14,7 +15,13 @@ public final class LiveThreads {
    * still detected by its scheduler thread.
    */
   public static Stream<String> names() {
+    return namesExcept(Set.of());
+  }
+
+  /** Returns the {@link #names} without the given threads, which earlier tests may have left. */
+  public static Stream<String> namesExcept(Set<Thread> earlier) {
     return Thread.getAllStackTraces().keySet().stream()
+        .filter(thread -> !earlier.contains(thread))
         .filter(Thread::isAlive)
         .map(Thread::getName)
         .filter(name -> !name.contains("dispatcher"));

@@ -15,6 +15,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -41,10 +42,12 @@ class FailedStartTest {
 
   private static final List<String> STEPS = new CopyOnWriteArrayList<>();
   private static List<Integer> ports = List.of();
+  private static Set<Thread> earlierThreads = Set.of();
 
   /** Starts a node successfully to record the names of all startup steps. */
   @BeforeAll
   static void startOnce() throws Exception {
+    earlierThreads = Thread.getAllStackTraces().keySet();
     ports = Stream.generate(UnusedPorts::next).limit(4).toList();
     MeshNode node = node().observer(STEPS::add).start();
     assertThat(node.ready()).isTrue();
@@ -166,12 +169,9 @@ class FailedStartTest {
     assertThat(ports).allMatch(UnusedPorts::isFree);
   }
 
-  /**
-   * Returns the names of the live node threads. Other tests in this JVM have already stopped their
-   * nodes.
-   */
+  /** Returns the names of the live node threads that this class has started. */
   private static List<String> threads() {
-    return LiveThreads.names()
+    return LiveThreads.namesExcept(earlierThreads)
         .filter(name -> name.startsWith("failing-") || name.startsWith("actormesh-"))
         .toList();
   }

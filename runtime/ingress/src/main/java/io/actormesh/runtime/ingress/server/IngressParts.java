@@ -115,6 +115,8 @@ final class IngressParts {
             "actormesh-http-handler",
             PlainHandlers.MAX_THREADS,
             system.dynamicAccess().classLoader());
+    // A node that is killed, or whose start fails, does not terminate its ingress.
+    var unused = system.getWhenTerminated().thenRun(handlerThreads::close);
     exposed = new ExposedRoutes(services);
     authorization = IngressAuthorization.of(system, settings.security(), wiring);
     handler = newHandler(settings, extensions);
