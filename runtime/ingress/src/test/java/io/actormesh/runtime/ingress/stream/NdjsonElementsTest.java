@@ -40,7 +40,7 @@ class NdjsonElementsTest {
     BoundedSourceQueue<ByteString> body = startWithPartialLine().first();
 
     budget.openPinned().add(BUDGET_BYTES / 2);
-    assertThat(budget.usage().used()).isEqualTo(BUDGET_BYTES / 2);
+    await().until(() -> budget.usage().used() == BUDGET_BYTES / 2);
     var unused = body.offer(PARTIAL_LINE);
 
     await().until(bodyFailure::isCompletedExceptionally);
