@@ -23,7 +23,7 @@ class ProtobufTest {
         val message = DynamicMessage.newBuilder(file.services[0].findMethodByName(method).inputType)
         TextFormat.merge(text, message)
         val bytes = message.build().toByteArray()
-        return schema.methods().first { it.name() == method }.decodeRequest(bytes, 0, bytes.size)
+        return schema.methods().first { it.name() == method }.decodeRequest(bytes, 0, bytes.size, emptyMap())
     }
 
     @Test
