@@ -1,5 +1,9 @@
 package io.actormesh.consumers;
 
+import java.util.Map;
+import io.actormesh.test.RunningProgram;
+import io.actormesh.test.Program;
+import io.actormesh.test.Jdk25;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -37,6 +41,7 @@ class SpringBootTest {
   private static final String NEWER_LIBRARIES = "<jackson-bom.version>";
 
   private static final String GRACEFUL = "server.shutdown";
+  private static final String TRAINING = "MESH_TRAINING=on";
 
   @Tag("soak")
   @Test
@@ -70,8 +75,8 @@ class SpringBootTest {
     String text = project.toString().replace("@actormesh.version@", BuiltRepository.version());
     assertThat(PAGE.blocks())
         .filteredOn(block -> !block.contains(NEWER_LIBRARIES) && !block.contains(GRACEFUL))
-        .filteredOn(block -> !block.startsWith("meshctl"))
-        .hasSize(10)
+        .filteredOn(block -> !block.startsWith("meshctl") && !block.contains(TRAINING))
+        .hasSize(11)
         .allSatisfy(block -> assertThat(text).contains(block));
   }
 
@@ -123,6 +128,33 @@ class SpringBootTest {
               () -> assertThat(get(url + "/actuator/metrics/mesh.calls")).contains("greeter"));
       assertThat(shop.output()).doesNotContain("does not read");
       assertIngressUpgradesToHttp2(shop);
+    }
+  }
+
+  @Tag("full")
+  @Test
+  void commandsOfThePageTrainAndUseAnAotCache(@TempDir Path directory) throws Exception {
+    String jdk = "export PATH=" + Jdk25.home().resolve("bin") + ":$PATH SERVER_PORT=0\n";
+    MavenProject.copy("spring-boot-starter", directory).build("package");
+    Files.copy(directory.resolve("target/shop.jar"), directory.resolve("app.jar"));
+    List<String> commands = PAGE.block(TRAINING).lines().toList();
+
+    try (Terminal terminal = new Terminal(directory)) {
+      terminal.run(jdk + commands.get(0) + "\n" + commands.get(1));
+    }
+    try (RunningProgram shop =
+        Program.of("bash", "-c", jdk + "exec " + commands.get(2))
+            .in(directory)
+            .withoutEnv("MESH_")
+            .env(Map.of("MESH_PORT", "0", "MESH_HTTP_PORT", "0", "MESH_ADMIN_PORT", "0"))
+            .env("SERVER_ADDRESS", "127.0.0.1")
+            .env("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC")
+            .timeout(Duration.ofMinutes(3))
+            .start()) {
+      String port = shop.awaitOutput("Tomcat started on port (\\d+)(?s:.*)Started Shop").group(1);
+
+      assertThat(get("http://127.0.0.1:" + port + "/hello/Ann")).contains("Hello, Ann!");
+      assertThat(Path.of("/proc/" + shop.pid() + "/maps")).content().contains("app.aot");
     }
   }
 

@@ -1,3 +1,4 @@
+actormesh.edition: 2027.1
 actormesh:
   services:
     greeter:
