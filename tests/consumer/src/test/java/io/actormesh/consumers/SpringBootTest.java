@@ -1,12 +1,11 @@
 package io.actormesh.consumers;
 
-import java.util.Map;
-import io.actormesh.test.RunningProgram;
-import io.actormesh.test.Program;
-import io.actormesh.test.Jdk25;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.actormesh.test.Jdk25;
+import io.actormesh.test.Program;
+import io.actormesh.test.RunningProgram;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -17,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
