@@ -102,7 +102,10 @@ abstract class VerificationContract {
       JsonNode page = page(node, cursor);
       page.path("results")
           .forEach(
-              each -> results.add(each.path("key").asText() + " " + each.path("outcome").asText()));
+              each -> {
+                String result = each.path("key").asText() + " " + each.path("outcome").asText();
+                results.add(result.endsWith("different") ? result + each.path("detail") : result);
+              });
       cursor = page.path("cursor").asText();
     } while (!cursor.isEmpty());
     return results;

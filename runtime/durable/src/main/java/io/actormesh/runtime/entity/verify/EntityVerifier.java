@@ -137,9 +137,12 @@ final class EntityVerifier {
       return CompletableFuture.failedStage(
           new IllegalStateException("The entity keeps saving wrong snapshots"));
     }
-    return service
-        .passivate()
-        .apply(key)
+    // A busy entity restarts at once, and its first write saves a snapshot. If it has won that
+    // race,
+    // delete while it runs, because it then saves only about one per second.
+    CompletionStage<?> first =
+        discards == 1 ? service.passivate().apply(key) : completedStage(true);
+    return first
         .thenCompose(
             stopped ->
                 supplyAsync(() -> service.snapshots().get().discard(verdict), service.blocking()))
