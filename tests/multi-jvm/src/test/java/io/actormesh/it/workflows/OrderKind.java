@@ -51,7 +51,8 @@ enum OrderKind {
       case NOT_SHIPPABLE -> List.of(REFUNDED);
       // The limit of the charge can expire before its first attempt reaches the partner.
       case DOWN, NOT_APPROVED -> List.of(REFUNDED, VOIDED);
-      case CANCELED -> List.of(RELEASED, REFUNDED);
+      // A cancellation also ends the retries of a charge that has not reached the partner.
+      case CANCELED -> List.of(RELEASED, REFUNDED, VOIDED);
     };
   }
 }
