@@ -10,6 +10,7 @@ import io.actormesh.runtime.node.DurableEntityBuilder;
 import io.actormesh.runtime.node.EntityDecision;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
@@ -51,6 +52,10 @@ final class Bags {
 
   record Bag(List<String> items) {
     Bag after(Added event) {
+      if (event.item.equals(MANY)) {
+        items.addAll(Collections.nCopies(40_000, "item"));
+        return this;
+      }
       items.add(
           event.item.equals("random") ? UUID.randomUUID().toString() : event.item + event.suffix);
       if (event.item.equals("unfoldable")) {
@@ -59,6 +64,9 @@ final class Bags {
       return this;
     }
   }
+
+  /** Adds 40,000 items. An event for each would exceed the write timeout on a busy machine. */
+  static final String MANY = "many";
 
   private Bags() {}
 

@@ -165,21 +165,21 @@ class ModifiedStateTest {
 
   @Test
   void modificationDeepInALargeStateIsNamed() {
-    get(add(BAG, items(12_000)));
+    get(add(BAG, Bags.MANY));
 
-    assertThatThrownBy(() -> get(preview(11_000))).hasMessageContaining("decision for Preview");
+    assertThatThrownBy(() -> get(preview(39_000))).hasMessageContaining("decision for Preview");
     assertThat(read(BAG)).doesNotContain("preview");
   }
 
   @Test
   void modificationThatThePartialChecksMissReachesNoSnapshot() {
     get(add(BAG, "preview"));
-    get(add(BAG, items(40_000)));
+    get(add(BAG, Bags.MANY));
     for (int i = 0; i < 9; i++) {
       get(add(BAG, "filler"));
       get(preview(0));
     }
-    var unused = Stages.succeeds(preview(39_000));
+    assertThat(get(preview(39_000)).items().get(39_000)).isEqualTo("preview");
     // So many events make a snapshot due regardless of the time.
     get(add(BAG, items(5_000)));
     get(add(BAG, "last"));
