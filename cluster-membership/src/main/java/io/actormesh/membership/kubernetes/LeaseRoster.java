@@ -98,8 +98,8 @@ public final class LeaseRoster implements Roster {
 
   private Optional<Pod> identify(List<Pod> pods) {
     Optional<Pod> found = settings.ownPod(pods);
-    // A misnamed member could form a second mesh without the Lease. A node that only joins cannot,
-    // and may be a pod outside the selector, such as a gateway.
+    // A misnamed member could form a second mesh without the Lease. A node that only joins has no
+    // such risk, and may be a pod outside the selector, such as a gateway.
     if (formsNew && found.isEmpty() && pods.stream().anyMatch(pod -> !pod.mesh().isEmpty())) {
       throw KubernetesErrors.ownPodNotFound(settings.podNames());
     }

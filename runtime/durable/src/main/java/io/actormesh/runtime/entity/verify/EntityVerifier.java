@@ -137,9 +137,8 @@ final class EntityVerifier {
       return CompletableFuture.failedStage(
           new IllegalStateException("The entity keeps saving wrong snapshots"));
     }
-    // A busy entity restarts at once, and its first write saves a snapshot. If it has won that
-    // race,
-    // delete while it runs, because it then saves only about one per second.
+    // A busy entity restarts immediately after a stop, and its first write saves a snapshot. Later
+    // attempts therefore omit the first stop: a running entity saves only about one per second.
     CompletionStage<?> first =
         discards == 1 ? service.passivate().apply(key) : completedStage(true);
     return first
