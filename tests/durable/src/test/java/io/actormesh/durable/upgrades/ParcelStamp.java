@@ -2,10 +2,12 @@ package io.actormesh.durable.upgrades;
 
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.failure.MeshFailure;
+import io.actormesh.runtime.failure.Started;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.Placement;
 import io.actormesh.runtime.node.ServiceClients;
 import java.time.Duration;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -41,7 +43,7 @@ final class ParcelStamp
         CONTRACT, Placement.keyed("id").storing(Stamped.class), id -> new ParcelStamp(id, failing));
   }
 
-  /** Runs a step, and returns {@code stamped} or the code of its failure. */
+  /** Runs a step, and returns {@code stamped} or the code of a failure after its start. */
   static CompletionStage<String> stamp(ServiceClients clients, String id) {
     return clients
         .client(CONTRACT)
@@ -52,7 +54,11 @@ final class ParcelStamp
 
   private static String codeOf(Throwable failure) {
     Throwable cause = failure instanceof MeshFailure ? failure : failure.getCause();
-    return cause instanceof MeshFailure known ? known.code().name() : failure.toString();
+    if (cause instanceof MeshFailure known && known.started() != Started.NO) {
+      return known.code().name();
+    }
+    // A starting node can lack a route, so the event must be redelivered.
+    throw new CompletionException(failure);
   }
 
   @Override

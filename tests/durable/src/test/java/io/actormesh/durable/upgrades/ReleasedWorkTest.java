@@ -36,6 +36,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -212,9 +213,10 @@ class ReleasedWorkTest {
 
   /** Checks that each step keeps its first outcome, and that the view is not rebuilt. */
   private void checkStepsAndIndexedList(MeshCluster mesh) {
-    await().atMost(30, SECONDS).until(() -> billing.outcomes.size() >= 3);
+    await().atMost(30, SECONDS).until(() -> Set.copyOf(billing.outcomes).size() >= 3);
 
-    assertThat(billing.outcomes).startsWith("quoted by writer", "REJECTED", "SERVICE_FAILED");
+    assertThat(billing.outcomes.stream().distinct())
+        .containsExactly("quoted by writer", "REJECTED", "SERVICE_FAILED");
     assertThat(billing.calls).isEmpty();
     assertThat(billing.parcelsAt(mesh, "port"))
         .containsExactly(new ParcelBilling.Row(List.of("origin", "port"), "writer"));
