@@ -2,6 +2,7 @@ package io.actormesh.testkit;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.actormesh.runtime.contract.ServiceContract;
@@ -68,6 +69,25 @@ class StuckFunctionsTest {
 
       assertThat(interrupts).hasValue(0);
       database.release(1000);
+    }
+  }
+
+  @Test
+  void oneWayFunctionsThatOutlastTheDeadlineKeepCountingTowardTheLimit() {
+    try (MeshCluster mesh = start("edition = 2027")) {
+      for (int i = 0; i < 200; i++) {
+        get(mesh.client(JOBS).tell(new Work()));
+      }
+      await().atMost(TIMEOUT).until(() -> database.getQueueLength() == 200);
+
+      await()
+          .atMost(TIMEOUT)
+          .untilAsserted(
+              () ->
+                  assertThatThrownBy(() -> get(mesh.client(JOBS).<Boolean>ask(IsInterrupted::new)))
+                      .hasMessageContaining("is stuck"));
+      database.release(1000);
+      awaitServing(mesh);
     }
   }
 

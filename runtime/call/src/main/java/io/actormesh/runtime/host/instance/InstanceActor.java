@@ -1,6 +1,7 @@
 package io.actormesh.runtime.host.instance;
 
 import io.actormesh.runtime.host.dispatch.RunningHandler;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
@@ -91,5 +92,11 @@ public final class InstanceActor {
   boolean isStuck() {
     RunningHandler handler = handler();
     return handler != null && handler.isStuck();
+  }
+
+  /** Returns whether a stuck function handles a call whose caller no longer waits. */
+  boolean isStuckInRequest() {
+    RunningHandler handler = handler();
+    return handler != null && handler.isStuck() && handler.isOverdueFunction(Duration.ZERO);
   }
 }

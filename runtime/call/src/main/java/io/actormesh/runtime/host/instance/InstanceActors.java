@@ -190,12 +190,15 @@ public final class InstanceActors {
     return functions == null ? max : (int) Math.min(max, load.permits().limit());
   }
 
-  /** Returns the number of stuck functions that are replaced, as in a service's own pool. */
+  /**
+   * Returns the number of stuck functions that are replaced. A one-way function keeps its place,
+   * because it may outlast the deadline by design.
+   */
   private int stuckFunctions() {
     if (functions == null || 1 + extras.size() < MAX_ACTORS) {
       return 0;
     }
-    long found = tokens.targets().stream().filter(InstanceActor::isStuck).count();
+    long found = tokens.targets().stream().filter(InstanceActor::isStuckInRequest).count();
     return (int) Math.min(found, BlockingPool.MAX_REPLACED_THREADS);
   }
 
