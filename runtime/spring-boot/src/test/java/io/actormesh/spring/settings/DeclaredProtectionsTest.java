@@ -13,6 +13,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests that the pattern of secret paths and the list of protective variables agree with the
@@ -70,9 +73,29 @@ class DeclaredProtectionsTest {
 
     assertThat(protections).contains("actormesh.admin.token", "actormesh.ingress.tls.key-file");
     assertThat(protections)
+        .filteredOn(path -> !path.endsWith(".key-file"))
         .filteredOn(path -> !isRejected(path.toUpperCase(Locale.ROOT).replaceAll("\\W", "_") + "X"))
         .as("the protections that ProtectiveVariables lacks")
         .isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"admin", "consul", "external.partner", "remote-clusters.eu"})
+  void certificateWithoutItsKeyIsRejected(String section) {
+    assertThat(errors(Map.of("actormesh." + section + ".certificate-file", "a.pem")).toString())
+        .contains("key-file");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "EXTERNAL_MY_PARTNER_AUTHORITY_FIEL, true",
+    "REMOTE_CLUSTERS_EU_CLIENT_AUTORITY_FILE, true",
+    "EXTERNAL_PARTNER_REGION_CODE, false",
+    "ADMIN_PEM_FILE, false",
+    "CONSUL_KEY_SIZE, false"
+  })
+  void onlyVariablesThatResembleAProtectionAreRejected(String variable, boolean rejected) {
+    assertThat(isRejected("ACTORMESH_" + variable)).isEqualTo(rejected);
   }
 
   private static boolean isRejected(String variable) {
