@@ -10,6 +10,7 @@ import io.actormesh.runtime.codec.MessageValidator;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.grpc.GrpcMessage;
+import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.util.Base64;
@@ -73,6 +74,7 @@ final class ContractMethod<C> implements Consumer<GrpcCall> {
     UnaryOperator<Object> limit =
         routes
             .limits()
+            .under(call.settings().http())
             .newStreamCheck(call.settings().http(), call.settings().requests().maxBody());
     Consumer<GrpcMessage> onHead =
         head ->
@@ -176,10 +178,21 @@ final class ContractMethod<C> implements Consumer<GrpcCall> {
         method.checkKey(request, key);
       }
       routes.authorize(call.request, request, key);
-      routes.limits().check(operation, request);
+      checkLimits(call, request);
       return request;
     } catch (CodecException invalid) {
       throw Problems.badRequest(String.valueOf(invalid.getMessage()));
+    }
+  }
+
+  private void checkLimits(GrpcCall call, C request) {
+    try {
+      routes.limits().under(call.settings().http()).check(operation, request);
+    } catch (InvalidRequestException invalid) {
+      // The status of MEDIA_TYPE is UNIMPLEMENTED, which a client would read as a missing method.
+      throw invalid.problem().code() == FailureCode.MEDIA_TYPE
+          ? Problems.badRequest(invalid.problem().detail())
+          : invalid;
     }
   }
 

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.BytesValue;
+import com.google.protobuf.StringValue;
 import io.actormesh.grpc.server.LabClient.Call;
+import io.actormesh.runtime.contract.ProtoNumber;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.testkit.MeshCluster;
 import io.grpc.CallOptions;
@@ -16,8 +18,10 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests that the limit of an upload route applies to the gRPC method of its operation. */
+/** Tests that the limits of the upload routes apply to the gRPC method of their operation. */
 @Tag("full")
 class GrpcInputLimitsTest {
   private static final ServiceContract<Command> CONTRACT =
@@ -27,9 +31,17 @@ class GrpcInputLimitsTest {
 
   public record Upload(Source<byte[], NotUsed> file, ActorRef<String> replyTo) implements Command {}
 
+  @SuppressWarnings("ArrayRecordComponent") // A raw body binds to an array.
+  public record Attach(@ProtoNumber(1) String type, byte[] file, ActorRef<String> replyTo)
+      implements Command {}
+
   private static Behavior<Command> service() {
     return Behaviors.receive(
         (context, command) -> {
+          if (command instanceof Attach attach) {
+            attach.replyTo().tell("attached");
+            return Behaviors.same();
+          }
           Upload upload = (Upload) command;
           var unused =
               upload
@@ -48,27 +60,60 @@ class GrpcInputLimitsTest {
     return call.finish();
   }
 
-  @Test
-  void maxBodyLimitsTheTotalSizeOfAClientStream() throws Exception {
-    try (MeshCluster mesh =
-            MeshCluster.builder()
-                .nodes(1)
-                .each(
-                    (node, index) ->
-                        node.host(CONTRACT, GrpcInputLimitsTest::service)
-                            .expose(
-                                CONTRACT,
-                                http ->
-                                    http.put(
-                                        "/file",
-                                        Upload.class,
-                                        route -> route.rawBody("file", "*/*").maxBody(100))))
-                .start();
+  private static MeshCluster start(String config) {
+    return MeshCluster.builder()
+        .nodes(1)
+        .config(config)
+        .each(
+            (node, index) ->
+                node.host(CONTRACT, GrpcInputLimitsTest::service)
+                    .expose(
+                        CONTRACT,
+                        http ->
+                            http.put(
+                                    "/small",
+                                    Upload.class,
+                                    route -> route.rawBody("file", "*/*").maxBody(100))
+                                .put(
+                                    "/large",
+                                    Upload.class,
+                                    route -> route.rawBody("file", "*/*").maxBody(300))
+                                .put(
+                                    "/attachment",
+                                    Attach.class,
+                                    route ->
+                                        route
+                                            .rawBody("file", "application/octet-stream")
+                                            .fileType("file", "type"))))
+        .start();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"on, 100", "off, 300"})
+  void maxBodyLimitsTheTotalSizeOfAClientStream(String strict, int limit) throws Exception {
+    try (MeshCluster mesh = start("actormesh.ingress.limit-file-streams = " + strict);
         LabClient client = new LabClient(mesh.node(0))) {
-      assertThat(upload(client, 50, 50).replies).containsExactly("100");
-      Call tooLarge = upload(client, 50, 51);
+      assertThat(upload(client, 50, limit - 50).replies).containsExactly(Integer.toString(limit));
+      Call tooLarge = upload(client, 50, limit - 49);
       assertThat(tooLarge.code()).isEqualTo(Code.RESOURCE_EXHAUSTED);
-      assertThat(tooLarge.status().getDescription()).contains("limit of 100 bytes");
+      assertThat(tooLarge.status().getDescription()).contains("limit of " + limit + " bytes");
+    }
+  }
+
+  private static Call attach(LabClient client, String type) throws Exception {
+    Call call = client.start("files.v1.Files/Attach", CallOptions.DEFAULT);
+    call.send(StringValue.of(type).toByteArray());
+    return call.finish();
+  }
+
+  @Test
+  void omittedMediaTypeCountsAsOctetsAndAWrongOneIsAnInvalidArgument() throws Exception {
+    try (MeshCluster mesh = start("");
+        LabClient client = new LabClient(mesh.node(0))) {
+      assertThat(attach(client, "").replies).containsExactly("attached");
+      Call wrong = attach(client, "text/html");
+      assertThat(wrong.code()).isEqualTo(Code.INVALID_ARGUMENT);
+      assertThat(wrong.status().getDescription()).contains("expected: application/octet-stream");
     }
   }
 }

@@ -7,7 +7,7 @@ import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.ingress.auth.GuardedRoute;
 import io.actormesh.runtime.ingress.route.ErrorCase;
-import io.actormesh.runtime.ingress.route.InputLimits;
+import io.actormesh.runtime.ingress.route.OperationLimits;
 import io.actormesh.runtime.ingress.route.RequestContent;
 import io.actormesh.runtime.ingress.route.RequestMapping;
 import io.actormesh.runtime.ingress.route.ResponseMapping;
@@ -46,14 +46,14 @@ public final class ExposedService<C> {
   private final ServiceContract<C> contract;
   private final List<Route<C>> routes;
   private final Map<Operation<C>, SseComponents> events;
-  private final Map<Operation<C>, InputLimits> limits;
+  private final Map<Operation<C>, OperationLimits> limits;
   final boolean hasDefaultRoutes;
 
   private ExposedService(
       ServiceContract<C> contract,
       List<Route<C>> routes,
       Map<Operation<C>, SseComponents> events,
-      Map<Operation<C>, InputLimits> limits,
+      Map<Operation<C>, OperationLimits> limits,
       boolean hasDefaultRoutes) {
     this.hasDefaultRoutes = hasDefaultRoutes;
     this.contract = contract;
@@ -88,12 +88,12 @@ public final class ExposedService<C> {
     List<Route<C>> defaults = List.copyOf(routes);
     routes.addAll(builder.routes());
     Map<Class<?>, ErrorCase> errors = builder.errors();
-    Map<Operation<C>, InputLimits> limits = inputLimits(routes);
+    Map<Operation<C>, OperationLimits> limits = inputLimits(builder.routes());
     routes.replaceAll(
         route ->
             route.withShared(
                 errors,
-                limits.getOrDefault(route.operation(), InputLimits.NONE),
+                limits.getOrDefault(route.operation(), OperationLimits.NONE),
                 defaults.contains(route)));
     String subject = "service '" + contract.name() + "'";
     new RouteConflicts(findings).check(routes);
@@ -107,20 +107,20 @@ public final class ExposedService<C> {
         builder.hasDefaultRoutes() && !passEntityKey(routes));
   }
 
-  private static <C> Map<Operation<C>, InputLimits> inputLimits(List<Route<C>> routes) {
+  private static <C> Map<Operation<C>, OperationLimits> inputLimits(List<Route<C>> routes) {
     return routes.stream()
         .collect(
             Collectors.groupingBy(
                 Route::operation,
-                Collectors.flatMapping(
-                    route -> route.request().content().stream(),
+                Collectors.mapping(
+                    route -> route.request().content(),
                     Collectors.collectingAndThen(
-                        Collectors.<RequestContent>toList(), InputLimits::of))));
+                        Collectors.<Optional<RequestContent>>toList(), OperationLimits::of))));
   }
 
   /** Returns the limits that the routes of an operation declare for its input. */
-  public InputLimits inputLimits(Operation<C> operation) {
-    return limits.getOrDefault(operation, InputLimits.NONE);
+  public OperationLimits inputLimits(Operation<C> operation) {
+    return limits.getOrDefault(operation, OperationLimits.NONE);
   }
 
   private static <C> void checkJsonMapping(

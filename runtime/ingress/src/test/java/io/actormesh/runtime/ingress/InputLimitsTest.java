@@ -36,6 +36,9 @@ class InputLimitsTest {
   record Upload(Optional<String> type, Source<byte[], NotUsed> file, ActorRef<Long> replyTo)
       implements Streamed {}
 
+  record Replace(Optional<String> type, Source<byte[], NotUsed> file, ActorRef<Long> replyTo)
+      implements Streamed {}
+
   record Store(Source<byte[], NotUsed> file, ActorRef<Long> replyTo) implements Streamed {}
 
   record Pipe(Source<byte[], NotUsed> file, ActorRef<Long> replyTo) implements Streamed {}
@@ -52,6 +55,8 @@ class InputLimitsTest {
                       Attach.class,
                       route -> route.rawBody("file", "image/*").maxBody(100))
                   .post("/lines", Upload.class)
+                  .put("/icon", Replace.class, route -> image(route).maxBody(100))
+                  .put("/photo", Replace.class, route -> image(route).maxBody(300))
                   .put("/store", Store.class, route -> route.rawBody("file", "*/*")));
 
   private static IngressFixture ingress;
@@ -119,11 +124,35 @@ class InputLimitsTest {
   @ParameterizedTest
   @ValueSource(strings = {"/files/upload", "/lines", "/small", "/undeclared"})
   void limitAppliesToWebSockets(String path) throws Exception {
-    WebSocketClient client = WebSocketClient.open(lenient, path);
-    client.send(element(50));
-    client.send(element(51));
+    assertWebSocketLimit(ingress, path, 100);
+  }
+
+  private static void assertWebSocketLimit(IngressFixture server, String path, int limit)
+      throws Exception {
+    WebSocketClient client = WebSocketClient.open(server, path);
+    client.send(element(limit));
+    client.send(element(1));
     assertThat(client.awaitClose()).isEqualTo(1009);
-    assertThat(client.next()).contains("limit of 100 bytes");
+    assertThat(client.next()).contains("limit of " + limit + " bytes");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"/small, 100", "/large, 300", "/files/replace, 300"})
+  void webSocketHasTheLimitOfItsRouteUnlessEnabled(String path, int limit) throws Exception {
+    assertWebSocketLimit(lenient, path, limit);
+  }
+
+  @Test
+  void defaultRouteAcceptsWhatAnyDeclaredRouteAcceptsUnlessEnabled() throws Exception {
+    String path = "/files/replace";
+    assertThat(send(lenient, "POST", path, NDJSON, element(300)).body()).isEqualTo("300");
+    assertThat(send(lenient, "POST", path, NDJSON, element(301)).statusCode()).isEqualTo(413);
+    assertThat(send(ingress, "POST", path, NDJSON, element(101)).statusCode()).isEqualTo(413);
+    assertThat(send(lenient, "POST", path + "?type=text/html", NDJSON, element(1)).statusCode())
+        .isEqualTo(415);
+    assertThat(lenient.send(crossSite(lenient, path)).statusCode()).isEqualTo(403);
+    assertThat(send(lenient, "POST", "/files/upload?type=text/html", NDJSON, element(301)).body())
+        .isEqualTo("301");
   }
 
   @Test
@@ -149,11 +178,8 @@ class InputLimitsTest {
     assertThat(send(lenient, "PUT", "/small", "image/png", file).statusCode()).isEqualTo(413);
     assertThat(send(lenient, "POST", "/lines?type=text/html", NDJSON, element(101)).body())
         .isEqualTo("101");
-    assertThat(send(lenient, "POST", "/files/upload", NDJSON, element(101)).statusCode())
-        .isEqualTo(413);
     assertThat(lenient.send(crossSite(lenient, "/lines")).statusCode()).isEqualTo(200);
     assertThat(ingress.send(crossSite(ingress, "/lines")).statusCode()).isEqualTo(403);
-    assertThat(lenient.send(crossSite(lenient, "/files/upload")).statusCode()).isEqualTo(403);
   }
 
   private static HttpRequest.Builder crossSite(IngressFixture server, String path) {

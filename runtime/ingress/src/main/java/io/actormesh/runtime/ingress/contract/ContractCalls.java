@@ -84,7 +84,7 @@ final class ContractCalls {
     RequestedOptions requested =
         new RequestedOptions(
             headerParser.deadline(head.deadline()), headerParser.priority(head.priority()));
-    if (messages.httpLimits(route).checksOrigin()
+    if (messages.limits(route).checksOrigin()
         && request.method() == HttpMethods.POST
         && request.entity().isKnownEmpty()
         && !needsPreflight(exchange)) {

@@ -36,7 +36,7 @@ final class RequestBodyStream {
   /** Returns the elements of an NDJSON body. */
   Source<Object, NotUsed> elements(
       RequestBody bodies, RequestMessages messages, RequestExchange exchange, Route<?> route) {
-    UnaryOperator<Object> limit = messages.newStreamCheck(messages.httpLimits(route));
+    UnaryOperator<Object> limit = messages.newStreamCheck(route);
     return bodies
         .elements(
             exchange,

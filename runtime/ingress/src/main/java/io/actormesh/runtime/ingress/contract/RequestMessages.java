@@ -115,15 +115,6 @@ final class RequestMessages {
       byte[] body,
       Map<String, List<String>> parameters,
       @Nullable Source<?, NotUsed> argument) {
-    return read(route, body, parameters, argument, httpLimits(route));
-  }
-
-  private <C> C read(
-      Route<C> route,
-      byte[] body,
-      Map<String, List<String>> parameters,
-      @Nullable Source<?, NotUsed> argument,
-      InputLimits limits) {
     if (body.length > MAX_EMPTY_BODY
         || (body.length > 0
             && !EMPTY_BODY.matcher(new String(body, StandardCharsets.UTF_8)).matches())) {
@@ -136,19 +127,13 @@ final class RequestMessages {
             parameters,
             BodyParts.NONE,
             argument);
-    limits.check(route.operation(), message);
+    limits(route).check(route.operation(), message);
     return message;
   }
 
-  /** Decodes the message of a WebSocket, which always has the limits of its operation. */
-  <C> C readWebSocket(
-      Route<C> route, Map<String, List<String>> parameters, @Nullable Source<?, NotUsed> argument) {
-    return read(route, new byte[0], parameters, argument, route.request().limits());
-  }
-
-  /** Returns the limits of a route for requests other than WebSockets. */
-  InputLimits httpLimits(Route<?> route) {
-    return route.request().forHttp(settings.http()).limits();
+  /** Returns the limits that apply to the input of a route. */
+  InputLimits limits(Route<?> route) {
+    return route.request().under(settings.http()).limits();
   }
 
   /** Decodes a message from a form or a raw body, and from the parameters. */
@@ -216,9 +201,9 @@ final class RequestMessages {
     }
   }
 
-  /** Returns a function that applies a size limit to the elements of one request. */
-  UnaryOperator<Object> newStreamCheck(InputLimits limits) {
-    return limits.newStreamCheck(settings.http(), settings.requests().maxBody());
+  /** Returns a function that applies the route's size limit to the elements of one request. */
+  UnaryOperator<Object> newStreamCheck(Route<?> route) {
+    return limits(route).newStreamCheck(settings.http(), settings.requests().maxBody());
   }
 
   /**

@@ -69,7 +69,7 @@ final class StreamedUpload<C> {
             exchange,
             route
                 .request()
-                .forHttp(context.settings().http())
+                .under(context.settings().http())
                 .bodyLimit(context.settings().requests().maxBody()),
             paced::get);
     Materializer materializer = SystemMaterializer.get(context.system()).materializer();

@@ -53,6 +53,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class WebSocketHandler {
 
+  private static final byte[] NO_BODY = {};
+
   /** The length of a {@code Sec-WebSocket-Key}, which is 16 bytes in Base64. */
   private static final int KEY_LENGTH = 24;
 
@@ -154,7 +156,7 @@ final class WebSocketHandler {
           return new WebSocketStreams(in, outgoing(exchange, route, openStream, elements))
               .response();
         };
-    return call.apply(messages.readWebSocket(route, parameters, null))
+    return call.apply(messages.read(route, NO_BODY, parameters))
         .handle((reply, failure) -> finishRequest(exchange, openStream, reply, failure));
   }
 
@@ -178,7 +180,7 @@ final class WebSocketHandler {
       Map<String, List<String>> parameters,
       Function<C, CompletionStage<Object>> call) {
     CompletableFuture<SinkQueueWithCancel<Object>> queue = new CompletableFuture<>();
-    C message = messages.readWebSocket(route, parameters, elements(queue));
+    C message = messages.read(route, NO_BODY, parameters, elements(queue));
     completion.release(exchange);
     CompletionStage<Object> pendingReply = call.apply(message);
     Source<Object, NotUsed> elements =
@@ -250,7 +252,7 @@ final class WebSocketHandler {
   private Flow<WebSocketMessage, Object, NotUsed> incoming(
       Route<?> route, OpenStream openStream, boolean acceptsElements) {
     int max = settings.maxElement();
-    UnaryOperator<Object> limit = messages.newStreamCheck(route.request().limits());
+    UnaryOperator<Object> limit = messages.newStreamCheck(route);
     WebSocketArgumentReader.MessageDecoder element =
         (json, number) -> {
           Object read = messages.readElement(route, json, "Message " + number);

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The limits that the forms and raw bodies of an operation's routes declare. They also apply to the
- * operation's default route, to its WebSockets and to its gRPC method, and {@linkplain
- * RequestMapping#forHttp optionally} to its other routes. Immutable.
+ * operation's default route and to its gRPC method, and {@linkplain RequestMapping#under
+ * optionally} to its other routes. Immutable.
  */
 public final class InputLimits {
 
@@ -42,6 +42,19 @@ public final class InputLimits {
     return new InputLimits(
         List.copyOf(declared),
         declared.stream().flatMapToLong(content -> content.maxBytes().stream()).min());
+  }
+
+  /** Returns the limits that accept any input that one of the declared routes accepts. */
+  public static InputLimits loosest(List<Optional<RequestContent>> routes) {
+    if (routes.stream().anyMatch(Optional::isEmpty)) {
+      return NONE;
+    }
+    List<RequestContent> declared = routes.stream().flatMap(Optional::stream).toList();
+    return new InputLimits(
+        declared,
+        declared.stream().anyMatch(content -> content.maxBytes().isEmpty())
+            ? OptionalLong.empty()
+            : declared.stream().flatMapToLong(content -> content.maxBytes().stream()).max());
   }
 
   /** Returns the limits of a route, whose own {@code maxBody} takes precedence. */
@@ -108,7 +121,9 @@ public final class InputLimits {
       return;
     }
     String essence = type.split(";", 2)[0].strip().toLowerCase(Locale.ROOT);
-    if (declared.stream().noneMatch(content -> content.accepts(essence))) {
+    // Protobuf cannot distinguish an empty text from an absent one.
+    String effective = essence.isEmpty() ? "application/octet-stream" : essence;
+    if (declared.stream().noneMatch(content -> content.accepts(effective))) {
       throw new InvalidRequestException(
           ProblemDetails.of(
               FailureCode.MEDIA_TYPE,

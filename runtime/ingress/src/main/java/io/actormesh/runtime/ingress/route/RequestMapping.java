@@ -28,7 +28,7 @@ public final class RequestMapping {
   private final JsonBinding json;
   private final InputLimits limits;
 
-  /** This mapping without the limits of other routes, or null if it always has them. */
+  /** The variant for {@code limit-file-streams = off}, or null if this mapping has no other. */
   private final @Nullable RequestMapping independent;
 
   public RequestMapping(
@@ -70,19 +70,17 @@ public final class RequestMapping {
   }
 
   /** Returns a copy with the limits of the route's operation. */
-  RequestMapping withLimits(InputLimits operation, boolean isDefaultRoute) {
-    InputLimits own = InputLimits.of(content.stream().toList());
+  RequestMapping withLimits(OperationLimits operation, boolean isDefaultRoute) {
+    InputLimits own = isDefaultRoute ? operation.loosest() : InputLimits.loosest(List.of(content));
     return new RequestMapping(
-        this,
-        operation.forRoute(content),
-        isDefaultRoute ? null : new RequestMapping(this, own, null));
+        this, operation.strictest().forRoute(content), new RequestMapping(this, own, null));
   }
 
   /**
-   * Returns the mapping for requests other than WebSockets. A declared route has the limits of the
+   * Returns the mapping that applies with the given options. A declared route has the limits of the
    * operation's other routes only if {@code ingress.limit-file-streams} is on.
    */
-  public RequestMapping forHttp(HttpOptions options) {
+  public RequestMapping under(HttpOptions options) {
     return independent == null || options.limitsFileStreams() ? this : independent;
   }
 

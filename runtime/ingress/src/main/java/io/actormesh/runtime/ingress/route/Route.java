@@ -69,7 +69,7 @@ public final class Route<C> {
    * @param limits the limits of the operation
    */
   public Route<C> withShared(
-      Map<Class<?>, ErrorCase> errors, InputLimits limits, boolean isDefaultRoute) {
+      Map<Class<?>, ErrorCase> errors, OperationLimits limits, boolean isDefaultRoute) {
     return new Route<>(
         method,
         template,
