@@ -21,8 +21,9 @@ final class ProtectiveVariables {
   private static final int MAX_TYPO_DISTANCE = 2;
 
   /**
-   * The variables outside these sections. Key files are absent, because a certificate without its
-   * key already fails the startup, and their short names resemble those of other variables.
+   * The names with which other variables are compared. The list omits key files, because a
+   * certificate without its key already fails the startup, and because applications use similar
+   * names, such as {@code ACTORMESH_ADMIN_PEM_FILE}.
    */
   private static final List<String> NAMES =
       List.of(
