@@ -12,14 +12,17 @@ import io.actormesh.test.UncontactedServer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Trains an application with a production configuration in its own JVM. */
 @Tag("full")
 @StartsJvms
+@Timeout(value = 6, unit = TimeUnit.MINUTES)
 class TrainingRunTest {
 
   private static final String HANDLER_RAN = "The application's code has run";

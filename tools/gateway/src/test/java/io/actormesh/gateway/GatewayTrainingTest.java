@@ -8,13 +8,16 @@ import io.actormesh.test.UncontactedServer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Trains the gateway in its own JVM. */
 @Tag("full")
 @StartsJvms
+@Timeout(value = 6, unit = TimeUnit.MINUTES)
 class GatewayTrainingTest {
 
   @Test

@@ -7,8 +7,10 @@ import io.actormesh.test.Program;
 import io.actormesh.test.StartsJvms;
 import io.actormesh.test.UncontactedServer;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.springframework.boot.ApplicationRunner;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -16,6 +18,7 @@ import org.springframework.context.annotation.Configuration;
 /** Trains a Spring Boot application in its own JVM. */
 @Tag("full")
 @StartsJvms
+@Timeout(value = 6, unit = TimeUnit.MINUTES)
 class SpringTrainingTest {
 
   @Test
