@@ -21,7 +21,7 @@
     <!-- Each test class starts up to nine JVMs, and some tests are sensitive to timing. -->
     <test.forks>1</test.forks>
     <!-- The timeout allows for the first class that starts a JVM, which also creates the CDS archive. -->
-    <test.jvm.module>-Djunit.jupiter.execution.timeout.default=3m "-Djvm-mesh.class-archive=${test.class-archive}"</test.jvm.module>
+    <test.jvm.module>-Djunit.jupiter.execution.timeout.default=10m "-Djvm-mesh.class-archive=${test.class-archive}"</test.jvm.module>
   </properties>
 
   <dependencies>

@@ -5,19 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.actormesh.benchmarks.overload.OverloadCluster.RunResult;
 import io.actormesh.benchmarks.overload.OverloadScenarios.Step;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * Measures the goodput and latency of a service under overload. An ingress and two hosting nodes
  * each run in a separate JVM.
  */
 @Tag("soak") // Other load on the machine distorts the measurements.
-@Timeout(value = 3, unit = TimeUnit.MINUTES)
 class OverloadTest {
 
   private static final String SERVICE = FixedCapacityService.GUARDED.name();
@@ -25,7 +22,6 @@ class OverloadTest {
   private static OverloadScenarios scenarios;
 
   @BeforeAll
-  @Timeout(value = 3, unit = TimeUnit.MINUTES)
   static void start() throws Exception {
     scenarios = OverloadScenarios.start();
   }

@@ -14,11 +14,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,7 +25,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Exhaustive checks of the Promela models in {@code src/test/spin} with the Spin model checker. */
 @Tag("full")
 @Needs("spin")
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
 class LeaseModelTest {
 
   private static final String COUNTEREXAMPLE = "pan:1: assertion violated";

@@ -7,11 +7,9 @@ import io.actormesh.test.Tier;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,7 +17,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Runs meshes with an arbiter. A schedule fails if a process ends or stops work without permission.
  */
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
 @OptimizingJvm
 class ArbiterSimulationTest {
 

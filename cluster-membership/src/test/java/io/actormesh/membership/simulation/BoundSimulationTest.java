@@ -7,16 +7,13 @@ import io.actormesh.test.Tier;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that leases expire without the arbiter, and that new nodes then need no operator. */
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
 @OptimizingJvm
 class BoundSimulationTest {
 

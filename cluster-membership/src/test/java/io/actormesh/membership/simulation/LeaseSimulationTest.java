@@ -8,18 +8,15 @@ import io.actormesh.test.OptimizingJvm;
 import io.actormesh.test.Tier;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the production classes of the lease protocol through named and random schedules. */
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
 @OptimizingJvm
 class LeaseSimulationTest {
 

@@ -2,17 +2,14 @@ package io.actormesh.membership.simulation;
 
 import io.actormesh.test.OptimizingJvm;
 import io.actormesh.test.Tier;
-import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs meshes that lose their majority. A schedule fails if a process ends without permission. */
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
 @OptimizingJvm
 class RecoverySimulationTest {
 

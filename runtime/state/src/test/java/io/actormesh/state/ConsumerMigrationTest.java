@@ -21,15 +21,12 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.apache.pekko.persistence.jdbc.journal.JdbcAsyncWriteJournal;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how consumers are added to existing databases, starting with those of Preview 2. */
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
 class ConsumerMigrationTest {
 
   private static final EventSource CARTS = new EventSource("cart", "cart|", 64);

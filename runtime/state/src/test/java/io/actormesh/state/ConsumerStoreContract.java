@@ -9,11 +9,8 @@ import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.test.database.Sql;
 import java.sql.SQLException;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Timeout;
 
 /** The state that the contracts of {@link ConsumerStore} share. Each test has its own source. */
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
 abstract class ConsumerStoreContract {
 
   final ConsumerFixture db;

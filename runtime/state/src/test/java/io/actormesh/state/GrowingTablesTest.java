@@ -14,18 +14,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * Tests that statements still use indexes after the tables have grown. PostgreSQL caches the plan
  * of a prepared statement until the table is analyzed again.
  */
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
 @Tag("extended")
 class GrowingTablesTest {
 

@@ -1,10 +1,8 @@
 package io.actormesh.state;
 
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
-import org.junit.jupiter.api.Timeout;
 
 /** Runs the contracts of {@link ConsumerStore} on H2. */
 class H2ConsumerStoreTest {
@@ -12,7 +10,6 @@ class H2ConsumerStoreTest {
   private static ConsumerFixture fixture;
 
   @BeforeAll
-  @Timeout(value = 5, unit = TimeUnit.MINUTES)
   static void start() {
     fixture = new ConsumerFixture(ConsumerFixture.h2("consumer-store"));
   }

@@ -25,14 +25,11 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the documented PgBouncer setup against a real PgBouncer. */
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
 @Tag("extended")
 class PgBouncerTest {
 

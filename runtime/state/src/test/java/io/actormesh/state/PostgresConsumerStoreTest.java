@@ -17,7 +17,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Runs the contracts of {@link ConsumerStore} on PostgreSQL. */
 @Tag("extended")
@@ -27,7 +26,6 @@ class PostgresConsumerStoreTest {
   private static ConsumerFixture fixture;
 
   @BeforeAll
-  @Timeout(value = 5, unit = TimeUnit.MINUTES)
   static void start() throws Exception {
     database = PostgresDatabase.create();
     fixture = new ConsumerFixture(database.url());

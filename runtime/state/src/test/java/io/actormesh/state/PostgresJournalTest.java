@@ -19,7 +19,6 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -30,13 +29,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * Compares the Actormesh journal with the journal of the JDBC plugin, using the same tables in a
  * real PostgreSQL.
  */
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
 @Tag("extended")
 class PostgresJournalTest {
 
@@ -50,7 +47,6 @@ class PostgresJournalTest {
   private static ActorTestKit pluginKit;
 
   @BeforeAll
-  @Timeout(value = 5, unit = TimeUnit.MINUTES)
   static void start() throws Exception {
     database = PostgresDatabase.create();
     new JdbcStateStore().prepare(settings());

@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
@@ -26,11 +25,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests the batched loading of snapshots from a real PostgreSQL. */
 @Tag("extended")
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
 class PostgresSnapshotTest {
 
   private static final String EMPTY = "empty";
@@ -40,7 +37,6 @@ class PostgresSnapshotTest {
   private static ActorTestKit kit;
 
   @BeforeAll
-  @Timeout(value = 5, unit = TimeUnit.MINUTES)
   static void start() throws Exception {
     database = PostgresDatabase.create();
     StateSettings settings =

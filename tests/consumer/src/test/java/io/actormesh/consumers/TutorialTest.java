@@ -22,7 +22,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands of the tutorial in one shell, on free ports, and checks their output. */
@@ -36,7 +35,6 @@ class TutorialTest {
       "export MESH_PORT=7355 MESH_HTTP_PORT=8080 MESH_ADMIN_PORT=7626\n";
 
   @Test
-  @Timeout(360)
   void commandsProduceTheDocumentedOutput(@TempDir Path folder) throws Exception {
     String page = Files.readString(Path.of("../../docs/tutorial.md"));
     StringBuilder script = new StringBuilder(DEFAULTS);

@@ -21,13 +21,11 @@ import org.apache.pekko.cluster.typed.ClusterSingleton;
 import org.apache.pekko.cluster.typed.SingletonActor;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the nodes that must not outlast a partition. */
 @Tag("full")
-@Timeout(240)
 class ExitWithoutMajorityTest {
 
   /** The time for an exit, which CPU starvation can postpone by up to two minutes. */

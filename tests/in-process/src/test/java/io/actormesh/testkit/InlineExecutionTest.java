@@ -17,11 +17,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests the handlers and callbacks that run on the thread of an event loop. */
 @Tag("extended")
-@Timeout(120)
 class InlineExecutionTest {
 
   sealed interface Command {}

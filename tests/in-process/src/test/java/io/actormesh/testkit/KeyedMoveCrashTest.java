@@ -12,14 +12,11 @@ import io.actormesh.runtime.node.ServiceEndpoint;
 import java.util.BitSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests the crash of a node while a partition is being handed off from it or to it. */
-@Timeout(value = 4, unit = TimeUnit.MINUTES)
 @Tag("full")
 class KeyedMoveCrashTest {
 

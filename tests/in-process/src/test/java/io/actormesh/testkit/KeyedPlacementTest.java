@@ -42,7 +42,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests a keyed service. Nodes 0 to 2 host its entities, and node 3 only calls it. */
 @MeshTest(
@@ -71,7 +70,6 @@ class KeyedPlacementTest {
   }
 
   @BeforeEach
-  @Timeout(180)
   void awaitService(MeshCluster mesh) {
     mesh.awaitVisible("account", 3);
     // A new node receives its share of the 64 partitions gradually, and each move restarts

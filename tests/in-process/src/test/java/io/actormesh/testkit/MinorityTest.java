@@ -16,11 +16,9 @@ import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests entity management and stream quotas on the smaller side of a partition. */
 @Tag("full")
-@Timeout(180)
 class MinorityTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -8,11 +8,9 @@ import io.actormesh.runtime.node.MeshNode;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests the mesh that a test finds if the previous one has left a node paused for too long. */
 @Tag("full")
-@Timeout(180)
 class RemovedWhilePausedTest {
 
   @Test

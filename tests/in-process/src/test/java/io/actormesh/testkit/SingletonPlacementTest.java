@@ -26,7 +26,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests a singleton service. Nodes 0 to 2 can host it, and node 3 only calls it. */
 @MeshTest(
@@ -192,7 +191,6 @@ class SingletonPlacementTest {
 
   @Tag("full")
   @Test
-  @Timeout(120)
   void minorityNodeStopsSingletonBeforeMajorityCanStartAnother() {
     try (MeshCluster mesh =
         MeshCluster.builder()

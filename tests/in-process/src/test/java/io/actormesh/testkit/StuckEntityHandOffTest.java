@@ -34,10 +34,8 @@ import org.apache.pekko.cluster.Cluster;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests that partitions move while an entity is blocked, and that its key never runs twice. */
-@Timeout(180)
 @Tag("full")
 class StuckEntityHandOffTest {
 

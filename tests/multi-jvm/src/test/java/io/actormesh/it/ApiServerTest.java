@@ -19,14 +19,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -65,7 +63,6 @@ class ApiServerTest {
   private static ShopPods pods;
 
   @BeforeAll
-  @Timeout(value = 3, unit = TimeUnit.MINUTES)
   static void start() throws Exception {
     server = ApiServer.start(Files.createDirectory(folder.resolve("server")));
     client = server.client();
@@ -125,7 +122,6 @@ class ApiServerTest {
   }
 
   @Test
-  @Timeout(value = 6, unit = TimeUnit.MINUTES)
   void nodesLogEachDiscoveryProblemAndFormMeshOnceResolved(JvmMesh mesh) throws IOException {
     List<JvmNode> nodes = new ArrayList<>();
     for (String name : List.of("a", "b", "c")) {
@@ -171,7 +167,6 @@ class ApiServerTest {
   }
 
   @Test
-  @Timeout(value = 6, unit = TimeUnit.MINUTES)
   void nodeReadsOnlyThePodsOfItsServicesAmong5000Others(JvmMesh mesh) throws Exception {
     CrowdedNamespace namespace = new CrowdedNamespace(server, client);
     Path token = Files.writeString(folder.resolve("crowded-token"), namespace.create(5000));

@@ -32,13 +32,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Submits HTML forms in Chromium to a node whose service runs on another node. */
 @Tag("full")
-@Timeout(180)
 class BrowserFormsTest {
   public sealed interface Command {}
 

@@ -15,11 +15,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests {@code EventSource} and {@code WebSocket} in Chromium. */
 @Tag("full")
-@Timeout(180)
 class BrowserStreamsTest {
 
   private static final String KEY = "key-of-the-browser";

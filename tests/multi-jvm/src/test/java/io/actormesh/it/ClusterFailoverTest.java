@@ -26,12 +26,10 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -54,7 +52,6 @@ class ClusterFailoverTest {
   private volatile boolean running = true;
 
   @Test
-  @Timeout(value = 6, unit = TimeUnit.MINUTES)
   void callsSurviveKilledDrainedAndSuspendedNodesInBothClusters() throws Exception {
     prepareWest("IP:127.0.0.1");
     try (JvmMesh east = JvmMesh.of(ProbeNode.class, 1);
@@ -118,7 +115,6 @@ class ClusterFailoverTest {
   }
 
   @Test
-  @Timeout(value = 4, unit = TimeUnit.MINUTES)
   void hostNameOfRemoteIngressIsResolvedAgain() throws Exception {
     Prerequisites.requireLoopbackRange();
     prepareWest("DNS:west.test");

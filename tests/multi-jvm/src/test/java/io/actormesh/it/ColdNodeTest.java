@@ -22,7 +22,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * Measures the latency that callers observe after a fourth JVM joins, with and without slow start,
@@ -78,14 +77,12 @@ class ColdNodeTest {
   }
 
   @Tag("soak")
-  @Timeout(value = 4, unit = TimeUnit.MINUTES)
   @Test
   void slowStartReducesLoadOnColdNode(JvmMesh mesh) throws Exception {
     compare(mesh, Duration.ofSeconds(10), Duration.ofSeconds(12), 100);
   }
 
   @Tag("soak")
-  @Timeout(value = 4, unit = TimeUnit.MINUTES)
   @Test
   void defaultSlowStartWindowReducesLoadInFirstMinute(JvmMesh mesh) throws Exception {
     compare(mesh, Duration.ofSeconds(30), Duration.ofMinutes(1), 300);

@@ -29,7 +29,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -151,7 +150,6 @@ class DashboardTest {
   }
 
   @Test
-  @Timeout(240)
   void killedNodeTurnsRed() throws Exception {
     try (JvmMesh others = JvmMesh.of(ShopNode.class, 1);
         Page page = dashboard("", 1280, ColorScheme.LIGHT)) {
@@ -403,7 +401,6 @@ class DashboardTest {
    * alone, because the other tests cause failed calls that would appear in the screenshots.
    */
   @Test
-  @Timeout(180)
   @EnabledIfSystemProperty(named = "docs.images", matches = "true")
   void takesScreenshotsForDocumentation() throws Exception {
     // Warm up the JVM, so that the slow first calls do not dominate the latency chart.

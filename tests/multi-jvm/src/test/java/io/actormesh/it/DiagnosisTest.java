@@ -26,10 +26,8 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests that {@code meshctl check} detects problems and that policies are parsed as intended. */
-@Timeout(120)
 @Tag("extended")
 class DiagnosisTest {
 

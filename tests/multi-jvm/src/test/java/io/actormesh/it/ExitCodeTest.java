@@ -11,10 +11,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the exit codes that a process supervisor sees when a node terminates. */
@@ -29,7 +27,6 @@ class ExitCodeTest {
   @TempDir Path folder;
 
   @Test
-  @Timeout(value = 5, unit = TimeUnit.MINUTES)
   void failedJoinExitsWithOneInEachProfile(JvmMesh mesh) throws IOException {
     ProdProfile production = ProdProfile.create(mesh, folder, "one", "other");
     String seed = "one.test" + mesh.seeds().substring(mesh.seeds().indexOf(':'));

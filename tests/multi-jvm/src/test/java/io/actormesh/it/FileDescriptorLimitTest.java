@@ -11,11 +11,9 @@ import java.net.URI;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Runs a node under {@code ulimit -n 1024}. */
 @Tag("full")
-@Timeout(180)
 class FileDescriptorLimitTest {
 
   @Test

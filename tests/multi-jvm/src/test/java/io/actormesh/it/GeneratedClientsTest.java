@@ -1,6 +1,5 @@
 package io.actormesh.it;
 
-import static java.util.concurrent.TimeUnit.MINUTES;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -35,14 +34,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Checks that the clients that common generators produce from {@code /openapi.json} compile and can
  * make calls.
  */
-@Timeout(value = 5, unit = MINUTES)
 @Tag("full")
 class GeneratedClientsTest {
 

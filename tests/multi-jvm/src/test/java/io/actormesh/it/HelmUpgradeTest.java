@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Upgrades a release whose pods mount a ConfigMap, as those of Preview 7's chart do. */
@@ -21,7 +19,6 @@ class HelmUpgradeTest {
   @TempDir Path folder;
 
   @Test
-  @Timeout(value = 3, unit = TimeUnit.MINUTES)
   void formerPodsKeepTheirConfigMapUntilItIsDeleted() throws Exception {
     try (ApiServer server = ApiServer.start(Files.createDirectory(folder.resolve("server")))) {
       server.helm("install", "shop", formerChart(), IMAGE);

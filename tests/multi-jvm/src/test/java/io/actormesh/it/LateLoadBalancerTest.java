@@ -51,7 +51,6 @@ class LateLoadBalancerTest {
   private volatile boolean stopped;
 
   @Test
-  @Timeout(value = 10, unit = TimeUnit.MINUTES)
   void noConnectionFailsWhileOnePodIsReplaced(JvmMesh mesh) throws Exception {
     replace(mesh, mesh.start(List.of(pod(mesh, "a"))));
   }

@@ -16,19 +16,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the formation and recovery of a mesh through its Lease in a real API server. */
 @JvmMeshTest(ProbeNode.class)
 @Tag("extended")
 @StartsJvms
-@Timeout(value = 6, unit = TimeUnit.MINUTES)
 class MeshLeaseTest {
 
   private static final String SHOP = ShopPods.NAMESPACE;

@@ -12,18 +12,15 @@ import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNode;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * Isolates the host of a singleton from two nodes of another release, with the default settings.
  * The only seed node forms the mesh, so it is the oldest member and runs the singleton.
  */
 @JvmMeshTest(value = Beacon.class, seeds = 1)
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
 @Tag("extended")
 @StartsJvms
 class MixedReleasePartitionTest {

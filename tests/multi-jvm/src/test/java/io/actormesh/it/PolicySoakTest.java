@@ -17,11 +17,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * Measures how quickly policy changes take effect in a small and a larger mesh, and checks that no
@@ -66,7 +64,6 @@ class PolicySoakTest {
 
   @Tag("soak")
   @Test
-  @Timeout(value = 10, unit = TimeUnit.MINUTES)
   void policyChangesPropagateQuicklyWithoutLosingCalls(JvmMesh mesh) throws Exception {
     List<JvmNode> nodes = new ArrayList<>(Driver.start(mesh, nodeRange(mesh, 0, 2)));
     MeshNode driver = Driver.join(mesh);

@@ -14,11 +14,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -100,7 +98,6 @@ class QuotasTest {
   }
 
   @Tag("soak") // This measurement needs an idle machine.
-  @Timeout(value = 5, unit = TimeUnit.MINUTES)
   @ParameterizedTest
   @ValueSource(ints = {2, 5, 10})
   void nodesShareQuotaOfThousandCallsPerSecond(int size, @TempDir Path controlDirectory)
@@ -123,7 +120,6 @@ class QuotasTest {
   /** Measures the admitted rate while one of three nodes is paused, resumed and then killed. */
   @Test
   @Tag("soak") // This measurement needs an idle machine.
-  @Timeout(value = 5, unit = TimeUnit.MINUTES)
   void unreachableNodeBlocksOnlyItsOwnShare(@TempDir Path controlDirectory) throws Exception {
     Duration measured = Duration.ofSeconds(8);
     try (JvmMesh mesh = JvmMesh.of(QuotaCaller.class, 1)) {

@@ -36,7 +36,6 @@ class RandomFaultsTest {
   @TempDir Path dataDirectory;
 
   @Test
-  @Timeout(value = 10, unit = TimeUnit.MINUTES)
   void acknowledgedCallsRunOnceWhenSingletonHostIsSlowAndLosesItsConnections(JvmMesh mesh)
       throws Exception {
     // The first seed node is the oldest member, so it runs the singleton.

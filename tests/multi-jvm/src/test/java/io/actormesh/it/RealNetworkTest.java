@@ -41,7 +41,6 @@ class RealNetworkTest {
 
   @Tag("soak")
   @Test
-  @Timeout(value = 5, unit = TimeUnit.MINUTES)
   void isolatedFirstSeedDoesNotFormSecondMeshAndRejoins() throws Exception {
     run(3, List.of(new Fault(Kind.ISOLATED, 0, 0, Duration.ofSeconds(28))));
     assertThat(Files.readString(folder.resolve("node-0.log"))).contains("Not forming a new mesh");
@@ -49,7 +48,6 @@ class RealNetworkTest {
 
   @Tag("soak")
   @Test
-  @Timeout(value = 5, unit = TimeUnit.MINUTES)
   void onlyOneEndOfBrokenLinkIsRemovedAndOnlyOnce() throws Exception {
     run(5, List.of(new Fault(Kind.PAIR_DISCONNECTED, 0, 4, Duration.ofSeconds(75))));
     StringBuilder duringFault = new StringBuilder();
@@ -62,14 +60,12 @@ class RealNetworkTest {
 
   @Tag("soak")
   @Test
-  @Timeout(value = 5, unit = TimeUnit.MINUTES)
   void oneWayPacketLossNeverCausesDuplicateExecution() throws Exception {
     run(3, List.of(new Fault(Kind.ONE_WAY, 0, 1, Duration.ofSeconds(3))));
   }
 
   /** The first seed runs the singleton, and its client keeps calling it during the fault. */
   @Test
-  @Timeout(value = 5, unit = TimeUnit.MINUTES)
   void liveNodeBehindRejectingFirewallStopsBeforeItIsRemovedEarly() throws Exception {
     Prerequisites.require(
         NodeNetwork.succeeds("nft", "list", "ruleset"), "nft (nftables) and root");

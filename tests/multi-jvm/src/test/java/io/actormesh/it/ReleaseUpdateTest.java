@@ -86,7 +86,6 @@ class ReleaseUpdateTest {
 
   @Test
   @UsesRelease("73f62d39")
-  @Timeout(value = 10, unit = TimeUnit.MINUTES)
   void upgradeFromPreviousReleaseAndRollbackLoseNoCallsOrPolicies(
       JvmMesh mesh, EarlierRelease release) throws Exception {
     check(mesh, release, Scenario.UPGRADE_AND_ROLL_BACK_LAST_NODE);
@@ -94,7 +93,6 @@ class ReleaseUpdateTest {
 
   @Test
   @UsesRelease("eac72bf0")
-  @Timeout(value = 10, unit = TimeUnit.MINUTES)
   void upgradeFromPreview6AndRollbackLoseNoCallsOrPolicies(JvmMesh mesh, EarlierRelease release)
       throws Exception {
     check(mesh, release, Scenario.UPGRADE_AND_ROLL_BACK_LAST_NODE);
@@ -102,7 +100,6 @@ class ReleaseUpdateTest {
 
   @Test
   @UsesRelease("10c997d0")
-  @Timeout(value = 10, unit = TimeUnit.MINUTES)
   void upgradeFromPreview5AndRollbackLoseNoCallsOrPolicies(JvmMesh mesh, EarlierRelease release)
       throws Exception {
     check(mesh, release, Scenario.UPGRADE_AND_ROLL_BACK_LAST_NODE);
@@ -111,7 +108,6 @@ class ReleaseUpdateTest {
   @Tag("soak")
   @Test
   @UsesRelease("de42a1c3")
-  @Timeout(value = 10, unit = TimeUnit.MINUTES)
   void upgradeFromPreview4AndRollbackLoseNoCallsOrPolicies(JvmMesh mesh, EarlierRelease release)
       throws Exception {
     check(mesh, release, Scenario.UPGRADE_AND_ROLL_BACK_LAST_NODE);
@@ -119,7 +115,6 @@ class ReleaseUpdateTest {
 
   @Test
   @UsesRelease("d3ca69f")
-  @Timeout(value = 10, unit = TimeUnit.MINUTES)
   void upgradeFromFirstReleaseLosesNoCallsOrPolicies(JvmMesh mesh, EarlierRelease release)
       throws Exception {
     check(mesh, release, Scenario.UPGRADE_LAST_NODE);

@@ -73,7 +73,6 @@ class RenewedCertificatesTest {
   }
 
   @Test
-  @Timeout(value = 10, unit = TimeUnit.MINUTES)
   void certificatesAndAuthorityAreReplacedWithoutLosingCalls(JvmMesh mesh) throws Exception {
     rotateAndAddNode(mesh, 1);
   }

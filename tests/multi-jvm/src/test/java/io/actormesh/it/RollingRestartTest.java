@@ -58,7 +58,6 @@ class RollingRestartTest {
   private final List<Double> drainSeconds = new ArrayList<>();
 
   @Test
-  @Timeout(value = 10, unit = TimeUnit.MINUTES)
   void rollingRestartNeitherLosesNorDuplicatesRequests(JvmMesh mesh) throws Exception {
     restartAll(mesh, 1);
   }

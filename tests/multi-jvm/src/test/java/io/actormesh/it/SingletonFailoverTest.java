@@ -20,11 +20,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * Tests the failover of a singleton service in a mesh of five nodes: four JVMs that can host the
@@ -47,14 +45,12 @@ class SingletonFailoverTest {
   private final AtomicLong ids = new AtomicLong();
 
   @Test
-  @Timeout(value = 5, unit = TimeUnit.MINUTES)
   void singletonFailsOverWithinDeadlineAndNeverRunsConcurrently(JvmMesh mesh) throws Exception {
     crashAndLeave(mesh, "standard");
   }
 
   @Tag("soak")
   @Test
-  @Timeout(value = 5, unit = TimeUnit.MINUTES)
   void singletonAlsoFailsOverWithFastProfile(JvmMesh mesh) throws Exception {
     crashAndLeave(mesh, "fast");
   }

@@ -17,13 +17,11 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import org.apache.pekko.cluster.Cluster;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests a node on which application code blocks every thread that is available to it. */
 @JvmMeshTest(ThreadBlockingService.class)
@@ -58,7 +56,6 @@ class StarvedNodeTest {
   }
 
   @Tag("soak") // This test takes more than a minute.
-  @Timeout(value = 4, unit = TimeUnit.MINUTES)
   @Test
   void nodeStarvedForThirtySecondsRemainsMember() throws Exception {
     starve(TIMEOUT, false);

@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -32,7 +31,6 @@ class StuckHandlerDrainTest {
   @Tag("full")
   @ParameterizedTest
   @CsvSource({"stateless, 143", "single, 255"})
-  @Timeout(value = 5, unit = TimeUnit.MINUTES)
   void nodeAbandonsTheHandlerAndAnotherNodeTakesOverAfterItsExit(String service, int exitCode)
       throws Exception {
     try (JvmMesh mesh = JvmMesh.of(StuckHandlerNode.class, 1)) {
@@ -63,7 +61,6 @@ class StuckHandlerDrainTest {
   }
 
   @Test
-  @Timeout(value = 5, unit = TimeUnit.MINUTES)
   void nodeAbandonsAKeyedHandlerAndAnotherNodeTakesOverAfterItsExit() throws Exception {
     nodeAbandonsTheHandlerAndAnotherNodeTakesOverAfterItsExit("keyed", 255);
   }

@@ -38,13 +38,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks the spans that a node with a database exports under the OpenTelemetry Java agent. */
@@ -129,7 +127,6 @@ class TracingAgentSpansTest {
   private final Map<String, Integer> requests = new ConcurrentHashMap<>();
 
   @Test
-  @Timeout(value = 10, unit = TimeUnit.MINUTES)
   void onlyRequestsAreTracedAndEachHopHasOneSpan(@TempDir Path folder) throws Exception {
     HttpServer billing = startBilling();
     try (Collector collector = new Collector();

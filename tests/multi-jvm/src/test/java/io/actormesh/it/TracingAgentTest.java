@@ -21,14 +21,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.pattern.Patterns;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.MDC;
@@ -92,7 +90,6 @@ class TracingAgentTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"ambient", "explicit"})
-  @Timeout(value = 5, unit = TimeUnit.MINUTES)
   void concurrentRequestsKeepTheirSampledAndUnsampledTraces(String mode) {
     try (JvmMesh mesh = JvmMesh.of(Application.class, 1)) {
       JvmNode node =

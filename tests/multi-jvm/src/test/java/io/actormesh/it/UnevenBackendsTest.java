@@ -27,7 +27,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests load balancing across JVMs with different latencies and failure rates. */
 @JvmMeshTest(Backend.class)
@@ -115,7 +114,6 @@ class UnevenBackendsTest {
 
   @Tag("full")
   @Test
-  @Timeout(120)
   void zoneWithFewerNodesIsNotOverloaded(JvmMesh mesh) throws Exception {
     MeshNode east = join(mesh, "a");
     MeshNode west = join(mesh, "b");

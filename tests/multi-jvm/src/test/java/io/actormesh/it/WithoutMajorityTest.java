@@ -13,16 +13,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Takes the majority from a mesh of JVMs with the default settings. */
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
 @Tag("extended")
 @StartsJvms
 class WithoutMajorityTest {

@@ -13,7 +13,6 @@ import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -32,7 +31,6 @@ class HostileInputTest {
 
   @ParameterizedTest
   @MethodSource("codecs")
-  @Timeout(60)
   @Tag("extended")
   void mutatedMessagesAreDecodedOrRejectedWithBoundedAllocation(PayloadCodec codec) {
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();

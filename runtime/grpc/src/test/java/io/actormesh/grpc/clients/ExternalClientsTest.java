@@ -24,13 +24,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -39,7 +37,6 @@ import org.junit.jupiter.api.io.TempDir;
  * file.
  */
 @Tag("full")
-@Timeout(value = 3, unit = TimeUnit.MINUTES)
 @JvmMeshTest(value = OrdersNode.class, seeds = 2)
 @StartsJvms
 @Needs({"grpcurl", "node_grpc", "python_grpc"})
@@ -61,7 +58,6 @@ class ExternalClientsTest {
   @TempDir private static Path folder;
 
   @BeforeAll
-  @Timeout(value = 3, unit = TimeUnit.MINUTES)
   static void startNodesAndGenerateTheJavaClient(JvmMesh mesh) throws Exception {
     Protoc.assumeAvailable();
     NODES.clear();

@@ -49,7 +49,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Streams through a node of edition 2027.1 that hosts one service and proxies another. */
@@ -252,7 +251,6 @@ class StreamRevocationTest {
   }
 
   @Test
-  @Timeout(180)
   void authenticatorEndsAStreamByRejectingItButNotByFailing() throws Exception {
     List<String> names = List.of("failing", "valid", "rejected");
     names.forEach(name -> sessions.put(name, completedFuture(Optional.of(HttpCaller.of(name)))));

@@ -19,7 +19,6 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * Tests the limit on idle connections, their memory footprint, and the order in which they are
@@ -33,7 +32,6 @@ class IdleConnectionsTest {
   private static final int CONNECTION_COUNT = 10_000;
 
   @Test
-  @Timeout(240) // Opening and closing 10,000 connections takes almost a minute on two idle CPUs.
   void tenThousandIdleConnectionsDoNotBlockOtherClients(TestReporter reporter) throws Exception {
     Prerequisites.require(
         fileDescriptors() >= CONNECTION_COUNT + 1500, "ulimit -n " + (CONNECTION_COUNT + 1500));

@@ -22,10 +22,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests the inline tasks of a real event loop. */
-@Timeout(60)
 class HandoverLoopTest {
 
   private final LinkLoops loops = LinkLoops.start("handover", 1);

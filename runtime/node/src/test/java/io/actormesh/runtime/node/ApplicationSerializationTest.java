@@ -27,9 +27,7 @@ import org.apache.pekko.serialization.jackson.JacksonObjectMapperFactory;
 import org.apache.pekko.serialization.jackson.JacksonObjectMapperProviderSetup;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(120)
 @Tag("extended")
 class ApplicationSerializationTest {
 

@@ -26,7 +26,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests certificate-based node authorization while the certificates are being replaced. */
@@ -71,7 +70,6 @@ class NodeIdentityTest {
   }
 
   @Test
-  @Timeout(value = 3, unit = TimeUnit.MINUTES)
   void hostingAndCallingPermissionsFollowReloadedCertificate() throws Exception {
     start("greeter-1", "greeter", IDENTITIES, true);
     // This node lacks the IDENTITIES setting, so it can start and advertise a service that its

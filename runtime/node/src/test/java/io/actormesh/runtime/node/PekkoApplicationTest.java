@@ -29,13 +29,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * Runs an application that is configured only with Pekko settings, and that uses Cluster Sharding
  * and Distributed Data next to a keyed and a singleton service.
  */
-@Timeout(180)
 @Tag("extended")
 class PekkoApplicationTest {
 

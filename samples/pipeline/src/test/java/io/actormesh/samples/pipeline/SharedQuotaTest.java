@@ -14,12 +14,10 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Runs the sample's workers in three JVMs, which share a quota of 100 calls per second. */
 @Tag("full")
@@ -39,7 +37,6 @@ class SharedQuotaTest {
   private final Queue<Call> calls = new ConcurrentLinkedQueue<>();
 
   @Test
-  @Timeout(value = 5, unit = TimeUnit.MINUTES)
   void workersStayWithinTheQuotaAndSurvivorsTakeOverTheShareOfAKilledNode() throws Exception {
     try (Partner partner = new Partner(0, (node, job) -> calls.add(new Call(node, job)));
         JvmMesh mesh = JvmMesh.of(PipelineApp.class, 2)) {

@@ -12,14 +12,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 @Tag("full")
 @Needs("node_grpc")
 class PolyglotAppTest {
 
   @Test
-  @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void splitsTrafficAndLosesNoCallWhenInstanceIsKilled() throws Exception {
     Program check = Program.of("node", "-e", "require.resolve('@grpc/grpc-js')");
     Prerequisites.require(check.succeeds(), "gRPC for Node.js");

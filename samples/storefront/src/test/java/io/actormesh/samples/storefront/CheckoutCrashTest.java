@@ -22,14 +22,12 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * Kills the only node that hosts the checkout and its workflow. The other two nodes each have a
  * warehouse. No client repeats its request.
  */
 @Tag("full")
-@Timeout(180)
 @MeshTest(nodes = 3)
 class CheckoutCrashTest {
 

@@ -16,16 +16,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests the erasure and the persistence IDs of entities whose events have a consumer. */
-@Timeout(value = 3, unit = TimeUnit.MINUTES)
 @Tag("extended")
 class ConsumedEntitiesTest {
 
@@ -35,7 +32,6 @@ class ConsumedEntitiesTest {
   private static MeshCluster mesh;
 
   @BeforeAll
-  @Timeout(value = 3, unit = TimeUnit.MINUTES)
   static void start() {
     mesh =
         MeshCluster.builder()

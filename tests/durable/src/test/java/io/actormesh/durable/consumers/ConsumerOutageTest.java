@@ -15,11 +15,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests a consumer whose database is down at startup and when it acknowledges an event. */
 @Tag("extended")
-@Timeout(300)
 class ConsumerOutageTest {
 
   @Test

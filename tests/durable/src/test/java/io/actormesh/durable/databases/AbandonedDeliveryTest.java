@@ -22,15 +22,12 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Promotes a standby while handlers are running whose events exist only on the former primary. */
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
 @Tag("full")
 class AbandonedDeliveryTest {
 

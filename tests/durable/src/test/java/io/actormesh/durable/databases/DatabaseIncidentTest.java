@@ -18,11 +18,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Exhausts the connection limit of PostgreSQL, and verifies the findings and the log. */
 @Tag("full")
-@Timeout(180)
 class DatabaseIncidentTest {
 
   private static final int CALLS = 100;

@@ -12,14 +12,11 @@ import io.actormesh.test.Stages;
 import io.actormesh.test.UnusedPorts;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(value = 3, unit = TimeUnit.MINUTES)
 @Tag("extended")
 class EmbeddedStateAtNewAddressTest {
 

@@ -14,14 +14,11 @@ import io.actormesh.test.database.PostgresDatabase;
 import io.actormesh.testkit.MeshCluster;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.concurrent.TimeUnit;
 import org.apache.pekko.Done;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests a node whose clock differs from that of its PostgreSQL server. */
-@Timeout(value = 3, unit = TimeUnit.MINUTES)
 @Tag("extended")
 class PostgresClockTest {
 

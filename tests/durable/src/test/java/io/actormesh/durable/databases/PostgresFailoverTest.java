@@ -10,13 +10,10 @@ import io.actormesh.fixtures.Diaries;
 import io.actormesh.test.database.PostgresServer;
 import io.actormesh.test.database.Sql;
 import java.sql.SQLException;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests a node whose JDBC URL lists a primary and its asynchronous standby. */
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
 @Tag("full")
 class PostgresFailoverTest {
 

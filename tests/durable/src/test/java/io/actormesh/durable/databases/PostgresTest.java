@@ -18,15 +18,12 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests two nodes that store carts in a real PostgreSQL. */
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
 @Tag("extended")
 class PostgresTest {
 
@@ -34,7 +31,6 @@ class PostgresTest {
   private static MeshCluster mesh;
 
   @BeforeAll
-  @Timeout(value = 5, unit = TimeUnit.MINUTES)
   static void start() throws Exception {
     database = PostgresServer.start();
     mesh = CartMesh.start(2, database.settings());

@@ -33,13 +33,11 @@ import java.util.stream.IntStream;
 import org.apache.pekko.Done;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Changes the history of the database under running nodes, whose user has no special rights. */
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
 @Tag("extended")
 class PromotionTest {
 

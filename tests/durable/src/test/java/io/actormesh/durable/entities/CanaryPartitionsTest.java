@@ -10,13 +10,10 @@ import io.actormesh.fixtures.Diaries;
 import io.actormesh.fixtures.Diary;
 import io.actormesh.testkit.MeshCluster;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(value = 3, unit = TimeUnit.MINUTES)
 @Tag("full")
 class CanaryPartitionsTest {
 

@@ -15,16 +15,13 @@ import io.actormesh.test.database.Sql;
 import io.actormesh.testkit.MeshCluster;
 import java.sql.Connection;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests the erasure of long histories in a mesh on PostgreSQL. */
-@Timeout(value = 3, unit = TimeUnit.MINUTES)
 @Tag("full")
 class LongHistoryTest {
 
@@ -34,7 +31,6 @@ class LongHistoryTest {
   private static MeshCluster mesh;
 
   @BeforeAll
-  @Timeout(value = 3, unit = TimeUnit.MINUTES)
   static void start() throws Exception {
     database = PostgresDatabase.create();
     mesh =

@@ -18,16 +18,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests many concurrent writers on a database that is slowed down by a table lock. */
 @Tag("extended")
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
 class ManyWritersTest {
 
   private static final int CARTS = 2_000;

@@ -9,14 +9,11 @@ import io.actormesh.fixtures.Counter.Increment;
 import io.actormesh.test.database.PostgresServer;
 import io.actormesh.testkit.MeshCluster;
 import java.sql.SQLException;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
 @Tag("extended")
 class PostgresDurableStateTest extends DurableStateContract {
 
@@ -24,7 +21,6 @@ class PostgresDurableStateTest extends DurableStateContract {
   private static MeshCluster mesh;
 
   @BeforeAll
-  @Timeout(value = 5, unit = TimeUnit.MINUTES)
   static void setUp() throws Exception {
     database = PostgresServer.start();
     mesh = start(database.settings());

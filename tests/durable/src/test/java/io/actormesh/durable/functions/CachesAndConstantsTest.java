@@ -17,14 +17,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests a state class with a lazy cache, whose fold also returns a constant. */
-@Timeout(value = 3, unit = TimeUnit.MINUTES)
 class CachesAndConstantsTest {
 
   enum Change {

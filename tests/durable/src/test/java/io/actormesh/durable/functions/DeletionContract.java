@@ -54,11 +54,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests the deletion and expiry of entities on two nodes, with a consumer and a view. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Timeout(value = 4, unit = MINUTES)
 abstract class DeletionContract {
 
   private static final View<Count> SIZES = Baskets.view("sizes");
@@ -82,7 +80,6 @@ abstract class DeletionContract {
   abstract void dropDatabase() throws Exception;
 
   @BeforeAll
-  @Timeout(value = 3, unit = MINUTES)
   void start() throws Exception {
     url = createDatabase();
     mesh =

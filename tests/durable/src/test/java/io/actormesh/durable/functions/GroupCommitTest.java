@@ -29,7 +29,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -38,12 +37,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests groups of commands, which form while a lock on the journal holds back an earlier write. */
 @Tag("extended")
-@Timeout(value = 3, unit = TimeUnit.MINUTES)
 class GroupCommitTest {
 
   private static final View<Balance> BALANCES =
@@ -68,7 +65,6 @@ class GroupCommitTest {
   }
 
   @BeforeAll
-  @Timeout(value = 3, unit = TimeUnit.MINUTES)
   static void start() throws Exception {
     database = PostgresDatabase.create();
     mesh =

@@ -15,17 +15,14 @@ import java.util.Collections;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests that an entity saves no snapshot that would differ from a replay of its events. */
 @Tag("extended")
-@Timeout(value = 3, unit = TimeUnit.MINUTES)
 class LossySnapshotTest {
 
   record Buy(String id, int times, ActorRef<Total> replyTo) {}

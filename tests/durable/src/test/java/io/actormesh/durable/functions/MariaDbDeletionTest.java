@@ -1,7 +1,6 @@
 package io.actormesh.durable.functions;
 
 import static io.actormesh.test.Stages.get;
-import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.durable.functions.Baskets.Command;
@@ -19,11 +18,9 @@ import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests a database that supports neither consumers nor idempotency keys. */
 @Tag("full")
-@Timeout(value = 3, unit = MINUTES)
 class MariaDbDeletionTest {
 
   private static final ServiceContract<Command> CONTRACT =

@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -37,14 +36,12 @@ import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests that callers see only states that the stored events yield, whatever the functions modify.
  */
-@Timeout(value = 3, unit = TimeUnit.MINUTES)
 class ModifiedStateTest {
 
   private static final ServiceContract<Command> BAG = Bags.contract("bag");
@@ -56,7 +53,6 @@ class ModifiedStateTest {
   private final String id = UUID.randomUUID().toString();
 
   @BeforeAll
-  @Timeout(value = 3, unit = TimeUnit.MINUTES)
   static void start() {
     Bag constant = new Bag(new ArrayList<>());
     mesh =

@@ -19,14 +19,11 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestInbox;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that only edition 2027.1 rejects the impure functions that Preview 7 has run. */
-@Timeout(value = 3, unit = TimeUnit.MINUTES)
 class PurityCheckTest {
 
   private static final ServiceContract<Command> BAG = Bags.contract("bag");

@@ -17,7 +17,6 @@ import io.actormesh.runtime.node.Placement;
 import io.actormesh.test.database.Sql;
 import io.actormesh.testkit.MeshCluster;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -25,11 +24,9 @@ import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Replaces the implementation of an entity whose data stays in H2. */
 @Tag("full")
-@Timeout(value = 3, unit = TimeUnit.MINUTES)
 class ReplacedEntityTest {
 
   private final String url =

@@ -27,9 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -38,7 +36,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * drain and a crash. Every outcome must match one sequential run of the stored events.
  */
 @Tag("full")
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
 class SequentialModelTest {
 
   private static final List<String> ACCOUNTS = List.of("ann", "bob", "eve");

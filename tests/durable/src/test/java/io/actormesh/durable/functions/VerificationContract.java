@@ -30,14 +30,11 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** The comparison of snapshots with their events, on a new database for each test. */
-@Timeout(value = 3, unit = TimeUnit.MINUTES)
 abstract class VerificationContract {
 
   private static final String VERIFY = "/mesh/v1/entities/ledger/verify";

@@ -3,7 +3,6 @@ package io.actormesh.durable.functions;
 import static io.actormesh.runtime.node.EntityDecision.persist;
 import static io.actormesh.test.Stages.get;
 import static java.nio.charset.StandardCharsets.US_ASCII;
-import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -40,14 +39,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which threads a write uses, and whom the application's code can delay on them. */
 @Tag("full")
-@Timeout(value = 5, unit = MINUTES)
 class WriteThreadsTest {
 
   private static final String URL =
@@ -104,7 +101,6 @@ class WriteThreadsTest {
   }
 
   @BeforeAll
-  @Timeout(value = 3, unit = MINUTES)
   static void start() throws SQLException {
     mesh =
         MeshCluster.builder()

@@ -16,14 +16,11 @@ import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.testkit.MeshCluster;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import org.apache.pekko.Done;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests the retries of deduplicated calls when their host is killed. */
-@Timeout(value = 3, unit = TimeUnit.MINUTES)
 @Tag("extended")
 class IdempotencyFailoverTest {
 

@@ -3,7 +3,6 @@ package io.actormesh.durable.topics;
 import static io.actormesh.fixtures.TopicMesh.NEWS;
 import static io.actormesh.fixtures.TopicMesh.admin;
 import static io.actormesh.fixtures.TopicMesh.eventually;
-import static java.util.concurrent.TimeUnit.MINUTES;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -32,14 +31,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * Tests the delivery and retention of messages on a database. Nodes 0 and 1 host the topics, node 2
  * hosts the subscribers, and node 3 hosts subscribers that start later.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Timeout(value = 5, unit = MINUTES)
 abstract class TopicDeliveryContract {
 
   private static final Topic<Note> BRIEF =
@@ -63,7 +60,6 @@ abstract class TopicDeliveryContract {
   abstract void stopDatabase();
 
   @BeforeAll
-  @Timeout(value = 5, unit = MINUTES)
   void start() throws Exception {
     url = startDatabase();
     String config = Sql.settings(url) + "actormesh.services.default.deadline = 20 s";

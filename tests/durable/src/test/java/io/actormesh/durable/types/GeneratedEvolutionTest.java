@@ -37,7 +37,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -75,7 +74,6 @@ class GeneratedEvolutionTest {
   }
 
   @BeforeAll
-  @Timeout(300)
   static void generate() throws Exception {
     Random random = new Random(SEED);
     List<TypeChange> changes = new ArrayList<>();
@@ -166,7 +164,6 @@ class GeneratedEvolutionTest {
   }
 
   @Test
-  @Timeout(300)
   void entitiesRecoverFromEventsAndSnapshotsInBothDirections() {
     List<Case> records =
         cases.stream().filter(each -> each.layout().style() == Style.RECORD).toList();

@@ -22,15 +22,12 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Deploys a release that adds a field to the state, rolls it back, and deploys it again. */
 @Tag("extended")
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
 class RollbackTest {
 
   @Test

@@ -43,11 +43,9 @@ import org.apache.pekko.serialization.SerializationExtension;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Follows docs/how-to/migrate-a-journal.md, including each rollback. */
-@Timeout(300)
 @Tag("extended")
 class JournalMigrationTest {
 

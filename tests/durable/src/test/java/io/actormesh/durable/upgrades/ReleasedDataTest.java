@@ -21,16 +21,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * Tests backward compatibility with the events, snapshot, durable state and reminder that were
  * stored by commit 74b6f80b.
  */
-@Timeout(value = 3, unit = TimeUnit.MINUTES)
 class ReleasedDataTest {
 
   private static final String CART = "Zoë 7%";

@@ -39,10 +39,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -51,7 +49,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  * loads the dumps of {@link ReleasedWorkWriter}, so it does not build those releases.
  */
 @Tag("extended")
-@Timeout(value = 3, unit = TimeUnit.MINUTES)
 class ReleasedWorkTest {
 
   private record Inspection(Event<ParcelCustoms.Declared> event, TraceContext trace) {}

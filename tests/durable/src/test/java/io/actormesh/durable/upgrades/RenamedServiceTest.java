@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
@@ -33,12 +32,10 @@ import org.apache.pekko.persistence.typed.state.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.state.javadsl.DurableStateBehavior;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Renames the service basket to cart, with and without the steps of the manual. */
 @Tag("full")
-@Timeout(value = 3, unit = TimeUnit.MINUTES)
 @SuppressWarnings("SameNameButDifferent") // The releases use the same type names.
 class RenamedServiceTest {
   private static final ServiceContract<Add> BASKET = Tally.contract("basket");

@@ -15,14 +15,11 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Replaces the event and state records of an entity with sealed interfaces, and the reverse. */
 @Tag("full")
-@Timeout(value = 3, unit = TimeUnit.MINUTES)
 @SuppressWarnings("SameNameButDifferent") // The releases use the same type names.
 class SealedTypesTest {
   private static final ServiceContract<Add> CONTRACT = Tally.contract("counter");

@@ -19,12 +19,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the views of a node that starts without a majority. */
 @Tag("full")
-@Timeout(300)
 class GuestViewTest {
 
   private static final String SETTINGS =

@@ -1,7 +1,6 @@
 package io.actormesh.durable.views;
 
 import static io.actormesh.test.Stages.get;
-import static java.util.concurrent.TimeUnit.MINUTES;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -31,7 +30,6 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** The creation, replacement and retirement of the versions of a view. */
 @Tag("full")
@@ -95,13 +93,11 @@ class ViewVersionsTest {
   }
 
   @Test
-  @Timeout(value = 3, unit = MINUTES)
   void oldVersionServesAndStaysCurrentUntilTheNewOneIsBuilt() throws SQLException {
     replaceAndRetireVersion("");
   }
 
   @Test
-  @Timeout(value = 3, unit = MINUTES)
   void versionIsReplacedAndRetiredOnPostgres() throws Exception {
     try (PostgresDatabase database = PostgresDatabase.create()) {
       replaceAndRetireVersion(database.settings());

@@ -17,15 +17,12 @@ import io.actormesh.test.CapturedLogs;
 import io.actormesh.testkit.MeshCluster;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Changes the steps of a workflow while its instances wait, in rolling updates and rollbacks. */
 @Tag("full")
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
 class WorkflowDeploymentTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(60);

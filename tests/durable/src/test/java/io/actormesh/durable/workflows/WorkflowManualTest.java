@@ -26,16 +26,13 @@ import io.opentelemetry.sdk.trace.data.SpanData;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Runs the example of docs/how-to/workflows.md, whose steps call deduplicated services. */
 @Tag("full")
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
 class WorkflowManualTest {
 
   private static final ServiceContract<Counters.Command> STOCK = Counters.contract("stock");

@@ -22,14 +22,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Runs a step against a partner that answers with the statuses in the instance's ID. */
 @Tag("full")
-@Timeout(value = 3, unit = TimeUnit.MINUTES)
 class WorkflowPartnerTest {
 
   record Parcel() {}

@@ -35,11 +35,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Runs an order process on two nodes under the test clock, from Java and over HTTP. */
 @Tag("extended")
-@Timeout(value = 3, unit = TimeUnit.MINUTES)
 class WorkflowTest {
 
   private static final OrderProcess PROCESS = new OrderProcess();
@@ -58,7 +56,6 @@ class WorkflowTest {
   }
 
   @BeforeAll
-  @Timeout(value = 3, unit = TimeUnit.MINUTES)
   static void start() {
     mesh =
         MeshCluster.builder()

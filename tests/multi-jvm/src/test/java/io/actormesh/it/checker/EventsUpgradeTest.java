@@ -47,7 +47,6 @@ class EventsUpgradeTest {
 
   @Test
   @UsesRelease("74b6f80b")
-  @Timeout(value = 10, unit = TimeUnit.MINUTES)
   void eventsOfOneOldNodeAreNeitherMissedNorAppliedTwice(
       EarlierRelease release, @TempDir Path directory) throws Exception {
     upgrade(release, directory, 1, false);

@@ -15,10 +15,8 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a node stores its carts in the embedded database if no database URL is configured. */
@@ -42,7 +40,6 @@ class EmbeddedStateTest {
   }
 
   @Test
-  @Timeout(value = 5, unit = TimeUnit.MINUTES)
   void acknowledgedWritesSurviveCrashAndSecondNodeFailsToStart(JvmMesh mesh) throws Exception {
     JvmNode first = mesh.start(List.of(node(mesh, "one"))).get(0);
     assertThat(add(first)).contains("\"tea\":1");

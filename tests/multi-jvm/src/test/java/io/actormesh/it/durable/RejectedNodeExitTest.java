@@ -10,10 +10,8 @@ import io.actormesh.testkit.jvm.JvmNode;
 import io.actormesh.testkit.jvm.JvmNodeBuilder;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests the exit of a process whose database is replaced while it runs. */
 @JvmMeshTest(CartNode.class)
@@ -22,7 +20,6 @@ import org.junit.jupiter.api.Timeout;
 class RejectedNodeExitTest {
 
   @Test
-  @Timeout(value = 5, unit = TimeUnit.MINUTES)
   void nodeDrainsAndExitsWithCode1AndLogsTheFixLast(JvmMesh mesh) throws Exception {
     try (PostgresDatabase database = PostgresDatabase.create()) {
       String user = database.name();

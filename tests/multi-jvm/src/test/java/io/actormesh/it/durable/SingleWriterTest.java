@@ -22,7 +22,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * Tests that every acknowledged item is stored exactly once while nodes are replaced, suspended and
@@ -37,7 +36,6 @@ class SingleWriterTest {
   private static final int CARTS = 40;
 
   @Test
-  @Timeout(value = 8, unit = TimeUnit.MINUTES)
   void acknowledgedItemsAreNeitherLostNorDuplicatedDespiteNodeFailures(JvmMesh mesh)
       throws Exception {
     try (PostgresDatabase database = PostgresDatabase.create()) {

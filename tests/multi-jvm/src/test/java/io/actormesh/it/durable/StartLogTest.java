@@ -10,10 +10,8 @@ import io.actormesh.testkit.jvm.JvmNode;
 import io.actormesh.testkit.jvm.JvmNodeBuilder;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @JvmMeshTest(value = CartNode.class, seeds = 1)
@@ -22,7 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 class StartLogTest {
 
   @Test
-  @Timeout(value = 5, unit = TimeUnit.MINUTES)
   void aHealthyNodeStartsWithAShortLogAndNoWarnings(JvmMesh mesh, @TempDir Path folder) {
     JvmNodeBuilder twoCores =
         mesh.node("one").jvm("-XX:ActiveProcessorCount=2", "-Dactormesh.state.directory=" + folder);

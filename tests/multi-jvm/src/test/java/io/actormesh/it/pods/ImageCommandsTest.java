@@ -18,13 +18,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -47,7 +45,6 @@ class ImageCommandsTest {
   @TempDir Path folder;
 
   @BeforeAll
-  @Timeout(value = 10, unit = TimeUnit.MINUTES)
   static void trainWithoutWarnings() throws IOException {
     Prerequisites.require(Files.exists(Path.of("/proc/self/maps")), "Linux");
     ApplicationJar.write(

@@ -3,7 +3,6 @@ package io.actormesh.it.pods;
 import static io.actormesh.it.pods.KubernetesCluster.REPOSITORY;
 import static io.actormesh.it.pods.Namespace.eventually;
 import static java.util.Comparator.comparingInt;
-import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.it.pods.Namespace.Lifetime;
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -43,7 +41,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @StartsJvms
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Timeout(value = 8, unit = MINUTES)
 class RealPodsTest {
 
   static final String IMAGE = "shop:1.0.0";
@@ -69,7 +66,6 @@ class RealPodsTest {
       };
 
   @BeforeAll
-  @Timeout(value = 10, unit = MINUTES)
   void startClusterAndBuildImage() throws IOException {
     long start = System.nanoTime();
     cluster = new KubernetesCluster();

@@ -1,6 +1,5 @@
 package io.actormesh.it.workflows;
 
-import static java.util.concurrent.TimeUnit.MINUTES;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
@@ -23,7 +22,6 @@ import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * Runs 200 orders of every {@link OrderKind} on three JVMs with PostgreSQL, kills two JVMs during
@@ -39,7 +37,6 @@ class WorkflowCrashTest {
       IntStream.range(0, 200).mapToObj(i -> KINDS.get(i % KINDS.size()) + "-" + i).toList();
 
   @Test
-  @Timeout(value = 10, unit = MINUTES)
   void everyOrderEndsInAgreementWithThePartnerDespiteTwoCrashes(JvmMesh mesh) throws Exception {
     try (PostgresDatabase database = PostgresDatabase.create();
         Partner partner = new Partner();
