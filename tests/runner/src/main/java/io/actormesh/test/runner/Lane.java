@@ -59,7 +59,7 @@ final class Lane {
       return worker.run(test, suite);
     } catch (IOException e) {
       Duration duration = Duration.ofNanos(System.nanoTime() - startNanos);
-      String problem = describe(e, duration);
+      String problem = describe(e);
       stopWorker();
       return ClassResult.failed(
           "The test JVM %s. The JVM's own output is in %s"
@@ -68,13 +68,13 @@ final class Lane {
     }
   }
 
-  private String describe(IOException failure, Duration duration) throws InterruptedException {
+  private String describe(IOException failure) throws InterruptedException {
     if (worker == null) {
       return "failed to start (" + failure + ")";
     }
     String problem =
         failure instanceof SocketTimeoutException
-            ? "did not respond for " + Report.format(duration)
+            ? "did not respond for " + Report.format(suite.hangTimeout())
             : "exited with code " + worker.stop() + ", as after a crash or a call to System.exit";
     return problem + ". The last STARTED line in the output of the class names the running test";
   }

@@ -13,14 +13,14 @@ import java.util.Set;
  *
  * @param full whether the tests use all their seeds, and all modules track every Netty buffer
  * @param budget the time after which the report warns, including the build
- * @param classTimeout the time after which the JVM of a class is stopped
+ * @param hangTimeout the time after which a JVM is stopped if none of its tests has finished
  * @param seed the seed of a random order, or empty to start the longest classes first
  */
 record Suite(
     Set<String> excludedTags,
     boolean full,
     Optional<Duration> budget,
-    Duration classTimeout,
+    Duration hangTimeout,
     OptionalLong seed) {
 
   /** Returns the suite of {@code ./test}, or that of one of its options. */

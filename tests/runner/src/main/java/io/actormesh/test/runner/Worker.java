@@ -56,6 +56,7 @@ public final class Worker {
   private void serve(Socket socket) throws IOException {
     DataInputStream in = new DataInputStream(socket.getInputStream());
     DataOutputStream out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
+    Heartbeats heartbeats = new Heartbeats(out);
     while (true) {
       String className = in.readUTF();
       output.redirectTo(Path.of(in.readUTF()));
@@ -66,10 +67,9 @@ public final class Worker {
       System.setErr(log);
       Leaks.setLevel(in.readUTF());
       Duration cpuBefore = cpuTime();
-      ClassResult result = run(className);
+      ClassResult result = run(className, heartbeats);
       log.println("CPU time of this JVM: " + cpuTime().minus(cpuBefore).toMillis() + " ms");
-      result.writeTo(out);
-      out.flush();
+      heartbeats.finish(result);
     }
   }
 
@@ -77,10 +77,10 @@ public final class Worker {
     return ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
   }
 
-  private ClassResult run(String className) {
+  private ClassResult run(String className, Heartbeats heartbeats) {
     ResultListener listener = new ResultListener(log);
     try {
-      launcher.execute(request(className), listener);
+      launcher.execute(request(className), listener, heartbeats);
     } catch (RuntimeException | LinkageError e) {
       listener.runFailed(e);
     }

@@ -62,7 +62,7 @@ final class WorkerProcess {
       try {
         server.setSoTimeout(Math.toIntExact(START_TIMEOUT.toMillis()));
         Socket socket = server.accept();
-        socket.setSoTimeout(Math.toIntExact(suite.classTimeout().toMillis()));
+        socket.setSoTimeout(Math.toIntExact(suite.hangTimeout().toMillis()));
         return new WorkerProcess(process, socket);
       } catch (IOException e) {
         process.destroyForcibly();
@@ -89,7 +89,7 @@ final class WorkerProcess {
   /**
    * Runs a class and waits for its result.
    *
-   * @throws IOException if the JVM exits, or if the class exceeds the suite's timeout
+   * @throws IOException if the JVM exits, or if no test finishes within the suite's timeout
    */
   ClassResult run(TestClass test, Suite suite) throws IOException {
     TestModule module = test.module();
@@ -99,7 +99,7 @@ final class WorkerProcess {
     out.writeUTF(join(module.classPath()));
     out.writeUTF(Leaks.level(module, suite));
     out.flush();
-    return ClassResult.readFrom(in);
+    return Heartbeats.awaitResult(in);
   }
 
   /** Stops the JVM and the processes that its tests have left behind, and returns its exit code. */
