@@ -69,9 +69,10 @@ record ShopMesh(MeshCluster cluster) implements AutoCloseable {
 
   /** Makes a call that receives no reply and fails at its deadline. */
   CompletableFuture<Shop.Bought> callWithoutReply(ServiceContract<Shop.Command> service) {
+    // An instance rejects a call as overloaded if it has used most of its time before it starts.
     return cluster
         .client(service)
-        .withDeadline(Duration.ofMillis(50))
+        .withDeadline(Duration.ofSeconds(2))
         .<Shop.Bought>ask(r -> new Shop.Buy("lost", r))
         .toCompletableFuture();
   }
