@@ -59,7 +59,7 @@ public final class DatabaseClient {
   private boolean verified;
   private boolean retired;
 
-  /** Whether this node may have formed its mesh while it could not exchange announcements. */
+  /** Whether this node may have formed a mesh, and has yet to finish the check that follows. */
   private boolean unchecked;
 
   /** Creates a client whose caller runs {@link #onTimer} periodically on the given thread. */
@@ -193,8 +193,8 @@ public final class DatabaseClient {
       checkAfterFormation(binding, reply.written() && stage == Stage.RUNNING);
     } else if (!joined && candidacy > 0) {
       decide(rule.evaluate(binding, announced));
-      // Without tables, concurrent founders cannot see each other.
-      unchecked |= decision.equals(FoundingRule.PROCEED) && own != null && !reply.written();
+      // A rival may have been unable to announce itself, as on a database without tables.
+      unchecked |= decision.equals(FoundingRule.PROCEED) && own != null;
       if (rule.isCandidate() && !announced) {
         exchange();
       }

@@ -21,15 +21,19 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Tests the timer that renews an announcement, in virtual time. */
+/** Tests the renewal of an announcement and the checks of a founder, in virtual time. */
 class DatabaseClientTest {
 
   private static final NodeId SELF = new NodeId("10.0.0.1:7355", 1);
+  private static final MembershipView JOINED =
+      MembershipView.empty(SELF)
+          .with(new Member(SELF, MemberStatus.UP, true, Instant.EPOCH, "", Set.of()));
   private static final Duration INTERVAL =
       Duration.ofMillis(AnnouncementStore.RENEWAL_INTERVAL_MILLIS);
 
   private static final class RecordingStore implements AnnouncementStore {
     final List<Stage> written = new ArrayList<>();
+    List<Entry> others = List.of();
     boolean connected;
     boolean unavailable;
 
@@ -42,7 +46,7 @@ class DatabaseClientTest {
       if (own != null) {
         written.add(own.stage());
       }
-      return new Reply(null, own != null, List.of());
+      return new Reply(null, own != null, reads ? others : List.of());
     }
 
     @Override
@@ -53,9 +57,10 @@ class DatabaseClientTest {
 
   private final VirtualTime time = new VirtualTime();
   private final RecordingStore store = new RecordingStore();
+  private MembershipView view = JOINED;
 
-  /** Starts the client of a member. Its timer also fires after the executor's shutdown. */
-  private DatabaseClient start() {
+  /** Starts a client, whose timer also fires after the executor's shutdown. */
+  private DatabaseClient start(boolean arbiter) {
     ExecutorService thread =
         new ScheduledThreadPoolExecutor(0) {
           @Override
@@ -63,10 +68,7 @@ class DatabaseClientTest {
             time.schedule(Duration.ZERO, task);
           }
         };
-    MembershipView view =
-        MembershipView.empty(SELF)
-            .with(new Member(SELF, MemberStatus.UP, true, Instant.EPOCH, "", Set.of()));
-    DatabaseUse use = new DatabaseUse(store, "db", "shop", true, Set.of("cart"), Set.of("cart"));
+    DatabaseUse use = new DatabaseUse(store, "db", "shop", arbiter, Set.of("cart"), Set.of("cart"));
     DatabaseClient client =
         new DatabaseClient(SELF, use, () -> false, () -> false, () -> view, thread);
     time.scheduleWithFixedDelay(Duration.ZERO, INTERVAL, client::onTimer);
@@ -76,7 +78,7 @@ class DatabaseClientTest {
 
   @Test
   void timerRenewsTheAnnouncementAndSurvivesAnOutage() {
-    DatabaseClient client = start();
+    DatabaseClient client = start(true);
     time.advance(INTERVAL.multipliedBy(2));
     assertThat(store.written).containsExactly(RUNNING, RUNNING, RUNNING);
 
@@ -92,11 +94,56 @@ class DatabaseClientTest {
 
   @Test
   void timerThatFiresAfterTheWithdrawalNeitherRenewsNorReconnects() {
-    CompletionStage<Void> closed = start().close();
+    CompletionStage<Void> closed = start(true).close();
     time.advance(INTERVAL);
 
     assertThat(closed).isCompleted();
     assertThat(store.written).containsExactly(RUNNING, STOPPED);
     assertThat(store.connected).isFalse();
+  }
+
+  @Test
+  void founderStopsIfAnotherMeshAnnouncesItselfBeforeTheFounderRuns() {
+    DatabaseClient client = formMesh();
+
+    announceOtherMesh(1);
+    client.setVerified(true);
+    time.advance(Duration.ZERO);
+    announceOtherMesh(2);
+    time.advance(INTERVAL);
+
+    assertThat(client.whenRejected().toCompletableFuture().getNow(null))
+        .hasMessageContaining("the mesh 'laptop'");
+  }
+
+  @Test
+  void meshThatHasAnnouncedItselfFirstKeepsRunning() {
+    DatabaseClient client = formMesh();
+    client.setVerified(true);
+    time.advance(Duration.ZERO);
+
+    for (int renewal = 1; renewal <= 3; renewal++) {
+      announceOtherMesh(renewal);
+      time.advance(INTERVAL);
+    }
+
+    assertThat(client.whenRejected()).isNotDone();
+    assertThat(store.written).endsWith(RUNNING);
+  }
+
+  private DatabaseClient formMesh() {
+    view = MembershipView.empty(SELF);
+    DatabaseClient client = start(false);
+    assertThat(client.mayForm()).isEqualTo(FoundingRule.CHECKING);
+    time.advance(Duration.ZERO);
+    assertThat(client.mayForm()).isEqualTo(FoundingRule.PROCEED);
+    view = JOINED;
+    return client;
+  }
+
+  private void announceOtherMesh(long renewal) {
+    NodeId process = new NodeId("10.0.0.2:7355", 2);
+    var announcement = new Announcement(process, "laptop", RUNNING, false, Set.of("cart"), renewal);
+    store.others = List.of(new AnnouncementStore.Entry(announcement, false));
   }
 }
