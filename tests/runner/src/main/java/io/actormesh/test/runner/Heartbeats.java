@@ -9,8 +9,8 @@ import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 
 /**
- * Tells the runner whenever a test has finished. The runner's read timeout therefore applies to
- * each test, and a class of many long tests does not count as hung.
+ * Notifies the runner of each finished test. The runner's read timeout therefore applies to each
+ * test, and a class of many long tests does not count as hung.
  */
 final class Heartbeats implements TestExecutionListener {
 
