@@ -60,7 +60,7 @@ class DocumentationLinksTest {
   void indexesLinkToEveryPage() throws IOException {
     Path manual = DOCS.resolve("README.md");
     List<Path> linked =
-        Stream.of(manual, DOCS.resolve("internals/README.md"), ROOT.resolve("CHANGELOG.md"))
+        Stream.of(manual, DOCS.resolve("internals/README.md"))
             .flatMap(
                 index ->
                     LINK.matcher(prose(index)).results().map(link -> target(index, link.group(1))))

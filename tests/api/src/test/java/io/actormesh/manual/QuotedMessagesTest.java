@@ -37,9 +37,7 @@ class QuotedMessagesTest {
     }
     List<String> messages = new ArrayList<>();
     for (Path page : JavaSnippetsTest.files(ROOT.resolve("docs"), ".md")) {
-      if (!page.toString().contains("/releases/")) {
-        messages.addAll(quotedIn(Files.readString(page)));
-      }
+      messages.addAll(quotedIn(Files.readString(page)));
     }
 
     assertThat(messages).hasSizeGreaterThan(30);
