@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The options of one route: the sources of its message components, and the statuses and headers of
@@ -127,12 +126,11 @@ public final class RouteOptions {
    * Binds the name of a form's file to a component. The client chooses the name, so do not use it
    * as a path.
    *
-   * <p>Superseded by a component of type {@link FormFile}, which has a {@linkplain FormFile#name
-   * name}.
+   * <p>This is needed only for a component that is a stream or a byte array. A {@link FormFile} has
+   * its own {@linkplain FormFile#name name}.
    *
    * @param file the component that receives the content of the file
    */
-  @ApiStatus.Obsolete
   @CanIgnoreReturnValue
   public RouteOptions fileName(String file, String component) {
     checkFirstCall("fileName(" + file + ")");
@@ -143,12 +141,11 @@ public final class RouteOptions {
   /**
    * Binds the media type of a form's file, or of a raw body, to a component.
    *
-   * <p>Superseded by a component of type {@link FormFile}, which has a {@linkplain
-   * FormFile#mediaType media type}.
+   * <p>This is needed only for a component that is a stream or a byte array. A {@link FormFile} has
+   * its own {@linkplain FormFile#mediaType media type}.
    *
    * @param file the component that receives the content
    */
-  @ApiStatus.Obsolete
   @CanIgnoreReturnValue
   public RouteOptions fileType(String file, String component) {
     checkFirstCall("fileType(" + file + ")");
