@@ -738,10 +738,7 @@
                 <include>io/actormesh/grpc/testkit/*.java</include>
                 <include>io/actormesh/membership/*.java</include>
                 <include>io/actormesh/router/*.java</include>
-                <include>io/actormesh/router/balance/*.java</include>
                 <include>io/actormesh/router/cluster/*.java</include>
-                <include>io/actormesh/router/resilience/*.java</include>
-                <include>io/actormesh/router/traffic/*.java</include>
                 <include>io/actormesh/runtime/call/*.java</include>
                 <include>io/actormesh/runtime/client/*.java</include>
                 <include>io/actormesh/runtime/config/*.java</include>
@@ -755,7 +752,6 @@
                 <include>io/actormesh/runtime/host/*.java</include>
                 <include>io/actormesh/runtime/ingress/*.java</include>
                 <include>io/actormesh/runtime/node/*.java</include>
-                <include>io/actormesh/runtime/policy/*.java</include>
                 <include>io/actormesh/runtime/reminder/*.java</include>
                 <include>io/actormesh/runtime/view/*.java</include>
                 <include>io/actormesh/spring/*.java</include>

@@ -12,10 +12,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param kind the source of the value
  * @param name the name of the header or argument, or an empty string for the other kinds
+ * @hidden
  */
+@ApiStatus.Internal
 public record CallAttribute(Kind kind, String name) {
 
-  /** The source of an attribute's value. */
+  /**
+   * The source of an attribute's value.
+   *
+   * @hidden
+   */
   public enum Kind {
     /** The identity on whose behalf the call is made ({@link RoutedCall#identity()}). */
     IDENTITY,

@@ -4,7 +4,6 @@ import io.actormesh.router.AttemptResult;
 import io.actormesh.router.Endpoint;
 import io.actormesh.router.RoutedCall;
 import io.actormesh.router.TrackRecord;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The default balancer, which compares two or more random endpoints and the winners of earlier
@@ -17,10 +16,7 @@ import org.jetbrains.annotations.ApiStatus;
  * <p>Unlike peak EWMA, this balancer ignores small latency differences between idle endpoints. Peak
  * EWMA compares raw latencies, so noise makes it favor one of several identical endpoints, and a
  * single pause makes it avoid an endpoint for a long time.
- *
- * @hidden
  */
-@ApiStatus.Internal
 public final class Adaptive implements Balancer {
 
   /** The name of this balancer in the configuration. */

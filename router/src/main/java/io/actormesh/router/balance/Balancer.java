@@ -2,15 +2,11 @@ package io.actormesh.router.balance;
 
 import io.actormesh.router.AttemptResult;
 import io.actormesh.router.Endpoint;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A load balancing algorithm, which creates a {@link Picker} for a set of endpoints. A new picker
  * is created whenever the set changes, while the balancer's own state is preserved.
- *
- * @hidden
  */
-@ApiStatus.Internal
 @FunctionalInterface
 public interface Balancer {
 

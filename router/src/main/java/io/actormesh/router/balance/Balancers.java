@@ -8,15 +8,11 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A factory that creates balancers by name. To add an algorithm, implement {@link Balancer} and
  * register it in this class.
- *
- * @hidden
  */
-@ApiStatus.Internal
 public final class Balancers {
 
   private static final Map<String, Function<BalanceSettings, Balancer>> BY_NAME =

@@ -5,7 +5,6 @@ import io.actormesh.router.EndpointLoad;
 import io.actormesh.router.EndpointSet;
 import io.actormesh.router.RoutedCall;
 import java.util.random.RandomGenerator;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The endpoints from which a picker chooses, addressable by index and by weight. Immutable, and
@@ -15,10 +14,7 @@ import org.jetbrains.annotations.ApiStatus;
  * weight, so a uniformly distributed point selects endpoints by weight. A guide table divides the
  * interval into one equal bucket per endpoint and stores the first endpoint of each bucket. A
  * lookup therefore takes two steps on average, regardless of the number of endpoints.
- *
- * @hidden
  */
-@ApiStatus.Internal
 public final class CandidateEndpoints {
 
   private final Endpoint[] endpointArray;

@@ -1,15 +1,11 @@
 package io.actormesh.router.balance;
 
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A least-request balancer, which samples a few endpoints and prefers the lowest score {@code
  * outstandingCalls / weight + utilization}. The outstanding calls include both this node's calls in
  * flight and the calls from other nodes, according to the endpoint's latest load report.
- *
- * @hidden
  */
-@ApiStatus.Internal
 public final class LeastRequest implements Balancer {
 
   /** The name of this balancer in the configuration. */

@@ -4,7 +4,6 @@ import io.actormesh.router.KeyHash;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.stream.IntStream;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A Maglev consistent hashing balancer. Calls with equal keys are sent to the same endpoint. Keys
@@ -14,10 +13,7 @@ import org.jetbrains.annotations.ApiStatus;
  * <p>See Daniel Eisenbud et al., "Maglev: A Fast and Reliable Software Network Load Balancer",
  * 2016. The table has 65,537 entries, as in Envoy, which keeps the imbalance within 1% for up to
  * 650 endpoints.
- *
- * @hidden
  */
-@ApiStatus.Internal
 public final class Maglev implements Balancer {
 
   /** The name of this balancer in the configuration. */

@@ -2,17 +2,13 @@ package io.actormesh.router.balance;
 
 import io.actormesh.router.AttemptResult;
 import io.actormesh.router.Endpoint;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A peak EWMA balancer, which samples a few endpoints and picks the lowest score {@code latency *
  * (outstandingCalls / weight + utilization + 1)}. A failure is recorded as a very slow reply.
  *
  * <p>Based on the balancer of the same name in Finagle and Linkerd.
- *
- * @hidden
  */
-@ApiStatus.Internal
 public final class PeakEwma implements Balancer {
 
   /** The name of this balancer in the configuration. */

@@ -4,15 +4,11 @@ import io.actormesh.router.Endpoint;
 import io.actormesh.router.RoutedCall;
 import java.util.List;
 import java.util.Optional;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A strategy that picks the endpoint for an attempt. Implementations are thread-safe and do not
  * allocate when picking.
- *
- * @hidden
  */
-@ApiStatus.Internal
 @FunctionalInterface
 public interface Picker {
 

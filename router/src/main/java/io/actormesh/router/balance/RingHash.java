@@ -1,15 +1,11 @@
 package io.actormesh.router.balance;
 
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A ring hash balancer. Adding or removing an endpoint remaps only the keys of that endpoint.
  *
  * <p>See David Karger et al., "Consistent Hashing and Random Trees", 1997.
- *
- * @hidden
  */
-@ApiStatus.Internal
 public final class RingHash implements Balancer {
 
   /** The name of this balancer in the configuration. */

@@ -4,14 +4,8 @@ import io.actormesh.router.Endpoint;
 import io.actormesh.router.RoutedCall;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.jetbrains.annotations.ApiStatus;
 
-/**
- * A round-robin balancer that ignores weight and load.
- *
- * @hidden
- */
-@ApiStatus.Internal
+/** A round-robin balancer that ignores weight and load. */
 public final class RoundRobin implements Balancer {
 
   /** The name of this balancer in the configuration. */

@@ -10,15 +10,11 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The load balancer of a service, which combines a balancing algorithm with locality, subsetting,
  * slow start and fallback.
- *
- * @hidden
  */
-@ApiStatus.Internal
 public final class ServiceBalancer {
 
   private static final Picker EMPTY_PICKER = call -> Optional.empty();

@@ -3,14 +3,8 @@ package io.actormesh.router.balance;
 import io.actormesh.router.Endpoint;
 import io.actormesh.router.RoutedCall;
 import java.util.Optional;
-import org.jetbrains.annotations.ApiStatus;
 
-/**
- * A weighted random balancer that ignores load.
- *
- * @hidden
- */
-@ApiStatus.Internal
+/** A weighted random balancer that ignores load. */
 public final class WeightedRandom implements Balancer {
 
   /** The name of this balancer in the configuration. */

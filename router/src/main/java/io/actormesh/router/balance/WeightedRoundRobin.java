@@ -4,7 +4,6 @@ import io.actormesh.router.Endpoint;
 import io.actormesh.router.RoutedCall;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A smooth weighted round-robin balancer. Picks are interleaved: with weights 1, 1 and 4, the third
@@ -14,10 +13,7 @@ import org.jetbrains.annotations.ApiStatus;
  * is the golden ratio. This low-discrepancy sequence covers every part of the unit interval evenly
  * (Vera Sós, "On the distribution mod 1 of the sequence nα", 1958). A pick is lock-free and needs
  * one atomic increment, regardless of the weights.
- *
- * @hidden
  */
-@ApiStatus.Internal
 public final class WeightedRoundRobin implements Balancer {
 
   /** The name of this balancer in the configuration. */

@@ -5,6 +5,7 @@ import io.actormesh.router.resilience.EjectionSettings;
 import io.actormesh.router.traffic.Groups;
 import io.actormesh.router.traffic.TrafficRule;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The routing settings of a service's policy.
@@ -17,7 +18,9 @@ import java.util.List;
  * @param groups the definitions of the endpoint groups that the rules refer to
  * @param failoverClusters the clusters that receive calls if no local endpoint is usable, in order
  *     of preference
+ * @hidden
  */
+@ApiStatus.Internal
 public record RouteSettings(
     BalanceSettings balance,
     EjectionSettings ejection,

@@ -1,13 +1,7 @@
 package io.actormesh.router.resilience;
 
-import org.jetbrains.annotations.ApiStatus;
 
-/**
- * The reason why an endpoint was ejected.
- *
- * @hidden
- */
-@ApiStatus.Internal
+/** The reason why an endpoint was ejected. */
 public enum EjectionCause {
   /** The endpoint reached the threshold of consecutive failures. */
   FAILURES,

@@ -1,15 +1,11 @@
 package io.actormesh.router.resilience;
 
 import io.actormesh.router.Endpoint;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A listener for ejections and readmissions. The methods run on the thread that completes a call,
  * so they must be fast and must not block.
- *
- * @hidden
  */
-@ApiStatus.Internal
 public interface EjectionListener {
 
   /** A listener that ignores all events. */

@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Decides which endpoints are ejected on all nodes. A failure report from a single caller is
@@ -20,10 +19,7 @@ import org.jetbrains.annotations.ApiStatus;
  * </ul>
  *
  * <p>The constants were tuned with {@code EjectionQuorumTest}. Not thread-safe.
- *
- * @hidden
  */
-@ApiStatus.Internal
 public final class EjectionQuorum {
 
   /** The time after which a report expires unless its caller renews it. */

@@ -1,25 +1,17 @@
 package io.actormesh.router.resilience;
 
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The rules that decide whether a call is sent again after a failed attempt. A call that may have
  * started is sent again only if its operation is idempotent or deduplicated. If the failed attempt
  * put load on an endpoint, the next attempt is a retry and is charged to the {@link RetryBudget}.
  * Otherwise, the call is rerouted without using the budget.
- *
- * @hidden
  */
-@ApiStatus.Internal
 public final class Failover {
 
   private Failover() {}
 
-  /**
-   * The classification of a failed attempt.
-   *
-   * @hidden
-   */
+  /** The classification of a failed attempt. */
   public enum Evidence {
     /** The request never left this node. */
     UNSENT(true),
@@ -57,11 +49,7 @@ public final class Failover {
     }
   }
 
-  /**
-   * The action to take after a failed attempt.
-   *
-   * @hidden
-   */
+  /** The action to take after a failed attempt. */
   public enum Verdict {
     /** Fails the call with the attempt's failure. */
     FAIL,

@@ -1,7 +1,6 @@
 package io.actormesh.router.resilience;
 
 import io.actormesh.router.Endpoint;
-import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,10 +16,7 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  *
  * <p>See Jeffrey Dean and Luiz Andr&eacute; Barroso, "The Tail at Scale", 2013.
- *
- * @hidden
  */
-@ApiStatus.Internal
 public final class Hedger {
 
   /** The hedge delay while too few latencies have been recorded. */
@@ -40,11 +36,7 @@ public final class Hedger {
   /** The moving average of the candidates' utilization. A concurrent update may be lost. */
   private volatile double averageUtilization;
 
-  /**
-   * The decision for a call whose hedge delay has elapsed.
-   *
-   * @hidden
-   */
+  /** The decision for a call whose hedge delay has elapsed. */
   public enum Verdict {
     /** The hedge must be sent. It has been charged to the retry budget. */
     SEND,

@@ -17,7 +17,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Outlier detection, which ejects endpoints that perform much worse than their peers and readmits
@@ -26,10 +25,7 @@ import org.jetbrains.annotations.ApiStatus;
  *
  * <p>Thread-safe and non-blocking. The detector runs on the threads that complete calls. While one
  * thread scans the endpoints, other threads skip the scan.
- *
- * @hidden
  */
-@ApiStatus.Internal
 public final class OutlierDetector {
 
   /** The interval between endpoint comparisons while calls are completing. */

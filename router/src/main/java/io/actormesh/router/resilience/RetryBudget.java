@@ -6,7 +6,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A retry budget, which caps the number of retries at a fraction of the replies received from a
@@ -20,10 +19,7 @@ import org.jetbrains.annotations.ApiStatus;
  *
  * <p>Hedges are charged to the same budget, but only while more than half of it is left, so that
  * they cannot prevent retries.
- *
- * @hidden
  */
-@ApiStatus.Internal
 public final class RetryBudget {
 
   private static final int WINDOW_SECONDS = 10;

@@ -1,7 +1,6 @@
 package io.actormesh.router.resilience;
 
 import io.actormesh.router.EndpointId;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The cluster-wide identifier of a suspect, which is either a failing endpoint or an unreachable
@@ -12,9 +11,7 @@ import org.jetbrains.annotations.ApiStatus;
  *     node
  * @param service the endpoint's service, or an empty string if the suspect is a node
  * @param instance the number of the instance on its node, or 0 if the suspect is a node
- * @hidden
  */
-@ApiStatus.Internal
 public record SuspectId(String node, long incarnation, String service, int instance) {
 
   /** Returns the identifier for an endpoint of a service. */

@@ -1,7 +1,6 @@
 package io.actormesh.router.resilience;
 
 import java.util.Set;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A caller's report to other callers about failing endpoints and nodes. Each report replaces the
@@ -10,9 +9,7 @@ import org.jetbrains.annotations.ApiStatus;
  * @param suspected the endpoints and nodes that this caller has ejected or cannot reach
  * @param refuted the endpoints and nodes that other callers suspect but that still reply to this
  *     caller
- * @hidden
  */
-@ApiStatus.Internal
 public record SuspicionReport(Set<SuspectId> suspected, Set<SuspectId> refuted) {
 
   /** The empty report. */

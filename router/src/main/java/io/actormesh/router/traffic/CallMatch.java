@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,12 +82,7 @@ public final class CallMatch {
     return groups;
   }
 
-  /**
-   * Returns whether the call matches.
-   *
-   * @hidden
-   */
-  @ApiStatus.Internal
+  /** Returns whether the call matches. */
   public boolean matches(RoutedCall call) {
     for (int i = 0; i < attributes.length; i++) {
       String value = stringValue(attributes[i].of(call));

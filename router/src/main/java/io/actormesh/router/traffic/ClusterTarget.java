@@ -1,15 +1,11 @@
 package io.actormesh.router.traffic;
 
 import java.util.Optional;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The names of the traffic rule targets that denote a cluster, such as {@code cluster/west}. A
  * group name cannot contain a slash, so these names never collide with a group or a label.
- *
- * @hidden
  */
-@ApiStatus.Internal
 public final class ClusterTarget {
 
   private static final String PREFIX = "cluster/";

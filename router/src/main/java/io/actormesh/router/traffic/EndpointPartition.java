@@ -11,16 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Partitions a service's endpoints by the groups to which traffic rules send calls. Outlier
  * detection compares an endpoint only with endpoints that belong to the same groups, because other
  * groups may receive more calls or more expensive calls.
- *
- * @hidden
  */
-@ApiStatus.Internal
 public final class EndpointPartition {
 
   private EndpointPartition() {}

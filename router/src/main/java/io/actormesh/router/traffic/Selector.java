@@ -4,7 +4,6 @@ import io.actormesh.router.Endpoint.EndpointInfo;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A label selector for endpoints. An absent label has the value {@code ""}. The labels {@code
@@ -33,12 +32,7 @@ public record Selector(Map<String, Set<String>> values) {
     return new Selector(Map.of(label, Set.of(value)));
   }
 
-  /**
-   * Returns whether the endpoint matches this selector.
-   *
-   * @hidden
-   */
-  @ApiStatus.Internal
+  /** Returns whether the endpoint matches this selector. */
   public boolean matches(EndpointInfo endpoint) {
     return matches(endpoint.zone(), endpoint.version(), endpoint.labels());
   }

@@ -7,16 +7,12 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.BiPredicate;
-import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the endpoint to which a session is bound (session affinity). A draining or zero-weight
  * endpoint keeps its sessions, but an ejected endpoint does not. Thread-safe.
- *
- * @hidden
  */
-@ApiStatus.Internal
 public final class SessionEndpoints {
 
   private final EndpointSet endpoints;

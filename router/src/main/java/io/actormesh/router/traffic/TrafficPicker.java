@@ -12,16 +12,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
-import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A picker that applies traffic rules. Each endpoint group has a dedicated picker, which the
  * service's balancer creates once per endpoint set. Thread-safe.
- *
- * @hidden
  */
-@ApiStatus.Internal
 public final class TrafficPicker implements Picker {
 
   private final CompiledRule[] compiledRules;

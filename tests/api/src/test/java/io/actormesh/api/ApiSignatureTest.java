@@ -16,8 +16,8 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compares the API with {@code api.txt}, the list of signatures that every later release must keep.
- * Run it with {@code -Dapi.write=true} to add new signatures to the file.
+ * Compares the API with {@code api.txt}, the list of signatures that applications may use. Run it
+ * with {@code -Dapi.write=true} to add new signatures to the file.
  */
 class ApiSignatureTest {
 
@@ -29,7 +29,7 @@ class ApiSignatureTest {
     missing.removeAll(ApiSignature.of(recordedTypes(), member -> true));
 
     assertThat(missing)
-        .as("Applications may use these signatures. Deprecate them instead of removing them")
+        .as("Applications may use these. Keep them, or add an upgrade step and edit api.txt")
         .isEmpty();
   }
 

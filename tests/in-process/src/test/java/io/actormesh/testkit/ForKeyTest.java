@@ -242,12 +242,7 @@ class ForKeyTest {
   void explanationsAndTapShowKey(MeshCluster mesh) throws Exception {
     ServiceClient<Counter.Command> entity = counters(mesh).forKey("seen");
     Increment message = new Increment(mesh.node(0).system().ignoreRef());
-    assertThat(
-            entity
-                .explain(Counter.CONTRACT.operationOf(message), message, CallOptions.DEFAULT)
-                .route()
-                .rule())
-        .startsWith("key seen is in partition");
+    assertThat(entity.explain(message).route().rule()).startsWith("key seen is in partition");
     try (BufferedReader explained = admin(mesh, "services/counter/explain?entity-key=seen");
         BufferedReader plain = admin(mesh, "services/plain/explain?entity-key=seen");
         BufferedReader keys = admin(mesh, "services/counter/keys?key=seen")) {

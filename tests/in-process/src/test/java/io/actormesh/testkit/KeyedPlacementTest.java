@@ -10,7 +10,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.actormesh.router.cluster.Explanation;
 import io.actormesh.router.keyed.HeldPartitions;
-import io.actormesh.runtime.client.CallOptions;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.MeshFailure;
@@ -145,10 +144,7 @@ class KeyedPlacementTest {
     int index = payAndWait(caller(mesh), "asked").place();
     Pay message = new Pay("asked", 1, mesh.node(CALLER).system().ignoreRef());
 
-    Explanation route =
-        caller(mesh)
-            .explain(Account.CONTRACT.operationOf(message), message, CallOptions.DEFAULT)
-            .route();
+    Explanation route = caller(mesh).explain(message).route();
 
     assertThat(route.picked()).isEqualTo("node-" + index + "/0");
     assertThat(route.rule()).startsWith("account asked is in partition ").contains(" of 64");

@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.router.cluster.Explanation;
-import io.actormesh.runtime.client.CallOptions;
 import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.MeshNode;
@@ -131,10 +130,7 @@ class SubsettingMeshTest {
 
   private static Explanation explain(MeshNode caller, ServiceContract<Command> service) {
     Serve message = new Serve(caller.system().ignoreRef());
-    return caller
-        .client(service)
-        .explain(service.operationOf(message), message, CallOptions.DEFAULT)
-        .route();
+    return caller.client(service).explain(message).route();
   }
 
   private static List<String> subset(MeshNode caller, ServiceContract<Command> service) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.actormesh.router.cluster.Explanation;
-import io.actormesh.runtime.client.CallOptions;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.failure.DeadlineExceeded;
 import io.actormesh.test.CapturedLogs;
@@ -50,10 +49,7 @@ class UploadBalancingTest {
 
   private static List<Explanation.Candidate> endpoints() {
     var message = new Locker.Echo(1, mesh.node(0).system().ignoreRef());
-    return locker()
-        .explain(Locker.CONTRACT.operationOf(message), message, CallOptions.DEFAULT)
-        .route()
-        .candidates();
+    return locker().explain(message).route().candidates();
   }
 
   /** Starts an upload of one byte, which then waits for its end. */

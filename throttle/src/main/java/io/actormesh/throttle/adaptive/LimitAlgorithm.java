@@ -1,6 +1,13 @@
 package io.actormesh.throttle.adaptive;
 
-/** The algorithms for adaptive concurrency limits. */
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * The algorithms for adaptive concurrency limits.
+ *
+ * @hidden
+ */
+@ApiStatus.Internal
 public enum LimitAlgorithm {
 
   /**

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * An explanation of where a call would currently be routed, and why.
@@ -36,7 +37,9 @@ public record CallExplanation(
    * Creates an explanation from a routing decision and the operation's policy.
    *
    * @param retriesLeft the number of retries remaining in this node's retry budget for the service
+   * @hidden
    */
+  @ApiStatus.Internal
   public static CallExplanation of(
       String service,
       String operation,

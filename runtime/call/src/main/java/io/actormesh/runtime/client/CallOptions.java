@@ -40,7 +40,9 @@ import org.jspecify.annotations.Nullable;
  *     the key of {@link ServiceClient#withIdempotencyKey} or a key that the mesh supplies
  * @param requestId the request ID for the logs of handlers, or null to inherit it from the call
  *     context
+ * @hidden
  */
+@ApiStatus.Internal
 public record CallOptions(
     @Nullable Duration deadline,
     @Nullable Priority priority,

@@ -3,12 +3,16 @@ package io.actormesh.runtime.client;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.failure.Attempt;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The attempts, endpoint and timings of a completed call. The report is populated once, before the
  * call's future completes, and must be read only afterward. This class is not thread-safe.
+ *
+ * @hidden
  */
+@ApiStatus.Internal
 public final class CallReport {
 
   private int attempts;

@@ -11,6 +11,7 @@ import org.apache.pekko.japi.function.Function2;
 import org.apache.pekko.japi.function.Function3;
 import org.apache.pekko.japi.function.Function4;
 import org.apache.pekko.pattern.StatusReply;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A client for a service that may run on any node of the mesh. Clients are thread-safe and should
@@ -111,7 +112,9 @@ public interface ServiceClient<C> {
    * unwrapped.
    *
    * @param message the message, whose reply ref is ignored and may be null
+   * @hidden
    */
+  @ApiStatus.Internal
   MeshFuture<Object> call(Operation<C> operation, C message, CallOptions options);
 
   /**
@@ -119,6 +122,16 @@ public interface ServiceClient<C> {
    *
    * @param message the message, whose reply ref is ignored and may be null
    */
+  default CallExplanation explain(C message) {
+    return explain(contract().operationOf(message), message, CallOptions.DEFAULT);
+  }
+
+  /**
+   * Explains the routing of a {@link #call}.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
   CallExplanation explain(Operation<C> operation, C message, CallOptions options);
 
   /**

@@ -4,6 +4,7 @@ import java.util.HexFormat;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +14,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Traffic rules take precedence over the binding. If a rule splits traffic randomly, all calls
  * of a session go to the same side of the split. This class is thread-safe.
+ *
+ * @hidden
  */
+@ApiStatus.Internal
 public final class Session {
 
   private static final Pattern TOKEN = Pattern.compile("[0-9a-f]{16}-[0-9a-f]{16}");

@@ -202,7 +202,10 @@ public final class MeshNode implements ServiceClients, AutoCloseable {
    * Returns the effective policies of this node. A policy change applies to all subsequent calls.
    * However, the codec, execution model and number of instances are read only once, when a service
    * is first called or hosted.
+   *
+   * @hidden
    */
+  @ApiStatus.Internal
   public ConfiguredPolicies policies() {
     return parts.plan().policies();
   }

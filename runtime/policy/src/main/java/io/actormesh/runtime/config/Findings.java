@@ -2,6 +2,7 @@ package io.actormesh.runtime.config;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Collects the findings of all configuration readers, so that they are reported together. Not
@@ -13,7 +14,10 @@ import java.util.List;
  * ConfiguredPolicies policies = ConfiguredPolicies.load(config, findings);
  * findings.throwIfAny();   // If this throws, the loaded values must not be used.
  * }</pre>
+ *
+ * @hidden
  */
+@ApiStatus.Internal
 public final class Findings {
 
   private final List<Finding> list = new ArrayList<>();
