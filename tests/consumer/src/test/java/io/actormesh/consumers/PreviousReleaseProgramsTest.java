@@ -11,31 +11,27 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the tests of the samples and templates of the last three releases, unchanged, against the
+ * Runs the tests of the samples and the template of the previous release, unchanged, against the
  * libraries of this build. They detect a change in behavior that keeps every signature.
  *
  * <p>No test is excluded. Exclude one only if it asserts a fault that has been corrected, and list
  * it here with that fault.
  */
 @Tag("full")
-@Needs("node_grpc")
+@Needs({"node_grpc", "node_http"})
 @StartsJvms
 class PreviousReleaseProgramsTest {
 
-  private static final String PREVIEW_7 = "73f62d39";
-  private static final String PREVIEW_6 = "eac72bf0";
-  private static final String PREVIEW_5 = "10c997d0";
   private static final String RELEASE_VERSION = "0.1.0-SNAPSHOT";
   private static final String BOM = "tools/bom/pom.xml";
   private static final String TESTS_PASSED =
       "Tests run: [1-9]\\d*, Failures: 0, Errors: 0, Skipped: 0";
-  private static final List<String> PREVIEW_7_SAMPLES =
+  private static final List<String> SAMPLES =
       List.of(
           "greeter",
           "storefront",
@@ -45,86 +41,12 @@ class PreviousReleaseProgramsTest {
           "resilience",
           "overload",
           "pipeline",
-          "polyglot");
-  private static final List<String> PREVIEW_5_SAMPLES =
-      List.of(
-          "greeter",
-          "storefront",
-          "feed",
-          "resilience",
-          "overload",
-          "pipeline",
           "polyglot",
-          "demo");
+          "mcp");
 
   @Test
-  @UsesRelease(PREVIEW_7)
+  @UsesRelease
   void samplesPassTheirTests(EarlierRelease release, @TempDir Path folder) throws IOException {
-    assertSamplesPass(release, folder, PREVIEW_7_SAMPLES);
-  }
-
-  @Test
-  @UsesRelease(PREVIEW_7)
-  void springSamplePassesItsTests(EarlierRelease release, @TempDir Path folder) {
-    assertSpringSamplePasses(release, folder);
-  }
-
-  @Test
-  @UsesRelease(PREVIEW_7)
-  void projectFromTheTemplatePassesItsTests(EarlierRelease release, @TempDir Path folder)
-      throws Exception {
-    assertTemplatePasses(release, folder);
-  }
-
-  @Tag("soak")
-  @Test
-  @UsesRelease(PREVIEW_6)
-  void samplesOfPreview6PassTheirTests(EarlierRelease release, @TempDir Path folder)
-      throws IOException {
-    assertSamplesPass(
-        release, folder, Stream.concat(PREVIEW_5_SAMPLES.stream(), Stream.of("conduit")).toList());
-  }
-
-  @Tag("soak")
-  @Test
-  @UsesRelease(PREVIEW_6)
-  void springSampleOfPreview6PassesItsTests(EarlierRelease release, @TempDir Path folder) {
-    assertSpringSamplePasses(release, folder);
-  }
-
-  @Tag("soak")
-  @Test
-  @UsesRelease(PREVIEW_6)
-  void projectFromTheTemplateOfPreview6PassesItsTests(EarlierRelease release, @TempDir Path folder)
-      throws Exception {
-    assertTemplatePasses(release, folder);
-  }
-
-  @Tag("soak")
-  @Test
-  @UsesRelease(PREVIEW_5)
-  void samplesOfPreview5PassTheirTests(EarlierRelease release, @TempDir Path folder)
-      throws IOException {
-    assertSamplesPass(release, folder, PREVIEW_5_SAMPLES);
-  }
-
-  @Tag("soak")
-  @Test
-  @UsesRelease(PREVIEW_5)
-  void springSampleOfPreview5PassesItsTests(EarlierRelease release, @TempDir Path folder) {
-    assertSpringSamplePasses(release, folder);
-  }
-
-  @Tag("soak")
-  @Test
-  @UsesRelease(PREVIEW_5)
-  void projectFromTheTemplateOfPreview5PassesItsTests(EarlierRelease release, @TempDir Path folder)
-      throws Exception {
-    assertTemplatePasses(release, folder);
-  }
-
-  private static void assertSamplesPass(EarlierRelease release, Path folder, List<String> samples)
-      throws IOException {
     MavenProject sources = MavenProject.copy(release.sources(), folder);
     // An application upgrades by importing the new BOM.
     Files.copy(Path.of("../..", BOM), sources.file(BOM), REPLACE_EXISTING);
@@ -134,14 +56,14 @@ class PreviousReleaseProgramsTest {
         sources.build(
             "test",
             "--fail-at-end",
-            "--projects=tests/support,samples/" + String.join(",samples/", samples),
+            "--projects=tests/support,samples/" + String.join(",samples/", SAMPLES),
             "-Pbasic",
             "-Dtest.excludedGroups=soak",
             "-Denforcer.skip",
             // A deprecation breaks no program, but the samples treat warnings as errors.
             "-Dxlint=-Xlint:none");
 
-    assertThat(samples)
+    assertThat(SAMPLES)
         .allSatisfy(
             sample ->
                 assertThat(output)
@@ -149,13 +71,18 @@ class PreviousReleaseProgramsTest {
     assertThat(sources.file("runtime/node/target")).doesNotExist();
   }
 
-  private static void assertSpringSamplePasses(EarlierRelease release, Path folder) {
+  @Test
+  @UsesRelease
+  void springSamplePassesItsTests(EarlierRelease release, @TempDir Path folder) {
     assertTestsPass(
         MavenProject.copy(release.sources().resolve("samples/spring-boot"), folder),
         RELEASE_VERSION);
   }
 
-  private static void assertTemplatePasses(EarlierRelease release, Path folder) throws Exception {
+  @Test
+  @UsesRelease
+  void projectFromTheTemplatePassesItsTests(EarlierRelease release, @TempDir Path folder)
+      throws Exception {
     // Only the template exists in this version, so the project cannot use the release's libraries.
     String version = "0.0.0-" + release.commit();
     MavenProject.copy(release.sources(), folder.resolve("release"))

@@ -11,7 +11,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * A singleton service that prints a line every 50 ms, so that the logs show when each instance ran
- * even if it received no calls. Tests also compile this class against earlier releases.
+ * even if it received no calls. Tests also compile this class against the previous release.
  */
 public final class Beacon {
 

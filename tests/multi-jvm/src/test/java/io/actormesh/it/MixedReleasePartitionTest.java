@@ -12,7 +12,6 @@ import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNode;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -26,111 +25,23 @@ import org.junit.jupiter.api.Test;
 class MixedReleasePartitionTest {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
-  private static final String[] THIS_BUILD = {};
+  private static final String[] THIS_BUILD = {EarlierRelease.EDITION};
 
   @Test
-  @UsesRelease("73f62d39")
+  @UsesRelease
   void majorityOfPreviousReleaseReplacesIsolatedHostWithoutOverlap(
       JvmMesh mesh, EarlierRelease release) {
-    isolateHost(
-        mesh,
-        THIS_BUILD,
-        release.jvmOptionsFor(Beacon.class),
-        MixedReleasePartitionTest::awaitMinority);
+    isolateHost(mesh, THIS_BUILD, release.jvmOptionsFor(Beacon.class));
   }
 
   @Tag("full")
   @Test
-  @UsesRelease("eac72bf0")
-  void majorityOfPreview6ReplacesIsolatedHostWithoutOverlap(JvmMesh mesh, EarlierRelease release) {
-    isolateHost(
-        mesh,
-        THIS_BUILD,
-        release.jvmOptionsFor(Beacon.class),
-        MixedReleasePartitionTest::awaitMinority);
-  }
-
-  @Tag("full")
-  @Test
-  @UsesRelease("73f62d39")
+  @UsesRelease
   void isolatedHostOfPreviousReleaseIsReplacedWithoutOverlap(JvmMesh mesh, EarlierRelease release) {
-    isolateHost(
-        mesh,
-        release.jvmOptionsFor(Beacon.class),
-        THIS_BUILD,
-        MixedReleasePartitionTest::awaitMinority);
+    isolateHost(mesh, release.jvmOptionsFor(Beacon.class), THIS_BUILD);
   }
 
-  @Tag("full")
-  @Test
-  @UsesRelease("eac72bf0")
-  void isolatedHostOfPreview6IsReplacedWithoutOverlap(JvmMesh mesh, EarlierRelease release) {
-    isolateHost(
-        mesh,
-        release.jvmOptionsFor(Beacon.class),
-        THIS_BUILD,
-        MixedReleasePartitionTest::awaitMinority);
-  }
-
-  @Tag("full")
-  @Test
-  @UsesRelease("10c997d0")
-  void majorityOfPreview5ReplacesIsolatedHostWithoutOverlap(JvmMesh mesh, EarlierRelease release) {
-    isolateHost(
-        mesh,
-        THIS_BUILD,
-        release.jvmOptionsFor(Beacon.class),
-        MixedReleasePartitionTest::awaitExit);
-  }
-
-  @Tag("soak")
-  @Test
-  @UsesRelease("de42a1c3")
-  void majorityOfPreview4ReplacesIsolatedHostWithoutOverlap(JvmMesh mesh, EarlierRelease release) {
-    isolateHost(
-        mesh,
-        THIS_BUILD,
-        release.jvmOptionsFor(Beacon.class),
-        MixedReleasePartitionTest::awaitExit);
-  }
-
-  @Tag("full")
-  @Test
-  @UsesRelease("10c997d0")
-  void isolatedHostOfPreview5IsReplacedWithoutOverlap(JvmMesh mesh, EarlierRelease release) {
-    isolateHost(
-        mesh,
-        release.jvmOptionsFor(Beacon.class),
-        THIS_BUILD,
-        MixedReleasePartitionTest::awaitExit);
-  }
-
-  @Tag("soak")
-  @Test
-  @UsesRelease("de42a1c3")
-  void isolatedHostOfPreview4IsReplacedWithoutOverlap(JvmMesh mesh, EarlierRelease release) {
-    isolateHost(
-        mesh,
-        release.jvmOptionsFor(Beacon.class),
-        THIS_BUILD,
-        MixedReleasePartitionTest::awaitExit);
-  }
-
-  /** Waits for the reaction of an isolated host while a member runs Preview 5 or earlier. */
-  private static void awaitExit(JvmNode host) {
-    host.awaitEnd(TIMEOUT);
-  }
-
-  private static void awaitMinority(JvmNode host) {
-    await().atMost(TIMEOUT).until(() -> host.log().contains("has no majority"));
-    assertThat(host.ready()).isTrue();
-  }
-
-  private static void isolateHost(
-      JvmMesh mesh,
-      String[] hostOptions,
-      String[] majorityOptions,
-      Consumer<JvmNode> awaitReaction) {
+  private static void isolateHost(JvmMesh mesh, String[] hostOptions, String[] majorityOptions) {
     List<JvmNode> nodes =
         mesh.start(
             List.of(
@@ -144,7 +55,8 @@ class MixedReleasePartitionTest {
 
     mesh.network().isolate(host);
 
-    awaitReaction.accept(host);
+    await().atMost(TIMEOUT).until(() -> host.log().contains("has no majority"));
+    assertThat(host.ready()).isTrue();
     majority.forEach(node -> Beacons.awaitSuccessor(node, before.get(0)));
     Beacons.assertNoOverlap(mesh);
   }

@@ -31,9 +31,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Performs a rolling upgrade from an earlier release to the current one, and then a rollback. HTTP
+ * Performs a rolling upgrade from the previous release to this build, and then a rollback. HTTP
  * requests and policy changes continue throughout, so both cross the release boundary in each
- * direction. The short forms start with a mesh in which one node is left to upgrade.
+ * direction. The short form starts with a mesh in which one node is left to upgrade.
  */
 @Tag("full")
 @JvmMeshTest(value = TallyNode.class, seeds = 4)
@@ -48,7 +48,7 @@ class ReleaseUpdateTest {
   private static final String ACCESS_RULES =
       "access { default = allow, rules = [{ deny = [\"service:reports\"] }] }, ";
 
-  /** Log messages about unreadable data. The first is the wording of the first release. */
+  /** Log messages about unreadable data. */
   private static final String[] DECODING_ERRORS = {
     "cannot be read",
     "failed to decode",
@@ -60,23 +60,6 @@ class ReleaseUpdateTest {
     "this node cannot read"
   };
 
-  /** The size of the mesh, and the numbers of nodes to replace. Other nodes run this build. */
-  private enum Scenario {
-    UPGRADE_LAST_NODE(2, 1, 0),
-    UPGRADE_AND_ROLL_BACK_LAST_NODE(2, 1, 1),
-    UPGRADE_AND_ROLL_BACK_FOUR_NODES(4, 4, 4);
-
-    final int nodes;
-    final int upgrades;
-    final int rollbacks;
-
-    Scenario(int nodes, int upgrades, int rollbacks) {
-      this.nodes = nodes;
-      this.upgrades = upgrades;
-      this.rollbacks = rollbacks;
-    }
-  }
-
   @TempDir private Path dataDirectory;
 
   private final AtomicLong ids = new AtomicLong();
@@ -85,92 +68,29 @@ class ReleaseUpdateTest {
   private final List<JvmNode> available = new CopyOnWriteArrayList<>();
 
   @Test
-  @UsesRelease("73f62d39")
-  void upgradeFromPreviousReleaseAndRollbackLoseNoCallsOrPolicies(
-      JvmMesh mesh, EarlierRelease release) throws Exception {
-    check(mesh, release, Scenario.UPGRADE_AND_ROLL_BACK_LAST_NODE);
-  }
-
-  @Test
-  @UsesRelease("eac72bf0")
-  void upgradeFromPreview6AndRollbackLoseNoCallsOrPolicies(JvmMesh mesh, EarlierRelease release)
+  @UsesRelease
+  void upgradeOfLastNodeAndRollbackLoseNoCallsOrPolicies(JvmMesh mesh, EarlierRelease release)
       throws Exception {
-    check(mesh, release, Scenario.UPGRADE_AND_ROLL_BACK_LAST_NODE);
+    check(mesh, release, 2, 1);
   }
 
+  @Tag("soak")
   @Test
-  @UsesRelease("10c997d0")
-  void upgradeFromPreview5AndRollbackLoseNoCallsOrPolicies(JvmMesh mesh, EarlierRelease release)
+  @UsesRelease
+  @Timeout(value = 25, unit = TimeUnit.MINUTES)
+  void upgradeOfFourNodesAndRollbackLoseNoCallsOrPolicies(JvmMesh mesh, EarlierRelease release)
       throws Exception {
-    check(mesh, release, Scenario.UPGRADE_AND_ROLL_BACK_LAST_NODE);
+    check(mesh, release, 4, 4);
   }
 
-  @Tag("soak")
-  @Test
-  @UsesRelease("de42a1c3")
-  void upgradeFromPreview4AndRollbackLoseNoCallsOrPolicies(JvmMesh mesh, EarlierRelease release)
+  /** Upgrades and rolls back {@code replaced} nodes. The other nodes always run this build. */
+  private void check(JvmMesh mesh, EarlierRelease release, int size, int replaced)
       throws Exception {
-    check(mesh, release, Scenario.UPGRADE_AND_ROLL_BACK_LAST_NODE);
-  }
-
-  @Test
-  @UsesRelease("d3ca69f")
-  void upgradeFromFirstReleaseLosesNoCallsOrPolicies(JvmMesh mesh, EarlierRelease release)
-      throws Exception {
-    check(mesh, release, Scenario.UPGRADE_LAST_NODE);
-  }
-
-  @Tag("soak")
-  @Test
-  @UsesRelease("73f62d39")
-  @Timeout(value = 25, unit = TimeUnit.MINUTES)
-  void upgradeOfFourNodesFromPreviousReleaseAndRollbackLoseNoCallsOrPolicies(
-      JvmMesh mesh, EarlierRelease release) throws Exception {
-    check(mesh, release, Scenario.UPGRADE_AND_ROLL_BACK_FOUR_NODES);
-  }
-
-  @Tag("soak")
-  @Test
-  @UsesRelease("eac72bf0")
-  @Timeout(value = 25, unit = TimeUnit.MINUTES)
-  void upgradeOfFourNodesFromPreview6AndRollbackLoseNoCallsOrPolicies(
-      JvmMesh mesh, EarlierRelease release) throws Exception {
-    check(mesh, release, Scenario.UPGRADE_AND_ROLL_BACK_FOUR_NODES);
-  }
-
-  @Tag("soak")
-  @Test
-  @UsesRelease("d3ca69f")
-  @Timeout(value = 25, unit = TimeUnit.MINUTES)
-  void upgradeOfFourNodesFromFirstReleaseAndRollbackLoseNoCallsOrPolicies(
-      JvmMesh mesh, EarlierRelease release) throws Exception {
-    check(mesh, release, Scenario.UPGRADE_AND_ROLL_BACK_FOUR_NODES);
-  }
-
-  @Tag("soak")
-  @Test
-  @UsesRelease("10c997d0")
-  @Timeout(value = 25, unit = TimeUnit.MINUTES)
-  void upgradeOfFourNodesFromPreview5AndRollbackLoseNoCallsOrPolicies(
-      JvmMesh mesh, EarlierRelease release) throws Exception {
-    check(mesh, release, Scenario.UPGRADE_AND_ROLL_BACK_FOUR_NODES);
-  }
-
-  @Tag("soak")
-  @Test
-  @UsesRelease("de42a1c3")
-  @Timeout(value = 25, unit = TimeUnit.MINUTES)
-  void upgradeOfFourNodesFromPreview4AndRollbackLoseNoCallsOrPolicies(
-      JvmMesh mesh, EarlierRelease release) throws Exception {
-    check(mesh, release, Scenario.UPGRADE_AND_ROLL_BACK_FOUR_NODES);
-  }
-
-  private void check(JvmMesh mesh, EarlierRelease release, Scenario scenario) throws Exception {
-    String[] earlierRelease = release.jvmOptions("TallyNode", "Ledger");
+    String[] earlierRelease = release.jvmOptionsFor(TallyNode.class, Ledger.class);
     List<JvmNodeBuilder> builders = new ArrayList<>();
-    for (int i = 0; i < scenario.nodes; i++) {
+    for (int i = 0; i < size; i++) {
       JvmNodeBuilder node = nodeBuilder(mesh, i);
-      builders.add(i < scenario.upgrades ? node.jvm(earlierRelease) : node);
+      builders.add(i < replaced ? node.jvm(earlierRelease) : node);
     }
     List<JvmNode> nodes = new ArrayList<>(mesh.start(builders));
     available.addAll(nodes);
@@ -180,12 +100,12 @@ class ReleaseUpdateTest {
     await().atMost(TIMEOUT).until(() -> load.count() > 200);
 
     long startNanos = System.nanoTime();
-    for (int i = 0; i < scenario.upgrades; i++) {
+    for (int i = 0; i < replaced; i++) {
       replace(nodes, i, nodeBuilder(mesh, i));
     }
     double upgradeSeconds = (System.nanoTime() - startNanos) / 1e9;
     int upgradeRequests = load.count();
-    for (int i = 0; i < scenario.rollbacks; i++) {
+    for (int i = 0; i < replaced; i++) {
       replace(nodes, i, nodeBuilder(mesh, i).jvm(earlierRelease));
     }
     double rollbackSeconds = (System.nanoTime() - startNanos) / 1e9 - upgradeSeconds;
@@ -195,12 +115,11 @@ class ReleaseUpdateTest {
         mesh.nodes().stream().flatMap(node -> Ledger.read(node.log()).stream()).toList();
     System.out.printf(
         Locale.ROOT,
-        "RESULT upgrade of %d nodes from %s in %.0f s, rollback of %d in %.0f s: %d and %d requests,"
+        "RESULT upgrade of %d nodes from %s in %.0f s, rollback in %.0f s: %d and %d requests,"
             + " %d failed, %d executions, %d policy changes%n",
-        scenario.upgrades,
+        replaced,
         release.commit(),
         upgradeSeconds,
-        scenario.rollbacks,
         rollbackSeconds,
         upgradeRequests,
         responses - upgradeRequests,
@@ -268,6 +187,7 @@ class ReleaseUpdateTest {
     return mesh.node("node-" + number)
         .env("MESH_PORT", address.substring(address.indexOf(':') + 1))
         .env("MESH_POLICIES_DIR", dataDirectory.resolve("node-" + number).toString())
+        .jvm(EarlierRelease.EDITION)
         // Local calls would never cross the release boundary.
         .jvm(
             "-Dactormesh.services.ledger.balance.locality.mode=off",

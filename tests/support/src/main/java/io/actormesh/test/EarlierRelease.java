@@ -11,29 +11,26 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 
 /**
- * An earlier release, which a test obtains with {@link UsesRelease}. It is built from its own POMs,
- * so its nodes run with the dependency versions that they were released with.
+ * The previous release, which a test obtains with {@link UsesRelease}. It is built from its own
+ * POMs, so its nodes run with the dependency versions that they were released with.
  */
 public final class EarlierRelease {
 
   /**
-   * The releases that by default fail the calls in flight to a node that is silent for one second,
-   * which happens when several JVMs start on two cores.
+   * The JVM option that selects this build's defaults on the release. A test of an update also
+   * passes it to the new nodes, because old and new nodes share their configuration.
    */
-  private static final Set<String> SHORT_LINK_TIMEOUT = Set.of("d3ca69f", "74b6f80b", "ad6db57e");
+  public static final String EDITION = "-Dactormesh.edition=2027.1";
 
-  private final String commit;
-  private final Path folder;
+  private static final String COMMIT = "ec38aca12";
 
-  EarlierRelease(String commit) {
-    this.commit = commit;
-    this.folder = cache().resolve(commit);
-  }
+  private final Path folder = cache().resolve(COMMIT);
+
+  EarlierRelease() {}
 
   /** Returns the directory that has a folder for each release that has been built. */
   static Path cache() {
@@ -41,7 +38,7 @@ public final class EarlierRelease {
   }
 
   public String commit() {
-    return commit;
+    return COMMIT;
   }
 
   /** Returns the root of this release's source tree, which tests must not change. */
@@ -54,38 +51,23 @@ public final class EarlierRelease {
   }
 
   /**
-   * Compiles programs from the sources of this release, and returns the JVM options that run them.
-   *
-   * @param programs the simple names of multi-JVM test classes at that commit
-   */
-  public String[] jvmOptions(String... programs) {
-    Path module = folder.resolve("source/tests/multi-jvm");
-    Path sources =
-        (Files.isDirectory(module) ? module : folder.resolve("source/integration-tests"))
-            .resolve("src/test/java/io/actormesh/it");
-    return options(Stream.of(programs).map(name -> sources.resolve(name + ".java")).toList());
-  }
-
-  /**
    * Compiles test classes of the current module against this release, and returns the JVM options
    * that run them.
    */
   public String[] jvmOptionsFor(Class<?>... programs) {
-    return options(
+    List<Path> sources =
         Stream.of(programs)
             .map(type -> Path.of("src/test/java", type.getName().replace('.', '/') + ".java"))
-            .toList());
-  }
-
-  private String[] options(List<Path> sources) {
-    List<String> options = new ArrayList<>(List.of("-cp", compile(sources)));
-    // A release has no class data sharing archive. Without bytecode verification, its nodes need a
-    // fifth less CPU time to start.
-    options.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
-    if (SHORT_LINK_TIMEOUT.contains(commit)) {
-      options.add("-Dactormesh.link.dead-after=15s");
-    }
-    return options.toArray(String[]::new);
+            .toList();
+    return new String[] {
+      "-cp",
+      compile(sources),
+      EDITION,
+      // The release has no class data sharing archive. Without bytecode verification, its nodes
+      // need a fifth less CPU time to start.
+      "-XX:+UnlockDiagnosticVMOptions",
+      "-XX:-BytecodeVerificationRemote"
+    };
   }
 
   /** Returns a class path with the compiled sources and this release. */
@@ -93,17 +75,15 @@ public final class EarlierRelease {
     try (Stream<Path> files = Files.list(folder.resolve("lib"))) {
       String release = files.map(Path::toString).sorted().collect(joining(File.pathSeparator));
       Path classes =
-          Files.createTempDirectory(Path.of("target"), "release-" + commit + "-").toAbsolutePath();
+          Files.createTempDirectory(Path.of("target"), "release-" + COMMIT + "-").toAbsolutePath();
       List<String> arguments =
           new ArrayList<>(
               List.of("-parameters", "-proc:none", "-cp", release, "-d", classes.toString()));
       sources.forEach(source -> arguments.add(source.toString()));
       javac(arguments);
-      // The first release has no logging configuration for tests.
-      Path logging = Path.of("../../tests/support/src/main/resources").toAbsolutePath();
-      return String.join(File.pathSeparator, classes.toString(), logging.toString(), release);
+      return classes + File.pathSeparator + release;
     } catch (IOException e) {
-      throw new UncheckedIOException("Failed to compile " + sources + " against " + commit, e);
+      throw new UncheckedIOException("Failed to compile " + sources + " against " + COMMIT, e);
     }
   }
 

@@ -27,7 +27,7 @@ final class ReleaseExtension implements BeforeEachCallback, ParameterResolver {
 
   @Override
   public void beforeEach(ExtensionContext context) throws IOException {
-    EarlierRelease release = release(context);
+    EarlierRelease release = new EarlierRelease();
     if (!release.isBuilt()) {
       buildUnderLock(release);
     }
@@ -40,12 +40,7 @@ final class ReleaseExtension implements BeforeEachCallback, ParameterResolver {
 
   @Override
   public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-    return release(context);
-  }
-
-  private static EarlierRelease release(ExtensionContext context) {
-    return new EarlierRelease(
-        context.getRequiredTestMethod().getAnnotation(UsesRelease.class).value());
+    return new EarlierRelease();
   }
 
   /** The method is synchronized because a file lock excludes only other JVMs. */

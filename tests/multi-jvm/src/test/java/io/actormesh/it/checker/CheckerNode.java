@@ -33,8 +33,7 @@ import org.apache.pekko.http.javadsl.server.Route;
 
 /**
  * The application under test. Each release after the first adds two consumers and a version of the
- * view. This class is also compiled against the releases since commit ad6db57e, so it must use only
- * the API of ad6db57e.
+ * view. Tests also compile this class against the previous release of the library.
  */
 public final class CheckerNode {
 
@@ -78,10 +77,19 @@ public final class CheckerNode {
 
   /** Starts a node. The arguments are its name, its release and the delivery log's directory. */
   public static void main(String[] args) {
-    new CheckerNode(args[0], new DeliveryLog(Path.of(args[2]))).start(Integer.parseInt(args[1]));
+    builder(args).start();
   }
 
-  private static ServiceContract<Account.Command> contract(String name) {
+  /**
+   * Returns a builder with the services of this application, for the arguments of {@link #main}.
+   */
+  static MeshNodeBuilder builder(String[] args) {
+    return new CheckerNode(args[0], new DeliveryLog(Path.of(args[2])))
+        .declare(Integer.parseInt(args[1]));
+  }
+
+  /** Returns the contract of a service whose deposits are deduplicated. */
+  static ServiceContract<Account.Command> contract(String name) {
     return ServiceContract.builder(name, Account.Command.class)
         .operation(Deposit.class, operation -> operation.deduplicated(Duration.ofDays(1)))
         .build();
@@ -111,7 +119,7 @@ public final class CheckerNode {
     return version == 1 ? view : view.replacing(view(version - 1), row -> row);
   }
 
-  private void start(int release) {
+  private MeshNodeBuilder declare(int release) {
     for (ServiceContract<Account.Command> service : List.of(ACCOUNTS, LEDGERS)) {
       builder.host(
           service, Placement.keyed("id").storing(Deposited.class), id -> new Account(service, id));
@@ -128,12 +136,11 @@ public final class CheckerNode {
       record(EventConsumer.fromNow(fromNow(each), ACCOUNTS, Deposited.class));
     }
     View<Statement> view = view(release);
-    builder
+    return builder
         .host(TOPIC)
         .view(view)
         .expose(ACCOUNTS)
-        .routes(context -> statements(context.view(view)))
-        .start();
+        .routes(context -> statements(context.asService().view(view)));
   }
 
   private void record(EventConsumer<Deposited> consumer) {

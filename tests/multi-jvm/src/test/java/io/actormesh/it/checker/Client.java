@@ -25,11 +25,11 @@ final class Client {
 
   private static final JsonMapper JSON = JsonMapper.builder().build();
 
-  /** A response. The error code is empty if the status is 200. */
+  /** A response. The error code is empty if the status is 2xx. */
   record Response(int status, String code, String body) {
 
     boolean ok() {
-      return status == 200;
+      return status / 100 == 2;
     }
 
     JsonNode json() throws IOException {
@@ -49,20 +49,23 @@ final class Client {
 
   /** Sends a deposit once, with the write ID as its idempotency key. */
   Response deposit(String account, String write) throws InterruptedException {
-    return send(node -> depositRequest(node, account, write).header("Idempotency-Key", write));
-  }
-
-  /** Sends a deposit once, without an idempotency key. */
-  Response depositWithoutKey(String account, String write) throws InterruptedException {
-    return send(node -> depositRequest(node, account, write));
-  }
-
-  private static HttpRequest.Builder depositRequest(JvmNode node, String account, String write) {
     String body =
         "{\"id\":\"%s\",\"account\":\"%s\",\"write\":\"%s\"}".formatted(account, account, write);
-    return HttpRequest.newBuilder(node.uri("/accounts/deposit"))
+    return send(
+        node ->
+            jsonRequest(node, "POST", "/accounts/deposit", body).header("Idempotency-Key", write));
+  }
+
+  /** Sends a request with a JSON body to the ingress once. */
+  Response request(String method, String path, String body) throws InterruptedException {
+    return send(node -> jsonRequest(node, method, path, body));
+  }
+
+  private static HttpRequest.Builder jsonRequest(
+      JvmNode node, String method, String path, String body) {
+    return HttpRequest.newBuilder(node.uri(path))
         .header("Content-Type", "application/json")
-        .POST(BodyPublishers.ofString(body));
+        .method(method, BodyPublishers.ofString(body));
   }
 
   /** Reads an account's row from the view, after the view has applied the account's events. */
@@ -76,6 +79,11 @@ final class Client {
         node ->
             HttpRequest.newBuilder(node.adminUri("/mesh/v1/consumers" + suffix))
                 .method(method, BodyPublishers.noBody()));
+  }
+
+  /** Returns the response of one node's admin port. A failure does not count as an error. */
+  Response admin(JvmNode node, String path) throws InterruptedException {
+    return exchange(HttpRequest.newBuilder(node.adminUri(path)));
   }
 
   /** Returns the number of pending events of all consumers, or -1 if it is unavailable. */
@@ -113,7 +121,7 @@ final class Client {
           http.send(request.timeout(Duration.ofSeconds(30)).build(), BodyHandlers.ofString());
       int status = response.statusCode();
       String body = response.body();
-      if (status == 200) {
+      if (status / 100 == 2) {
         return new Response(status, "", body);
       }
       String code = body.startsWith("{") ? JSON.readTree(body).path("code").asText() : "" + status;

@@ -3,7 +3,6 @@ package io.actormesh.it.checker;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.actormesh.test.EarlierRelease;
 import io.actormesh.test.UnusedPorts;
 import io.actormesh.test.database.PostgresDatabase;
 import io.actormesh.test.database.PostgresServer;
@@ -33,7 +32,8 @@ final class Deployment implements AutoCloseable {
   private final Map<JvmNode, Integer> clusterPorts = new ConcurrentHashMap<>();
   private volatile PostgresDatabase database;
   private int release = 1;
-  private UnaryOperator<JvmNodeBuilder> library = UnaryOperator.identity();
+  private UnaryOperator<JvmNodeBuilder> application = UnaryOperator.identity();
+  private boolean arbiter;
 
   /** Creates a deployment without nodes. Closing it also closes the database. */
   Deployment(PostgresDatabase database, DeliveryLog log) {
@@ -65,20 +65,17 @@ final class Deployment implements AutoCloseable {
   }
 
   /**
-   * Makes new nodes run the given application with the JVM options of an {@link EarlierRelease}.
+   * Makes new nodes run another application, with the arguments of {@link CheckerNode}.
+   *
+   * @param jvmOptions further options, such as those that select the previous release
    */
-  void useReleasedLibrary(Class<?> main, String[] jvmOptions) {
-    library = node -> node.main(main).jvm(jvmOptions);
+  void useApplication(Class<?> main, String... jvmOptions) {
+    application = node -> node.main(main).jvm(jvmOptions);
   }
 
-  /** Makes new nodes run {@link CheckerNode} with the library of this build. */
-  void useCurrentLibrary() {
-    library = UnaryOperator.identity();
-  }
-
-  /** Makes new nodes run another application, with the arguments of {@link CheckerNode}. */
-  void useApplication(Class<?> main) {
-    library = node -> node.main(main);
+  /** Makes new nodes use the database as their arbiter and their only discovery method. */
+  void useArbiter() {
+    arbiter = true;
   }
 
   /** Starts the nodes of a new cluster. */
@@ -110,19 +107,23 @@ final class Deployment implements AutoCloseable {
 
   private JvmNode launch(int port, List<Integer> seeds) {
     String name = "n" + (clusterPorts.size() + 1);
-    JvmNode node =
-        library
+    JvmNodeBuilder builder =
+        application
             .apply(mesh.node(name))
             .arguments(name, Integer.toString(release), log.directory().toString())
             .jvm("-Dactormesh.drain.quiet-period=100ms", "-Dactormesh.state.connections=6")
             // Partitions move one at a time, so their number determines how long a restart takes.
             .jvm("-Dactormesh.keyed.partitions=12")
             .env("MESH_PORT", Integer.toString(port))
-            .env(
-                "MESH_SEEDS", seeds.stream().map(seed -> "127.0.0.1:" + seed).collect(joining(",")))
             .env("MESH_STATE_URL", database.url())
-            .env("MESH_STATE_USER", "shop")
-            .launch();
+            .env("MESH_STATE_USER", "shop");
+    if (arbiter) {
+      builder.env("MESH_ARBITER", "postgresql").env("MESH_SEEDS", "");
+    } else {
+      builder.env(
+          "MESH_SEEDS", seeds.stream().map(seed -> "127.0.0.1:" + seed).collect(joining(",")));
+    }
+    JvmNode node = builder.launch();
     clusterPorts.put(node, port);
     return node;
   }

@@ -12,83 +12,35 @@ import io.actormesh.testkit.jvm.JvmNode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Updates a cluster of an earlier release to this build and rolls it back, one node at a time,
- * while clients write. Each release continues with the entities, pending events, idempotency keys,
- * view and topic that the other has stored.
+ * Updates a mesh of the previous release to this build and rolls it back, one node at a time, while
+ * clients write to entities and run workflows. PostgreSQL is the arbiter and the only discovery
+ * method. No request may fail, not even once. Each release continues with the entities, workflows,
+ * pending events, idempotency keys, view and topic that the other has stored.
  */
 @Tag("extended")
 @StartsJvms
 class PreviousReleaseTest {
 
   private static final int REPEATED_WRITES = 25;
+  private static final Pattern VOTER = Pattern.compile("(?m)^mesh_cluster_arbiter_up.* 1(\\.0)?$");
 
   @Test
-  @UsesRelease("73f62d39")
+  @UsesRelease
   @Timeout(value = 15, unit = TimeUnit.MINUTES)
-  void updateAndRollbackLoseNoRequestOrEvent(EarlierRelease release, @TempDir Path directory)
-      throws Exception {
-    // Even a single node shares the mesh with its replacement before it drains.
-    update(release, directory, Tier.isFull() ? 2 : 1, true);
-  }
-
-  @Tag("full")
-  @Test
-  @UsesRelease("eac72bf0")
-  @Timeout(value = 15, unit = TimeUnit.MINUTES)
-  void updateFromPreview6AndRollbackLoseNoRequestOrEvent(
+  void updateAndRollbackLoseNoCallEventOrWorkflowStep(
       EarlierRelease release, @TempDir Path directory) throws Exception {
-    update(release, directory, 2, true);
-  }
-
-  @Tag("full")
-  @Test
-  @UsesRelease("10c997d0")
-  @Timeout(value = 15, unit = TimeUnit.MINUTES)
-  void updateFromPreview5AndRollbackLoseNoRequestOrEvent(
-      EarlierRelease release, @TempDir Path directory) throws Exception {
-    update(release, directory, 2, true);
-  }
-
-  @Tag("soak")
-  @Test
-  @UsesRelease("de42a1c3")
-  @Timeout(value = 15, unit = TimeUnit.MINUTES)
-  void updateFromPreview4AndRollbackLoseNoRequestOrEvent(
-      EarlierRelease release, @TempDir Path directory) throws Exception {
-    update(release, directory, 2, true);
-  }
-
-  @Tag("full")
-  @Test
-  @UsesRelease("ad6db57e")
-  @Timeout(value = 15, unit = TimeUnit.MINUTES)
-  void updateFromOlderReleaseLosesNoRequestOrEvent(EarlierRelease release, @TempDir Path directory)
-      throws Exception {
-    update(release, directory, 1, false);
-  }
-
-  @Tag("soak")
-  @Test
-  @UsesRelease("ad6db57e")
-  @Timeout(value = 15, unit = TimeUnit.MINUTES)
-  void updateFromOlderReleaseAndRollbackLoseNoRequestOrEvent(
-      EarlierRelease release, @TempDir Path directory) throws Exception {
-    update(release, directory, 2, true);
-  }
-
-  private static void update(EarlierRelease release, Path directory, int nodes, boolean rollBack)
-      throws Exception {
     DeliveryLog log = new DeliveryLog(directory);
     try (Deployment deployment = new Deployment(PostgresDatabase.create(), log)) {
       Run run = Run.of(deployment, log, 0);
       try (Checker checker = new Checker(run)) {
-        check(checker, run, release, nodes, rollBack);
+        check(checker, run, release);
       } catch (Exception | AssertionError failure) {
         System.out.println(deployment.logs());
         throw new AssertionError("Failed requests: " + run.client().errors(), failure);
@@ -96,38 +48,55 @@ class PreviousReleaseTest {
     }
   }
 
-  private static void check(
-      Checker checker, Run run, EarlierRelease release, int nodes, boolean rollBack)
-      throws Exception {
-    String[] released = release.jvmOptionsFor(CheckerNode.class, Account.class, DeliveryLog.class);
+  private static void check(Checker checker, Run run, EarlierRelease release) throws Exception {
+    String[] released =
+        release.jvmOptionsFor(
+            OrdersNode.class, CheckerNode.class, Account.class, DeliveryLog.class);
     Deployment deployment = run.deployment();
-    deployment.useReleasedLibrary(CheckerNode.class, released);
-    deployment.startCluster(nodes);
+    deployment.useArbiter();
+    deployment.useApplication(OrdersNode.class, released);
+    // Even a single node shares the mesh with its replacement before it drains.
+    deployment.startCluster(Tier.isFull() ? 2 : 1);
+    awaitVoters(run);
     run.workload().start();
-    run.awaitProgress();
+    try (Orders orders = new Orders(run)) {
+      run.awaitProgress();
 
-    deployment.useCurrentLibrary();
-    replaceNodes(run);
-    if (rollBack) {
-      deployment.useReleasedLibrary(CheckerNode.class, released);
-      replaceNodes(run);
+      deployment.useApplication(OrdersNode.class, EarlierRelease.EDITION);
+      replaceNodes(run, orders);
+      deployment.useApplication(OrdersNode.class, released);
+      replaceNodes(run, orders);
+
+      List<Write> writes = run.workload().stop();
+      int orderCount = orders.stop();
+      System.out.printf(
+          "RESULT update from %s and rollback: %d writes, %d workflow instances%n",
+          release.commit(), writes.size(), orderCount);
+      assertThat(run.client().errors()).isEmpty();
+      assertThat(Verifier.verify(checker.history(writes))).isEmpty();
+      orders.assertEffects();
     }
-
-    List<Write> writes = run.workload().stop();
-    run.awaitCondition("an empty backlog", () -> run.client().pendingEvents() == 0);
-    System.out.println(
-        "RESULT update from %s%s: %d writes"
-            .formatted(release.commit(), rollBack ? " and rollback" : "", writes.size()));
-    assertThat(Verifier.verify(checker.history(writes))).isEmpty();
-    assertThat(run.client().errors()).isEmpty();
   }
 
-  private static void replaceNodes(Run run) throws Exception {
+  /** Replaces all nodes. The new ones finish orders that only the old ones can have started. */
+  private static void replaceNodes(Run run, Orders orders) throws Exception {
+    orders.placeWaitingOrders();
     for (JvmNode node : run.deployment().nodes()) {
       run.deployment().addNode();
+      awaitVoters(run);
       run.deployment().drain(node);
       run.workload().repeatEarlierWrites(REPEATED_WRITES);
       run.awaitProgress();
+    }
+    orders.finishWaitingOrders();
+  }
+
+  /** Waits until each node has a vote in the arbiter, which only a voter can give to a new node. */
+  private static void awaitVoters(Run run) {
+    for (JvmNode node : run.deployment().nodes()) {
+      run.awaitCondition(
+          "the vote of " + node,
+          () -> VOTER.matcher(run.client().admin(node, "/metrics").body()).find());
     }
   }
 }

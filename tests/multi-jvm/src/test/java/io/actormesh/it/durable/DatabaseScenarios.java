@@ -1,7 +1,6 @@
 package io.actormesh.it.durable;
 
-import static io.actormesh.it.durable.Deployments.EDITION_2027;
-import static io.actormesh.it.durable.Deployments.EDITION_2027_1;
+import static io.actormesh.it.durable.Deployments.NO_BOUND;
 import static io.actormesh.it.durable.Deployments.awaitRecovery;
 import static io.actormesh.it.durable.Deployments.awaitStart;
 import static io.actormesh.it.durable.Deployments.awaitStartAfterWait;
@@ -15,7 +14,7 @@ import java.util.List;
 
 /**
  * The scenarios of docs/operations/database-procedures.md, which run the commands of that page.
- * Those with edition 2027 would never recover if they depended on the expiry of the former nodes.
+ * Those without a bound would never recover if they depended on the expiry of the former nodes.
  */
 final class DatabaseScenarios {
 
@@ -29,22 +28,22 @@ final class DatabaseScenarios {
     server = database.server();
   }
 
-  private List<Node> start(String procedure, String url, String edition) throws IOException {
-    List<Node> nodes = deployments.start(2, url, edition);
+  private List<Node> start(String procedure, String url, String... options) throws IOException {
+    List<Node> nodes = deployments.start(2, url, options);
     awaitStart(procedure, nodes);
     return nodes;
   }
 
   /** Starts staging on a dump while production runs, and then restores production from it. */
   void dump() throws Exception {
-    List<Node> production = start("Empty database", database.url(), EDITION_2027);
+    List<Node> production = start("Empty database", database.url(), NO_BOUND);
     incrementTo(1, production);
     server.runScript(commands("Backup").get(0));
     incrementTo(2, production);
 
     ShopDatabase copy = ShopDatabase.start();
     server.runScript(copy.as("STAGING") + commands("Staging from a dump").get(0));
-    List<Node> staging = deployments.startApartFrom(production, copy.url(), EDITION_2027);
+    List<Node> staging = deployments.startApartFrom(production, copy.url(), NO_BOUND);
     awaitStart("Staging from a dump", staging);
     incrementTo(2, staging);
     incrementTo(3, production);
@@ -52,12 +51,12 @@ final class DatabaseScenarios {
 
     deployments.drain(production);
     server.runScript(commands("Restore").get(0));
-    incrementTo(2, start("Restore of a dump", database.url(), EDITION_2027));
+    incrementTo(2, start("Restore of a dump", database.url(), NO_BOUND));
     deployments.mesh.assertOneSingleton(staging.get(0).machine(), staging.get(1).machine());
   }
 
   void baseBackup() throws Exception {
-    List<Node> former = start("Empty database", database.url(), EDITION_2027_1);
+    List<Node> former = start("Empty database", database.url());
     incrementTo(1, former);
     server.runScript("pg_basebackup --pgdata=backup --checkpoint=fast --no-sync");
     incrementTo(2, former);
@@ -67,26 +66,26 @@ final class DatabaseScenarios {
     server.runScript("rm -r data && mv backup data");
     server.startProcess();
 
-    List<Node> nodes = deployments.start(2, database.url(), EDITION_2027_1);
+    List<Node> nodes = deployments.start(2, database.url());
     awaitStartAfterWait("Restore of a base backup", nodes, former);
     incrementTo(2, nodes);
     deployments.mesh.assertOneSingleton();
   }
 
   void fullStop() throws Exception {
-    List<Node> first = start("Empty database", database.url(), EDITION_2027_1);
+    List<Node> first = start("Empty database", database.url());
     incrementTo(1, first);
 
     deployments.drain(first);
     server.shutDown();
     server.startProcess();
-    List<Node> second = start("Full stop, nodes first", database.url(), EDITION_2027_1);
+    List<Node> second = start("Full stop, nodes first", database.url());
     incrementTo(2, second);
 
     server.shutDown();
     deployments.drain(second);
     server.startProcess();
-    List<Node> third = deployments.start(2, database.url(), EDITION_2027_1);
+    List<Node> third = deployments.start(2, database.url());
     awaitStartAfterWait("Full stop, database first", third, second);
     incrementTo(3, third);
     deployments.mesh.assertOneSingleton();
@@ -94,7 +93,7 @@ final class DatabaseScenarios {
 
   /** Moves the database by logical replication, by a dump and to a standby, and upgrades it. */
   void move() throws Exception {
-    List<Node> nodes = start("Empty database", database.url(), EDITION_2027);
+    List<Node> nodes = start("Empty database", database.url(), NO_BOUND);
     incrementTo(1, nodes);
 
     ShopDatabase replica = ShopDatabase.start();
@@ -105,7 +104,7 @@ final class DatabaseScenarios {
     deployments.drain(nodes);
     server.runScript(urls + untilTrue(steps.get(2)) + steps.get(3));
     server.shutDown();
-    nodes = start("Move by logical replication", replica.url(), EDITION_2027);
+    nodes = start("Move by logical replication", replica.url(), NO_BOUND);
     incrementTo(3, nodes);
 
     ShopDatabase primary = ShopDatabase.start();
@@ -113,7 +112,7 @@ final class DatabaseScenarios {
     server.runScript(replica.as("OLD") + primary.as("NEW") + commands("Dump and restore").get(0));
     replica.server().shutDown();
     ShopDatabase standby = primary.startStandby();
-    nodes = start("Move by a dump", primary.urlWith(standby), EDITION_2027);
+    nodes = start("Move by a dump", primary.urlWith(standby), NO_BOUND);
     incrementTo(4, nodes);
 
     primary.server().shutDown();
@@ -126,7 +125,7 @@ final class DatabaseScenarios {
     incrementTo(6, nodes);
 
     deployments.drain(nodes);
-    incrementTo(7, start("New nodes after pg_upgrade", standby.url(), EDITION_2027));
+    incrementTo(7, start("New nodes after pg_upgrade", standby.url(), NO_BOUND));
     deployments.mesh.assertOneSingleton();
   }
 

@@ -12,8 +12,8 @@ import java.util.Locale;
 /** Successive groups of nodes in a {@link StrayMesh}. No two nodes ever have the same address. */
 final class Deployments {
 
-  static final String EDITION_2027 = "-Dactormesh.edition=2027";
-  static final String EDITION_2027_1 = "-Dactormesh.edition=2027.1";
+  /** The option with which new nodes never replace several silent nodes without an operator. */
+  static final String NO_BOUND = "-Dactormesh.cluster.max-time-without-arbiter=unlimited";
 
   private static final int MACHINES = 8;
 

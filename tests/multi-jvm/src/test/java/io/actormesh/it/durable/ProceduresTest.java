@@ -76,9 +76,9 @@ class ProceduresTest {
 
   @Tag("full")
   @Test
-  @UsesRelease("73f62d39")
-  void loneNodeOutlastsADatabaseRestartButStopsBeforePreview7ReplacesIt(EarlierRelease release)
-      throws Exception {
+  @UsesRelease
+  void loneNodeOutlastsADatabaseRestartButStopsBeforeThePreviousReleaseReplacesIt(
+      EarlierRelease release) throws Exception {
     run(Scenario.LONE_NODE, release.jvmOptionsFor(StrayNode.class));
   }
 

@@ -1,7 +1,6 @@
 package io.actormesh.it.durable;
 
-import static io.actormesh.it.durable.Deployments.EDITION_2027;
-import static io.actormesh.it.durable.Deployments.EDITION_2027_1;
+import static io.actormesh.it.durable.Deployments.NO_BOUND;
 import static io.actormesh.it.durable.Deployments.awaitRecovery;
 import static io.actormesh.it.durable.Deployments.awaitStart;
 import static io.actormesh.it.durable.Deployments.awaitStartAfterWait;
@@ -38,20 +37,19 @@ final class ReplacementScenarios {
   }
 
   void reboot() throws IOException {
-    List<Node> former = found(2, EDITION_2027);
+    List<Node> former = found(2, NO_BOUND);
     deployments.powerOff(former);
 
-    List<Node> nodes = deployments.restart(former, url, EDITION_2027);
+    List<Node> nodes = deployments.restart(former, url, NO_BOUND);
     awaitStart("Reboot", nodes);
     incrementTo(2, nodes);
     mesh.assertOneSingleton();
   }
 
   void blueGreen() throws IOException {
-    List<Node> blue = found(2, EDITION_2027_1);
+    List<Node> blue = found(2);
     List<Node> green =
-        deployments.startApartFrom(
-            blue, url, EDITION_2027_1, "-Dactormesh.discovery.outsider=successor");
+        deployments.startApartFrom(blue, url, "-Dactormesh.discovery.outsider=successor");
     awaitOutsiders(green, blue);
     incrementTo(2, blue);
 
@@ -60,7 +58,7 @@ final class ReplacementScenarios {
     reportGap("Blue-green");
     incrementTo(3, green);
 
-    List<Node> undeclared = deployments.startApartFrom(green, url, EDITION_2027_1);
+    List<Node> undeclared = deployments.startApartFrom(green, url);
     awaitOutsiders(undeclared, green);
     deployments.drain(green);
     // This exceeds every wait that precedes a takeover from members that have left.
@@ -87,11 +85,11 @@ final class ReplacementScenarios {
 
   /** Cuts the zone of both nodes off from the database and from their replacements. */
   void zone() throws IOException {
-    List<Node> zone = found(2, EDITION_2027_1);
+    List<Node> zone = found(2);
     zone.forEach(node -> mesh.network.cutServer(node.machine(), database.server().port()));
     long cut = System.nanoTime();
 
-    List<Node> replacements = deployments.startApartFrom(zone, url, EDITION_2027_1);
+    List<Node> replacements = deployments.startApartFrom(zone, url);
     awaitStartAfterWait("Isolated zone", replacements, zone);
     incrementTo(2, replacements);
     reportStop("Isolated zone", cut);
@@ -103,20 +101,22 @@ final class ReplacementScenarios {
   }
 
   void killedReplacement() throws IOException {
-    List<Node> lone = found(1, EDITION_2027);
+    List<Node> lone = found(1, NO_BOUND);
     deployments.powerOff(lone);
-    Node waiting = deployments.start(1, url, EDITION_2027).get(0);
+    Node waiting = deployments.start(1, url, NO_BOUND).get(0);
     waiting.awaitReadiness(200, lone.get(0).address(), "until");
     deployments.powerOff(List.of(waiting));
     assertThat(waiting.process().output()).doesNotContain("TICK");
 
-    List<Node> nodes = deployments.start(1, url, EDITION_2027);
+    List<Node> nodes = deployments.start(1, url, NO_BOUND);
     awaitStart("Lone node and its replacement killed", nodes);
     incrementTo(2, nodes);
     mesh.assertOneSingleton();
   }
 
-  /** Restarts the database of a lone node, and then replaces that node with an earlier release. */
+  /**
+   * Restarts the database of a lone node, and then replaces that node with the previous release.
+   */
   void loneNode(String[] release) throws IOException {
     List<Node> nodes = found(1);
     Node lone = nodes.get(0);

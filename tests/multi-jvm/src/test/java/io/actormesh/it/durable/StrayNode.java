@@ -16,7 +16,7 @@ import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 
 /**
  * An application with a persistent counter, and a singleton that prints the times at which it runs.
- * It also compiles against Preview 7.
+ * Tests also compile this class against the previous release.
  */
 public final class StrayNode {
 

@@ -85,8 +85,8 @@ class StrayProcessTest {
 
   @Tag("full")
   @Test
-  @UsesRelease("73f62d39")
-  void meshIsUpdatedFromPreview7AndRolledBack(EarlierRelease release) throws Exception {
+  @UsesRelease
+  void meshIsUpdatedFromThePreviousReleaseAndRolledBack(EarlierRelease release) throws Exception {
     run(Scenario.RELEASES, release.jvmOptionsFor(StrayNode.class));
   }
 

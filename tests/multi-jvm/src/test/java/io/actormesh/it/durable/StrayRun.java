@@ -1,9 +1,11 @@
 package io.actormesh.it.durable;
 
+import static io.actormesh.it.durable.Deployments.NO_BOUND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.actormesh.it.durable.StrayMesh.Node;
+import io.actormesh.test.EarlierRelease;
 import io.actormesh.test.NodeNetwork;
 import io.actormesh.test.database.PostgresServer;
 import java.io.IOException;
@@ -35,7 +37,6 @@ final class StrayRun {
   /** The ticks of a singleton in 45 s, which exceeds every wait before a takeover. */
   private static final int TAKEOVER_TICKS = 225;
 
-  private static final String EDITION = "-Dactormesh.edition=2027";
   private static final String POLICY = "/mesh/v1/policies/counter";
 
   private final Path folder;
@@ -169,13 +170,13 @@ final class StrayRun {
 
   /** Cuts the zone of both nodes off from the database and from their replacement. */
   private void zone() throws IOException {
-    Node a = join(0, EDITION);
-    Node b = join(1, EDITION);
+    Node a = join(0, NO_BOUND);
+    Node b = join(1, NO_BOUND);
     mesh.isolate(2, 0, 1);
     mesh.network.cutServer(0, database.port());
     mesh.network.cutServer(1, database.port());
 
-    Node replacement = mesh.start(2, url, EDITION);
+    Node replacement = mesh.start(2, url, NO_BOUND);
     replacement.awaitReadiness(200, "may still run the mesh together", a.address(), b.address());
     replacement.awaitPing();
     a.awaitTicks(TAKEOVER_TICKS);
@@ -208,8 +209,7 @@ final class StrayRun {
 
     b.stop();
     a.stop();
-    // Where no mesh runs, the node serves its stateless services as any node without a majority.
-    outsider.awaitReadiness(200, "never takes over");
+    outsider.awaitReadiness(503, "never takes over");
     a = join(0);
     b = join(1);
 
@@ -323,7 +323,7 @@ final class StrayRun {
     mesh.start(2, url, "MESH_PROFILE=dev", "MESH_ARBITER=none")
         .awaitFailedStart("already runs", "counter");
     mesh.isolate(3, 0, 1, 2);
-    Node staging = mesh.start(3, publish(PostgresServer.restore(database)), EDITION);
+    Node staging = mesh.start(3, publish(PostgresServer.restore(database)));
     staging.awaitWrites();
     staging.stop();
     database.execute("CREATE PUBLICATION complete FOR ALL TABLES");
@@ -333,7 +333,7 @@ final class StrayRun {
             "-Dactormesh.discovery.join-timeout=10s")
         .awaitFailedStart("but a replica of it");
 
-    for (String[] release : List.of(new String[0], previous)) {
+    for (String[] release : List.of(new String[] {EarlierRelease.EDITION}, previous)) {
       for (int machine = 0; machine < nodes.length; machine++) {
         nodes[machine].stop();
         nodes[machine] = join(machine, release);

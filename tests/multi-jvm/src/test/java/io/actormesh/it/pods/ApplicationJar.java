@@ -50,7 +50,7 @@ final class ApplicationJar {
   }
 
   /**
-   * Writes the jar, with the edition and the logging configuration of the greeter sample.
+   * Writes the jar, with the configuration files of the greeter sample.
    *
    * @param sources the root of the source tree of the release that the class path has
    */

@@ -11,7 +11,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * The application in the pods. It has a stateless route, and a singleton that prints the time every
- * 100 ms. Tests also compile this class against an earlier release.
+ * 100 ms. Tests also compile this class against the previous release.
  */
 public final class PodApplication {
 

@@ -352,8 +352,8 @@ class RealPodsTest {
 
   @Test
   @Order(15)
-  @UsesRelease("73f62d39")
-  void chartOfPreviewSevenRunsCurrentImage(EarlierRelease release) {
+  @UsesRelease
+  void chartOfPreviousReleaseRunsCurrentImage(EarlierRelease release) {
     Namespace namespace = newNamespace();
     cluster.upload(release.sources().resolve("deploy"), "released");
 
@@ -361,29 +361,29 @@ class RealPodsTest {
     namespace.deploy(RELEASE, "released/helm", "replicas=2");
 
     namespace.awaitMesh(2);
-    printTime("install with the chart of Preview 7", start);
+    printTime("install with the chart of the previous release", start);
   }
 
   @Test
   @Order(16)
-  @UsesRelease("73f62d39")
-  void previewSevenIsUpgradedInPlaceAndRolledBack(EarlierRelease release) throws IOException {
+  @UsesRelease
+  void previousReleaseIsUpgradedInPlaceAndRolledBack(EarlierRelease release) throws IOException {
     Namespace namespace = newNamespace();
     cluster.upload(release.sources().resolve("deploy"), "released");
     List<String> options = List.of(release.jvmOptionsFor(PodApplication.class));
-    buildImage("shop:0.7", release.sources(), "released", options.get(options.indexOf("-cp") + 1));
-    namespace.deploy(RELEASE, "released/helm", "replicas=2", "image=shop:0.7", "version=0.7.0");
+    buildImage("shop:0.9", release.sources(), "released", options.get(options.indexOf("-cp") + 1));
+    namespace.deploy(RELEASE, "released/helm", "replicas=2", "image=shop:0.9", "version=0.9.0");
     namespace.awaitMesh(2);
 
     underTraffic(
-        "upgrade from Preview 7",
+        "upgrade from the previous release",
         namespace,
         () -> {
           namespace.deploy(RELEASE, CHART, "replicas=2");
           namespace.awaitMesh(2);
         });
     underTraffic(
-        "rollback to Preview 7",
+        "rollback to the previous release",
         namespace,
         () -> {
           namespace.helm("rollback", RELEASE);
@@ -391,7 +391,7 @@ class RealPodsTest {
         });
 
     assertThat(namespace.kubectl("get", "pods", "-o", "jsonpath={..spec.containers[0].image}"))
-        .isEqualTo("shop:0.7 shop:0.7");
+        .isEqualTo("shop:0.9 shop:0.9");
   }
 
   /** Builds an image with the Dockerfile below {@code deploy}, a directory on the node. */
