@@ -3,6 +3,7 @@ package io.actormesh.meshctl;
 import java.io.IOException;
 import java.io.StringReader;
 import java.net.URI;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -94,7 +95,11 @@ record AdminConnection(List<URI> nodes, String token, Optional<Path> ca) {
       return properties;
     }
     try {
-      properties.load(new StringReader(TextFile.read(Files.readAllBytes(path))));
+      // Properties would read a byte order mark as part of the first key.
+      properties.load(new StringReader(Files.readString(path).replaceFirst("^\uFEFF", "")));
+    } catch (CharacterCodingException e) {
+      throw new CommandFailure(
+          ExitStatus.USAGE, path + " is not valid UTF-8 text. Save the file as UTF-8.");
     } catch (IOException | IllegalArgumentException e) {
       throw new CommandFailure(ExitStatus.USAGE, "Failed to read " + path + ": " + e);
     }

@@ -3,7 +3,6 @@ package io.actormesh.meshctl;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16BE;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -12,10 +11,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the table output, JSON output and exit codes of meshctl. */
 class MeshctlTest {
@@ -322,28 +324,62 @@ class MeshctlTest {
   }
 
   @Test
-  void filesCanBeUtf8OrUtf16(@TempDir Path folder) throws IOException {
+  void settingsFileMustBeUtf8(@TempDir Path folder) throws IOException {
     node.on("PUT /mesh/v1/policies/greeter?wait=10s", 200, "{\"name\":\"greeter\"}");
-    Path settings = folder.resolve("greeter.conf");
-    String text = "deadline = 2 s # \u00fc";
-    for (byte[] content :
-        List.of(
-            text.getBytes(UTF_8),
-            ("\uFEFF" + text).getBytes(UTF_8),
-            ("\uFEFF" + text).getBytes(UTF_16LE),
-            ("\uFEFF" + text).getBytes(UTF_16BE))) {
-      Files.write(settings, content);
-      node.meshctl("policies", "put", "greeter", "-f", settings.toString());
-      assertThat(node.lastRequest().body()).isEqualTo(text);
-    }
-    Files.write(settings, text.getBytes(ISO_8859_1));
-    FakeNode.Run unreadable = node.meshctl("policies", "put", "greeter", "-f", settings.toString());
-    assertThat(unreadable.code()).isEqualTo(2);
-    assertThat(unreadable.err()).contains(settings.toString(), "not valid UTF-8");
+    String text = "\uFEFFdeadline = 2 s # \u00fc\r\n";
+    Path settings = Files.writeString(folder.resolve("greeter.conf"), text);
+    node.meshctl("policies", "put", "greeter", "-f", settings.toString());
+    assertThat(node.lastRequest().body()).isEqualTo(text);
 
-    Path configFile = Files.writeString(folder.resolve("own"), "\uFEFFaddress = " + node.address());
-    assertThat(FakeNode.run(Map.of("MESHCTL_CONFIG", configFile.toString()), "", "nodes").err())
-        .doesNotContain("expected: address");
+    for (var charset : List.of(UTF_16LE, UTF_16BE, ISO_8859_1)) {
+      Files.write(settings, text.getBytes(charset));
+      FakeNode.Run run = node.meshctl("policies", "put", "greeter", "-f", settings.toString());
+      assertThat(run.code()).isEqualTo(2);
+      assertThat(run.err())
+          .contains(settings + " is not valid UTF-8", "Save the settings as UTF-8");
+    }
+  }
+
+  @Test
+  void configFileMustBeUtf8(@TempDir Path folder) throws IOException {
+    node.on("GET /mesh/v1/policies", 200, "{\"policies\":[]}");
+    String text = "\uFEFFaddress = " + node.address() + "\r\n";
+    Path file = Files.writeString(folder.resolve("own"), text);
+    Map<String, String> environment = Map.of("MESHCTL_CONFIG", file.toString());
+    assertThat(FakeNode.run(environment, "", "policies", "get").code()).isZero();
+
+    Files.writeString(file, text, UTF_16LE);
+    assertThat(FakeNode.run(environment, "", "policies", "get").err())
+        .contains(file + " is not valid UTF-8", "Save the file as UTF-8");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "a.conf, , application/hocon",
+    "a.json, , application/hocon",
+    "a.YML, , application/yaml",
+    "a.txt, yaml, application/yaml",
+    "a.yaml, hocon, application/hocon"
+  })
+  void optionOrExtensionSelectsTheFormat(
+      String name, @Nullable String format, String mediaType, @TempDir Path folder)
+      throws IOException {
+    node.on("PUT /mesh/v1/policies/greeter?wait=10s", 200, "{\"name\":\"greeter\"}");
+    String file = Files.writeString(folder.resolve(name), "{}").toString();
+    if (format == null) {
+      node.meshctl("policies", "put", "greeter", "-f", file);
+    } else {
+      node.meshctl("policies", "put", "greeter", "-f", file, "--format", format);
+    }
+    assertThat(node.lastRequest().headers().get("Content-type")).containsExactly(mediaType);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"-, standard input", "greeter.txt, greeter.txt"})
+  void formatIsNeverGuessed(String file, String source) {
+    FakeNode.Run run = node.meshctl("policies", "put", "greeter", "-f", file);
+    assertThat(run.code()).isEqualTo(2);
+    assertThat(run.err()).contains("The format of " + source + " is unknown", "--format yaml");
   }
 
   @Test

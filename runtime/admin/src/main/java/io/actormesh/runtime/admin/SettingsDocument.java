@@ -1,5 +1,7 @@
 package io.actormesh.runtime.admin;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
@@ -8,8 +10,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -17,29 +17,20 @@ import java.util.regex.Pattern;
 final class SettingsDocument {
 
   private static final JsonFactory JSON = new JsonFactory();
-  private static final char BYTE_ORDER_MARK = '\uFEFF';
-  private static final Pattern LINE_END = Pattern.compile("\\r\\n?");
   private static final Pattern COMMENT = Pattern.compile("(#|//).*");
 
   private SettingsDocument() {}
 
   /**
-   * Decodes a file as UTF-8, or as UTF-16 if it starts with a UTF-16 byte order mark, which some
-   * editors write. Line endings are normalized to LF. The HOCON parser does not end a comment at a
-   * bare CR, so it would otherwise ignore everything after the first comment.
+   * Decodes a file as UTF-8, without a byte order mark and with LF as its line ending. A byte order
+   * mark would defeat the checks of this class, and HOCON does not end a comment at a bare CR.
    *
-   * @throws IllegalArgumentException if the content is not valid in the detected encoding
+   * @throws IllegalArgumentException if the content is not valid UTF-8
    */
   static String decode(byte[] content) {
-    boolean isUtf16 =
-        content.length > 1
-            && ((content[0] == (byte) 0xFE && content[1] == (byte) 0xFF)
-                || (content[0] == (byte) 0xFF && content[1] == (byte) 0xFE));
-    Charset charset = isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
     try {
-      String text = charset.newDecoder().decode(ByteBuffer.wrap(content)).toString();
-      String normalized = LINE_END.matcher(text).replaceAll("\n");
-      return normalized.indexOf(BYTE_ORDER_MARK) == 0 ? normalized.substring(1) : normalized;
+      String text = UTF_8.newDecoder().decode(ByteBuffer.wrap(content)).toString();
+      return text.replaceFirst("^\uFEFF", "").replaceAll("\r\n?", "\n");
     } catch (CharacterCodingException e) {
       throw new IllegalArgumentException(
           "The settings are not valid UTF-8 text. Save the file as UTF-8.", e);

@@ -13,6 +13,7 @@ import io.actormesh.runtime.policy.ConfiguredPolicies;
 import io.actormesh.runtime.policy.ServicePolicy;
 import java.nio.charset.Charset;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
@@ -110,34 +111,21 @@ class PolicyFileVariantsTest {
               String text = sample.getValue();
               Stream<Named<PolicyFile>> changed =
                   commonEdits().entrySet().stream()
-                      .map(
-                          change ->
-                              named(format, change.getKey(), change.getValue().apply(text), UTF_8));
-              return Stream.concat(
-                  changed,
-                  Stream.of(
-                      named(format, "UTF-8 with BOM", "\uFEFF" + text, UTF_8),
-                      named(format, "UTF-16LE with BOM", "\uFEFF" + text, UTF_16LE),
-                      named(format, "UTF-16BE with BOM", "\uFEFF" + text, UTF_16BE)));
+                      .map(change -> named(format, change.getKey(), change.getValue().apply(text)));
+              return Stream.concat(changed, Stream.of(named(format, "BOM", "\uFEFF" + text)));
             });
   }
 
-  private record PolicyFile(String format, String text, Charset charset) {
+  private record PolicyFile(String format, String text) {}
 
-    byte[] content() {
-      return text.getBytes(charset);
-    }
-  }
-
-  private static Named<PolicyFile> named(
-      String format, String change, String text, Charset charset) {
-    return Named.of(format + ", " + change, new PolicyFile(format, text, charset));
+  private static Named<PolicyFile> named(String format, String change, String text) {
+    return Named.of(format + ", " + change, new PolicyFile(format, text));
   }
 
   @ParameterizedTest
   @MethodSource("equivalentFiles")
   void equivalentFileYieldsSamePolicy(PolicyFile file) {
-    assertThat(policy(file.format(), file.content())).isEqualTo(EXPECTED);
+    assertThat(policy(file.format(), file.text().getBytes(UTF_8))).isEqualTo(EXPECTED);
   }
 
   @ParameterizedTest
@@ -163,8 +151,11 @@ class PolicyFileVariantsTest {
   @ParameterizedTest
   @CsvSource({"hocon", "json", "yaml"})
   void unsupportedEncodingIsRejected(String format) {
-    byte[] content = sample(format).replace("shop", "gesch\u00e4ft").getBytes(ISO_8859_1);
-    assertThat(problem(format, content)).contains("not valid UTF-8");
+    String text = "\uFEFF" + sample(format).replace("shop", "gesch\u00e4ft");
+    for (Charset charset : List.of(ISO_8859_1, UTF_16LE, UTF_16BE)) {
+      assertThat(problem(format, text.getBytes(charset)))
+          .contains("not valid UTF-8", "Save the file as UTF-8");
+    }
   }
 
   private static String problem(String format, byte[] content) {

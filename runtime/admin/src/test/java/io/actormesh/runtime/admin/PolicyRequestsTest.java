@@ -1,7 +1,5 @@
 package io.actormesh.runtime.admin;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -55,7 +53,7 @@ class PolicyRequestsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", " \n", "# deadline = 2 s\n// another comment\n"})
+  @ValueSource(strings = {"", " \n", "\uFEFF", "# deadline = 2 s\n// another comment\n"})
   void emptyBodyIsRejectedInsteadOfDeletingSettings(String empty) {
     for (ContentType type : new ContentType[] {YAML, ContentTypes.TEXT_PLAIN_UTF8}) {
       if (type == YAML && empty.contains("//")) {
@@ -71,13 +69,9 @@ class PolicyRequestsTest {
   }
 
   @Test
-  void acceptsUtf8AndUtf16AndRejectsOtherEncodings() {
-    for (byte[] body :
-        new byte[][] {"\uFEFFa = 1".getBytes(UTF_8), "\uFEFFa = 1".getBytes(UTF_16LE)}) {
-      assertThat(PolicyRequests.settings(HttpRequest.PUT("/").withEntity(body))).isEqualTo("a = 1");
-    }
-    HttpRequest latin = HttpRequest.PUT("/").withEntity("a = \u00fc".getBytes(ISO_8859_1));
-    assertThatThrownBy(() -> PolicyRequests.settings(latin)).hasMessageContaining("UTF-8");
+  void byteOrderMarkDoesNotHideADuplicateKey() {
+    HttpRequest put = HttpRequest.PUT("/").withEntity("\uFEFF{\"a\": 1, \"a\": 2}");
+    assertThatThrownBy(() -> PolicyRequests.settings(put)).hasMessageContaining("Duplicate field");
   }
 
   private static String yaml(String text) {
