@@ -6,6 +6,7 @@ import static io.actormesh.runtime.ingress.Uploads.content;
 import static io.actormesh.runtime.ingress.Uploads.field;
 import static io.actormesh.runtime.ingress.Uploads.file;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -206,12 +207,7 @@ class SpooledUploadsTest {
 
   @Test
   void formWithoutAFileMayBeUrlEncoded() throws Exception {
-    assertRead(
-        send(
-            "/store",
-            "application/x-www-form-urlencoded",
-            "title=%E9&_charset_=windows-1252",
-            false));
+    assertRead(send("/store", "application/x-www-form-urlencoded", "title=%C3%A9", false));
     assertThat(received(Uploads.Store.class).title()).isEqualTo("é");
   }
 
@@ -247,10 +243,20 @@ class SpooledUploadsTest {
   }
 
   @Test
-  void charsetMayFollowAStreamedFile() throws Exception {
-    String fields = PURPOSE + field("note", "é");
-    assertRead(post("/create", fields + file("x") + field("_charset_", "ISO-8859-1")), "x");
-    assertThat(received(Uploads.Create.class).note()).hasValue("é");
+  void textInAnUndeclaredCharsetIsRejected() throws Exception {
+    String fields = field("_charset_", "ISO-8859-1") + PURPOSE + field("note", "é");
+    for (HttpResponse<String> response :
+        List.of(
+            post("/create", fields + file("x")),
+            send(
+                "/store",
+                "application/x-www-form-urlencoded",
+                "title=%E9&_charset_=latin1",
+                false))) {
+      assertThat(response.statusCode()).isEqualTo(400);
+      assertThat(response.body()).contains("is not valid UTF-8", "Encode the text as UTF-8");
+    }
+    assertThat(ingress.gateway.messages).isEmpty();
   }
 
   @Test
@@ -367,18 +373,19 @@ class SpooledUploadsTest {
     Form form =
         readForm(
                 MULTIPART,
-                field("a", "é")
-                    + field("_charset_", "ISO-8859-1")
+                field("a", new String("é".getBytes(UTF_8), ISO_8859_1))
                     + field("a", "2")
                     + file("x")
                     + END)
             .join();
-    assertThat(form.names()).containsExactly("a", "_charset_", "file");
+    assertThat(form.names()).containsExactly("a", "file");
     assertThat(form.fields("a")).containsExactly("é", "2");
     assertThat(form.file("file").map(FormFile::name)).hasValue("a.webm");
     assertThat(form.field("file")).isEmpty();
     assertThat(readForm("application/x-www-form-urlencoded", "a=%C3%A9+1&a").join().fields("a"))
         .containsExactly("é 1", "");
+    assertThat(readForm("application/x-www-form-urlencoded", "a=#1;2&a=3").join().fields("a"))
+        .containsExactly("#1;2", "3");
   }
 
   @ParameterizedTest

@@ -1,12 +1,10 @@
 package io.actormesh.runtime.ingress.form;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElse;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.actormesh.runtime.contract.FormFile;
 import java.io.ByteArrayOutputStream;
-import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -39,9 +37,8 @@ public final class FormParts {
   private final SpoolFile spool;
   private final Function<BodyPart.Start, Storage> storage;
   private final LongConsumer reserve;
-  private final List<Map.Entry<BodyPart.Start, ByteString>> fields = new ArrayList<>();
+  private final List<FormPart> fields = new ArrayList<>();
   private final List<Map.Entry<String, FormFile>> files = new ArrayList<>();
-  private Charset charset = UTF_8;
   private long fieldBytes;
 
   /** The bytes that further files may keep in memory. */
@@ -117,11 +114,7 @@ public final class FormParts {
   }
 
   private void addField(BodyPart.Start part, ByteString bytes) {
-    fields.add(Map.entry(part, bytes));
-    if (part.name().equals(FormText.CHARSET_FIELD)) {
-      charset = FormText.charset(bytes.utf8String(), charset, "form");
-      reader.setCharset(charset);
-    }
+    fields.add(new FormPart(part.name(), part.fileName(), part.mediaType(), bytes));
   }
 
   private void hold(int bytes) {
@@ -144,13 +137,7 @@ public final class FormParts {
 
   /** Returns the collected parts other than the files, in order. */
   public List<FormPart> fields() {
-    List<FormPart> parts = new ArrayList<>();
-    for (var field : fields) {
-      BodyPart.Start part = field.getKey();
-      parts.add(
-          new FormPart(part.name(), part.fileName(), part.mediaType(), field.getValue(), charset));
-    }
-    return parts;
+    return List.copyOf(fields);
   }
 
   /** Passes each collected file and the name of its part to a consumer, in order. */

@@ -13,9 +13,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Decodes the text of forms and raw bodies. Invalid bytes are rejected, and never replaced. */
 public final class FormText {
-  /** The field in which a browser names the charset of a form (RFC 7578, section 4.6). */
-  static final String CHARSET_FIELD = "_charset_";
-
   private FormText() {}
 
   /**
@@ -24,12 +21,19 @@ public final class FormText {
    * @param place the noun for the text in an error message, such as {@code body}
    */
   public static String decode(byte[] bytes, @Nullable String contentType, String place) {
-    return decode(bytes, charsetOf(contentType, UTF_8, place), place);
+    return decode(bytes, charsetOf(contentType, place), place);
   }
 
   static String decode(byte[] bytes, Charset charset, String place) {
     return tryDecode(bytes, charset)
-        .orElseThrow(() -> invalid("The " + place + " is not valid " + charset + "."));
+        .orElseThrow(
+            () ->
+                new InvalidRequestException(
+                    ProblemDetails.of(
+                            FailureCode.BAD_REQUEST,
+                            "The " + place + " is not valid " + charset + ".")
+                        .withFix(
+                            "Encode the text as UTF-8, or name its charset in its Content-Type.")));
   }
 
   static Optional<String> tryDecode(byte[] bytes, Charset charset) {
@@ -41,19 +45,15 @@ public final class FormText {
   }
 
   /** Returns the charset of a media type. JSON is always UTF-8 (RFC 8259, section 11). */
-  static Charset charsetOf(@Nullable String contentType, Charset fallback, String place) {
+  static Charset charsetOf(@Nullable String contentType, String place) {
     HeaderValue type = HeaderValue.parse(contentType);
-    if (type.isJson()) {
+    String name = type.parameter("charset");
+    // The file command labels arbitrary bytes as "binary".
+    if (type.isJson() || name == null || name.isBlank() || name.equals("binary")) {
       return UTF_8;
     }
-    String name = type.parameter("charset");
-    // The file command labels arbitrary bytes with this name.
-    return name == null || name.equals("binary") ? fallback : charset(name, fallback, place);
-  }
-
-  static Charset charset(String name, Charset fallback, String place) {
     try {
-      return name.isBlank() ? fallback : Charset.forName(name.strip());
+      return Charset.forName(name.strip());
     } catch (IllegalArgumentException unknown) {
       throw new InvalidRequestException(
           ProblemDetails.of(

@@ -1,9 +1,7 @@
 package io.actormesh.runtime.ingress.form;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.nio.charset.Charset;
 import java.util.Arrays;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
@@ -47,8 +45,7 @@ final class MultipartParser {
   /** Whether the current part began with CRLF. Otherwise, a CR at its end is content. */
   private boolean usesCrLf;
 
-  private Charset charset = UTF_8;
-  private PartHeaders headers = new PartHeaders(charset);
+  private PartHeaders headers = new PartHeaders();
   private int parts;
 
   /** The start of a part with an empty file name, which is withheld until it has content. */
@@ -67,12 +64,6 @@ final class MultipartParser {
     for (int i = 0; i < delimiter.length - 1; i++) {
       shifts[delimiter[i] & 0xff] = delimiter.length - 1 - i;
     }
-  }
-
-  /** Sets the charset of the headers of later parts. */
-  void setCharset(Charset formCharset) {
-    charset = formCharset;
-    headers = new PartHeaders(charset);
   }
 
   /** Adds input after {@link #next} has returned null. The array must not change afterward. */
@@ -124,7 +115,7 @@ final class MultipartParser {
         state = State.CONTENT;
         BodyPart.Start start = headers.toStart();
         withheld = headers.hasEmptyFileName() ? start : null;
-        headers = new PartHeaders(charset);
+        headers = new PartHeaders();
         return withheld == null ? start : null;
       }
     }

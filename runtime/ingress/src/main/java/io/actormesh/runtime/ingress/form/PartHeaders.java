@@ -15,8 +15,6 @@ final class PartHeaders {
   static final int MAX_HEADERS = 100;
   static final int MAX_HEADER_BYTES = 16 * 1024;
 
-  private final Charset formCharset;
-
   /** The current header with its continuation lines, but without line breaks. */
   private final ByteArrayOutputStream header = new ByteArrayOutputStream();
 
@@ -26,10 +24,6 @@ final class PartHeaders {
   private @Nullable String disposition;
   private @Nullable String mediaType;
   private boolean emptyFileName;
-
-  PartHeaders(Charset formCharset) {
-    this.formCharset = formCharset;
-  }
 
   /** Adds a byte, and returns whether it has ended the headers. */
   boolean add(byte next) {
@@ -67,9 +61,13 @@ final class PartHeaders {
   private void endHeader() {
     byte[] bytes = header.toByteArray();
     header.reset();
-    // Older Java clients write ISO-8859-1, in which any bytes are valid.
     String text =
-        FormText.tryDecode(bytes, formCharset).orElseGet(() -> new String(bytes, ISO_8859_1));
+        FormText.tryDecode(bytes, UTF_8)
+            .orElseThrow(
+                () ->
+                    FormText.invalid(
+                        "A header of a part of the form is not valid UTF-8. Encode the names of"
+                            + " fields and files as UTF-8."));
     int colon = text.indexOf(':');
     if (colon < 0) {
       throw FormText.invalid(

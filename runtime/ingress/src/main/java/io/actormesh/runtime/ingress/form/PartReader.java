@@ -1,12 +1,10 @@
 package io.actormesh.runtime.ingress.form;
 
-import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.ingress.problem.BodyProblems;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
-import java.nio.charset.Charset;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -84,10 +82,6 @@ public final class PartReader {
     }
     parts.feed(chunk.get().toArrayUnsafe());
     return Optional.empty();
-  }
-
-  void setCharset(Charset charset) {
-    requireNonNull(parser).setCharset(charset);
   }
 
   /** Returns the next bytes, or empty at the end. The first call starts to read the body. */

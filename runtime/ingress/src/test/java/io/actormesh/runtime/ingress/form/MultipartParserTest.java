@@ -106,9 +106,12 @@ class MultipartParserTest {
   }
 
   @Test
-  void nameThatIsNotUtf8LosesNoCharacter() {
-    assertThat(parse(TYPE, form(FIELD + "; filename=é").getBytes(ISO_8859_1), () -> 1))
-        .isEqualTo("[f|é|null|x]");
+  void nameThatIsNotUtf8IsRejected() {
+    byte[] body = form(FIELD + "; filename=é").getBytes(ISO_8859_1);
+    assertThatThrownBy(() -> parse(TYPE, body, () -> 1))
+        .isInstanceOfSatisfying(
+            InvalidRequestException.class,
+            e -> assertThat(e.problem().detail()).contains("not valid UTF-8"));
   }
 
   @ParameterizedTest
