@@ -38,7 +38,7 @@ record PemBlock(String label, String headers, ByteString der) {
   static List<PemBlock> read(Part part, Path file) throws TlsFileException {
     String text;
     try {
-      // The decoding is lenient, because the caller also accepts binary formats.
+      // The decoding is lenient, so that the caller can report a binary file as not being PEM.
       text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
     } catch (IOException unreadable) {
       throw new TlsFileException(

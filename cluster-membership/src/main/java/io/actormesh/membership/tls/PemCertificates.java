@@ -1,13 +1,8 @@
 package io.actormesh.membership.tls;
 
 import io.actormesh.membership.tls.TlsFileException.Part;
-import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
@@ -52,23 +47,13 @@ final class PemCertificates {
               : fix);
     }
     if (certificates.isEmpty()) {
-      certificates.addAll(readOtherFormats(file));
-    }
-    if (certificates.isEmpty()) {
-      throw new TlsFileException(part, file, "contains no certificate", fix);
-    }
-    return certificates;
-  }
-
-  /** Reads the other formats that the JDK supports natively: plain DER and PKCS #7. */
-  private static List<X509Certificate> readOtherFormats(Path file) {
-    List<X509Certificate> certificates = new ArrayList<>();
-    try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
-      for (Certificate each : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
-        certificates.add((X509Certificate) each);
-      }
-    } catch (IOException | CertificateException e) {
-      return List.of();
+      throw new TlsFileException(
+          part,
+          file,
+          "contains no certificate in PEM format",
+          fix
+              + ". Convert DER with 'openssl x509 -inform der', and PKCS #7 with 'openssl pkcs7"
+              + " -print_certs'");
     }
     return certificates;
   }

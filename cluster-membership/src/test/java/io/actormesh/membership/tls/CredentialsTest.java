@@ -64,7 +64,7 @@ class CredentialsTest {
     "chain.pem, leaf.both, both.pem, 2, 2",
     "leaf.pem, leaf.key, middle.pem, 1, 1",
     "rsa.pem, rsa.key, both.pem, 1, 2",
-    "rsa.pem, rsa.pkcs1, root.der, 1, 1",
+    "rsa.pem, rsa.pkcs1, root.pem, 1, 1",
     "ed.pem, ed.key, root.pem, 1, 1"
   })
   void readsEveryKeyFormatWithChainAndAllAuthorities(
@@ -83,6 +83,7 @@ class CredentialsTest {
     "rsa.pem, rsa.key, missing, AUTHORITIES, does not exist or is not readable",
     "empty, rsa.key, root.pem, CERTIFICATE, is empty",
     "nothing, rsa.key, root.pem, CERTIFICATE, no certificate",
+    "rsa.pem, rsa.key, root.der, AUTHORITIES, no certificate in PEM format",
     "malformed, rsa.key, root.pem, CERTIFICATE, malformed certificate",
     "half.pem, rsa.key, root.pem, CERTIFICATE, truncated PEM block",
     "rsa.pem, half.key, root.pem, KEY, truncated PEM block",
