@@ -12,8 +12,11 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.handler.codec.DecoderException;
+import io.netty.handler.proxy.HttpProxyHandler;
+import io.netty.handler.proxy.ProxyConnectionEvent;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.util.NetUtil;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -88,6 +91,8 @@ final class Connector {
     long share = settings.connectTimeout().toMillis() / addresses.size();
     boolean last = index == addresses.size() - 1;
     int port = proxy == null ? settings.port() : proxy.port();
+    InetSocketAddress address = new InetSocketAddress(addresses.get(index), port);
+    InetSocketAddress tunnelTarget = proxy != null && proxy.tunnel() ? proxy.target() : null;
     ChannelFuture connected =
         Untraced.call(
             () ->
@@ -103,8 +108,9 @@ final class Connector {
                     .option(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
                     // A failed write must not discard an early response that has not been read yet.
                     .option(ChannelOption.AUTO_CLOSE, false)
-                    .handler(new ChannelInboundHandlerAdapter())
-                    .connect(new InetSocketAddress(addresses.get(index), port)));
+                    .handler(
+                        tunnelTarget == null ? new ChannelInboundHandlerAdapter() : tunnel(address))
+                    .connect(tunnelTarget == null ? address : tunnelTarget));
     Channel socket = connected.channel();
     channel = socket;
     dialed =
@@ -125,11 +131,16 @@ final class Connector {
     }
   }
 
+  private static HttpProxyHandler tunnel(InetSocketAddress proxyAddress) {
+    HttpProxyHandler handler = new HttpProxyHandler(proxyAddress);
+    // The timeout of this attempt already covers the handshake.
+    handler.setConnectTimeoutMillis(0);
+    return handler;
+  }
+
   private void onSocketConnected(Channel socket) {
     if (proxy != null && proxy.tunnel()) {
-      socket
-          .pipeline()
-          .addLast(new TunnelHandshake(proxy.target(), this, () -> startHandshakes(socket)));
+      socket.pipeline().addLast(new TunnelEvents());
     } else {
       startHandshakes(socket);
     }
@@ -173,7 +184,10 @@ final class Connector {
     if (http2) {
       Http2ClientConnection.install(pool, socket, this);
     } else {
-      String origin = proxy == null || proxy.tunnel() ? "" : "http://" + proxy.target();
+      String origin =
+          proxy == null || proxy.tunnel()
+              ? ""
+              : "http://" + NetUtil.toSocketAddressString(proxy.target());
       succeed(Http1Connection.install(pool, socket, origin));
     }
   }
@@ -222,6 +236,25 @@ final class Connector {
       return "the server does not use TLS on this port";
     }
     return cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
+  }
+
+  /**
+   * Continues when the tunnel is open. The future of {@link HttpProxyHandler} completes too late:
+   * the bytes that follow the proxy's response have been passed on by then.
+   */
+  private final class TunnelEvents extends ChannelInboundHandlerAdapter {
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+      if (event instanceof ProxyConnectionEvent) {
+        context.pipeline().remove(this);
+        startHandshakes(context.channel());
+      }
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+      fail("CONNECT failed: " + reason(cause), cause);
+    }
   }
 
   /** Keeps Netty from logging handshake errors, which the handshake future already reports. */

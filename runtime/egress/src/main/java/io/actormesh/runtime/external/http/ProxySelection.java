@@ -53,7 +53,7 @@ public record ProxySelection(
     return new HttpProxy(
         address.getHostString(),
         address.getPort(),
-        target,
+        InetSocketAddress.createUnresolved(host, settings.port()),
         alwaysTunnel || settings.tls() != null || settings.protocol() == HttpProtocol.HTTP_2);
   }
 }

@@ -58,6 +58,24 @@ class HttpProxyTest {
   }
 
   @Test
+  void ipv6TargetOfATunnelHasBrackets() throws Exception {
+    RawServer proxy =
+        fixture.server(
+            peer -> {
+              assertThat(peer.readHead()).startsWith("CONNECT [::1]:8080 HTTP/1.1\r\n");
+              peer.write("HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n");
+              peer.ok(peer.readHead());
+            });
+    Upstream upstream =
+        fixture.transport.upstream(
+            new UpstreamSettings(
+                "::1", 8080, HttpProtocol.HTTP_1, null, UpstreamFixture.CONNECT_TIMEOUT),
+            new ProxySelection(() -> selector(proxy), "http", true),
+            failure -> {});
+    assertThat(send(upstream, request("GET", "/a", "")).text()).startsWith("GET /a HTTP/1.1");
+  }
+
+  @Test
   void failedTunnelIsNotStartedAndNamesTheProxy() throws Exception {
     for (String response :
         List.of("HTTP/1.1 407 No\r\n\r\ntext", "", "SSH-2.0\r\n\r\n", "x".repeat(20_000))) {
@@ -83,7 +101,7 @@ class HttpProxyTest {
             });
     Upstream upstream = upstream(HttpProtocol.HTTP_1, proxy, true);
     assertThatThrownBy(() -> upstream.connect().toCompletableFuture().get(20, SECONDS))
-        .hasMessageContaining("status 502");
+        .hasMessageContaining("502 Bad Gateway");
   }
 
   @Test
