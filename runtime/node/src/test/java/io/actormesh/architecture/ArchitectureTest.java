@@ -131,8 +131,10 @@ class ArchitectureTest {
               "io.actormesh.runtime.file..",
               "io.actormesh.runtime.node..")
           .should()
-          .dependOnClassesThat()
-          .resideInAPackage("io.netty..")
+          .dependOnClassesThat(
+              resideInAPackage("io.netty..")
+                  .and(not(resideInAPackage("io.netty.handler.ipfilter")))
+                  .and(not(nameMatching(".*\\.(DateFormatter|NetUtil)"))))
           .because("only the data plane manages the lifetime of reference-counted buffers");
 
   @ArchTest

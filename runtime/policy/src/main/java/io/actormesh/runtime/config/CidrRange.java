@@ -1,9 +1,11 @@
 package io.actormesh.runtime.config;
 
+import io.netty.handler.ipfilter.IpFilterRuleType;
+import io.netty.handler.ipfilter.IpSubnetFilterRule;
+import io.netty.util.NetUtil;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
+import java.net.InetSocketAddress;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -15,16 +17,10 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class CidrRange {
 
-  // Matches only IP literals, so that parsing a setting or a header never triggers a DNS lookup.
-  private static final Pattern IP_LITERAL =
-      Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}|[0-9A-Fa-f:]*:[0-9A-Fa-f:.]*");
+  private final IpSubnetFilterRule rule;
 
-  private final byte[] address;
-  private final int prefixLength;
-
-  private CidrRange(byte[] address, int prefixLength) {
-    this.address = address;
-    this.prefixLength = prefixLength;
+  private CidrRange(InetAddress address, int prefixLength) {
+    this.rule = new IpSubnetFilterRule(address, prefixLength, IpFilterRuleType.ACCEPT);
   }
 
   /**
@@ -36,13 +32,12 @@ public final class CidrRange {
     if (address.isEmpty()) {
       return Optional.empty();
     }
-    byte[] bytes = address.get().getAddress();
-    String prefixLength =
-        slash < 0 ? Integer.toString(bytes.length * 8) : text.substring(slash + 1);
-    if (!prefixLength.matches("[0-9]{1,3}") || Integer.parseInt(prefixLength) > bytes.length * 8) {
+    int bits = address.get().getAddress().length * 8;
+    String prefixLength = slash < 0 ? Integer.toString(bits) : text.substring(slash + 1);
+    if (!prefixLength.matches("[0-9]{1,3}") || Integer.parseInt(prefixLength) > bits) {
       return Optional.empty();
     }
-    return Optional.of(new CidrRange(bytes, Integer.parseInt(prefixLength)));
+    return Optional.of(new CidrRange(address.get(), Integer.parseInt(prefixLength)));
   }
 
   /**
@@ -50,30 +45,11 @@ public final class CidrRange {
    * lookup.
    */
   public static Optional<InetAddress> parseAddress(String text) {
-    if (text.length() > 45 || !IP_LITERAL.matcher(text).matches()) {
-      return Optional.empty();
-    }
-    try {
-      return Optional.of(InetAddress.getByName(text));
-    } catch (UnknownHostException invalid) {
-      return Optional.empty();
-    }
+    return Optional.ofNullable(NetUtil.createInetAddressFromIpAddressString(text));
   }
 
   /** Returns whether this range contains the given address. */
   public boolean contains(InetAddress candidate) {
-    byte[] other = candidate.getAddress();
-    if (other.length != address.length) {
-      return false;
-    }
-    int fullBytes = prefixLength / 8;
-    for (int i = 0; i < fullBytes; i++) {
-      if (other[i] != address[i]) {
-        return false;
-      }
-    }
-    int remainingBits = prefixLength % 8;
-    return remainingBits == 0
-        || ((other[fullBytes] ^ address[fullBytes]) & 0xff) >> (8 - remainingBits) == 0;
+    return rule.matches(new InetSocketAddress(candidate, 0));
   }
 }

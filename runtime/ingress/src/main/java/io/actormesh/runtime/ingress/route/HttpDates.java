@@ -1,11 +1,11 @@
 package io.actormesh.runtime.ingress.route;
 
 import io.actormesh.runtime.client.HttpDateParser;
+import io.netty.handler.codec.DateFormatter;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
-import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
+import java.util.Date;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -16,9 +16,11 @@ import org.jspecify.annotations.Nullable;
 final class HttpDates {
   private static final Set<String> DATE_HEADERS =
       Set.of("expires", "last-modified", "memento-datetime", "sunset");
-  private static final DateTimeFormatter FORMAT =
-      DateTimeFormatter.ofPattern("EEE, dd MMM uuuu HH:mm:ss 'GMT'", Locale.ENGLISH)
-          .withZone(ZoneOffset.UTC);
+
+  /** The range of Netty's formatter. Earlier dates would be Julian, and a year has four digits. */
+  private static final Instant EARLIEST = Instant.parse("1601-01-01T00:00:00Z");
+
+  private static final Instant LATEST = Instant.parse("9999-12-31T23:59:59Z");
 
   private HttpDates() {}
 
@@ -31,7 +33,12 @@ final class HttpDates {
 
   /** Returns the HTTP date for the text of an instant, or null if the text denotes none. */
   static @Nullable String format(String text) {
-    return parseIso(text).or(() -> HttpDateParser.parse(text)).map(FORMAT::format).orElse(null);
+    return parseIso(text).or(() -> HttpDateParser.parse(text)).map(HttpDates::format).orElse(null);
+  }
+
+  private static String format(Instant time) {
+    Instant clamped = time.isBefore(EARLIEST) ? EARLIEST : time.isAfter(LATEST) ? LATEST : time;
+    return DateFormatter.format(Date.from(clamped));
   }
 
   /**

@@ -100,8 +100,13 @@ class ClientAddressesTest {
     assertThat(CidrRange.parse("10.128.0.0/9").orElseThrow().contains(ip("10.127.1.1"))).isFalse();
     assertThat(CidrRange.parse("0.0.0.0/0").orElseThrow().contains(ip("10.127.1.1"))).isTrue();
     assertThat(CidrRange.parse("0.0.0.0/0").orElseThrow().contains(ip("::1"))).isFalse();
+    assertThat(CidrRange.parse("2000::/3").orElseThrow().contains(ip("2001:db8::1"))).isTrue();
+    assertThat(CidrRange.parse("2000::/3").orElseThrow().contains(ip("fd00::1"))).isFalse();
+    assertThat(CidrRange.parse("::/0").orElseThrow().contains(ip("10.0.0.1"))).isFalse();
     assertThat(CidrRange.parse("::ffff:10.0.0.1").orElseThrow().contains(ip("10.0.0.1"))).isTrue();
-    assertThat(List.of("10.0.0.0/33", "a/8", "10.0.0.0/", "/8", "host", "1.2.3/8"))
+    assertThat(
+            List.of(
+                "10.0.0.0/33", "a/8", "10.0.0.0/", "/8", "host", "1.2.3/8", "999.0.0.1", "::/129"))
         .allMatch(text -> CidrRange.parse(text).isEmpty());
   }
 }
