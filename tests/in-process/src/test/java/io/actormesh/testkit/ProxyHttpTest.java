@@ -28,7 +28,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -62,7 +62,7 @@ class ProxyHttpTest {
         ]
         auth { required = off, api-keys.keys.ci.environment = CI_KEY }
         access.rules = [{ deny = [anonymous], routes = ["/billing/admin/*", "billing/DELETE"] }]
-        access-log { enabled = on, logger = off, file = "%3$s" }
+        access-log.enabled = on
         body-timeout = 2 s
         stream.write-timeout = 2 s
       }
@@ -70,7 +70,8 @@ class ProxyHttpTest {
   private static final HttpClient HTTP =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-  @TempDir static Path folder;
+  @RegisterExtension static final CapturedLogs ACCESS_LOG = CapturedLogs.of("actormesh.access");
+
   private static ProxiedServer server;
   private static MeshCluster mesh;
 
@@ -80,8 +81,7 @@ class ProxyHttpTest {
     mesh =
         MeshCluster.builder()
             .nodes(1)
-            .config(
-                CONFIG.formatted(server.port(), UnusedPorts.next(), folder.resolve("access.log")))
+            .config(CONFIG.formatted(server.port(), UnusedPorts.next()))
             .environment(index -> Map.of("CI_KEY", "secret"))
             .start();
   }
@@ -361,7 +361,7 @@ class ProxyHttpTest {
     await()
         .untilAsserted(
             () ->
-                assertThat(Files.readAllLines(folder.resolve("access.log")))
+                assertThat(ACCESS_LOG.messages())
                     .anySatisfy(
                         line ->
                             assertThat(line)
@@ -461,6 +461,8 @@ class ProxyHttpTest {
     assertThat(read(socket)).isEmpty();
     await()
         .untilAsserted(
-            () -> assertThat(folder.resolve("access.log")).content().contains("MESH-CANCELLED"));
+            () ->
+                assertThat(ACCESS_LOG.messages())
+                    .anyMatch(line -> line.contains("MESH-CANCELLED")));
   }
 }

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.test.CapturedLogs;
 import io.actormesh.test.InstalledServers;
 import io.actormesh.test.Needs;
 import io.actormesh.test.Prerequisites;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -53,6 +55,7 @@ class ProxiesTest {
   private static final Path PAGE = Path.of("../../docs/how-to/run-behind-a-proxy.md");
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
+  @RegisterExtension final CapturedLogs accessLog = CapturedLogs.of("actormesh.access");
   @TempDir Path folder;
   private final List<MeshNode> nodes = new ArrayList<>();
   private int port;
@@ -142,10 +145,7 @@ class ProxiesTest {
     String status = statusLine("127.0.0.7", "GET /missing HTTP/1.1\r\nHost: shop\r\n\r\n");
 
     assertThat(status).isEqualTo("HTTP/1.1 404 Not Found");
-    await()
-        .atMost(TIMEOUT)
-        .ignoreExceptions()
-        .untilAsserted(() -> assertThat(folder.resolve("a.log")).content().contains("127.0.0.7"));
+    accessLog.awaitMessage("127.0.0.7");
   }
 
   private String statusLine(String from, String request) throws IOException {
@@ -184,13 +184,13 @@ class ProxiesTest {
                   cluster { name = alone-%s, host = "127.0.0.1", port = 0 }
                   link.port = 0
                   ingress { port = 0, trusted-proxies = [127.0.0.1] }
-                  ingress.access-log { enabled = on, logger = off, file = "%s" }
+                  ingress.access-log.enabled = on
                   admin.port = 0
                   drain.quiet-period = 2 s
                 }
                 pekko.coordinated-shutdown { run-by-jvm-shutdown-hook = off, exit-jvm = off }
                 """
-                    .formatted(name, name, folder.resolve(name + ".log")))
+                    .formatted(name, name))
             .withFallback(ConfigFactory.parseResources("it.conf"))
             .withFallback(ConfigFactory.load())
             .resolve();

@@ -140,6 +140,7 @@ class EntryPointAccessTest {
   @Test
   void logsDescribeEveryRequestAndOnlyWritersSeeCauses() throws Exception {
     try (CapturedLogs audit = CapturedLogs.of("actormesh.audit").withLevel(Level.INFO).start();
+        CapturedLogs access = CapturedLogs.of("actormesh.access").start();
         EntryPoints mesh = new EntryPoints(folder, "")) {
       assertThat(mesh.run("erase")).isEqualTo("OK");
       assertThat(audit.messages())
@@ -152,7 +153,7 @@ class EntryPointAccessTest {
       await()
           .untilAsserted(
               () ->
-                  assertThat(Files.readAllLines(folder.resolve("access.log")))
+                  assertThat(access.messages())
                       .anySatisfy(
                           line ->
                               assertThat(line)

@@ -84,7 +84,7 @@ final class EntryPoints implements AutoCloseable {
       """
       actormesh {
         admin.token-file = "%1$s/tokens"
-        ingress.access-log { enabled = on, logger = off, file = "%1$s/access.log" }
+        ingress.access-log.enabled = on
         remote-clusters.east { client-name = east, exports = [lab] }
         external.default { deadline = 30 s, connect-timeout = 20 s }
         external.billing.endpoints = [{ address = "127.0.0.1:%2$d" }]

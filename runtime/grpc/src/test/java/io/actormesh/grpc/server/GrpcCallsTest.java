@@ -12,13 +12,12 @@ import io.actormesh.grpc.server.LabClient.Call;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.Placement;
+import io.actormesh.test.CapturedLogs;
 import io.actormesh.testkit.MeshCluster;
 import io.grpc.Metadata;
 import io.grpc.Status.Code;
 import java.io.InputStream;
 import java.net.URI;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +29,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 class GrpcCallsTest {
 
@@ -41,7 +40,8 @@ class GrpcCallsTest {
   private static final ServiceContract<Entity> NAMES = ServiceContract.of("names", Entity.class);
   private static final Lab LAB = new Lab();
 
-  @TempDir private static Path folder;
+  @RegisterExtension static final CapturedLogs ACCESS_LOG = CapturedLogs.of("actormesh.access");
+
   private static MeshCluster mesh;
   private static LabClient client;
 
@@ -57,10 +57,9 @@ class GrpcCallsTest {
                   max-body = 64 KiB, max-response = 256 KiB, body-timeout = 2 s
                   accept-priority = on, baggage = [x-tenant], max-concurrent-streams = 300
                   stream { max-element = 32 KiB, websocket.ping-interval = 100 ms, write-timeout = 3 s }
-                  access-log { enabled = on, file = "%s" }
+                  access-log.enabled = on
                 }
-                """
-                    .formatted(folder.resolve("access.log")))
+                """)
             .each(
                 (node, index) ->
                     node.host(Lab.CONTRACT, LAB::create)
@@ -116,7 +115,7 @@ class GrpcCallsTest {
     await()
         .untilAsserted(
             () ->
-                assertThat(Files.readAllLines(folder.resolve("access.log")))
+                assertThat(ACCESS_LOG.messages())
                     .filteredOn(line -> line.contains(requestId))
                     .singleElement()
                     .asString()
