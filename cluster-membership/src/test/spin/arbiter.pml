@@ -6,8 +6,8 @@
  *
  * Every step is optional, so each node can lose any link, or the database, for any time. lease.pml
  * shows that a holder gives up a confirmation before its voter does, so one bit represents both.
- * The same holds for a bound. The owner may or may not have one, and the stranger may run Preview 7,
- * which reads no bounds.
+ * The same holds for a bound. The owner may or may not have one, and the stranger may claim
+ * without waiting for it if at most one node runs.
  *
  * Each of these switches removes a safety step:
  *   MAJORITY_OR_ARBITER  A majority can replace the arbiter's confirmation.
@@ -138,7 +138,7 @@ bool taken;
 #define BOUND_HAS_PASSED !WITHIN(declared)
 #endif
 
-/* Preview 7 knows only the second condition. Every release waits for the bound of a lone node. */
+/* Under either condition, the stranger waits for the bound of a lone node. */
 #define MAY_CLAIM (view[0] == ABSENT && !renewed && !recent && (BOUND_HAS_PASSED || AT_MOST_ONE_RUNS))
 #define CLAIM primary = 7; standby = 7; taken = true
 

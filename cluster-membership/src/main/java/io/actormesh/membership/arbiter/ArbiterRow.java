@@ -9,8 +9,8 @@ import java.util.Arrays;
  * @param renewal the process's own clock at its last renewal. Others compare it only for equality
  * @param hold the time in milliseconds for which the process may rely on that renewal
  * @param bound the time in milliseconds after that renewal for which the process may rely on the
- *     other members instead. It is 0 while the process has found no mesh, and {@link #UNLIMITED}
- *     for Preview 7
+ *     other members instead. It is 0 while the process has found no mesh, and {@link #UNLIMITED} if
+ *     the process declares no bound
  * @param copied whether the process wrote the row to another database than the one that has it now
  */
 public record ArbiterRow(

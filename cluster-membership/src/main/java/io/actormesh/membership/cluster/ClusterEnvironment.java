@@ -1,7 +1,6 @@
 package io.actormesh.membership.cluster;
 
 import io.actormesh.membership.NodeId;
-import io.actormesh.membership.formation.CompatibilityExchange;
 import io.actormesh.membership.formation.HostPort;
 import io.actormesh.membership.formation.PortProbe;
 import io.actormesh.membership.lease.LeaseEnvironment;
@@ -40,13 +39,11 @@ final class ClusterEnvironment implements LeaseEnvironment {
   private static final Duration LAST_LINE_TIMEOUT = Duration.ofMillis(50);
 
   private final ActorSystem<?> system;
-  private final NodeId self;
   private final InstantSource clock;
   private final Executor thread;
   private final Predicate<NodeId> starting;
   private final ExitPolicy exitPolicy;
   private final Cluster cluster;
-  private final CompatibilityExchange exchange;
   private final PeerActors<LeaseHeartbeat> leaseActors;
   private final Map<NodeId, PeerActor<LeaseHeartbeat>> resolved = new WeakHashMap<>();
 
@@ -58,33 +55,22 @@ final class ClusterEnvironment implements LeaseEnvironment {
    */
   ClusterEnvironment(
       ActorSystem<?> system,
-      NodeId self,
       InstantSource clock,
       Executor thread,
       Predicate<NodeId> starting,
       ExitPolicy exitPolicy) {
     this.system = system;
-    this.self = self;
     this.clock = clock;
     this.thread = thread;
     this.starting = starting;
     this.exitPolicy = exitPolicy;
     this.cluster = Cluster.get(system);
-    this.exchange = new CompatibilityExchange(system);
     this.leaseActors = new PeerActors<>(system, LeaseActor.NAME);
   }
 
   @Override
   public void send(NodeId member, LeaseHeartbeat heartbeat) {
     resolved.computeIfAbsent(member, id -> leaseActors.at(id.address())).tell(heartbeat);
-  }
-
-  @Override
-  public void requestConfirmation(NodeId member, long holdMillis, Consumer<Boolean> confirms) {
-    var unused =
-        exchange
-            .confirmsMembership(address(member), self, holdMillis)
-            .thenAcceptAsync(confirms, thread);
   }
 
   @Override

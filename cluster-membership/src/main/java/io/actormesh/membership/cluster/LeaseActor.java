@@ -64,7 +64,7 @@ final class LeaseActor implements Executor, Timers {
             majority,
             terms,
             this,
-            new ClusterEnvironment(system, self, clock, this, starting, exitPolicy));
+            new ClusterEnvironment(system, clock, this, starting, exitPolicy));
     this.actor =
         system.systemActorOf(
             Behaviors.receive(Object.class)

@@ -31,7 +31,7 @@ public final class MeshJoinConfigChecker extends JoinConfigCompatChecker {
 
   @Override
   public ConfigValidation check(Config remote, Config local) {
-    // Every release reports its mesh name, so a node without any of the keys is not a mesh node.
+    // Every mesh node reports its mesh name, so a node without any of the keys is not a mesh node.
     Map<String, String> reported = values(remote);
     List<String> mismatches =
         reported.isEmpty()

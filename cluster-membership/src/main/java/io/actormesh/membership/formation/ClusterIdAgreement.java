@@ -1,9 +1,6 @@
 package io.actormesh.membership.formation;
 
-import io.actormesh.membership.formation.Introductions.Introduced;
 import java.time.Duration;
-import java.util.Iterator;
-import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -19,10 +16,9 @@ import org.apache.pekko.cluster.typed.Cluster;
 /**
  * Determines the cluster ID after this node has joined.
  *
- * <p>The oldest member that supports cluster IDs chooses the ID. It reuses the ID of the previous
- * cluster if any of the nodes that formed this cluster has stored that ID, and otherwise generates
- * a new ID. Members running earlier releases are skipped, so a cluster receives its ID during a
- * rolling update. A running node never changes its cluster ID.
+ * <p>The oldest member chooses the ID. It reuses the ID of the previous cluster if any of the nodes
+ * that formed this cluster has stored that ID, and otherwise generates a new ID. A running node
+ * never changes its cluster ID.
  */
 final class ClusterIdAgreement {
 
@@ -49,14 +45,12 @@ final class ClusterIdAgreement {
   }
 
   private void attempt() {
-    List<Address> byAge =
+    var unused =
         StreamSupport.stream(Cluster.get(system).state().getMembers().spliterator(), false)
             .filter(member -> member.status().equals(MemberStatus.up()))
-            .sorted(Member.ageOrdering())
-            .map(Member::address)
-            .toList();
-    var unused =
-        queryInOrder(byAge.iterator())
+            .min(Member.ageOrdering())
+            .map(oldest -> query(oldest.address()))
+            .orElseGet(() -> CompletableFuture.completedFuture(""))
             .exceptionally(failure -> "")
             .thenAccept(
                 id -> {
@@ -69,30 +63,15 @@ final class ClusterIdAgreement {
                 });
   }
 
-  /**
-   * Queries the members for the cluster ID, oldest first. Completes with an empty string if the
-   * member that chooses the ID has not chosen it yet.
-   */
-  private CompletionStage<String> queryInOrder(Iterator<Address> members) {
-    if (!members.hasNext()) {
-      return CompletableFuture.completedFuture("");
-    }
-    Address member = members.next();
+  /** Returns the cluster ID of the oldest member, or an empty string if it has not chosen one. */
+  private CompletionStage<String> query(Address member) {
     if (member.equals(Cluster.get(system).selfMember().address())) {
       String inherited = decider.inheritedClusterId();
       return CompletableFuture.completedFuture(
           inherited.isEmpty() ? UUID.randomUUID().toString() : inherited);
     }
-    return exchange.ask(member, null).thenCompose(reply -> idOrNext(reply, members));
-  }
-
-  private CompletionStage<String> idOrNext(Introduced reply, Iterator<Address> members) {
-    String id = reply.clusterId();
-    if (id == null) {
-      return queryInOrder(members);
-    }
     // A non-member replies with the ID of its previous cluster, which must be ignored.
-    return CompletableFuture.completedFuture(Boolean.TRUE.equals(reply.member()) ? id : "");
+    return exchange.ask(member, null).thenApply(reply -> reply.member() ? reply.clusterId() : "");
   }
 
   private void retryLater() {

@@ -32,8 +32,8 @@ public final class CommonSettings {
 
   /**
    * Returns a description of each setting whose values differ. A key that only one side reports is
-   * not a mismatch, because a release that checks an additional key must be able to join nodes of
-   * an older release.
+   * not a mismatch, because a release that checks an additional key must be able to join the nodes
+   * that it replaces.
    */
   public static List<String> mismatches(Map<String, String> remote, Map<String, String> local) {
     return local.keySet().stream()

@@ -1,13 +1,11 @@
 package io.actormesh.membership.formation;
 
 import io.actormesh.membership.MembershipView;
-import io.actormesh.membership.NodeId;
 import io.actormesh.membership.registry.PeerActors;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.Address;
-import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +33,7 @@ public final class CompatibilityExchange {
    * Returns the setting mismatches that prevent this node from joining the given node. Fails if no
    * reply arrives within 3 seconds.
    */
-  CompletionStage<List<String>> mismatchesWith(Address node) {
+  public CompletionStage<List<String>> mismatchesWith(Address node) {
     return ask(node, null)
         .thenApply(
             reply ->
@@ -72,9 +70,6 @@ public final class CompatibilityExchange {
                 new Introductions.Who(
                     replyTo,
                     candidate,
-                    null,
-                    0,
-                    false,
                     padding,
                     view.self(),
                     guest,
@@ -87,43 +82,10 @@ public final class CompatibilityExchange {
         .thenApply(
             reply -> {
               state.unreached.onReply(address);
-              Presence presence = reply.presence();
-              if (guest && presence != null) {
-                state.guests.onHeard(presence.id(), false);
+              if (guest) {
+                state.guests.onHeard(reply.presence().id(), false);
               }
               return reply;
             });
-  }
-
-  /**
-   * Returns whether a node of an earlier release considers this node a reachable member. A reply
-   * from Preview 1 always counts as a confirmation. Fails if no reply arrives within 3 seconds.
-   */
-  public CompletionStage<Boolean> confirmsMembership(Address node, NodeId self, long holdMillis) {
-    return send(
-            node,
-            replyTo ->
-                new Introductions.Who(
-                    replyTo,
-                    null,
-                    self,
-                    holdMillis,
-                    false,
-                    null,
-                    null,
-                    false,
-                    false,
-                    null,
-                    null,
-                    null,
-                    null))
-        .thenApply(reply -> reply.vouches() == null || reply.vouches());
-  }
-
-  private CompletionStage<Introductions.Introduced> send(
-      Address node,
-      org.apache.pekko.japi.function.Function<ActorRef<Introductions.Introduced>, Introductions.Who>
-          requestFactory) {
-    return peers.at(HostPort.of(node).toString()).ask(requestFactory, TIMEOUT);
   }
 }

@@ -64,9 +64,11 @@ final class DatabaseCheck {
 
   private final Evidence evidence;
 
-  @GuardedBy("this") private final Map<String, Finding> members = new TreeMap<>();
+  @GuardedBy("this")
+  private final Map<String, Finding> members = new TreeMap<>();
 
-  @GuardedBy("this") private final Set<NodeId> proven = new HashSet<>();
+  @GuardedBy("this")
+  private final Set<NodeId> proven = new HashSet<>();
 
   DatabaseCheck(Evidence evidence) {
     this.evidence = evidence;
@@ -114,7 +116,8 @@ final class DatabaseCheck {
     return proven.contains(process);
   }
 
-  @GuardedBy("this") private Optional<Obstacle> first(Outcome outcome) {
+  @GuardedBy("this")
+  private Optional<Obstacle> first(Outcome outcome) {
     return members.values().stream()
         .filter(finding -> finding.outcome() == outcome)
         .map(Finding::obstacle)
@@ -161,7 +164,7 @@ final class DatabaseCheck {
     };
   }
 
-  /** Evaluates a node that runs an earlier release, has no database, or has not tried it yet. */
+  /** Evaluates a node that has no database, or has not tried it yet. */
   private Finding withoutReport(
       String node, DatabaseReport own, @Nullable Presence presence, boolean declared) {
     DatabaseInstance instance = own.instance();

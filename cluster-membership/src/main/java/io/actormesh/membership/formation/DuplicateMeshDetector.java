@@ -47,11 +47,14 @@ public final class DuplicateMeshDetector {
   private final Address self;
   private final Supplier<CompletionStage<Collection<String>>> listed;
 
-  @GuardedBy("this") private final Set<String> formerMembers = new LinkedHashSet<>();
+  @GuardedBy("this")
+  private final Set<String> formerMembers = new LinkedHashSet<>();
 
-  @GuardedBy("this") private Set<String> members = Set.of();
+  @GuardedBy("this")
+  private Set<String> members = Set.of();
 
-  @GuardedBy("this") private int consecutiveDetections;
+  @GuardedBy("this")
+  private int consecutiveDetections;
 
   private volatile Collection<String> lastListed = List.of();
   private volatile List<String> warnings = List.of();
@@ -177,7 +180,7 @@ public final class DuplicateMeshDetector {
           all.thenCombine(
               probe
                   .queryState(node)
-                  .thenAccept(reply -> others.addAll(otherMeshMembers(nonMember, reply)))
+                  .thenAccept(reply -> others.addAll(otherMeshMembers(reply)))
                   .exceptionally(failure -> null),
               (before, ignored) -> null);
     }
@@ -188,13 +191,12 @@ public final class DuplicateMeshDetector {
    * Returns the members listed in the reply if they form a mesh with the same name that does not
    * include this node, or an empty list otherwise.
    */
-  private List<String> otherMeshMembers(String node, Introduced reply) {
+  private List<String> otherMeshMembers(Introduced reply) {
     // A mesh without a majority runs no singletons, and ends when it meets the other one.
     boolean member =
-        Boolean.TRUE.equals(reply.member())
-            && reply.toProbeResult(true).admitsJoins()
+        reply.toProbeResult(true).admitsJoins()
             && !FormationDecider.of(system).state().lacksMajority();
-    List<String> mesh = reply.mesh() == null ? List.of(node) : reply.mesh();
+    List<String> mesh = reply.mesh();
     boolean other =
         member
             && !mesh.contains(HostPort.of(self).toString())

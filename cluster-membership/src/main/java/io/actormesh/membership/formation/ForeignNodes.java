@@ -14,7 +14,7 @@ import java.util.Set;
  *
  * <p>A seed node or a discovered node is trusted, because the operator has declared it part of the
  * cluster. A node whose address is known only from a saved member list must have the same cluster
- * ID. If either side has no ID, as in earlier releases, the member names are compared instead.
+ * ID. If either side has no ID, the member names are compared instead.
  */
 final class ForeignNodes {
 

@@ -21,14 +21,9 @@ final class Introductions {
    *
    * @param candidate the sender's address if the sender requests a promise to join the mesh that it
    *     may form; otherwise null
-   * @param member the sender's ID if the sender only requests confirmation of its membership, in
-   *     which case the reply contains nothing else; otherwise null
-   * @param holdMillis the time within which the member stops its work unless it is confirmed again.
-   *     Only earlier releases read it
-   * @param witness whether a recipient of an earlier release should check the member after that
    * @param padding filler that makes the request larger than a network packet, or null. The reply
-   *     repeats it, except from an older release
-   * @param from the sender, or null if it runs Preview 5 or earlier
+   *     repeats it
+   * @param from the sender
    * @param guest whether the sender has the recipient as a {@linkplain Guests guest}
    * @param recovers whether the candidate is a member that wants to recover its running mesh, and
    *     needs a saved pledge
@@ -41,28 +36,29 @@ final class Introductions {
   record Who(
       ActorRef<Introduced> replyTo,
       @Nullable String candidate,
-      @Nullable NodeId member,
-      long holdMillis,
-      boolean witness,
       @Nullable String padding,
-      @Nullable NodeId from,
+      NodeId from,
       boolean guest,
       boolean recovers,
-      @Nullable String name,
+      String name,
       @Nullable NodeId downed,
       @Nullable DatabaseReport database,
       @Nullable String link)
-      implements Message {}
+      implements Message {
+
+    Who {
+      Objects.requireNonNull(from, "from");
+    }
+  }
 
   /**
-   * A node's reply to {@link Who}. Fields that a node of an older release does not send are null.
+   * A node's reply to {@link Who}.
    *
    * @param member whether the node belongs to a cluster
    * @param name the name of the node
    * @param known the node's last known mesh
    * @param promised whether the node has promised to join the requester
    * @param mesh the addresses of the members in the node's current view
-   * @param vouches whether the requester is a member that no other member has marked as unreachable
    * @param clusterId the ID of the node's cluster, or of its previous cluster if the node is not a
    *     member; empty if the node has no ID yet
    * @param unavailable the subset of {@code mesh} that is unreachable, exiting or down
@@ -71,36 +67,34 @@ final class Introductions {
    */
   record Introduced(
       Map<String, String> settings,
-      @Nullable Boolean member,
-      @Nullable String name,
-      @Nullable KnownMesh known,
-      @Nullable Boolean promised,
-      @Nullable List<String> mesh,
-      @Nullable Boolean vouches,
-      @Nullable String clusterId,
-      @Nullable List<String> unavailable,
+      boolean member,
+      String name,
+      KnownMesh known,
+      boolean promised,
+      List<String> mesh,
+      String clusterId,
+      List<String> unavailable,
       @Nullable String padding,
-      @Nullable Presence presence,
+      Presence presence,
       @Nullable DatabaseReport database,
       boolean linkClosed)
       implements Message {
 
-    static Introduced membershipConfirmation(boolean vouches) {
-      return new Introduced(
-          Map.of(), null, null, null, null, null, vouches, null, null, null, null, null, false);
+    Introduced {
+      // A node that reports no presence does not follow the lease protocol, and must not be joined.
+      Objects.requireNonNull(presence, "presence");
     }
 
     /** Converts this reply to a probe result. */
     ProbeResult toProbeResult(boolean compatible) {
-      boolean joined = member == null || member;
       return new ProbeResult(
-          joined ? ProbeResult.NodeStatus.MEMBER : ProbeResult.NodeStatus.UNJOINED,
-          Objects.requireNonNullElse(name, ""),
-          Objects.requireNonNullElse(known, KnownMesh.NONE),
-          promised == null || promised,
-          joined && mesh != null ? mesh : List.of(),
-          Objects.requireNonNullElse(unavailable, List.of()),
-          Objects.requireNonNullElse(clusterId, ""),
+          member ? ProbeResult.NodeStatus.MEMBER : ProbeResult.NodeStatus.UNJOINED,
+          name,
+          known,
+          promised,
+          member ? mesh : List.of(),
+          unavailable,
+          clusterId,
           compatible ? presence : null,
           database,
           linkClosed);

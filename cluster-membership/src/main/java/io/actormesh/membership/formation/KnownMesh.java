@@ -21,12 +21,11 @@ import java.util.stream.Stream;
  * @param changedAt the wall-clock time of the last membership change, in milliseconds. All members
  *     record a change at about the same time, so the most recent record is authoritative
  * @param members the names of the members that could keep the mesh running, by cluster address
- * @param outdated whether the node may have failed to save a later change. Older releases ignore
- *     this field
+ * @param outdated whether the node may have failed to save a later change
  * @param pending the addresses of the nodes that were joining, starting, leaving or being removed.
- *     The mesh may have continued with or without each of them. Older releases ignore this field
+ *     The mesh may have continued with or without each of them
  * @param pledges the names of the nodes, by address, that this node has since allowed to continue
- *     the mesh with its vote. Older releases ignore this field
+ *     the mesh with its vote
  */
 public record KnownMesh(
     long changedAt,
@@ -40,7 +39,7 @@ public record KnownMesh(
 
   public KnownMesh {
     members = Map.copyOf(members);
-    // The list of an older release has no such field.
+    // These fields are optional in a saved list.
     pending = Set.copyOf(Objects.requireNonNullElse(pending, Set.of()));
     pledges = Map.copyOf(Objects.requireNonNullElse(pledges, Map.of()));
   }

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * with each other, but not with themselves.
  *
  * <p>An empty marker file is named {@code members.outdated} while a change is unsaved, and {@code
- * members.current} otherwise. Renaming it needs no free space. Older releases ignore the marker.
+ * members.current} otherwise. Renaming it needs no free space.
  */
 public final class KnownMeshFile implements KnownMeshSaver.Storage {
 

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The part of a probe's reply that Preview 5 and earlier releases do not send. The field names are
+ * The state of a node's lease and view, as its reply to a probe reports it. The field names are
  * part of the wire format.
  *
  * @param confirmed whether the node is a member that a majority currently confirms, and that admits

@@ -7,7 +7,6 @@ import io.actormesh.membership.formation.Introductions.Who;
 import io.actormesh.membership.registry.PeerActors;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.StreamSupport;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -45,44 +44,30 @@ public final class ProbeResponder {
   }
 
   private void receive(Who request) {
-    NodeId member = request.member();
+    // A removed node stays silent, because it would look like a node that can form a mesh.
+    if (state.lease.hasEnded()) {
+      return;
+    }
     NodeId from = request.from();
     boolean joined = isMember(cluster);
-    if (member != null) {
+    if (state.view().self().equals(request.downed()) && state.lease.lacksMajority()) {
+      state.removedBy.complete(from);
+    }
+    if (joined && state.view().member(from).isEmpty()) {
+      state.lease.onProcessSeen(from);
+      DatabaseReport database = request.database();
+      if (database != null) {
+        decider.admission().onProbe(from, request.name(), database);
+      }
+    }
+    state.guests.onHeard(from, request.guest() && !state.lease.isConfirmed());
+    String link = request.link();
+    if (link == null) {
+      request.replyTo().tell(reply(request, joined, false));
+    } else {
       var unused =
-          state
-              .lease
-              .confirmEarlierRelease(member)
-              .thenApply(Introduced::membershipConfirmation)
-              .thenAccept(request.replyTo()::tell);
-    } else if (from == null && joined && state.lease.lacksMajority()) {
-      // An earlier release would join any member that replies.
-      state.lease.onProbeByEarlierRelease();
-    } else if (!state.lease.hasEnded()) {
-      // A removed node stays silent, because it would look like a node that can form a mesh.
-      if (from != null) {
-        if (state.view().self().equals(request.downed()) && state.lease.lacksMajority()) {
-          state.removedBy.complete(from);
-        }
-        if (joined && state.view().member(from).isEmpty()) {
-          state.lease.onProcessSeen(from);
-          DatabaseReport database = request.database();
-          if (database != null) {
-            decider
-                .admission()
-                .onProbe(from, Objects.requireNonNullElse(request.name(), ""), database);
-          }
-        }
-        state.guests.onHeard(from, request.guest() && !state.lease.isConfirmed());
-      }
-      String link = request.link();
-      if (link == null) {
-        request.replyTo().tell(reply(request, joined, false));
-      } else {
-        var unused =
-            PortProbe.isOpen(link)
-                .thenAccept(open -> request.replyTo().tell(reply(request, joined, !open)));
-      }
+          PortProbe.isOpen(link)
+              .thenAccept(open -> request.replyTo().tell(reply(request, joined, !open)));
     }
   }
 
@@ -96,7 +81,6 @@ public final class ProbeResponder {
         state.keeper.current(),
         promised,
         members(cluster),
-        null,
         joined ? decider.clusterId() : decider.remembered().id(),
         unavailableMembers(cluster),
         request.padding(),
@@ -110,7 +94,7 @@ public final class ProbeResponder {
     if (candidate == null || !decider.promise(candidate)) {
       return false;
     }
-    boolean saved = state.keeper.pledge(candidate, Objects.requireNonNullElse(request.name(), ""));
+    boolean saved = state.keeper.pledge(candidate, request.name());
     // A formation needs the promise of every node, so a failed disk must not withhold it.
     return saved || (!request.recovers() && !state.keeper.canSave());
   }

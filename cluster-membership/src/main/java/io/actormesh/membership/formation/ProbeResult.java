@@ -15,9 +15,8 @@ import org.jspecify.annotations.Nullable;
  *     mesh
  * @param unavailable the subset of {@code members} that is unreachable, exiting or down
  * @param clusterId the ID of the node's current or previous cluster; empty if it has none
- * @param presence null if the node has not responded, has incompatible settings or runs an earlier
- *     release
- * @param database null if the node has not responded, has no database or runs an earlier release
+ * @param presence null if the node has not responded or has incompatible settings
+ * @param database null if the node has not responded or has no database
  * @param linkClosed whether the node has failed to connect to the link port that the probe named
  */
 record ProbeResult(

@@ -50,7 +50,7 @@ record RosterFormation(RosterKeeper keeper, Majority majority, Set<String> lost)
     Optional<Verdict> obstacle = rule.obstacle();
     if (obstacle.isEmpty()) {
       // The roster supersedes the saved lists. The other conditions cover the pods that it does not
-      // record, because they run an earlier release or have another label.
+      // record, because they lack the label or have another one.
       Map<String, ProbeResult> withoutLists = new HashMap<>(rule.nodes());
       withoutLists.replaceAll(
           (address, node) ->

@@ -213,7 +213,7 @@ public final class RosterKeeper {
     missing.removeAll(survivors);
     List<Entry> awaited = rule.awaited(survivors);
     advice = awaited.isEmpty() ? Optional.empty() : Optional.of(rule.describe(awaited));
-    // A founder removes this entry. A member that has never had one runs an earlier release.
+    // A founder removes this entry. A member without an entry therefore has no proof.
     boolean proven =
         awaited.isEmpty() && isRecorded(rule.roster()) && seen.members().containsAll(missing);
     stopped.set(

@@ -12,9 +12,9 @@ import org.apache.pekko.serialization.jackson.JacksonSerializer;
  * Jackson. It serializes the application's objects with the application's settings, and {@link
  * Introductions} with Pekko's defaults.
  *
- * <p>{@link Introductions} cannot move to a separate serializer, because nodes of earlier releases
- * accept them only with the identifier of {@code jackson-cbor}. The superclass is internal to
- * Pekko; see {@link ControlJackson}.
+ * <p>{@link Introductions} cannot move to a separate serializer, because the identifier of {@code
+ * jackson-cbor} is part of their wire format. The superclass is internal to Pekko; see {@link
+ * ControlJackson}.
  */
 public final class SharedCborSerializer extends JacksonSerializer {
 

@@ -25,8 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The {@link Roster} in a Kubernetes Lease. A pod uses it if it has the label {@link
- * Pod#MESH_LABEL}, which unlike a setting does not prevent the start of an earlier release. This
- * class is thread-safe.
+ * Pod#MESH_LABEL}. This class is thread-safe.
  */
 public final class LeaseRoster implements Roster {
 

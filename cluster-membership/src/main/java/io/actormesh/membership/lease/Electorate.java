@@ -70,10 +70,7 @@ final class Electorate {
     this.selfStanding = selfStanding;
     this.peers = peers;
     // A leaving node may miss that a member has become established, because nobody waits for it.
-    this.ignoresStarting =
-        majority.isKeepMajority()
-            && selfStatus == MemberStatus.UP
-            && peers.stream().allMatch(EarlierReleases::isCurrent);
+    this.ignoresStarting = majority.isKeepMajority() && selfStatus == MemberStatus.UP;
     this.selfRank =
         (int) peers.stream().filter(peer -> Majority.NODES.compare(peer.id, self) < 0).count();
     this.statuses =

@@ -98,7 +98,7 @@ public final class HeartbeatFormat extends SerializerWithStringManifest {
       writeOpinions(opinions, out);
     }
     out.writeBoolean(heartbeat.padded());
-    // The number of bytes that follow before the padding. Preview 5 sends none.
+    // The number of bytes that follow before the padding.
     out.writeShort(1);
     out.writeByte(STANDINGS.indexOf(heartbeat.standing()));
     if (heartbeat.padded()) {
@@ -121,10 +121,12 @@ public final class HeartbeatFormat extends SerializerWithStringManifest {
             ? new Opinions(readNodes(in), readNodes(in), readNodes(in), readVotes(in))
             : null,
         in.readBoolean(),
-        in.readUnsignedShort() == 0 ? Standing.ESTABLISHED : readStanding(in));
+        readStanding(in));
   }
 
   private static Standing readStanding(DataInputStream in) throws IOException {
+    // The standing is the first of the counted bytes.
+    in.skipNBytes(Short.BYTES);
     int ordinal = in.readUnsignedByte();
     if (ordinal >= STANDINGS.size()) {
       throw new IOException("unknown standing " + ordinal);

@@ -21,7 +21,6 @@ final class Heartbeats {
   private final LeaseTerms terms;
   private final Holder holder;
   private final Starvation starvation;
-  private final EarlierReleases earlier;
   private final LeaseEnvironment environment;
   private long paddedAt = NEVER;
   private long announcedExtension;
@@ -31,13 +30,11 @@ final class Heartbeats {
       LeaseTerms terms,
       Holder holder,
       Starvation starvation,
-      EarlierReleases earlier,
       LeaseEnvironment environment) {
     this.voters = voters;
     this.terms = terms;
     this.holder = holder;
     this.starvation = starvation;
-    this.earlier = earlier;
     this.environment = environment;
   }
 
@@ -54,7 +51,7 @@ final class Heartbeats {
     return due;
   }
 
-  /** Sends a heartbeat to a member of this release. */
+  /** Sends a heartbeat to a member. */
   void send(Peer peer, Opinions opinions, long token, boolean urgent, boolean padded, long now) {
     Request latest = peer.request();
     Echo echo =
@@ -89,13 +86,12 @@ final class Heartbeats {
   /** Returns the hold time to request. A slow node may have as long as a silent one is kept. */
   long requestedHold() {
     long usual = terms.hold(voters.size(), holder.isFenced());
-    long extended = Math.max(usual, Math.min(usual + starvation.current(), terms.removalTime()));
-    return earlier.limitHold(extended, holder.isFenced());
+    return Math.max(usual, Math.min(usual + starvation.current(), terms.removalTime()));
   }
 
   private long grant(Peer peer, Request request) {
     // The silence of a dead majority looks like starvation, but must not extend its leases.
-    return !peer.isRevoked() && !peer.link.refusedSinceHeard && earlier.allowConfirmation(peer)
+    return !peer.isRevoked() && !peer.link.refusedSinceHeard
         ? Math.min(terms.longestHold(), request.hold() + starvation.current())
         : 0;
   }

@@ -31,7 +31,6 @@ final class Holder {
   private final Voters voters;
   private final LeaseTerms terms;
   private final LeaseClock clock;
-  private final EarlierReleases earlier;
   private final LeaseEnvironment environment;
   private final List<LeasedWork> work = new ArrayList<>();
   private volatile long lastCallAt = NEVER;
@@ -47,16 +46,11 @@ final class Holder {
   private volatile boolean revoked;
   private boolean downed;
 
-  Holder(
-      Voters voters,
-      LeaseTerms terms,
-      LeaseClock clock,
-      EarlierReleases earlier,
-      LeaseEnvironment environment) {
+  Holder(Voters voters, LeaseTerms terms, LeaseClock clock, LeaseEnvironment environment) {
+
     this.voters = voters;
     this.terms = terms;
     this.clock = clock;
-    this.earlier = earlier;
     this.environment = environment;
   }
 
@@ -98,12 +92,11 @@ final class Holder {
 
   /** Records a voter's confirmation of the request that this node sent at the given time. */
   void onConfirmed(Confirmation voter, long requestedAt, long hold, long now) {
-    long usable = earlier.limitHold(hold, false);
-    long untilLastCall = terms.untilLastCall(usable, voters.size());
+    long untilLastCall = terms.untilLastCall(hold, voters.size());
     // A first confirmation that is too late to be of use must not end the excuse of a new member.
     boolean useful = voter.wasReceived() || now <= requestedAt + untilLastCall;
     if (useful && requestedAt >= distrustedBefore) {
-      voter.add(requestedAt, usable, untilLastCall);
+      voter.add(requestedAt, hold, untilLastCall);
     }
   }
 

@@ -14,7 +14,6 @@ final class Isolation {
   private final LeaseTerms terms;
   private final Holder holder;
   private final Startup startup;
-  private final EarlierReleases earlier;
   private final LeaseEnvironment environment;
   private long updatedAt;
   private long excusedAt = NEVER;
@@ -27,13 +26,11 @@ final class Isolation {
       LeaseTerms terms,
       Holder holder,
       Startup startup,
-      EarlierReleases earlier,
       LeaseEnvironment environment) {
     this.voters = voters;
     this.terms = terms;
     this.holder = holder;
     this.startup = startup;
-    this.earlier = earlier;
     this.environment = environment;
   }
 
@@ -67,10 +64,7 @@ final class Isolation {
                 || voters.isPastBound(now)
                 || voters.peers().stream().anyMatch(Isolation::seemsLost));
     if (isolatedFor >= terms.shutdownAfter()) {
-      environment
-          .reasonToExit()
-          .or(() -> earlier.reasonToExit(now))
-          .ifPresent(reason -> giveUp(reason, now));
+      environment.reasonToExit().ifPresent(reason -> giveUp(reason, now));
     }
   }
 

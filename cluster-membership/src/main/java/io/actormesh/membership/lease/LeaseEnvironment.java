@@ -13,9 +13,6 @@ public interface LeaseEnvironment {
   /** Sends a heartbeat to the member's address. The message may be lost. */
   void send(NodeId member, LeaseHeartbeat heartbeat);
 
-  /** Requests a confirmation from a member of an earlier release, which may never respond. */
-  void requestConfirmation(NodeId member, long holdMillis, Consumer<Boolean> confirms);
-
   /** Tests whether the member's cluster port refuses connections. */
   void probePort(NodeId member, Consumer<Boolean> refused);
 

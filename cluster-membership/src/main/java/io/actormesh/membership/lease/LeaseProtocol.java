@@ -35,11 +35,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LeaseProtocol {
 
-  /** The cluster role of the nodes that send heartbeats, as all do since Preview 5. */
-  public static final String ROLE = "actormesh-lease-2";
-
-  /** The cluster roles of this release. The second indicates support for probation and recovery. */
-  public static final List<String> ROLES = List.of(ROLE, "actormesh-lease-3");
+  /**
+   * The cluster roles that announce this protocol. They are part of the wire format, because a peer
+   * may exchange no heartbeats with a node that lacks them.
+   */
+  public static final List<String> ROLES = List.of("actormesh-lease-2", "actormesh-lease-3");
 
   private static final long IDLE_TICK_MILLIS = 250;
   private static final long ALERT_TICK_MILLIS = 100;
@@ -51,7 +51,6 @@ public final class LeaseProtocol {
   private final Timers timers;
   private final LeaseClock clock;
   private final Voters voters;
-  private final EarlierReleases earlier;
   private final Starvation starvation;
   private final Startup startup;
   private final Holder holder;
@@ -80,17 +79,16 @@ public final class LeaseProtocol {
     this.timers = timers;
     this.clock = new LeaseClock(timers, environment::wallMillis);
     this.voters = new Voters(self, environment.wallMillis(), majority, terms);
-    this.earlier = new EarlierReleases(voters, terms, clock, environment);
     this.starvation = new Starvation(terms);
-    this.startup = new Startup(voters, terms, earlier, environment);
-    this.holder = new Holder(voters, terms, clock, earlier, environment);
-    this.isolation = new Isolation(voters, terms, holder, startup, earlier, environment);
+    this.startup = new Startup(voters, terms, environment);
+    this.holder = new Holder(voters, terms, clock, environment);
+    this.isolation = new Isolation(voters, terms, holder, startup, environment);
     this.probation = new Probation(voters, environment);
     this.departure = new Departure(voters);
-    this.suspicions = new Suspicions(voters, terms, startup, earlier, environment);
-    this.revocations = new Revocations(voters, terms, isolation, earlier, environment);
+    this.suspicions = new Suspicions(voters, terms, startup, environment);
+    this.revocations = new Revocations(voters, terms, isolation, environment);
     this.takeovers = new Takeovers(voters, environment::wallMillis);
-    this.heartbeats = new Heartbeats(voters, terms, holder, starvation, earlier, environment);
+    this.heartbeats = new Heartbeats(voters, terms, holder, starvation, environment);
     this.arbiter =
         new Arbiter(voters, terms, clock, holder, takeovers, suspicions, revocations, environment);
   }
@@ -204,11 +202,6 @@ public final class LeaseProtocol {
     }
   }
 
-  /** Records that a node of an earlier release is looking for a mesh. */
-  public void onProbeByEarlierRelease() {
-    earlier.onProbe(clock.now());
-  }
-
   /** Reports whether this node may leave, once its vote is not needed or the timeout has passed. */
   public void whenVoteIsSpare(long timeoutMillis, Consumer<Boolean> mayLeave) {
     departure.await(clock.now(), clock.now() + timeoutMillis, mayLeave);
@@ -275,7 +268,6 @@ public final class LeaseProtocol {
     if (own != MemberStatus.DOWN) {
       Electorate previous = voters.electorate();
       List<Peer> departed = voters.update(view, own, now);
-      earlier.onView(now);
       if (voters.quorum() != previous.quorum()) {
         holder.shortenLease();
       }
@@ -322,11 +314,6 @@ public final class LeaseProtocol {
     if (isNews || isWaitingForResponses(now)) {
       tickWithin(REACTION_MILLIS);
     }
-  }
-
-  /** Returns whether to confirm a member of an earlier release, and records the confirmation. */
-  public boolean confirmEarlierRelease(NodeId member) {
-    return earlier.confirm(member);
   }
 
   /**
@@ -461,28 +448,9 @@ public final class LeaseProtocol {
     Opinions opinions = opinions(now);
     boolean padded = heartbeats.startRound(suspicions.isAnyLinkLate(), now);
     for (Peer peer : voters.peers()) {
-      if (!EarlierReleases.sendsHeartbeats(peer)) {
-        requestConfirmation(peer, now);
-      } else {
-        boolean isNew = !peer.confirmation.wasReceived();
-        heartbeats.send(peer, opinions, takeovers.highestToken(), urgent || isNew, padded, now);
-      }
+      boolean isNew = !peer.confirmation.wasReceived();
+      heartbeats.send(peer, opinions, takeovers.highestToken(), urgent || isNew, padded, now);
     }
-  }
-
-  private void requestConfirmation(Peer peer, long sentAt) {
-    earlier.requestConfirmation(
-        peer,
-        heartbeats.requestedHold(),
-        takeovers.highestToken(),
-        sentAt,
-        echo -> {
-          long now = clock.now();
-          onEcho(peer, echo, now);
-          if (isWaitingForResponses(now)) {
-            tickWithin(REACTION_MILLIS);
-          }
-        });
   }
 
   private Opinions opinions(long now) {

@@ -37,13 +37,12 @@ public record LeaseTerms(
   private static final long REMOVALS_PER_STARTUP = 4;
 
   /**
-   * The longest hold time of the {@code fast} profile. Preview 7 reads no bounds, and replaces a
-   * single silent node after the longest hold time of its own profile.
+   * The longest hold time of the {@code fast} profile. A claimant waits at least this long before
+   * it replaces a single silent node, whatever the profiles of the two nodes.
    */
   static final long MAX_LONE_BOUND = 19_000;
 
   private static final long MAX_DOWNING_LEAD = 2_000;
-  private static final long STOP_MARGIN_OF_EARLIER_RELEASES = 500;
 
   /**
    * The key of {@code stableAfter} in the actor system's configuration. The resolver has its own
@@ -147,11 +146,6 @@ public record LeaseTerms(
   /** Returns how long the only member of a mesh keeps its lease after its last renewal. */
   long loneBound() {
     return Math.min(MAX_LONE_BOUND, longestHold());
-  }
-
-  /** Returns the time within which a node of an earlier release stops after a confirmation. */
-  long holdOfEarlierReleases() {
-    return acceptablePause + stableAfter * 3 / 4 + STOP_MARGIN_OF_EARLIER_RELEASES;
   }
 
   /** Returns the time by which leases and timeouts grow if messages or timers are this late. */

@@ -21,9 +21,6 @@ final class Link {
   /** The time since which the link has been broken without a break. */
   long brokenSince = FOREVER;
 
-  /** The last time at which this node did not hear the member. */
-  long unheardAt = NEVER;
-
   /** Whether the member's port refused the latest connection since the member was last heard. */
   boolean refused;
 
@@ -50,10 +47,6 @@ final class Link {
     refused = false;
     refusedSinceHeard = false;
     replaced = false;
-  }
-
-  void onUnheard(long now) {
-    unheardAt = now;
   }
 
   void setLate(boolean isLate) {

@@ -98,11 +98,6 @@ public final class MajorityLease {
     thread.execute(() -> protocol.onProcessSeen(process));
   }
 
-  /** Records that a node of an earlier release is looking for a mesh. */
-  public void onProbeByEarlierRelease() {
-    thread.execute(protocol::onProbeByEarlierRelease);
-  }
-
   /**
    * Returns whether this node may leave, once its vote is not needed or the timeout has passed. The
    * stage completes on the lease's thread.
@@ -189,10 +184,5 @@ public final class MajorityLease {
     CompletableFuture<Long> token = new CompletableFuture<>();
     thread.execute(() -> protocol.nextFencingToken(token::complete));
     return token;
-  }
-
-  /** Returns whether this node confirms a member of an earlier release. */
-  public CompletionStage<Boolean> confirmEarlierRelease(NodeId member) {
-    return CompletableFuture.supplyAsync(() -> protocol.confirmEarlierRelease(member), thread);
   }
 }

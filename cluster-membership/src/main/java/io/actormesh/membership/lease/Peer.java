@@ -36,9 +36,6 @@ final class Peer {
   /** The highest fencing token that the peer has reported. */
   long token;
 
-  /** The time since which gossip has shown the peer as unreachable or down without a break. */
-  long shunnedSince = LeaseClock.FOREVER;
-
   private boolean revoked;
   private boolean dismissed;
   private boolean listed;
@@ -149,6 +146,11 @@ final class Peer {
     return request == null ? 0 : request.startedAt();
   }
 
+  /** Returns whether the peer may be removed as soon as its port refuses and its lease ends. */
+  boolean allowsEarlyRemoval() {
+    return request == null || request.early();
+  }
+
   @Nullable Request request() {
     return request;
   }
@@ -156,14 +158,9 @@ final class Peer {
   /** Returns the response to the peer's latest request, and records the confirmation in it. */
   Echo respond(Request latest, long hold, long extension, long now) {
     if (hold > 0) {
-      grant(requestedAt, hold);
+      grantedUntil = Math.max(grantedUntil, expiry(requestedAt, hold));
     }
     return new Echo(latest.sentAt(), now - requestedAt, hold, extension);
-  }
-
-  /** Records a confirmation of a request that arrived at the given time. */
-  void grant(long arrivedAt, long hold) {
-    grantedUntil = Math.max(grantedUntil, expiry(arrivedAt, hold));
   }
 
   /** Returns the time by which a confirmation has expired on its holder's clock too. */

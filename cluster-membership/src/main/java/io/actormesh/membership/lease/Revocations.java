@@ -34,23 +34,17 @@ final class Revocations {
   private final Voters voters;
   private final LeaseTerms terms;
   private final Isolation isolation;
-  private final EarlierReleases earlier;
   private final LeaseEnvironment environment;
   private final Map<NodeId, Revocation> all = new LinkedHashMap<>();
   private boolean settled;
   private boolean known;
   private boolean hasNews;
 
-  Revocations(
-      Voters voters,
-      LeaseTerms terms,
-      Isolation isolation,
-      EarlierReleases earlier,
-      LeaseEnvironment environment) {
+  Revocations(Voters voters, LeaseTerms terms, Isolation isolation, LeaseEnvironment environment) {
+
     this.voters = voters;
     this.terms = terms;
     this.isolation = isolation;
-    this.earlier = earlier;
     this.environment = environment;
   }
 
@@ -67,7 +61,6 @@ final class Revocations {
         revocation.onSeen(peer, voters.electorate());
         revocation.convicted =
             peer.status() != MemberStatus.DOWN && peer.status() != MemberStatus.EXITING;
-        earlier.onRevoked(member);
         if (isolation.lacksMajority()) {
           // The member may be recovering the mesh too, so Pekko must ignore the downs in its
           // gossip.
@@ -135,7 +128,6 @@ final class Revocations {
       boolean isDown = peer == null || peer.status() == MemberStatus.DOWN;
       revocation.knowsVoters |= settled && !isDown;
       if (!revocation.stopped) {
-        earlier.addVotes(revocation, isHeard, now);
         revocation.stopped =
             (isDown && revocation.knowsVoters && revocation.hasExpired(voters, now, now))
                 || (peer == null && revocation.hasExpiredOnAll(voters.electorate(), longest, now));
@@ -155,7 +147,7 @@ final class Revocations {
     if (revocation.downed) {
       return;
     }
-    long lead = earlier.downingLead();
+    long lead = terms.downingLead();
     // A member that an operator has downed is removed at once, because its vote may be missing from
     // the majority of the others.
     if (revocation.decidedAt == FOREVER
@@ -166,9 +158,7 @@ final class Revocations {
       revocation.decidedAt = now;
     }
     // Concurrent changes would delay the convergence of gossip, so one node goes first.
-    boolean isFirst =
-        voters.electorate().predecessors().stream()
-            .noneMatch(other -> EarlierReleases.sendsHeartbeats(other) && isHeard.test(other));
+    boolean isFirst = voters.electorate().predecessors().stream().noneMatch(isHeard);
     if (now >= revocation.decidedAt + (isFirst ? 0 : TAKEOVER_MILLIS)) {
       revocation.downed = true;
       if (peer.isMissing()) {
@@ -240,9 +230,7 @@ final class Revocations {
             || !voters.isCountBased()
             || now - voters.joinedAt() > terms.longestHold()
             || voters.peers().stream()
-                .filter(
-                    peer ->
-                        peer.status() == MemberStatus.UP && EarlierReleases.sendsHeartbeats(peer))
+                .filter(peer -> peer.status() == MemberStatus.UP)
                 .allMatch(peer -> peer.isRevoked() || peer.request() != null);
     return known;
   }

@@ -13,21 +13,19 @@ final class Startup {
 
   private final Voters voters;
   private final LeaseTerms terms;
-  private final EarlierReleases earlier;
   private final LeaseEnvironment environment;
   private volatile List<NodeId> excused = List.of();
 
-  Startup(Voters voters, LeaseTerms terms, EarlierReleases earlier, LeaseEnvironment environment) {
+  Startup(Voters voters, LeaseTerms terms, LeaseEnvironment environment) {
     this.voters = voters;
     this.terms = terms;
-    this.earlier = earlier;
     this.environment = environment;
   }
 
   void update(long now) {
     List<NodeId> starting = new ArrayList<>();
     // The resolver of another strategy removes a member after a fixed time.
-    if (voters.isCountBased() && earlier.allowGracePeriod()) {
+    if (voters.isCountBased()) {
       addIfStarting(voters.self(), now - voters.joinedAt(), starting);
       for (Peer peer : voters.peers()) {
         addIfStarting(peer.id, now - peer.link.createdAt(), starting);

@@ -23,7 +23,6 @@ final class Suspicions {
 
   private final Voters voters;
   private final LeaseTerms terms;
-  private final EarlierReleases earlier;
   private final LeaseEnvironment environment;
   private final Startup startup;
   private final LinkHistory history = new LinkHistory();
@@ -34,15 +33,10 @@ final class Suspicions {
   private long unheardAfter;
   private long excusedAt = LeaseClock.NEVER;
 
-  Suspicions(
-      Voters voters,
-      LeaseTerms terms,
-      Startup startup,
-      EarlierReleases earlier,
-      LeaseEnvironment environment) {
+  Suspicions(Voters voters, LeaseTerms terms, Startup startup, LeaseEnvironment environment) {
+
     this.voters = voters;
     this.terms = terms;
-    this.earlier = earlier;
     this.environment = environment;
     this.startup = startup;
   }
@@ -100,9 +94,7 @@ final class Suspicions {
 
   private boolean seemsDead(Peer peer) {
     return voters.isCountBased()
-        && (peer.link.replaced
-            || (peer.link.refused
-                && EarlierReleases.allowsEarlyRemoval(peer, startup.excuses(peer.id))));
+        && (peer.link.replaced || (peer.link.refused && peer.allowsEarlyRemoval()));
   }
 
   /** Records the late links that a member reports. */
@@ -112,9 +104,6 @@ final class Suspicions {
 
   private void review(Peer peer, long extension, long now) {
     Link link = peer.link;
-    if (!isWitness(peer, now)) {
-      link.onUnheard(now);
-    }
     if (startup.excuses(peer.id)) {
       link.excuse(now);
       return;
@@ -184,8 +173,8 @@ final class Suspicions {
     accused.forEach(id -> accusers.put(id, new HashSet<>()));
     for (Peer peer : voters.peers()) {
       if (isWitness(peer, now)) {
-        earlier
-            .accusationsOf(peer, accused, broken)
+        peer.opinions
+            .accused()
             .forEach(id -> accusers.computeIfAbsent(id, none -> new HashSet<>()).add(peer));
       }
     }

@@ -88,7 +88,7 @@ final class Voters {
     byId.put(peer.id, peer);
     // Once this node is up, no member moves to up before this node has seen it join.
     boolean isNew = peer.isJoining() && upSince <= now;
-    if (hasProbation() && EarlierReleases.isCurrent(peer)) {
+    if (hasProbation()) {
       peer.standing = isNew ? Standing.STARTING : Standing.READY;
     }
     if (isNew) {
@@ -100,8 +100,6 @@ final class Voters {
 
   private void refresh(Peer peer, Member member, long now) {
     peer.onView(member);
-    boolean shunned = !member.reachable() || member.status() == MemberStatus.DOWN;
-    peer.shunnedSince = shunned ? Math.min(peer.shunnedSince, now) : FOREVER;
     peer.link.setSuspected(view.unreachableFor(peer.id).contains(self), now);
   }
 
@@ -229,12 +227,5 @@ final class Voters {
   /** Returns whether every member that excused this node as a new voter has stopped doing so. */
   boolean isCountedByAll(long now) {
     return now - upSince > terms.removalTime() * 51 / 50;
-  }
-
-  /** Returns whether a member that has not been revoked suspects the peer. */
-  boolean isSuspected(Peer peer) {
-    return view.unreachableFor(peer.id).stream()
-        .map(byId::get)
-        .anyMatch(observer -> observer == null || !observer.isRevoked());
   }
 }

@@ -24,7 +24,7 @@ import org.apache.pekko.cluster.typed.Cluster;
  *
  * <p>If the configuration contains {@value #SECTION}, the mesh runs a separate replicator and
  * leaves Pekko's default replicator to the application. Otherwise, the mesh uses the default
- * replicator, which is where nodes of earlier releases keep this data.
+ * replicator. Nodes share this data only if they use the same replicator.
  */
 public final class MeshReplicator implements Extension {
 

@@ -107,7 +107,7 @@ class DatabaseCheckTest implements DatabaseCheck.Evidence {
   }
 
   @Test
-  void memberOfAnEarlierReleaseMustRenewItsRowInThisDatabase() {
+  void memberWithoutAReportMustRenewItsRowInThisDatabase() {
     assertThat(check.onResult("a:1", member(null), false)).isEqualTo(Outcome.UNDECIDED);
     assertThat(problem()).contains("actormesh_member");
 

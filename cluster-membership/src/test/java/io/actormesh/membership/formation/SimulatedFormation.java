@@ -39,8 +39,7 @@ public final class SimulatedFormation {
 
   /** The state and the effects of the process. */
   public interface Environment {
-    /** Returns the lease protocol, or null if the process runs an earlier release. */
-    @Nullable LeaseProtocol lease();
+    LeaseProtocol lease();
 
     Map<String, Contact> connectToAll();
 
@@ -222,7 +221,7 @@ public final class SimulatedFormation {
 
   private ProbeResult state(boolean promised) {
     LeaseProtocol lease = environment.lease();
-    if (lease != null && lease.hasEnded()) {
+    if (lease.hasEnded()) {
       return ProbeResult.of(NodeStatus.UNRESPONSIVE);
     }
     boolean joined = view.selfMember().isPresent();
@@ -239,10 +238,7 @@ public final class SimulatedFormation {
         List.of(),
         List.of(),
         "",
-        lease == null
-            ? null
-            : new Presence(
-                view.self(), lease.admitsJoins(), lease.lacksMajority(), true, members, lost));
+        new Presence(view.self(), lease.admitsJoins(), lease.lacksMajority(), true, members, lost));
   }
 
   private KnownMesh withChanges(KnownMesh list) {
@@ -260,7 +256,6 @@ public final class SimulatedFormation {
   }
 
   private boolean isEstablished(NodeId member) {
-    LeaseProtocol lease = environment.lease();
-    return lease == null || lease.isEstablished(member);
+    return environment.lease().isEstablished(member);
   }
 }

@@ -35,7 +35,7 @@ class HeartbeatFormatTest {
       000000000000000a 01
       01 0001 0003623a31 0000000000000002 0000 0001 0003613a31 0000000000000001
       0001 0003623a31 0000000000000002 000000000000000b 00 01
-      00 0000
+      00 0001 02
       """;
 
   private final HeartbeatFormat format = new HeartbeatFormat();
@@ -44,11 +44,7 @@ class HeartbeatFormatTest {
   void keepsTheEncodingOfVersionOne() throws NotSerializableException {
     byte[] recorded = HexFormat.of().parseHex(VERSION_1.replaceAll("\\s", ""));
 
-    // Preview 5 sends no standing, and ignores the bytes after their count.
-    assertThat(format.toBinary(FULL))
-        .hasSize(recorded.length + 1)
-        .startsWith(Arrays.copyOf(recorded, recorded.length - 2))
-        .endsWith(0, 1, 2);
+    assertThat(format.toBinary(FULL)).isEqualTo(recorded);
     assertThat(format.fromBinary(recorded, "1")).isEqualTo(FULL);
   }
 

@@ -64,9 +64,6 @@ class StartupTest {
     public void send(NodeId member, LeaseHeartbeat heartbeat) {}
 
     @Override
-    public void requestConfirmation(NodeId member, long holdMillis, Consumer<Boolean> confirms) {}
-
-    @Override
     public void probePort(NodeId member, Consumer<Boolean> refused) {}
 
     @Override

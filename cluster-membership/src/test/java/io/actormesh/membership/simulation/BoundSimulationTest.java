@@ -66,7 +66,7 @@ class BoundSimulationTest {
   }
 
   @Test
-  void loneNodeHasStoppedBeforeAnEarlierReleaseWithTheFastProfileReplacesIt() {
+  void loneNodeStopsWithinTheLongestHoldOfTheFastProfile() {
     assertThat(run(1, BOUNDED, s -> s.mayRestartWork(1).withoutDatabase(1).waitSeconds(60)))
         .allMatch(outcome -> outcome.longestOutageMillis() > 60_000 - 19_000);
   }

@@ -40,7 +40,6 @@ final class ClusterDaemon {
 
   void start(GossipState state, BitSet seen) {
     running = true;
-    node.machine.wasMember = true;
     ticks = world.random.nextInt(4);
     node.scheduler.after(world.random.nextLong(TICK_MILLIS), this::tick);
     gossiper.adopt(state, seen);

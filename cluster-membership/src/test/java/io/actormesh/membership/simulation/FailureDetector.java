@@ -43,7 +43,7 @@ final class FailureDetector {
       selectMonitored(state);
     }
     GossipState.Entry own = state.entry(node.index);
-    long limit = INTERVAL_MILLIS + node.protocol().acceptablePauseMillis();
+    long limit = INTERVAL_MILLIS + ProductionProtocol.TERMS.acceptablePause();
     BitSet suspects = null;
     for (int i = monitored.nextSetBit(0); i >= 0; i = monitored.nextSetBit(i + 1)) {
       Node peer = world.node(i);

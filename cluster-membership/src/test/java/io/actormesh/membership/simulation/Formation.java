@@ -8,7 +8,6 @@ import io.actormesh.membership.simulation.GossipState.Status;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /** Connects the production rules for formation and recovery to a simulated process. */
 final class Formation implements SimulatedFormation.Environment {
@@ -32,19 +31,17 @@ final class Formation implements SimulatedFormation.Environment {
             ProductionProtocol.KEEP_MAJORITY,
             ProductionProtocol.TERMS,
             this);
-    LeaseProtocol lease = node.protocol().currentRelease();
-    if (lease != null) {
-      if (node.protocol() instanceof ArbiterProtocol protocol) {
-        ArbiterProtocol.Settings settings = protocol.settings();
-        rules.useArbiter(
-            settings.withoutSeeds(), settings.replacesSilentNodes(), settings.outsider(), lease);
-        lease.onPredecessors(world.endedHoldersOf(node.machine.disk));
-      }
-      if (rules.wasVoter()) {
-        lease.onReady(() -> {});
-      }
-      node.scheduler.after(ROUND_MILLIS, () -> round(lease));
+    LeaseProtocol lease = lease();
+    if (node.protocol() instanceof ArbiterProtocol protocol) {
+      ArbiterProtocol.Settings settings = protocol.settings();
+      rules.useArbiter(
+          settings.withoutSeeds(), settings.replacesSilentNodes(), settings.outsider(), lease);
+      lease.onPredecessors(world.endedHoldersOf(node.machine.disk));
     }
+    if (rules.wasVoter()) {
+      lease.onReady(() -> {});
+    }
+    node.scheduler.after(ROUND_MILLIS, () -> round(lease));
   }
 
   private void round(LeaseProtocol lease) {
@@ -64,21 +61,9 @@ final class Formation implements SimulatedFormation.Environment {
     }
   }
 
-  /** Returns whether a process may join through this member, as its probe would find. */
-  boolean admits(Node joiner) {
-    LeaseProtocol lease = lease();
-    if (lease == null || joiner.protocol().currentRelease() != null) {
-      return lease == null || lease.admitsJoins();
-    }
-    if (lease.lacksMajority()) {
-      lease.onProbeByEarlierRelease();
-    }
-    return !lease.lacksMajority();
-  }
-
   @Override
-  public @Nullable LeaseProtocol lease() {
-    return node.protocol().currentRelease();
+  public LeaseProtocol lease() {
+    return node.protocol().lease();
   }
 
   @Override
@@ -120,8 +105,7 @@ final class Formation implements SimulatedFormation.Environment {
   public void exit(String reason) {
     world.trace(node, "downs itself, because " + reason);
     LeaseProtocol lease = lease();
-    if (lease != null
-        && !(lease.isEstablished(node.self()) && node.cluster.status() == Status.UP)) {
+    if (!(lease.isEstablished(node.self()) && node.cluster.status() == Status.UP)) {
       world.invariants.tolerateEndOf(node);
     }
     node.down(node.self());

@@ -20,16 +20,10 @@ interface Host {
 
   long wallMillis();
 
-  /** Returns the factor by which CPU contention slows this process, which is normally 1. */
-  double slowdown();
-
   MembershipView view();
 
   /** Returns the addresses of the members that have seen this node's version of the gossip. */
   Set<String> seenBy();
-
-  /** Returns whether this node is Pekko's leader among the members that it can reach. */
-  boolean isLeader();
 
   /**
    * Sends a message on the ordinary stream to the process that has the node's address, which may be

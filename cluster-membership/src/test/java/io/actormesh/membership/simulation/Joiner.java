@@ -4,7 +4,6 @@ import io.actormesh.membership.lease.LeaseProtocol;
 import io.actormesh.membership.simulation.GossipState.Status;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * The join handshake. Discovery and the checks before a join are derived from the state of the
@@ -41,7 +40,7 @@ final class Joiner {
         other ->
             other.cluster.status() != Status.UP
                 || !world.network.reaches(node, other)
-                || !other.formation.admits(node));
+                || !other.formation.lease().admitsJoins());
     if (contacts.isEmpty()) {
       return;
     }
@@ -50,12 +49,11 @@ final class Joiner {
       return;
     }
     LeaseProtocol lease = node.formation.lease();
-    if (lease != null && !lease.mayJoin()) {
+    if (!lease.mayJoin()) {
       lease.onMeshFound();
       return;
     }
-    boolean checked = node.machine.wasMember || node.protocol().joinRequiresAllMembers();
-    if (!checked || reachesAll(contact.cluster.state())) {
+    if (reachesAll(contact.cluster.state())) {
       world.network.send(node, contact, Join.REQUEST, false);
       if (!requested) {
         requested = true;
@@ -65,13 +63,7 @@ final class Joiner {
   }
 
   private boolean awaitsRemovalOfFormerProcess(Node contact, List<Node> probed) {
-    if (node.formation.lease() == null || contact.formation.lease() == null) {
-      return false;
-    }
-    probed.stream()
-        .map(other -> other.formation.lease())
-        .filter(Objects::nonNull)
-        .forEach(lease -> lease.onProcessSeen(node.self()));
+    probed.forEach(other -> other.formation.lease().onProcessSeen(node.self()));
     GossipState state = contact.cluster.state();
     return Bits.difference(state.members, state.departing).stream()
         .anyMatch(i -> i != node.index && world.node(i).machine == node.machine);

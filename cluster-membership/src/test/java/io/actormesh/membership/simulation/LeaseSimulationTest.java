@@ -43,7 +43,7 @@ class LeaseSimulationTest {
     "BAD_NODE, 15000",
     "SPLIT_OLDEST, 15000",
     "LONG_PAUSE, 15000",
-    "SATURATED, 15000",
+    "ISOLATED, 15000",
     "BLOCKED_LOG, 15000",
     "PARTIAL, 21000",
     "BLACK_HOLE, 30000"
@@ -184,12 +184,9 @@ class LeaseSimulationTest {
   @Tag("extended")
   @ParameterizedTest
   @ValueSource(ints = {3, 5})
-  void updateAndRollbackAreSafeUnderPartitions(int size) {
+  void rollingUpdateIsSafeUnderPartitions(int size) {
     for (long seed : Simulation.seeds(Tier.seeds(100))) {
-      Schedule schedule = RandomSchedules.updateWithPartition(seed, size);
-
-      Simulation.run(schedule, EarlierRelease::new, ProductionProtocol::new).assertNoViolation();
-      Simulation.run(schedule, ProductionProtocol::new, EarlierRelease::new).assertNoViolation();
+      run(RandomSchedules.updateWithPartition(seed, size));
     }
   }
 

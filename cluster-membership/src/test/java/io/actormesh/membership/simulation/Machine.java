@@ -29,10 +29,8 @@ final class Machine {
   /** Whether a process never becomes ready. */
   boolean neverReady;
 
-  boolean wasMember;
   boolean logBlocked;
   long wallOffsetMillis;
-  double slowdown = 1;
 
   private long backlogMillis;
   private long starvedAt;
@@ -47,7 +45,6 @@ final class Machine {
   void starve(long newBacklogMillis, long nowMillis) {
     backlogMillis = newBacklogMillis;
     starvedAt = nowMillis;
-    slowdown = newBacklogMillis == 0 ? 1 : Math.max(20, newBacklogMillis / 250.0);
   }
 
   boolean isStarved() {

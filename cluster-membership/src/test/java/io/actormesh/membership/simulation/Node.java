@@ -5,7 +5,6 @@ import io.actormesh.membership.NodeId;
 import io.actormesh.membership.arbiter.ArbiterReply;
 import io.actormesh.membership.arbiter.ArbiterRequest;
 import io.actormesh.membership.formation.SimulatedFormation;
-import io.actormesh.membership.lease.LeaseProtocol;
 import io.actormesh.membership.simulation.GossipState.Status;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
@@ -145,14 +144,11 @@ final class Node implements Host {
 
   /** Runs the next step of a drain, or exits without leaving if the mesh needs this vote. */
   void whenVoteIsSpare(Runnable next) {
-    LeaseProtocol lease = protocol.currentRelease();
-    if (lease == null) {
-      next.run();
-    } else {
-      lease.whenVoteIsSpare(
-          DRAIN_TIMEOUT.toMillis() * 3 / 4,
-          spare -> scheduler.after(0, spare ? next : () -> exit("exits without leaving")));
-    }
+    protocol
+        .lease()
+        .whenVoteIsSpare(
+            DRAIN_TIMEOUT.toMillis() * 3 / 4,
+            spare -> scheduler.after(0, spare ? next : () -> exit("exits without leaving")));
   }
 
   /** Reports the departure to the arbiter, if there is one, and exits without awaiting a reply. */
@@ -189,11 +185,6 @@ final class Node implements Host {
   }
 
   @Override
-  public double slowdown() {
-    return machine.slowdown;
-  }
-
-  @Override
   public MembershipView view() {
     return views.current();
   }
@@ -203,11 +194,6 @@ final class Node implements Host {
     Set<String> addresses = new LinkedHashSet<>();
     Bits.forEach(cluster.gossiper.seen(), i -> addresses.add(world.node(i).machine.address));
     return addresses;
-  }
-
-  @Override
-  public boolean isLeader() {
-    return cluster.isLeader();
   }
 
   @Override

@@ -10,15 +10,10 @@ import io.actormesh.membership.lease.LeaseProtocol;
 import io.actormesh.membership.lease.LeaseTerms;
 import io.actormesh.membership.lease.LeasedWork;
 import io.actormesh.membership.quorum.Majority;
-import io.actormesh.membership.simulation.EarlierRelease.ConfirmationReply;
-import io.actormesh.membership.simulation.EarlierRelease.ConfirmationRequest;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** Runs the production classes of the lease protocol in a simulated process. */
 class ProductionProtocol implements Protocol, LeaseEnvironment, LeasedWork {
@@ -29,12 +24,8 @@ class ProductionProtocol implements Protocol, LeaseEnvironment, LeasedWork {
   static final Majority KEEP_MAJORITY =
       Majority.of(ConfigFactory.parseString("active-strategy = keep-majority"));
 
-  private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(3);
-
   final Host host;
   final LeaseProtocol protocol;
-  private final Map<Long, Consumer<Boolean>> requests = new HashMap<>();
-  private long lastRequest;
 
   ProductionProtocol(Host host) {
     this(host, KEEP_MAJORITY);
@@ -53,14 +44,7 @@ class ProductionProtocol implements Protocol, LeaseEnvironment, LeasedWork {
 
   @Override
   public void onMessage(NodeId from, Object message) {
-    if (message instanceof LeaseHeartbeat heartbeat) {
-      protocol.onHeartbeat(heartbeat);
-    } else if (message instanceof ConfirmationRequest request) {
-      boolean confirmed = protocol.confirmEarlierRelease(request.member());
-      host.send(from, new ConfirmationReply(request.id(), confirmed), false);
-    } else if (message instanceof ConfirmationReply reply && requests.containsKey(reply.id())) {
-      requests.remove(reply.id()).accept(reply.confirmed());
-    }
+    protocol.onHeartbeat((LeaseHeartbeat) message);
   }
 
   @Override
@@ -84,31 +68,13 @@ class ProductionProtocol implements Protocol, LeaseEnvironment, LeasedWork {
   }
 
   @Override
-  public long resolverDownAllWhenUnstableMillis() {
-    return 0;
-  }
-
-  @Override
   public Set<String> roles() {
-    return Set.copyOf(LeaseProtocol.ROLES);
-  }
-
-  @Override
-  public boolean joinRequiresAllMembers() {
-    return true;
+    return Set.of();
   }
 
   @Override
   public void send(NodeId member, LeaseHeartbeat heartbeat) {
     host.send(member, heartbeat, heartbeat.padded());
-  }
-
-  @Override
-  public void requestConfirmation(NodeId member, long holdMillis, Consumer<Boolean> confirms) {
-    long id = ++lastRequest;
-    requests.put(id, confirms);
-    host.timers().schedule(REPLY_TIMEOUT, () -> requests.remove(id));
-    host.send(member, new ConfirmationRequest(id, host.self(), holdMillis), false);
   }
 
   @Override
@@ -167,7 +133,7 @@ class ProductionProtocol implements Protocol, LeaseEnvironment, LeasedWork {
   }
 
   @Override
-  public @Nullable LeaseProtocol currentRelease() {
+  public LeaseProtocol lease() {
     return protocol;
   }
 

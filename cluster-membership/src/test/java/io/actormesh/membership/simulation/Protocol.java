@@ -4,12 +4,10 @@ import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.NodeId;
 import io.actormesh.membership.lease.LeaseProtocol;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The lease and removal protocol of one simulated process. The defaults are those of the standard
- * cluster profile. All methods run on the simulation's thread, and never while the process is
- * paused.
+ * The lease and removal protocol of one simulated process. All methods run on the simulation's
+ * thread, and never while the process is paused.
  */
 interface Protocol {
 
@@ -37,34 +35,10 @@ interface Protocol {
   /** Returns the addition to the acceptable pause. It is ignored for a port that is refused. */
   long failureDetectorExtensionMillis(String address);
 
-  default long acceptablePauseMillis() {
-    return 5_000;
-  }
-
-  default long resolverStableAfterMillis() {
-    return 10_000;
-  }
-
-  /** Returns the resolver's {@code down-all-when-unstable}, or zero if it is off. */
-  default long resolverDownAllWhenUnstableMillis() {
-    return 40_000;
-  }
+  long resolverStableAfterMillis();
 
   /** Returns the roles that appear in {@link Member#roles}. */
-  default Set<String> roles() {
-    return Set.of();
-  }
+  Set<String> roles();
 
-  /**
-   * Returns whether a new node must reach every reachable member before it joins. A former member
-   * always must.
-   */
-  default boolean joinRequiresAllMembers() {
-    return false;
-  }
-
-  /** Returns the production protocol, or null if this process models an earlier release. */
-  default @Nullable LeaseProtocol currentRelease() {
-    return null;
-  }
+  LeaseProtocol lease();
 }

@@ -154,16 +154,4 @@ class RecoverySimulationTest {
           .assertNoViolation();
     }
   }
-
-  @Tag("extended")
-  @ParameterizedTest
-  @ValueSource(ints = {3, 5})
-  void updateFromPreview5AndRollbackAreSafeUnderPartitions(int size) {
-    for (long seed : Simulation.seeds(Tier.seeds(60))) {
-      Schedule schedule = RandomSchedules.updateWithPartition(seed, size);
-
-      Simulation.run(schedule, Preview5::new, ProductionProtocol::new).assertNoViolation();
-      Simulation.run(schedule, ProductionProtocol::new, Preview5::new).assertNoViolation();
-    }
-  }
 }

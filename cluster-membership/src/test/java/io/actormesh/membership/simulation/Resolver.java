@@ -18,8 +18,6 @@ final class Resolver {
   private BitSet unreachable = new BitSet();
 
   private long stableSince;
-  private long unstableSince;
-  private boolean unstable;
 
   Resolver(World world, Node node) {
     this.world = world;
@@ -41,8 +39,6 @@ final class Resolver {
         !nowUnreachable.equals(Bits.intersection(unreachable, next.members));
     long now = node.scheduler.nowMillis();
     stableSince = membersChanged || reachabilityChanged ? now : stableSince;
-    unstableSince = unstable ? unstableSince : now;
-    unstable = (unstable || reachabilityChanged) && nowUnreachable.intersects(next.voters);
     unreachable = nowUnreachable;
     state = next;
   }
@@ -53,10 +49,7 @@ final class Resolver {
     }
     long now = node.scheduler.nowMillis();
     long stableAfter = node.protocol().resolverStableAfterMillis();
-    long downAllAfter = node.protocol().resolverDownAllWhenUnstableMillis();
-    if (unstable && downAllAfter > 0 && now - unstableSince > stableAfter + downAllAfter) {
-      down(state.members, "instability");
-    } else if (node.cluster.isLeader()
+    if (node.cluster.isLeader()
         && node.cluster.status() != Status.JOINING
         && now - stableSince > stableAfter) {
       decide();
@@ -153,7 +146,6 @@ final class Resolver {
     if (includesSelf) {
       node.cluster.down(node);
     }
-    unstable = false;
     stableSince = node.scheduler.nowMillis();
   }
 }

@@ -68,7 +68,7 @@ enum Scenario {
   /** A new machine has so little CPU time that it handles its messages up to 20 s late. */
   SLOW_START,
   /** The oldest member is cut off while all machines measure CPU contention. */
-  SATURATED,
+  ISOLATED,
   /** The oldest member is cut off while its log is blocked. */
   BLOCKED_LOG,
   /** A new process takes the address of the oldest member, which still runs. Calls take 6 s. */
@@ -171,7 +171,7 @@ enum Scenario {
               .waitSeconds(5)
               .starve(20_000, last)
               .waitSeconds(20);
-      case SATURATED -> s.mayEnd(1).saturate(all).isolate(1).waitSeconds(40);
+      case ISOLATED -> s.mayEnd(1).isolate(1).waitSeconds(40);
       case BLOCKED_LOG -> s.mayEnd(1).blockLog(1, true).isolate(1).waitSeconds(30);
       case ADDRESS_TAKEOVER -> s.mayEnd(1).slowCalls().takeAddress(1).waitSeconds(30);
       case MANUAL_DOWN ->

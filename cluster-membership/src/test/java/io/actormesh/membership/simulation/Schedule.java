@@ -218,11 +218,6 @@ final class Schedule {
         });
   }
 
-  /** Makes machines measure CPU contention, although they remain responsive. */
-  Schedule saturate(int... numbers) {
-    return onMachines("saturate", machine -> machine.slowdown = 25, numbers);
-  }
-
   /** Blocks or unblocks a machine's log. While it is blocked, neither work nor process can stop. */
   Schedule blockLog(int number, boolean blocked) {
     return onMachines(blocked ? "block log" : "unblock log", m -> m.logBlocked = blocked, number);

@@ -19,9 +19,6 @@ final class World {
   /** The number of nanoseconds in a millisecond. */
   static final long MILLI = 1_000_000;
 
-  /** The time without any member after which the waiting processes form a new mesh. */
-  private static final int REFORM_AFTER_SECONDS = 10;
-
   final VirtualTime time = VirtualTime.startingAt(0);
   final SplittableRandom random;
   final Network network;
@@ -38,7 +35,6 @@ final class World {
   private final List<Node> nodes = new ArrayList<>();
   private final List<Node> ring = new ArrayList<>();
   private final List<Node> alive = new ArrayList<>();
-  private int secondsWithoutMembers;
 
   World(Schedule schedule, Protocol.Factory first, Protocol.Factory second) {
     this.random = new SplittableRandom(schedule.seed).split();
@@ -60,7 +56,6 @@ final class World {
     for (Node node : processes()) {
       node.cluster.start(state, state.members);
     }
-    after(1_000, this::reformIfShutDown);
   }
 
   /** Starts a process that joins the mesh. A process that still has the address loses it. */
@@ -95,24 +90,6 @@ final class World {
               start(machine);
             }
           });
-    }
-  }
-
-  /** Forms a new mesh for an earlier release when no member is left, which it can only infer. */
-  private void reformIfShutDown() {
-    after(1_000, this::reformIfShutDown);
-    for (Node node : alive) {
-      if (node.cluster.status() != Status.UNKNOWN) {
-        secondsWithoutMembers = 0;
-        return;
-      }
-    }
-    if (++secondsWithoutMembers >= REFORM_AFTER_SECONDS
-        && alive.stream().anyMatch(node -> node.protocol().currentRelease() == null)) {
-      Node founder = alive.get(0);
-      if (alive.stream().allMatch(other -> network.reaches(founder, other))) {
-        founder.formation.form();
-      }
     }
   }
 

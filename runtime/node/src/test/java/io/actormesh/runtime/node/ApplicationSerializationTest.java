@@ -11,7 +11,6 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.typesafe.config.ConfigFactory;
-import io.actormesh.membership.cluster.Membership;
 import io.actormesh.membership.formation.CompatibilityExchange;
 import io.actormesh.membership.registry.ControlMessage;
 import java.util.List;
@@ -99,13 +98,10 @@ class ApplicationSerializationTest {
   private static void assertJoinMessagesAreReadable(MeshNode first, MeshNode second)
       throws Exception {
     for (List<MeshNode> pair : List.of(List.of(first, second), List.of(second, first))) {
-      var confirmed =
+      var mismatches =
           new CompatibilityExchange(pair.get(0).system())
-              .confirmsMembership(
-                  Cluster.get(pair.get(1).system()).selfMember().address(),
-                  Membership.nodeId(pair.get(0).system()),
-                  0);
-      assertThat(confirmed.toCompletableFuture().get(30, SECONDS)).isTrue();
+              .mismatchesWith(Cluster.get(pair.get(1).system()).selfMember().address());
+      assertThat(mismatches.toCompletableFuture().get(30, SECONDS)).isEmpty();
     }
   }
 
