@@ -30,9 +30,7 @@ public record InstanceEntry(
     Map<String, String> labels) {
 
   public InstanceEntry {
-    // Entries from nodes of an older release lack these fields.
-    why = why == null ? "" : why;
-    labels = labels == null ? Map.of() : Map.copyOf(labels);
+    labels = Map.copyOf(labels);
     if (weight < 0) {
       throw new IllegalArgumentException("weight: " + weight + " (expected: >= 0)");
     }

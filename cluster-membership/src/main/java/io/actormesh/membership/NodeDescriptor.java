@@ -16,7 +16,7 @@ import org.jetbrains.annotations.ApiStatus;
  * @param linkPort the port of the data link, or 0 if the node has none
  * @param httpPort the port of the HTTP ingress, or 0 if the node has none
  * @param adminPort the admin port, or 0 if the node has none
- * @param codecs the codecs that the node reads in addition to those of every release
+ * @param codecs the codecs that the node reads in addition to the standard ones
  * @hidden
  */
 @ApiStatus.Internal
@@ -39,8 +39,7 @@ public record NodeDescriptor(
       throw new IllegalArgumentException("name: '" + name + "' (expected: not blank)");
     }
     labels = Map.copyOf(labels);
-    // Entries from nodes of an older release lack this field.
-    codecs = codecs == null ? Set.of() : Set.copyOf(codecs);
+    codecs = Set.copyOf(codecs);
     requirePort("linkPort", linkPort);
     requirePort("httpPort", httpPort);
     requirePort("adminPort", adminPort);

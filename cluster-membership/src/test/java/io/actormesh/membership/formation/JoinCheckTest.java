@@ -180,14 +180,6 @@ class JoinCheckTest {
   }
 
   @Test
-  void joinsThroughMemberThatReportsNoMemberList() {
-    members = List.of();
-    start();
-    time.advance(latency);
-    assertThat(contacts).containsExactly("a");
-  }
-
-  @Test
   void forgetsMeshWhoseMembersHaveStopped() {
     statuses.put("c", NodeStatus.ABSENT);
     start();

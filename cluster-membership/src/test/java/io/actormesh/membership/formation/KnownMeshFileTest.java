@@ -83,7 +83,7 @@ class KnownMeshFileTest {
   }
 
   @Test
-  void outdatedMarkSurvivesRestartAndLeavesTheListForOlderReleases() throws IOException {
+  void outdatedMarkSurvivesRestartAndLeavesTheListUnchanged() throws IOException {
     RememberedCluster cluster = new RememberedCluster(MESH, "id-1", "");
     file().save(cluster);
     String content = Files.readString(storedFile());

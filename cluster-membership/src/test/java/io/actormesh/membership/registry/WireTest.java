@@ -117,15 +117,6 @@ class WireTest {
         .containsExactly(InstanceState.SERVING);
   }
 
-  @Test
-  void fieldsOmittedByOlderReleaseGetDefaultValues() throws IOException {
-    ObjectNode envelope = tree(new RegistryMessage.Announce(entry()));
-    ((ObjectNode) envelope.at("/word/entry")).remove("sinceMillis");
-    ((ObjectNode) envelope.at("/word/entry/services/cart/instances/0"))
-        .remove(List.of("why", "sinceMillis", "labels"));
-    assertThat(read(envelope)).isEqualTo(new Envelope(new RegistryMessage.Announce(entry())));
-  }
-
   private static ObjectNode tree(RegistryMessage message) throws IOException {
     return (ObjectNode) CBOR.readTree(CBOR.writeValueAsBytes(new Envelope(message)));
   }

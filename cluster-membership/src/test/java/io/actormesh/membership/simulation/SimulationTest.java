@@ -3,8 +3,11 @@ package io.actormesh.membership.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.actormesh.membership.MemberStatus;
+import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.simulation.Outcome.Violation;
 import io.actormesh.test.OptimizingJvm;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -63,9 +66,7 @@ class SimulationTest {
 
   @Test
   void findsASecondMeshIfEachSideOfASplitRemovesTheOther() {
-    Outcome outcome =
-        Simulation.run(
-            Scenario.SPLIT_LONG.schedule(1, SIZE), MissingStep.CONFIRMATION_BY_A_MAJORITY::create);
+    Outcome outcome = Simulation.run(Scenario.SPLIT_LONG.schedule(1, SIZE), AutoDowning::new);
 
     assertThat(outcome.violations()).containsKey(Violation.SECOND_MESH);
   }
@@ -82,5 +83,30 @@ class SimulationTest {
 
     assertThat(Simulation.run(outage, neverResumes).violations())
         .containsKey(Violation.NO_RECOVERY);
+  }
+
+  /** A process that ignores the lease, and downs every member that it cannot reach. */
+  private static final class AutoDowning extends ProductionProtocol {
+
+    AutoDowning(Host host) {
+      super(host);
+    }
+
+    @Override
+    public void onView(MembershipView view) {
+      view.members().stream()
+          .filter(member -> !member.reachable() && member.status() != MemberStatus.DOWN)
+          .forEach(member -> host.timers().schedule(Duration.ZERO, () -> down(member.id())));
+    }
+
+    @Override
+    public boolean mayStartCall() {
+      return true;
+    }
+
+    @Override
+    public void beforeStart(Runnable start) {
+      start.run();
+    }
   }
 }
