@@ -13,7 +13,6 @@ import io.actormesh.runtime.config.TextRule;
 import io.actormesh.runtime.link.CallValues;
 import io.actormesh.runtime.link.OperationKey;
 import io.actormesh.runtime.link.OutboundCall;
-import io.actormesh.runtime.link.frame.BasicBaggage;
 import io.actormesh.runtime.link.frame.CallValueFrames;
 import io.actormesh.runtime.link.frame.FullBaggageFrame;
 import io.actormesh.runtime.link.frame.LinkProtocolException;
@@ -50,7 +49,7 @@ public record ClusterCall(
   private static final Duration MAX_TIMEOUT = Duration.ofDays(365);
   private static final int MAX_ATTEMPT = 1 << 16;
 
-  /** An invalid request ID, which every release reads as absent. */
+  /** An invalid request ID, which the receiver reads as absent. */
   private static final String NO_REQUEST_ID = " ";
 
   public ClusterCall {
@@ -88,7 +87,9 @@ public record ClusterCall(
       writeText(out, identity == null ? "" : identity);
       writeText(out, trace == null ? "" : trace.traceparent());
       writeText(out, trace == null ? "" : trace.state());
-      Map<String, String> entries = BasicBaggage.entries(values.baggage());
+      // Any other baggage is in the optional fields.
+      Map<String, String> entries =
+          values.baggage().isBasic() ? values.baggage().toMap() : Map.of();
       out.writeByte(entries.size());
       entries.forEach(
           (name, value) -> {
@@ -126,7 +127,7 @@ public record ClusterCall(
       TraceContext trace = TraceContext.parse(readText(in), readText(in)).orElse(null);
       Baggage baggage = Baggage.EMPTY;
       for (int entries = in.readUnsignedByte(); entries > 0; entries--) {
-        baggage = BasicBaggage.withReceived(baggage, readText(in), readText(in));
+        baggage = baggage.with(readText(in), readText(in));
       }
       InheritedValues inherited = InheritedValues.NONE;
       if (in.isReadable()) {

@@ -61,7 +61,6 @@ final class RemoteIngress {
   private final RemoteLink link;
   private volatile Upstream upstream;
   private volatile IngressStatus status = IngressStatus.CONNECTING;
-  private volatile boolean acceptsStreams = true;
   private volatile boolean closed;
 
   // Only one check is in flight at a time, so these fields have one writer at a time.
@@ -111,11 +110,6 @@ final class RemoteIngress {
 
   IngressStatus status() {
     return status;
-  }
-
-  /** Returns false if the latest health check showed that the ingress serves no streaming calls. */
-  boolean acceptsStreams() {
-    return acceptsStreams;
   }
 
   void start() {
@@ -200,7 +194,6 @@ final class RemoteIngress {
       finish();
       if (response.status() == 200 && response.headers().contains(ClusterProtocol.VERSION_HEADER)) {
         lastCheckFailed = false;
-        acceptsStreams = response.headers().contains(ClusterProtocol.STREAMS_HEADER);
         update(IngressStatus.up(ExportState.parse(response.body().utf8String())));
         if (environment.ticker().nowNanos() - openedNanos > MAX_AGE.toNanos()) {
           reconnect();

@@ -95,16 +95,6 @@ final class RemoteOutcome {
             "The call cannot be sent to another cluster: " + cause.getMessage()));
   }
 
-  void failStreamsUnsupported() {
-    fail(
-        RemoteFailure.of(
-            FailureCode.INCOMPATIBLE,
-            Started.NO,
-            "Ingress "
-                + ingress.label()
-                + " does not accept streaming calls from other clusters. Upgrade that cluster."));
-  }
-
   void failTooLarge() {
     fail(
         new RemoteFailure(

@@ -59,8 +59,7 @@ final class RemoteStreamRequest extends ClusterChannel implements RemoteAttempt,
     try {
       if (isCallCompleted() || call.deadlineNanos() - now <= 0) {
         failCall(() -> outcome.failAtDeadline(false));
-      } else if (!ingress.acceptsStreams()) {
-        failCall(outcome::failStreamsUnsupported);
+
       } else {
         start(ClusterCall.of(call, now).encode(payload), call.maxDeadlineNanos() - now);
       }
@@ -101,8 +100,7 @@ final class RemoteStreamRequest extends ClusterChannel implements RemoteAttempt,
               broken(
                   StreamFault.LOST,
                   failure == null ? "its response has ended" : "" + failure.getMessage()));
-    } else if (response.status() == 404) {
-      abortCall(outcome::failStreamsUnsupported);
+
     } else {
       RemoteProblems.Collector problem = new RemoteProblems.Collector(response);
       readBody(response, problem, failure -> failCall(() -> outcome.fail(problem.read())));

@@ -57,9 +57,6 @@ final class CallerConnection implements Connection, ConnectionMonitor.Monitored,
   private Liveness liveness = Liveness.ALIVE;
   private long pings;
   private LinkFailure failure = LinkFailure.BROKEN;
-  private boolean peerReportsDelivery;
-  private boolean peerKeepsOrder;
-  private boolean peerReadsFullBaggage;
   private @Nullable String closeDetail;
   private @Nullable CloseReason peerCloseReason;
 
@@ -152,11 +149,8 @@ final class CallerConnection implements Connection, ConnectionMonitor.Monitored,
    * Writes a call whose deadline has not passed. The frames are flushed by the next {@link #flush}.
    */
   void write(OutboundCall call, long nowNanos) {
-    call.keptInOrder = peerKeepsOrder;
-    Refusal refusal =
-        !peerKeepsOrder && call.values().followsAnother()
-            ? OrderGate.OUT_OF_ORDER
-            : shares().checkStreams(call, nowNanos);
+    call.keptInOrder = true;
+    Refusal refusal = shares().checkStreams(call, nowNanos);
     if (refusal != null) {
       shares().release(call);
       resources.wheel().remove(call);
@@ -180,7 +174,7 @@ final class CallerConnection implements Connection, ConnectionMonitor.Monitored,
     }
     long micros = Math.max(1, (call.deadlineNanos() - nowNanos) / 1000);
     ByteBuf out = outbox.nextFrameBuffer();
-    CallValueFrames.write(writer, out, call.values(), peerReadsFullBaggage);
+    CallValueFrames.write(writer, out, call.values());
     int start = CallFrame.begin(writer, out, call, operation, caller, micros);
     writePayload(call, payload, out, start);
     Flow.Publisher<ByteBuf> argument = call.argument();
@@ -188,10 +182,6 @@ final class CallerConnection implements Connection, ConnectionMonitor.Monitored,
       streams.openWriter(call.linkId, argument, false);
     }
     resources.wheel().add(call, call.maxDeadlineNanos() + GRACE_NANOS);
-    if (!peerReportsDelivery && call.values().ordered() && !call.key().oneWay()) {
-      // Waiting for the reply instead would deadlock an actor that replies after a later message.
-      call.onDelivered();
-    }
   }
 
   private void writePayload(OutboundCall call, @Nullable ByteBuf payload, ByteBuf out, int start) {
@@ -348,9 +338,6 @@ final class CallerConnection implements Connection, ConnectionMonitor.Monitored,
     identity = context.identity(channel);
     writer.setVersion(welcome.version());
     shares = new ConnectionShares(welcome, context);
-    peerReportsDelivery = welcome.reportsDelivery();
-    peerKeepsOrder = welcome.keepsOrder();
-    peerReadsFullBaggage = welcome.readsFullBaggage();
     credits.init(welcome.calls(), welcome.bytes());
     maxPayloadBytes = Math.min(maxPayloadBytes, welcome.maxPayloadBytes());
     silenceDetector =

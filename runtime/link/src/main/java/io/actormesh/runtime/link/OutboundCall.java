@@ -193,7 +193,10 @@ public abstract class OutboundCall extends OutboundSlot implements Claimant {
     return replayed;
   }
 
-  /** Returns whether this call was written to a peer that accepts a window of ordered messages. */
+  /**
+   * Returns whether this call was written to a link, whose peer accepts a window of ordered
+   * messages.
+   */
   public final boolean isKeptInOrder() {
     return keptInOrder;
   }

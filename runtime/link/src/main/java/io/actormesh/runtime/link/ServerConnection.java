@@ -319,10 +319,7 @@ final class ServerConnection implements Connection, ConnectionMonitor.Monitored,
             decision.version(),
             limits.creditCalls(),
             limits.creditBytes(),
-            limits.maxPayloadBytes(),
-            true,
-            true,
-            true));
+            limits.maxPayloadBytes()));
     if (renewalPending) {
       writer.renew(outbox.nextFrameBuffer());
     }

@@ -10,7 +10,7 @@ import java.util.HexFormat;
  * @param failures the number of recorded failures, or -1 if it is unknown
  * @param lastError the error of the last recorded failure, or an empty string
  * @param forced whether an operator has requested that the last call be evaluated again
- * @param legacy whether the event was written by a release that records no origin
+ * @param legacy whether the event is stored without an origin
  */
 public record DeliveryAttempt(
     long token, int failures, String lastError, boolean forced, boolean legacy) {

@@ -18,43 +18,40 @@ record ReuseMark(String delivery, String step, @Nullable String name) {
   private static final Pattern TOKEN =
       Pattern.compile(Pattern.quote(PREFIX) + "[0-9a-f]{8} [0-9a-f]{8}]");
 
-  /** The text without which Preview 7 ignores a mark. */
-  private static final String PREVIEW_7_TEXT =
+  /** The end of the refusal. An unversioned mark counts only together with this exact text. */
+  private static final String REFUSAL =
       " was already used for a different message in this delivery. Use a different one for each call.";
 
-  /** Returns the marks in an error, without those of Preview 7. */
+  /** Returns the marks in an error, without the unversioned ones. */
   static Stream<String> tokensIn(String error) {
     return TOKEN.matcher(error).results().map(MatchResult::group);
   }
 
   /** Returns whether an error marks any request of this step. */
   boolean isIn(String error) {
-    return !error.isEmpty() && (error.contains(start()) || error.contains(preview7Text()));
+    return !error.isEmpty() && (error.contains(start()) || error.contains(refusal()));
   }
 
   /** Returns whether an error marks the request of this step that has the given hash. */
   boolean isIn(String error, String content) {
-    return error.contains(token(content)) || error.contains(preview7Token(content));
-  }
-
-  /** Returns the mark of a request, followed by the form that Preview 7 reads. */
-  String format(String content) {
-    return token(content) + preview7Token(content);
+    return error.contains(token(content)) || error.contains(unversionedToken(content));
   }
 
   private String start() {
     return PREFIX + hash(delivery, step) + " ";
   }
 
-  private String token(String content) {
+  /** Returns the mark of the request that has the given hash. */
+  String token(String content) {
     return start() + hash(delivery, step, content) + "]";
   }
 
-  private String preview7Text() {
-    return (name == null ? "The idempotency key" : "The step '" + name + "'") + PREVIEW_7_TEXT;
+  /** Returns the reason for refusing a request of this step. */
+  String refusal() {
+    return (name == null ? "The idempotency key" : "The step '" + name + "'") + REFUSAL;
   }
 
-  private String preview7Token(String content) {
+  private String unversionedToken(String content) {
     return " [request " + hash(step, content) + "]";
   }
 

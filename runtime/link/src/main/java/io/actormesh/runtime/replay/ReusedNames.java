@@ -53,13 +53,9 @@ public final class ReusedNames {
 
   private static Optional<String> check(
       String lastError, ReuseMark mark, String content, boolean differs, boolean refused) {
-    // After a rollback, Preview 7 recognizes a mark only if the error also contains this exact
-    // text.
-    String text =
-        (mark.name() == null ? "The idempotency key" : "The step '" + mark.name() + "'")
-            + " was already used for a different message in this delivery. Use a different one for each call.";
+    String text = mark.refusal();
     if (differs || mark.isIn(lastError, content)) {
-      return Optional.of(text + mark.format(content));
+      return Optional.of(text + mark.token(content));
     }
     // With the mark of an equal request, a redelivery would refuse the first call too.
     return refused ? Optional.of(text) : Optional.empty();

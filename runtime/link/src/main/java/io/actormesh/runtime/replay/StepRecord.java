@@ -14,7 +14,7 @@ import org.apache.pekko.util.ByteString;
  * @param complete whether no delivery can have made the call without this record
  * @param call the hash that identifies the answered call in the error of a delivery
  * @param failures the number of failed deliveries before the answer. In an open record, these two
- *     numbers hold {@link #notBefore} instead, which older releases ignore
+ *     numbers hold {@link #notBefore} instead
  * @param payload the encoded reply, or the text of the rejection or of the last failure
  */
 public record StepRecord(
@@ -29,7 +29,7 @@ public record StepRecord(
   private static final byte FORMAT = 1;
   private static final int HEADER_BYTES = 16;
 
-  // The flags share one byte. Older releases read any value other than 0 as "may have run".
+  // The flags share one byte.
   private static final int STARTED = 1;
   private static final int UNRECORDED = 2;
   private static final int IN_DOUBT = 4;

@@ -2,11 +2,8 @@ package io.actormesh.runtime.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.actormesh.router.HeaderDigest;
 import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.RuleHeader;
-import io.actormesh.runtime.link.frame.BaggageFrame;
-import io.actormesh.runtime.link.frame.FrameFields;
 import io.actormesh.runtime.link.frame.FrameType;
 import io.actormesh.runtime.link.frame.FullBaggageFrame;
 import io.actormesh.runtime.link.frame.Welcome;
@@ -19,7 +16,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests how a link sends baggage that exceeds the limits of earlier releases. */
+/** Tests how a link sends baggage that exceeds the limits of the BAGGAGE frame. */
 class FullBaggageTest {
 
   private static final String TOKEN = "t".repeat(700);
@@ -34,28 +31,8 @@ class FullBaggageTest {
   }
 
   @Test
-  void currentReleaseReceivesEverything() throws IOException {
-    assertThat(FullBaggageFrame.read(send(baggage(40), true))).isEqualTo(baggage(40));
-  }
-
-  @Test
-  void earlierReleaseReceivesRuleHeadersAsEntriesAndLongValuesAsDigests() throws IOException {
-    ByteBuf frame = send(baggage(14), false);
-
-    assertThat(readAsEarlierRelease(frame.duplicate()).toMap())
-        .hasSize(16)
-        .containsEntry("x-13", "13")
-        .containsEntry("token", HeaderDigest.of(TOKEN));
-    Baggage forwarded = BaggageFrame.read(frame);
-    assertThat(forwarded.get("token")).isNull();
-    assertThat(forwarded.forRule("token")).isEqualTo(HeaderDigest.of(TOKEN));
-  }
-
-  @Test
-  void earlierReleaseCanAddEntriesIfRuleHeadersAreOmitted() throws IOException {
-    Baggage received = readAsEarlierRelease(send(baggage(40), false));
-
-    assertThat(received.with("own", "1").toMap()).containsKeys("z-tenant", "token", "own");
+  void peerReceivesEverything() throws IOException {
+    assertThat(FullBaggageFrame.read(send(baggage(40)))).isEqualTo(baggage(40));
   }
 
   private static Baggage baggage(int ruleHeaders) {
@@ -66,7 +43,7 @@ class FullBaggageTest {
     return Baggage.of(Map.of("z-tenant", "acme", "token", TOKEN)).withRuleHeaders(headers);
   }
 
-  private ByteBuf send(Baggage baggage, boolean readsFullBaggage) throws IOException {
+  private ByteBuf send(Baggage baggage) throws IOException {
     try (ServerSocket socket = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
       client
           .transport()
@@ -74,18 +51,10 @@ class FullBaggageTest {
           .send(TestCall.echo("x").with(baggage));
       try (RawPeer peer = RawPeer.accept(socket)) {
         peer.expect(FrameType.HELLO);
-        Welcome welcome = new Welcome(1, 100, 1000, 1000, true, readsFullBaggage, false);
+        Welcome welcome = new Welcome(1, 100, 1000, 1000);
         peer.send((writer, out) -> writer.welcome(out, welcome));
-        return peer.expect(readsFullBaggage ? FrameType.FULL_BAGGAGE : FrameType.BAGGAGE);
+        return peer.expect(FrameType.FULL_BAGGAGE);
       }
     }
-  }
-
-  private static Baggage readAsEarlierRelease(ByteBuf in) {
-    Baggage baggage = Baggage.EMPTY;
-    for (int i = FrameFields.readInt(in, 16, "baggage entry count"); i > 0; i--) {
-      baggage = baggage.with(FrameFields.readText(in), FrameFields.readText(in));
-    }
-    return baggage;
   }
 }

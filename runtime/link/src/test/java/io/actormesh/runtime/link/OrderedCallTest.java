@@ -4,7 +4,6 @@ import static io.actormesh.runtime.link.LinkContract.awaitOutcome;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.actormesh.runtime.link.frame.FrameFields;
 import io.actormesh.runtime.link.frame.FrameType;
 import io.actormesh.runtime.link.frame.Welcome;
 import java.io.IOException;
@@ -41,9 +40,7 @@ class OrderedCallTest {
       TestCall call = send(socket);
       try (RawPeer peer = RawPeer.accept(socket)) {
         peer.expect(FrameType.HELLO);
-        peer.send(
-            (writer, out) ->
-                writer.welcome(out, new Welcome(1, 100, 1000, 1000, true, true, false)));
+        peer.send((writer, out) -> writer.welcome(out, new Welcome(1, 100, 1000, 1000)));
         peer.expect(FrameType.ORDERED);
         long id = peer.expect(FrameType.CALL).readLong();
         assertThat(call.isDelivered()).isFalse();
@@ -54,44 +51,6 @@ class OrderedCallTest {
         Refusal failure = Refusal.of(RefusalReason.FAILED, "threw");
         peer.send((writer, out) -> writer.refuse(out, id, LoadReport.NONE, 0, 0, failure));
         awaitOutcome(call, "refused FAILED");
-      }
-    }
-  }
-
-  @Test
-  void requestToAnEarlierReleaseCountsAsDeliveredOnceItIsWritten() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-      TestCall call = send(socket);
-      try (RawPeer peer = RawPeer.accept(socket)) {
-        peer.expect(FrameType.HELLO);
-        peer.send(
-            FrameType.HELLO,
-            0,
-            out -> {
-              out.writeByte(1);
-              FrameFields.writeVarint(out, 100);
-              FrameFields.writeVarint(out, 1000);
-              FrameFields.writeVarint(out, 1000);
-            });
-
-        await().until(call::isDelivered);
-        assertThat(call.outcomes()).isEmpty();
-        assertThat(call.isKeptInOrder()).isFalse();
-      }
-    }
-  }
-
-  @Test
-  void messageOfAWindowIsNotSentToAnEarlierRelease() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-      TestCall call = send(socket, new MessageOrder(1, 3, 2));
-      try (RawPeer peer = RawPeer.accept(socket)) {
-        peer.expect(FrameType.HELLO);
-        peer.send(
-            (writer, out) ->
-                writer.welcome(out, new Welcome(1, 100, 1000, 1000, true, true, false)));
-
-        awaitOutcome(call, "refused RECALLED");
       }
     }
   }

@@ -62,9 +62,7 @@ public final class RawPeer implements AutoCloseable {
   static RawPeer server(ServerSocket serverSocket) throws IOException {
     RawPeer peer = accept(serverSocket);
     peer.expect(FrameType.HELLO);
-    peer.send(
-        (writer, out) ->
-            writer.welcome(out, new Welcome(1, 100, 1 << 20, 1 << 20, false, false, false)));
+    peer.send((writer, out) -> writer.welcome(out, new Welcome(1, 100, 1 << 20, 1 << 20)));
     return peer;
   }
 

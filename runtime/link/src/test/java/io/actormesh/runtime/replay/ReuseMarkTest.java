@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class ReuseMarkTest {
-  /** The refusal of the second request, as Preview 7 stores it. */
-  private static final String PREVIEW_7 =
+  /** The refusal of the second request, with an unversioned mark. */
+  private static final String UNVERSIONED =
       "The step 'pay' was already used for a different message in this delivery. Use a different one for each call. [request 81e0095f]";
 
   private static final String MARK = " [reused/1 a9d06d9b 572ce775]";
@@ -50,11 +50,12 @@ class ReuseMarkTest {
   }
 
   @Test
-  void refusalHasTheMarkAndAllThatPreview7Reads() {
+  void refusalEndsWithTheMark() {
     DeliveryScope scope = scope("event", "");
 
     assertThat(refusal(scope, pay("visa"))).isNull();
-    assertThat(refusal(scope, pay("amex"))).isEqualTo(PREVIEW_7.replace(" [", MARK + " ["));
+    assertThat(refusal(scope, pay("amex")))
+        .isEqualTo(UNVERSIONED.replace(" [request 81e0095f]", MARK));
   }
 
   @Test
@@ -65,9 +66,9 @@ class ReuseMarkTest {
   }
 
   @Test
-  void markOfPreview7RefusesOnlyItsRequest() {
-    assertThat(refusal(scope("event", PREVIEW_7), pay("amex"))).contains(MARK);
-    assertThat(refusal(scope("event", PREVIEW_7), pay("visa"))).isNull();
+  void unversionedMarkRefusesOnlyItsRequest() {
+    assertThat(refusal(scope("event", UNVERSIONED), pay("amex"))).contains(MARK);
+    assertThat(refusal(scope("event", UNVERSIONED), pay("visa"))).isNull();
   }
 
   @Test

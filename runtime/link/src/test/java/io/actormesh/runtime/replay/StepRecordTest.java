@@ -9,13 +9,13 @@ import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.Test;
 
 class StepRecordTest {
-  /** A record that Preview 6 has stored after two attempts, of which one may have run. */
+  /** A record that was stored without a delay after two attempts, of which one may have run. */
   private static final ByteString OPEN =
       ByteString.fromArray(
           HexFormat.of().parseHex("0100" + "00000002" + "0101" + "0000000000000000" + "78"));
 
   @Test
-  void openRecordOfPreview6MayRunAtOnce() {
+  void openRecordWithoutADelayMayRunAtOnce() {
     StepRecord record = StepRecord.read(OPEN);
 
     assertThat(record)
@@ -29,7 +29,7 @@ class StepRecordTest {
   }
 
   @Test
-  void knowledgeOfAttemptsIsInTheByteThatPreview7ReadsAsMayHaveRun() {
+  void knowledgeOfAttemptsIsInOneByte() {
     StepRecord initial = StepRecord.initial(false);
     List<StepRecord> records =
         List.of(
@@ -46,7 +46,7 @@ class StepRecordTest {
   }
 
   @Test
-  void delayChangesOnlyTheBytesThatPreview6IgnoresInAnOpenRecord() {
+  void delayChangesOnlyTheUnusedBytesOfAnOpenRecord() {
     Instant time = Instant.parse("2027-01-04T10:00:00.123Z");
     ByteString waiting = StepRecord.read(OPEN).waitingUntil(time).toBytes();
 

@@ -5,8 +5,8 @@ import io.netty.buffer.ByteBuf;
 import java.util.Map;
 
 /**
- * The BAGGAGE frame, which carries the baggage of the next call. It is a separate, optional frame
- * so that older nodes can skip it and still serve the call.
+ * The BAGGAGE frame, which carries the baggage of the next call if it is {@linkplain
+ * Baggage#isBasic basic}.
  */
 public final class BaggageFrame {
 
@@ -14,7 +14,7 @@ public final class BaggageFrame {
 
   public static void write(FrameWriter writer, ByteBuf out, Baggage baggage) {
     int start = writer.begin(out, FrameType.BAGGAGE, FrameType.OPTIONAL);
-    Map<String, String> values = BasicBaggage.entries(baggage);
+    Map<String, String> values = baggage.toMap();
     FrameFields.writeVarint(out, values.size());
     for (Map.Entry<String, String> entry : values.entrySet()) {
       FrameFields.writeText(out, entry.getKey());
@@ -32,8 +32,7 @@ public final class BaggageFrame {
     try {
       Baggage baggage = Baggage.EMPTY;
       for (int i = 0; i < size; i++) {
-        baggage =
-            BasicBaggage.withReceived(baggage, FrameFields.readText(in), FrameFields.readText(in));
+        baggage = baggage.with(FrameFields.readText(in), FrameFields.readText(in));
       }
       return baggage;
     } catch (IllegalArgumentException invalid) {

@@ -25,14 +25,9 @@ public final class CallValueFrames {
   private @Nullable MessageOrder order;
   private UploadTimeout upload = UploadTimeout.FIXED;
 
-  /**
-   * Writes one frame for each value that is present.
-   *
-   * @param fullBaggage whether the peer reads FULL_BAGGAGE frames
-   */
-  public static void write(
-      FrameWriter writer, ByteBuf out, CallValues values, boolean fullBaggage) {
-    if (fullBaggage && !values.baggage().isBasic()) {
+  /** Writes one frame for each value that is present. */
+  public static void write(FrameWriter writer, ByteBuf out, CallValues values) {
+    if (!values.baggage().isBasic()) {
       FullBaggageFrame.write(writer, out, values.baggage());
     } else if (!values.baggage().isEmpty()) {
       BaggageFrame.write(writer, out, values.baggage());

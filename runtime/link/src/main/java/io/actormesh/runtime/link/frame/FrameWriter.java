@@ -103,7 +103,7 @@ public final class FrameWriter {
     end(out, start);
   }
 
-  /** Writes the optional last field of a REFUSE frame. Older nodes ignore this field. */
+  /** Writes the optional last field of a REFUSE frame. */
   private static void writeLimit(ByteBuf out, @Nullable LimitReached limit) {
     if (limit != null) {
       FrameFields.writeText(out, limit.name());
@@ -118,10 +118,7 @@ public final class FrameWriter {
         : null;
   }
 
-  /**
-   * Writes a CLIENT frame, which identifies the ingress client of the next call. Older nodes skip
-   * the frame and still serve the call.
-   */
+  /** Writes a CLIENT frame, which identifies the ingress client of the next call. */
   public void client(ByteBuf out, int hash) {
     int start = begin(out, FrameType.CLIENT, FrameType.OPTIONAL);
     out.writeInt(hash);
@@ -155,7 +152,6 @@ public final class FrameWriter {
     end(out, start);
   }
 
-  /** Writes a RENEW frame. Older nodes skip the frame and keep their connection. */
   public void renew(ByteBuf out) {
     end(out, begin(out, FrameType.RENEW, FrameType.OPTIONAL));
   }

@@ -9,28 +9,17 @@ import io.netty.buffer.ByteBuf;
  * @param calls the initial flow control credit in calls
  * @param bytes the initial flow control credit in payload bytes
  * @param maxPayloadBytes the maximum payload size that the server accepts
- * @param reportsDelivery whether the server sends DELIVERED frames; earlier releases omit the field
- * @param readsFullBaggage whether the server reads FULL_BAGGAGE frames; earlier releases omit the
- *     field
- * @param keepsOrder whether the server reads SEQUENCE frames; earlier releases omit the field
  */
-public record Welcome(
-    int version,
-    long calls,
-    long bytes,
-    int maxPayloadBytes,
-    boolean reportsDelivery,
-    boolean readsFullBaggage,
-    boolean keepsOrder) {
+public record Welcome(int version, long calls, long bytes, int maxPayloadBytes) {
 
   void write(ByteBuf out) {
     out.writeByte(version);
     FrameFields.writeVarint(out, calls);
     FrameFields.writeVarint(out, bytes);
     FrameFields.writeVarint(out, maxPayloadBytes);
-    out.writeBoolean(reportsDelivery);
-    out.writeBoolean(readsFullBaggage);
-    out.writeBoolean(keepsOrder);
+    // These flags announce DELIVERED, FULL_BAGGAGE and SEQUENCE frames. They are part of the
+    // wire format, because a caller may do without these frames otherwise.
+    out.writeBoolean(true).writeBoolean(true).writeBoolean(true);
   }
 
   public static Welcome read(ByteBuf in) {
@@ -38,9 +27,6 @@ public record Welcome(
         in.readUnsignedByte(),
         FrameFields.readInt(in, Integer.MAX_VALUE, "calls"),
         FrameFields.readVarint(in),
-        FrameFields.readInt(in, Integer.MAX_VALUE, "maxPayloadBytes"),
-        in.isReadable() && in.readBoolean(),
-        in.isReadable() && in.readBoolean(),
-        in.isReadable() && in.readBoolean());
+        FrameFields.readInt(in, Integer.MAX_VALUE, "maxPayloadBytes"));
   }
 }

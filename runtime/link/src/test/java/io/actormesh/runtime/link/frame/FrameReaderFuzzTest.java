@@ -158,7 +158,7 @@ class FrameReaderFuzzTest {
     List<byte[]> all = new ArrayList<>();
     Refusal refusal = Refusal.of(RefusalReason.QUEUE_FULL, "full");
     all.add(frame(out -> writer.hello(out, new Hello(1, 1, "c", "n", "n:1", 1, "m:1", 2))));
-    all.add(frame(out -> writer.welcome(out, new Welcome(1, 10, 1000, 1000, true, true, false))));
+    all.add(frame(out -> writer.welcome(out, new Welcome(1, 10, 1000, 1000))));
     all.add(frame(out -> writer.refuse(out, 1, new LoadReport(1, 2, 3, 4, 5), 6, 7, refusal)));
     all.add(frame(out -> writer.recall(out, 1)));
     all.add(frame(out -> writer.credit(out, 5, 500)));
