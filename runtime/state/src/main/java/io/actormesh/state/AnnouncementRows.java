@@ -2,7 +2,6 @@ package io.actormesh.state;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.actormesh.membership.NodeId;
 import io.actormesh.membership.database.Announcement;
 import io.actormesh.membership.database.AnnouncementStore.Entry;
 import java.sql.Connection;
@@ -11,13 +10,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * The statements for announcements. They need no table of their own: a node with an arbiter stores
  * its announcement in the member table under a reserved mesh name, and any other node in the
- * reminder table under a reserved service name. Earlier releases read neither. All methods block.
+ * reminder table under a reserved service name. All methods block.
  */
 final class AnnouncementRows {
 
@@ -33,13 +30,8 @@ final class AnnouncementRows {
 
   private record Row(String text, long renewedAt) {}
 
-  private record MeshMarker(String service, String mesh, String writer, long renewedAt) {}
-
   /** The age at which an announcement has missed four renewals. */
   private static final long EXPIRY_MILLIS = 5_000;
-
-  /** The age at which a marker of {@code MeshMarkers}, which is renewed every 10 s, is late. */
-  private static final long MARKER_EXPIRY_MILLIS = 15_000;
 
   /** The time for which a row proves that its database is not an older copy. */
   private static final long RETENTION_MILLIS = Duration.ofDays(1).toMillis();
@@ -123,9 +115,6 @@ final class AnnouncementRows {
               each -> new Row(new String(each.getBytes(1), UTF_8), each.getLong(2)))) {
         entry(row, false, tables).ifPresent(entries::add);
       }
-      Set<NodeId> announced =
-          entries.stream().map(entry -> entry.announcement().process()).collect(Collectors.toSet());
-      entries.addAll(readMarkers(connection, tables, announced));
     }
     return entries;
   }
@@ -133,41 +122,5 @@ final class AnnouncementRows {
   private static Optional<Entry> entry(Row row, boolean arbiter, Status tables) {
     boolean expired = tables.now() - Math.max(row.renewedAt(), tables.startedAt()) > EXPIRY_MILLIS;
     return AnnouncementFormat.parse(row.text(), arbiter).map(parsed -> new Entry(parsed, expired));
-  }
-
-  /** Returns the recent markers of processes that have no announcement, as in earlier releases. */
-  private static List<Entry> readMarkers(
-      Connection connection, Status tables, Set<NodeId> announced) throws SQLException {
-    List<MeshMarker> markers =
-        Jdbc.query(
-            connection,
-            "SELECT actor_key, name, message, due FROM actormesh_reminder WHERE service = '$mesh' AND due >= ?",
-            row ->
-                new MeshMarker(
-                    row.getString(1),
-                    row.getString(2),
-                    new String(row.getBytes(3), UTF_8),
-                    row.getLong(4)),
-            tables.now() - MARKER_EXPIRY_MILLIS);
-    List<Entry> entries = new ArrayList<>();
-    for (List<MeshMarker> all :
-        markers.stream().collect(Collectors.groupingBy(MeshMarker::writer)).values()) {
-      MeshMarker first = all.get(0);
-      NodeId writer = NodeId.parse(first.writer()).orElse(null);
-      if (writer != null && !announced.contains(writer)) {
-        String listed = "SELECT 1 FROM actormesh_member WHERE mesh = ? AND incarnation = ?";
-        Announcement announcement =
-            new Announcement(
-                writer,
-                first.mesh(),
-                Announcement.Stage.RUNNING,
-                tables.members()
-                    && Jdbc.exists(connection, listed, first.mesh(), writer.incarnation()),
-                all.stream().map(MeshMarker::service).collect(Collectors.toSet()),
-                all.stream().mapToLong(MeshMarker::renewedAt).max().orElseThrow());
-        entries.add(new Entry(announcement, false));
-      }
-    }
-    return entries;
   }
 }

@@ -59,8 +59,8 @@ final class Backfill {
           + " WHERE id = ?";
 
   /**
-   * Earlier releases would read this position in another collation, so it has a column that they
-   * ignore in this phase. They start from the beginning, which adds no event twice.
+   * This position is in the collation of the range, unlike the one in {@code backfill_after}, so it
+   * has its own column.
    */
   private static final String SAVE_IN_RANGE =
       "UPDATE actormesh_consumer SET repartition_after = ?, backfill_after = ?,"

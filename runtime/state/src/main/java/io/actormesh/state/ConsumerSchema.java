@@ -7,8 +7,8 @@ import java.util.List;
  * The tables and triggers of event consumers, in format 1.
  *
  * <p>Triggers on the journal maintain the pending rows, because a trigger also runs for the writes
- * of nodes that do not know a consumer, including nodes of earlier releases. A pending row covers a
- * range of one key's events. Writers only insert rows, so they never wait for an acknowledgement.
+ * of nodes that do not know a consumer. A pending row covers a range of one key's events. Writers
+ * only insert rows, so they never wait for an acknowledgement.
  */
 final class ConsumerSchema {
 
@@ -53,9 +53,7 @@ final class ConsumerSchema {
       )\
       """;
 
-  /**
-   * The paused consumers. A database of an earlier release lacks the table until the first pause.
-   */
+  /** The paused consumers. An existing database may lack the table until the first pause. */
   static final String PAUSE =
       "CREATE TABLE IF NOT EXISTS actormesh_consumer_pause (consumer_id INTEGER PRIMARY KEY)";
 

@@ -58,7 +58,7 @@ final class ConsumerTables {
     return exists(connection, "actormesh_consumer_pause");
   }
 
-  /** Adds the table of paused consumers to a database that an earlier release has created. */
+  /** Adds the table of paused consumers to a database that lacks it. */
   void ensurePauseTable(Connection connection) throws SQLException {
     if (hasPauseTable(connection)) {
       return;

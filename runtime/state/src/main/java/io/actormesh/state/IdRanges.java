@@ -32,7 +32,8 @@ final class IdRanges {
   private IdRanges() {}
 
   /**
-   * Returns the script that adds the indexes to tables of earlier releases without blocking writes.
+   * Returns the script that adds the indexes to tables without the collation "C" without blocking
+   * writes.
    */
   static String script(SqlTemplate journal, SqlTemplate states) {
     return journal.expand(INDEX.replace("%1$s", "event_journal"))

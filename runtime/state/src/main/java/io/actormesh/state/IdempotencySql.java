@@ -18,7 +18,7 @@ final class IdempotencySql {
   /** The earliest format whose readers can use a row; see {@link KeyRows}. */
   static final int FORMAT = 1;
 
-  /** The format of a stored failure, which earlier releases treat as an unknown outcome. */
+  /** The format of a stored failure. */
   static final int FAILURE_FORMAT = 3;
 
   private static final String SCHEMA =

@@ -242,7 +242,7 @@ final class JdbcStateDatabase implements StateDatabase {
             IdempotencyWrites.get(system.classicSystem()));
     boolean begun = run(steps::resume);
     if (!begun && !mayBegin) {
-      // A node of an earlier release completes an erasure without removing its marker.
+      // Stored data can contain the marker of an erasure that is already complete.
       return run(
           connection -> {
             ErasureMarkers.remove(connection, erasure);

@@ -79,16 +79,6 @@ final class JdbcStoreMarkers implements StoreMarkers {
   }
 
   @Override
-  public boolean hasTables() {
-    return run(Tables::allExist);
-  }
-
-  @Override
-  public boolean isUsedBy(String mesh, String service) {
-    return run(connection -> table.hasMeshMarker(connection, mesh, service));
-  }
-
-  @Override
   public Optional<String> identity() {
     return run(table::identity);
   }

@@ -8,12 +8,13 @@ import java.util.HexFormat;
 import org.apache.pekko.util.ByteString;
 
 /**
- * Converts between entries and rows of format 2, which a release with format 1 can still use:
+ * Converts between entries and rows of version 2, which has the layout of version 1:
  *
  * <ul>
- *   <li>The extension of a fingerprint follows the reply, where that release does not compare it.
- *   <li>A delivery's rejection without events has a longer key hash, so that release does not find
- *       it. It could never evaluate the call again otherwise.
+ *   <li>The extension of a fingerprint follows the reply, so the fingerprint column is the same in
+ *       both versions.
+ *   <li>A delivery's rejection without events has a longer key hash, which separates it from the
+ *       outcomes that are final.
  * </ul>
  */
 final class KeyRows {

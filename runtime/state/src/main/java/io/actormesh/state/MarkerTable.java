@@ -43,15 +43,6 @@ final class MarkerTable {
         + (" AND actor_key = " + database.literal(node) + " AND name = '" + NODE + "'");
   }
 
-  /** Returns whether the table has the row that {@code MeshMarkers} writes for a service. */
-  boolean hasMeshMarker(Connection connection, String mesh, String service) throws SQLException {
-    String sql =
-        "SELECT 1 FROM "
-            + ReminderTable.NAME
-            + " WHERE service = '$mesh' AND actor_key = ? AND name = ?";
-    return Jdbc.first(connection, sql, row -> true, service, mesh).isPresent();
-  }
-
   /** Returns the ID of the database, or empty if its row or the table is missing. */
   Optional<String> identity(Connection connection) throws SQLException {
     return read(connection, IDENTITY, IDENTITY);

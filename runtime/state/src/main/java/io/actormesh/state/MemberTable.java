@@ -20,15 +20,16 @@ import java.util.Objects;
 final class MemberTable implements ArbiterStore {
 
   /**
-   * The test whether a process wrote its bound {@code b} to this table. The bound is a second row,
-   * which earlier releases ignore. It records the table and the transaction that wrote it, which a
-   * standby and {@code pg_upgrade} preserve, but a dump and logical replication do not.
+   * The test whether a process wrote its bound {@code b} to this table. The bound is a second row.
+   * It records the table and the transaction that wrote it, which a standby and {@code pg_upgrade}
+   * preserve, but a dump and logical replication do not.
    */
   private static final String IS_ORIGINAL =
       "(b.address = (@table) AND b.renewal = b.xmin::text::bigint)";
 
   /**
-   * The same test for Preview 7, which never writes a row and its announcement in one transaction.
+   * The same test for a row without a bound, which a backup may contain. No process writes its row
+   * and its announcement in one transaction, but a restore does.
    */
   private static final String IS_ORIGINAL_WITHOUT_BOUND =
       """

@@ -20,9 +20,9 @@ public final class PrintTables {
    * <ul>
    *   <li>{@code consumers}: the script for event consumers, views and topics, which adds triggers
    *       to the journal table
-   *   <li>{@code idempotency-keys}: the table of idempotency keys, for a database whose other
-   *       tables were created by an earlier release
-   *   <li>{@code indexes}: optional indexes for PostgreSQL tables that an earlier release created
+   *   <li>{@code idempotency-keys}: the table of idempotency keys, for a database that has only the
+   *       other tables
+   *   <li>{@code indexes}: optional indexes for PostgreSQL tables without the collation "C"
    *   <li>{@code arbiter}: the tables for {@code actormesh.cluster.arbiter}
    *   <li>{@code views} and class names: the tables of the views in the classes' static fields
    * </ul>

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The marks of an entity whose erasure is incomplete. They replace its first and last event, or its
- * durable state, with a value that no release can read, so every recovery fails. All methods block.
+ * durable state, with a value that no serializer can read, so every recovery fails. All methods
+ * block.
  */
 final class Tombstones {
 

@@ -168,7 +168,7 @@ class MemberTableTest {
   }
 
   @Test
-  void rowDeclaresTheBoundOfItsLastRenewalOrNoneForPreview7() throws Exception {
+  void rowDeclaresTheBoundOfItsLastRenewalOrNone() throws Exception {
     Client member = new Client("shop");
     Client reader = new Client("shop");
     member.renew();
@@ -201,7 +201,7 @@ class MemberTableTest {
   }
 
   @Test
-  void rowOfPreview7IsACopyAfterARestore() throws Exception {
+  void rowWithoutABoundIsACopyAfterARestore() throws Exception {
     Client member = new Client("shop");
     Client reader = new Client("shop");
     member.claim();

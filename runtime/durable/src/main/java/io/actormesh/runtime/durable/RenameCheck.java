@@ -30,8 +30,8 @@ import org.slf4j.LoggerFactory;
  * prefix has changed.
  *
  * <p>Each manifest names the service that wrote it, so one entity of each prefix shows the prefixes
- * that a service has used, in any release. A service that has entities under its current prefix is
- * never rejected, because it may have left the others behind on purpose.
+ * that a service has used. A service that has entities under its current prefix is never rejected,
+ * because it may have left the others behind on purpose.
  */
 final class RenameCheck {
 

@@ -16,8 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param key the entity's key; for {@link Action#KEYS}, the last key of the previous page
  * @param name the name of a reminder, the consumer that erases a key after its event {@code from},
  *     the cursor of a verification, or an empty string
- * @param origin the caller, or null for the admin port, which has its own roles, and for a node of
- *     an earlier release
+ * @param origin the caller, or null for the admin port, which has its own roles
  * @hidden
  */
 @ApiStatus.Internal

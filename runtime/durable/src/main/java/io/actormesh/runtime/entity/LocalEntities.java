@@ -71,7 +71,7 @@ public record LocalEntities(
     return whileStopped(key, () -> stored.get().resumeErasure(key).thenApply(LocalEntities::reply));
   }
 
-  /** Uses the status that makes every release repeat the request. */
+  /** Uses the status that makes the sender repeat the request. */
   private static Reply reply(Erased erased) {
     return erased.complete()
         ? Reply.ofCount(erased.rows())

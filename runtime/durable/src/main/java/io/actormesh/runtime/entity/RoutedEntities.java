@@ -210,7 +210,7 @@ public final class RoutedEntities implements Entities {
         .thenApply(reply -> requireNonNull(orThrow(Action.VERIFY, reply).verification()));
   }
 
-  /** Skips the hosts that fail or do not reply, as those of an earlier release do. */
+  /** Skips the hosts that fail or do not reply. */
   private CompletionStage<Reply> askInTurn(
       Iterator<String> hosts, Function<ActorRef<Reply>, EntityRequest> request) {
     return ask(hosts.next(), request, VERIFY_TIMEOUT)

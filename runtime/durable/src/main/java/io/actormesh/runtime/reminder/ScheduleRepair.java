@@ -14,9 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Corrects the reminders of a service that were scheduled by a clock that was ahead: the wall clock
- * of a node that runs an earlier release, or a database clock that has since been set back.
- * Thread-safe.
+ * Corrects the reminders of a service that were scheduled by a clock that was ahead, such as a
+ * database clock that has since been set back. Thread-safe.
  *
  * <p>A periodic reminder has no initial delay other than its interval, so it is never legitimately
  * due more than one interval from now. Likewise, a retry is never further away than the maximum

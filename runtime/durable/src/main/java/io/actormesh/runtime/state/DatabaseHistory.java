@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param tables the identity of the tables, which a restore creates anew
  * @param server the name of the server, for messages
  * @param recovery the end of the server's last crash recovery, which the server process can
- *     outlive, or an empty string if the server or the reporting node does not provide it
+ *     outlive, or an empty string if the server does not provide it
  */
 public record DatabaseHistory(
     String database,
@@ -24,11 +24,6 @@ public record DatabaseHistory(
     String tables,
     String server,
     String recovery) {
-
-  public DatabaseHistory {
-    // Nodes of earlier releases omit this field.
-    recovery = recovery == null ? "" : recovery;
-  }
 
   /** Returns whether both values describe the same commits. */
   public boolean isSameAs(@Nullable DatabaseHistory other) {

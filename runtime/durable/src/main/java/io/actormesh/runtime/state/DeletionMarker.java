@@ -8,8 +8,8 @@ public enum DeletionMarker {
   DELETED;
 
   /**
-   * The manifest in format 1, with the ID of {@link StateSerializer}. Earlier releases cannot read
-   * it, so their recoveries and deliveries fail instead of missing the deletion.
+   * The manifest in format 1, with the ID of {@link StateSerializer}. It names no service or type,
+   * so a reader that does not know it fails instead of missing the deletion.
    */
   public static final String MANIFEST = "1/$deleted";
 }

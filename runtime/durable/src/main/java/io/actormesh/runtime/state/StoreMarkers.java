@@ -18,12 +18,6 @@ public interface StoreMarkers extends AutoCloseable {
   /** Returns whether the database contains another node's marker. */
   boolean contains(String node);
 
-  /** Returns whether the database has the tables that every release needs for stored state. */
-  boolean hasTables();
-
-  /** Returns whether the database has the marker with which a mesh announces a service. */
-  boolean isUsedBy(String mesh, String service);
-
   /** Returns the ID of the database, or empty if it has none yet. */
   Optional<String> identity();
 

@@ -9,7 +9,8 @@ import org.apache.pekko.util.ByteString;
 
 /**
  * The stored events of a workflow, in format 1. They hold results, so a replay runs no code of the
- * application. A later format adds subtypes, on which an older release fails instead of guessing.
+ * application. A later format adds subtypes, on which a reader of this format fails instead of
+ * guessing.
  */
 public sealed interface WorkflowEvent {
 

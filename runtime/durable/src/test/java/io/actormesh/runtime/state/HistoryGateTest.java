@@ -64,7 +64,7 @@ class HistoryGateTest {
     fresh.observe(recovered("0/2"), new HistoryGate.Positions(0, 120));
 
     assertThat(fresh.state()).isEqualTo(new HistoryGate.State(1, recovered("0/2"), false));
-    assertThat(recovered("0/2").isSameAs(FIRST)).as("the report of an older node").isTrue();
+    assertThat(recovered("0/2").isSameAs(FIRST)).as("a report without a recovery").isTrue();
   }
 
   private static DatabaseHistory recovered(String position) {

@@ -34,7 +34,8 @@ final class OverdueHandOffs {
   private final Supplier<String> nodeName;
   private final Timers timers;
 
-  @GuardedBy("this") private final Map<Integer, Retention> byPartition = new TreeMap<>();
+  @GuardedBy("this")
+  private final Map<Integer, Retention> byPartition = new TreeMap<>();
 
   OverdueHandOffs(String service, Supplier<String> nodeName, Timers timers) {
     this.service = service;
@@ -84,7 +85,6 @@ final class OverdueHandOffs {
         .toList();
   }
 
-  /** Returns a warning whose text nodes of earlier releases parse. */
   private NodeWarning describe(int partition, Set<String> keys) {
     String node = nodeName.get();
     String summary =

@@ -74,23 +74,6 @@ final class ClusterStorePeers implements StorePeers {
         : snapshot.candidateNodes().contains(member.id());
   }
 
-  @Override
-  public boolean hasEarlierRelease(String service) {
-    RegistrySnapshot snapshot = membership.registry().snapshot();
-    return others(KeyedServices.role(service))
-        .filter(member -> !member.roles().contains(StoreVerifier.ROLE))
-        .anyMatch(member -> !snapshot.isStarting(member.id()));
-  }
-
-  @Override
-  public Optional<NodeId> readyEarlierHost(String service) {
-    return others(KeyedServices.role(service))
-        .filter(member -> !member.roles().contains(StoreVerifier.ROLE))
-        .map(Member::id)
-        .filter(this::isReady)
-        .findFirst();
-  }
-
   /**
    * Returns whether another member depends on this node to run a cluster singleton, or soon will.
    * Pekko assigns singletons and shard coordinators to the oldest member with their role, even if

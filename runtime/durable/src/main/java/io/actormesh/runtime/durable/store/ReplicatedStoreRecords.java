@@ -17,7 +17,7 @@ import org.apache.pekko.cluster.ddata.typed.javadsl.Replicator;
 
 /**
  * The {@link StoreRecord}s of a mesh by service. They are kept in Distributed Data, so every member
- * holds them, including members of earlier releases. This class is thread-safe.
+ * holds them. This class is thread-safe.
  */
 final class ReplicatedStoreRecords {
 

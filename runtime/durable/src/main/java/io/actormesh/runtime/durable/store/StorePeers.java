@@ -15,12 +15,6 @@ interface StorePeers {
   /** Returns whether a node has announced that it is ready, even if it is now unreachable. */
   boolean isReady(NodeId node);
 
-  /** Returns whether a ready node hosts the service without verifying its database. */
-  boolean hasEarlierRelease(String service);
-
-  /** Returns such a host that has announced that it is ready, and so has found its tables. */
-  Optional<NodeId> readyEarlierHost(String service);
-
   /** Requests the status of each node. The result omits the nodes that do not reply. */
   Map<NodeId, Reply> statuses(List<NodeId> nodes);
 

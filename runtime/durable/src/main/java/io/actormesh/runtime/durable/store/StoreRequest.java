@@ -28,8 +28,7 @@ public record StoreRequest(String marker, String token, ActorRef<Reply> replyTo)
    *
    * @param location the location of the node's database, without credentials
    * @param written whether the node has committed the requested marker
-   * @param previous the token that the write has replaced, or null if there was no write or the
-   *     node runs an earlier release
+   * @param previous the token that the write has replaced, or null if there was no write
    */
   public record Reply(Status status, String location, boolean written, @Nullable String previous)
       implements ControlMessage {}

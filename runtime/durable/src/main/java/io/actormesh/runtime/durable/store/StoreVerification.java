@@ -126,15 +126,7 @@ final class StoreVerification {
   }
 
   private Verdict verify() {
-    Optional<Verdict> empty = compareWithEarlierRelease();
-    if (empty.isPresent()) {
-      withdrawClaim();
-      return empty.get();
-    }
-    // A node of an earlier release cannot write a marker. The newer hosts beside it are unverified
-    // too, so they must not reject this node.
-    List<String> services =
-        self.services().stream().filter(service -> !peers.hasEarlierRelease(service)).toList();
+    List<String> services = self.services();
     // Ready hosts are recorded first, because a crashed one can be removed during the requests.
     recordHosts(services, peers::isReady);
     Map<NodeId, Reply> statuses = peers.statuses(hosts(services));
@@ -148,30 +140,11 @@ final class StoreVerification {
       withdrawClaim();
       return compared;
     }
-    if (confirmed.containsAll(self.services())) {
+    if (confirmed.containsAll(services)) {
       return compared;
     }
     List<String> open = services.stream().filter(service -> !confirmed.contains(service)).toList();
     return claim(open, statuses).orElse(compared);
-  }
-
-  /** Returns a fault if a host of an earlier release is ready, and this database has no tables. */
-  private Optional<Verdict> compareWithEarlierRelease() {
-    for (String service : self.services()) {
-      Optional<NodeId> host = peers.readyEarlierHost(service);
-      if (host.isEmpty() || allowsSeparateH2()) {
-        continue;
-      }
-      String name = peers.name(host.get());
-      if (!markers.hasTables()) {
-        return Optional.of(Verdict.empty(service, self.location(), name));
-      }
-      // This proves nothing, because the oldest release with a database writes no such marker.
-      if (!markers.isUsedBy(self.mesh(), service)) {
-        warnOnce(Verdict.unused(service, self.location(), name));
-      }
-    }
-    return Optional.empty();
   }
 
   private void recordHosts(List<String> services, Predicate<NodeId> verified) {
@@ -271,7 +244,7 @@ final class StoreVerification {
     return peers
         .requestMarker(host, token)
         .filter(Reply::written)
-        .map(reply -> reply.previous() == null || marker(self.id()).equals(reply.previous()));
+        .map(reply -> marker(self.id()).equals(reply.previous()));
   }
 
   /** Accepts the check before the join if no host can write, as after a password rotation. */

@@ -85,12 +85,6 @@ public final class StoreVerifier implements AutoCloseable {
 
   /** Starts the verification, and returns {@link #whenVerified}. */
   public CompletionStage<Done> start() {
-    if (services.stream().anyMatch(peers::hasEarlierRelease)) {
-      LOG.info(
-          "The state database {} is only partly verified, because some nodes run an earlier"
-              + " release.",
-          location);
-    }
     node.blocking().execute(this::attempt);
     return verified;
   }

@@ -70,19 +70,6 @@ record Verdict(Kind kind, String message) {
             expected.identity()));
   }
 
-  static Verdict empty(String service, String own, String host) {
-    return new Verdict(
-        Kind.FAULTY,
-        String.format(
-            Locale.ROOT,
-            "This node's state database %s has no tables, so it is not the database in which node"
-                + " %s stores %s. This node takes no keys. Set actormesh.state.url (MESH_STATE_URL)"
-                + " to that database, and restart this node.",
-            own,
-            host,
-            service));
-  }
-
   /** Returns the warning about a database that is accepted because it has the expected ID. */
   static String possibleCopy(String service, String own, StoreRecord expected) {
     return String.format(
@@ -103,18 +90,6 @@ record Verdict(Kind kind, String message) {
             + " is set. The service no longer reads the state in that database.",
         own,
         previous.location(),
-        service);
-  }
-
-  /** Returns the warning about a database in which an earlier release has left no marker. */
-  static String unused(String service, String own, String host) {
-    return String.format(
-        Locale.ROOT,
-        "This node's state database %s shows no sign that node %s, which runs an earlier release,"
-            + " stores %s in it. Verify that both nodes have the same database, because entities"
-            + " otherwise lose their state when they move.",
-        own,
-        host,
         service);
   }
 

@@ -129,8 +129,7 @@ final class EntityVerifier {
 
   /**
    * Deletes the snapshots between two stops of the entity. It can meanwhile recover from a wrong
-   * snapshot and save another, so a further comparison must follow. Passivation follows a handoff
-   * and works on the nodes of every release.
+   * snapshot and save another, so a further comparison must follow. Passivation follows a handoff.
    */
   private CompletionStage<?> discard(String key, Verdict verdict) {
     if (++discards > MAX_DISCARDS) {

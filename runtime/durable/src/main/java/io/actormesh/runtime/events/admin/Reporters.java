@@ -16,10 +16,7 @@ final class Reporters {
 
   private Reporters() {}
 
-  /**
-   * Returns the reporters by service. A node of a release without consumers does not publish the
-   * label, so it never receives a request that it cannot deserialize.
-   */
+  /** Returns the reporters by service. Only the hosts that can run consumers publish the label. */
   static Map<String, NodeEntry> byService(RegistrySnapshot registry) {
     Comparator<ServiceInstance> preference =
         Comparator.comparing((ServiceInstance each) -> !each.selectable())

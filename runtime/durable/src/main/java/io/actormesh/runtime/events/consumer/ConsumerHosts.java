@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  */
 record ConsumerHosts(List<String> runningOn, List<String> missingOn) {
 
-  /** The label of a host that supports pauses. */
+  /** The label that announces support for pauses. A peer may refuse a pause without it. */
   private static final String PAUSES = "actormesh.consumers.pausable";
 
   static Map<String, String> labels(Stream<String> consumers) {
@@ -22,16 +22,6 @@ record ConsumerHosts(List<String> runningOn, List<String> missingOn) {
     return names.isEmpty()
         ? Map.of(Consumers.LABEL, names)
         : Map.of(Consumers.LABEL, names, PAUSES, "true");
-  }
-
-  /** Returns the hosts that run consumers with a release that does not support pauses. */
-  static List<String> outdated(RegistrySnapshot registry, String service) {
-    return names(
-        registry.instances(service).stream()
-            .filter(
-                host ->
-                    !host.instance().labels().getOrDefault(Consumers.LABEL, "").isEmpty()
-                        && !host.instance().labels().containsKey(PAUSES)));
   }
 
   static ConsumerHosts of(RegistrySnapshot registry, String service, String consumer) {

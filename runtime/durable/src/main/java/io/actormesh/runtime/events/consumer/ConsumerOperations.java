@@ -140,13 +140,6 @@ record ConsumerOperations(
 
   int change(String name, ConsumerChange change, String key, long sequenceNumber) {
     RegisteredConsumer consumer = require(name);
-    List<String> outdated = ConsumerHosts.outdated(registry.get(), consumer.source().service());
-    if (change != ConsumerChange.RESUME && !outdated.isEmpty()) {
-      throw new IllegalArgumentException(
-          "The nodes "
-              + outdated
-              + " run a release that would ignore this change. Update them first");
-    }
     return switch (change) {
       case PAUSE, RESUME -> {
         store().setPaused(consumer, change == ConsumerChange.PAUSE);

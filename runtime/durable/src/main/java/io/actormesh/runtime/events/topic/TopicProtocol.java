@@ -28,8 +28,7 @@ public final class TopicProtocol {
 
   /**
    * The key of the entity that receives {@link Subscribe}. It is too long for an ordering key, so
-   * its entity need not be persistent. Earlier releases use {@code #subscriptions}, and accept any
-   * key.
+   * its entity need not be persistent.
    */
   public static final String SUBSCRIPTIONS_KEY = "#".repeat(MAX_KEY_LENGTH + 1);
 

@@ -129,7 +129,7 @@ public final class TopicPublisher<T> implements Publisher<T> {
    */
   private String unorderedKey(byte[] payload) {
     DeliveryScope scope = DeliveryStep.scopeOf(client);
-    // The release that wrote a legacy event may have published its message by the bytes.
+    // The message of an event without an origin may have been published by its bytes.
     if (idempotencyKey == null
         && scope != null
         && (step.name() != null || !scope.attempt().legacy())) {

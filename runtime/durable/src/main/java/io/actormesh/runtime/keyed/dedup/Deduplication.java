@@ -83,7 +83,7 @@ public final class Deduplication {
         && List.of("", environment.journalPlugin()).contains(setup.journalPluginId());
   }
 
-  /** Returns whether a call is deduplicated. Callers of earlier releases send no key. */
+  /** Returns whether a call is deduplicated. */
   public boolean appliesTo(HostedCall<?> call) {
     return call.idempotencyKey() != null && operations.containsKey(call.operation());
   }

@@ -10,9 +10,9 @@ import org.apache.pekko.util.ByteString;
 /**
  * Separates the idempotency keys of different identities.
  *
- * <p>The identity of an ingress call is part of its entry's ID. Earlier releases look up the key of
- * any other call without an identity, so its first user keeps that shared ID, and the entry records
- * who that is. Further users of the key get private IDs.
+ * <p>The identity of an ingress call is part of its entry's ID. The key of any other call is stored
+ * without an identity, as in version 1 of the rows. Its first user keeps that shared ID, and the
+ * entry records who that is. Further users of the key get private IDs.
  */
 final class KeyOwners {
 

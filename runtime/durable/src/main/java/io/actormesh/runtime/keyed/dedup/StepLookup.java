@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Matches a call of a delivery with the calls of the earlier attempts.
  *
- * <p>An unnamed call is stored under its position, which is all that earlier releases look up. It
- * is recognized by its content at any position, so a changed order cannot apply it twice. Two kinds
- * of auxiliary entries, whose value is in the owner column, make that possible:
+ * <p>An unnamed call is stored under its position. It is recognized by its content at any position,
+ * so a changed order cannot apply it twice. Two kinds of auxiliary entries, whose value is in the
+ * owner column, make that possible:
  *
  * <ul>
  *   <li>A pointer leads from a content to its position. The first position needs none, because it
@@ -88,7 +88,7 @@ record StepLookup(
     if (tag.named()) {
       return unrecorded && IdempotencyKeys.isSupplied(request.key())
           ? conflict(
-              "an earlier release has made an unnamed call for this event without recording its"
+              "an earlier delivery has made an unnamed call for this event without recording its"
                   + " message, so this step may be its repeat. If it is, name it "
                   + positionalStep()
                   + "; otherwise, make it after that call")

@@ -149,7 +149,7 @@ class PartitionHandOffTest {
         .extracting(Retainer::node)
         .containsExactly(oldOwner.id.address());
     assertThat(oldOwner.handOff.moving().outgoing().stream())
-        .as("the label that an earlier release obeys")
+        .as("the label of the whole partition")
         .containsExactly(PARTITION);
 
     oldOwner.stopEntities();

@@ -27,8 +27,6 @@ class StoreVerificationTest {
   private final Database staging = new Database("jdbc:postgresql://staging/shop");
   private final Map<String, StoreRecord> records = new HashMap<>();
   private final List<String> warnings = new ArrayList<>();
-  private boolean earlierRelease;
-  private boolean earlierReleaseReady;
   private String replaces = "";
 
   /** Runs before each remote operation, so that a test can interleave attempts. */
@@ -88,16 +86,6 @@ class StoreVerificationTest {
     }
 
     @Override
-    public boolean hasTables() {
-      return !database.markers().isEmpty();
-    }
-
-    @Override
-    public boolean isUsedBy(String mesh, String service) {
-      return database.markers().containsKey(mesh + "/" + service);
-    }
-
-    @Override
     public Optional<String> identity() {
       return Optional.ofNullable(database.markers().get("identity"));
     }
@@ -115,11 +103,6 @@ class StoreVerificationTest {
     @Override
     public void record(String service, StoreRecord record) {
       records.put(service, StoreRecord.parse(record.format()).orElseThrow());
-    }
-
-    @Override
-    public Optional<NodeId> readyEarlierHost(String service) {
-      return Optional.of(new NodeId("old", 1)).filter(any -> earlierReleaseReady);
     }
 
     @Override
@@ -156,11 +139,6 @@ class StoreVerificationTest {
     @Override
     public boolean isReady(NodeId node) {
       return requireNonNull(nodes.get(node)).ready;
-    }
-
-    @Override
-    public boolean hasEarlierRelease(String service) {
-      return earlierRelease;
     }
 
     @Override
@@ -387,23 +365,6 @@ class StoreVerificationTest {
   }
 
   @Test
-  void databaseWithoutTablesIsRejectedBesideAReadyHostOfAnEarlierRelease() {
-    earlierRelease = true;
-    earlierReleaseReady = true;
-    production.markers().put("shop/cart", "");
-
-    assertThat(join("a", staging).verify())
-        .isEqualTo(Verdict.empty("cart", staging.location(), "old"));
-    assertThat(staging.markers()).isEmpty();
-    assertThat(join("b", production).verify()).isEqualTo(Verdict.VERIFIED);
-    assertThat(warnings).isEmpty();
-
-    staging.markers().put("other-mesh/cart", "");
-    assertThat(join("c", staging).verify()).isEqualTo(Verdict.VERIFIED);
-    assertThat(warnings).singleElement().asString().contains("shows no sign that node old");
-  }
-
-  @Test
   void h2DatabaseDoesNotReplaceTheServerDatabaseOfAStoppedHost() {
     var unused = verified("m", production);
     nodes.clear();
@@ -429,16 +390,6 @@ class StoreVerificationTest {
 
     assertThat(both.kind()).isEqualTo(Kind.MISMATCH);
     assertThat(both.message()).contains("node b stores orders");
-  }
-
-  @Test
-  void nodeThatJoinedBesideAnEarlierReleaseRejectsNoNodeOfTheEstablishedDatabase() {
-    earlierRelease = true;
-    var unusedWrong = verified("a", staging);
-    var unusedRight = verified("b", production);
-    earlierRelease = false;
-
-    assertThat(join("c", production).verify()).isEqualTo(Verdict.VERIFIED);
   }
 
   @Test

@@ -21,26 +21,27 @@ import org.junit.jupiter.api.Test;
 class ReportersTest {
 
   private static final Map<String, String> SUPPORTED = Map.of(Consumers.LABEL, "");
-  private static final NodeEntry OLD = host(1, NodeState.READY, Map.of());
+  private static final NodeEntry UNLABELED = host(1, NodeState.READY, Map.of());
   private static final NodeEntry READY = host(2, NodeState.READY, SUPPORTED);
   private static final NodeEntry DRAINING = host(3, NodeState.DRAINING, SUPPORTED);
 
   @Test
-  void nodeOfAnEarlierReleaseIsNeverSelected() {
-    assertThat(reporters(Set.of(), OLD)).isEmpty();
-    assertThat(reporters(Set.of(), OLD, READY, DRAINING)).containsEntry("orders", READY);
+  void hostWithoutTheLabelIsNeverSelected() {
+    assertThat(reporters(Set.of(), UNLABELED)).isEmpty();
+    assertThat(reporters(Set.of(), UNLABELED, READY, DRAINING)).containsEntry("orders", READY);
   }
 
   @Test
   void drainingNodeIsPreferredToAnUnreachableNode() {
-    assertThat(reporters(Set.of(READY.id()), OLD, READY, DRAINING))
+    assertThat(reporters(Set.of(READY.id()), UNLABELED, READY, DRAINING))
         .containsEntry("orders", DRAINING);
   }
 
   private static Map<String, NodeEntry> reporters(Set<NodeId> unreachable, NodeEntry... nodes) {
     Map<NodeId, NodeEntry> entries =
         Stream.of(nodes).collect(Collectors.toMap(NodeEntry::id, node -> node));
-    return Reporters.byService(RegistrySnapshot.of(1, OLD.id(), entries, unreachable, Set.of()));
+    return Reporters.byService(
+        RegistrySnapshot.of(1, UNLABELED.id(), entries, unreachable, Set.of()));
   }
 
   private static NodeEntry host(int port, NodeState state, Map<String, String> labels) {
