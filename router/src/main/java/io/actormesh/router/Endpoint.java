@@ -203,7 +203,7 @@ public final class Endpoint {
    * @param labels the node's labels, overridden by the instance's labels
    * @param weight the weight relative to other endpoints; the default is 1
    * @param schema the schemas of the service's operations on the endpoint's node, one per line
-   * @param codecs the codecs that the node reads in addition to those of every release
+   * @param codecs the codecs that the node reads in addition to the standard ones
    * @hidden
    */
   public record EndpointInfo(

@@ -5,9 +5,8 @@ import java.util.Map;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * The instance label that lists the operations that a host deduplicates. A host of an earlier
- * release, or with an earlier version of the contract, ignores idempotency keys and lacks the
- * entry.
+ * The instance label that lists the operations that a host deduplicates. A host whose version of
+ * the contract does not deduplicate an operation ignores its idempotency keys and lacks the entry.
  *
  * @hidden
  */

@@ -26,8 +26,7 @@ public record HeldPartitions(String field, int partitions, BitSet held, boolean 
 
   /**
    * The key field of a service whose callers pass the key outside the message. No message has a
-   * field with this name, so a node of an earlier release rejects its own calls to such a service
-   * with the message "forKey() is missing".
+   * field with this name.
    */
   public static final String NO_FIELD = "forKey()";
 

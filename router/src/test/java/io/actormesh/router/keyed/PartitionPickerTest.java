@@ -97,7 +97,6 @@ class PartitionPickerTest {
 
   @Example
   void callerThatReadsKeysOnlyFromMessagesGetsClearErrorForServiceWithoutKeyField() {
-    // Earlier releases parse the label in the same way, and validate the field that it names.
     String label =
         new HeldPartitions(HeldPartitions.NO_FIELD, 64, new BitSet(), false).toLabelValue();
     String field = HeldPartitions.parse(label).orElseThrow().field();

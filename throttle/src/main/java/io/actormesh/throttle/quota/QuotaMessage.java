@@ -7,8 +7,7 @@ import java.util.List;
  * guaranteed, because the next message supersedes a lost message.
  *
  * @param to the name of the destination node
- * @param declarations the sender's limits for stream quotas; absent in messages from earlier
- *     releases, which also ignore this field
+ * @param declarations the sender's limits for stream quotas
  */
 public record QuotaMessage(
     String to,
@@ -19,6 +18,6 @@ public record QuotaMessage(
   public QuotaMessage {
     needs = List.copyOf(needs);
     leases = List.copyOf(leases);
-    declarations = declarations == null ? List.of() : List.copyOf(declarations);
+    declarations = List.copyOf(declarations);
   }
 }

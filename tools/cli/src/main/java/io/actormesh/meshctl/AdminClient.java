@@ -73,15 +73,6 @@ final class AdminClient {
     return accept(response, readBody(response));
   }
 
-  /** Sends a request like {@link #execute}, but returns empty for status 404. */
-  Optional<JsonNode> find(AdminRequest request) {
-    HttpResponse<InputStream> response = send(request);
-    JsonNode body = readBody(response);
-    return response.statusCode() == 404
-        ? Optional.empty()
-        : Optional.of(accept(response, body).body());
-  }
-
   private static Response accept(HttpResponse<InputStream> response, JsonNode body) {
     if (response.statusCode() >= 400 && !body.has(DRY_RUN_FIELD)) {
       throw AdminErrors.rejected(response.uri(), response.statusCode(), body);

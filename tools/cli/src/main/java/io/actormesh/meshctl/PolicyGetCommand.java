@@ -36,10 +36,8 @@ final class PolicyGetCommand implements Callable<Integer> {
     } else {
       AdminClient client = context.newClient();
       ObjectNode policy = client.execute(AdminRequest.get("policies", service)).body().deepCopy();
-      // Preview 4 and earlier do not have this route.
-      client
-          .find(AdminRequest.get("policies", service, "differences"))
-          .ifPresent(found -> policy.setAll((ObjectNode) found));
+      policy.setAll(
+          (ObjectNode) client.execute(AdminRequest.get("policies", service, "differences")).body());
       context.show(policy, this::printSettings);
     }
     return ExitStatus.SUCCESS.code();

@@ -56,7 +56,6 @@ final class TextFormats {
    * an application error.
    */
   static double failureRate(JsonNode calls) {
-    // Preview 1 does not report rejections separately, so the field may be missing.
     double rejected = calls.path("rejectedPerSecond").asDouble();
     return Math.max(0, calls.path("failuresPerSecond").asDouble() - rejected);
   }

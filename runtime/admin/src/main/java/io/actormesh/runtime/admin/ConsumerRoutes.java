@@ -144,9 +144,7 @@ final class ConsumerRoutes {
     long number = all ? Long.MAX_VALUE : QueryParameters.number(query, "sequenceNumber");
     String notFailing =
         all
-            ? "Nothing was skipped, because key '"
-                + key
-                + "' has no pending events, or the node runs an earlier release."
+            ? "Nothing was skipped, because key '" + key + "' has no pending events."
             : "Nothing was skipped, because key '"
                 + key
                 + "' is not failing at event "

@@ -18,7 +18,7 @@ final class ExternalEndpointFailures {
   /** The time for which the check counts rare failures. */
   private static final Duration MAX_AGE = Duration.ofMinutes(2);
 
-  // Nodes of all releases exchange their failures as text.
+  // Nodes exchange their failures as text.
   private static final Pattern STATUS =
       Pattern.compile("^The service (responded with (?:HTTP status \\d+|gRPC status [A-Z_]+))");
   private static final Pattern ATTEMPT = Pattern.compile("^(\\S+?)(?:/\\d+)?: MESH-");

@@ -1,7 +1,5 @@
 package io.actormesh.runtime.admin;
 
-import static java.util.Objects.requireNonNullElse;
-
 import io.actormesh.runtime.client.diagnostics.FailedCall;
 import io.actormesh.runtime.failure.Attempt;
 import io.actormesh.runtime.failure.Decision;
@@ -52,8 +50,6 @@ public record FailureReport(
     long alike) {
 
   public FailureReport {
-    // Reports from Preview 4 and earlier have no phase.
-    phase = requireNonNullElse(phase, "");
     attempts = List.copyOf(attempts);
     candidates = List.copyOf(candidates);
   }

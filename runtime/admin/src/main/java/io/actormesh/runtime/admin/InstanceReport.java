@@ -62,10 +62,9 @@ public record InstanceReport(
   public InstanceReport {
     refusals = Map.copyOf(refusals);
     drops = Map.copyOf(drops);
-    // Reports from nodes that run an older version omit these fields, so they may be null.
-    refused = refused == null ? Map.of() : Map.copyOf(refused);
-    limits = limits == null ? Map.of() : Map.copyOf(limits);
-    bounds = bounds == null ? List.of() : List.copyOf(bounds);
+    refused = Map.copyOf(refused);
+    limits = Map.copyOf(limits);
+    bounds = List.copyOf(bounds);
     recent = List.copyOf(recent);
   }
 

@@ -31,11 +31,9 @@ public record NodeStats(
     edges = List.copyOf(edges);
     instances = List.copyOf(instances);
     links = List.copyOf(links);
-    // Statistics from nodes that run an older version omit these fields, so they may be null.
-    limits = limits == null ? List.of() : List.copyOf(limits);
-    quotas = quotas == null ? List.of() : List.copyOf(quotas);
-    warnings = warnings == null ? List.of() : List.copyOf(warnings);
-    condition = condition == null ? NodeCondition.NONE : condition;
+    limits = List.copyOf(limits);
+    quotas = List.copyOf(quotas);
+    warnings = List.copyOf(warnings);
   }
 
   NodeStats(

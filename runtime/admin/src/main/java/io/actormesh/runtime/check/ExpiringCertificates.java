@@ -10,8 +10,6 @@ import java.util.stream.Stream;
 /** Finds certificates that have expired or will expire soon. */
 final class ExpiringCertificates {
 
-  private static final Duration WARNING_PERIOD = Duration.ofDays(14);
-
   private ExpiringCertificates() {}
 
   static Stream<MeshFinding> of(MeshSnapshot snapshot) {
@@ -31,10 +29,7 @@ final class ExpiringCertificates {
    */
   private static boolean expiresSoon(
       NodeSnapshot node, Map.Entry<String, Instant> certificate, Instant now) {
-    Instant expiry = certificate.getValue();
-    // Preview 1 reports a certificate named "links" but never warns about its expiry.
-    Duration leadTime = certificate.getKey().equals("links") ? WARNING_PERIOD : Duration.ZERO;
-    return !expiry.isAfter(now.plus(leadTime))
+    return !certificate.getValue().isAfter(now)
         || node.reported().warnings().stream()
             .anyMatch(each -> isAbout(each.warning(), certificate));
   }
@@ -77,12 +72,8 @@ final class ExpiringCertificates {
             + (expired
                 ? ". New connections will fail."
                 : ", in " + formatDuration(Duration.between(now, expiry)) + "."),
-        // A node that reports its certificate as "links" loads the TLS files only at startup, so it
-        // needs a restart.
-        certificate.getKey().equals("links")
-            ? "Replace the files configured in actormesh.cluster.tls, and restart the node."
-            : certificate.getKey().endsWith(" CA")
-                ? "Add the new CA certificate to the file of authorities on all nodes, and then replace the certificates that the old one signed. The files are reloaded without a restart."
-                : "Replace the certificate files; they are reloaded without a restart.");
+        certificate.getKey().endsWith(" CA")
+            ? "Add the new CA certificate to the file of authorities on all nodes, and then replace the certificates that the old one signed. The files are reloaded without a restart."
+            : "Replace the certificate files; they are reloaded without a restart.");
   }
 }

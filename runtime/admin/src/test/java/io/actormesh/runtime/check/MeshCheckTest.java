@@ -204,14 +204,15 @@ class MeshCheckTest {
   }
 
   @Test
-  void reportsCertificateTwoWeeksBeforeExpiry() {
+  void reportsCertificateThatHasExpiredOrThatItsNodeWarnsAbout() {
     NodeSnapshot later = withCertificate(NOW.plus(Duration.ofDays(15)));
-    NodeSnapshot soon = withCertificate(NOW.plus(Duration.ofDays(3)));
+    Instant expiry = NOW.plus(Duration.ofDays(3));
+    NodeSnapshot soon = withCertificate(expiry, expiryWarning(expiry));
     NodeSnapshot expired = withCertificate(NOW.minusSeconds(1));
 
     assertThat(check(List.of(later), List.of())).isEmpty();
     assertThat(singleFinding(List.of(soon), List.of()).explanation())
-        .contains("links", "in 3 days");
+        .contains("ingress", "in 3 days");
     assertThat(singleFinding(List.of(expired), List.of()).severity()).isEqualTo(Severity.ERROR);
   }
 
@@ -228,9 +229,8 @@ class MeshCheckTest {
                 Map.of(),
                 Map.of(),
                 List.of(
-                    LegacyWarnings.parse(
-                        "front-door", "The certificate c.pem expires at " + expiry + "."),
-                    LegacyWarnings.parse("node", "JVM paused for 10 s."))));
+                    expiryWarning(expiry),
+                    new ReportedWarning("node", NodeWarning.of("JVM paused for 10 s.")))));
 
     assertThat(check(List.of(warning), List.of()))
         .extracting(MeshFinding::code)
@@ -462,8 +462,18 @@ class MeshCheckTest {
     return new NodeSnapshot(name, "1", true, List.of(), false, LONG_AGO, report);
   }
 
-  private static NodeSnapshot withCertificate(Instant expiry) {
-    return node("a", report(Duration.ZERO, Map.of("links", expiry), Map.of()));
+  private static NodeSnapshot withCertificate(Instant expiry, ReportedWarning... warnings) {
+    return node(
+        "a",
+        new NodeSnapshot.Report(
+            true, Duration.ZERO, Map.of("ingress", expiry), Map.of(), Map.of(), List.of(warnings)));
+  }
+
+  private static ReportedWarning expiryWarning(Instant expiry) {
+    String text = "The certificate c.pem expires at " + expiry + ".";
+    return new ReportedWarning(
+        "front-door",
+        new NodeWarning(NodeWarning.Kind.EXPIRING_CERTIFICATE, "", text, text, expiry));
   }
 
   private static NodeSnapshot.Report report(

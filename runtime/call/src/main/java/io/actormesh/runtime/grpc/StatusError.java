@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * An error reply that carries a gRPC status.
  *
  * <p>Error replies are text on links, between clusters and in stored idempotency keys, so the
- * status travels as a prefix that nodes of every release pass on. {@link #textOf} ensures that the
- * text of any other error does not have that prefix.
+ * status travels as a prefix. {@link #textOf} ensures that the text of any other error does not
+ * have that prefix.
  */
 public final class StatusError extends RuntimeException {
 

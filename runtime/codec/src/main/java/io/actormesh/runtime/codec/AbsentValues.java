@@ -87,7 +87,7 @@ final class AbsentValues {
 
   /**
    * Returns whether a null component is marked on the wire, because a missing one could be read as
-   * another value. The marker is an additional field, which earlier releases skip.
+   * another value. The marker is an additional field.
    */
   static boolean marksNull(CompositeShape owner, int component) {
     return isContainer(owner, component)

@@ -69,8 +69,8 @@ final class EvolutionLog {
           && isFirst(seen.initialValues(), i)
           && hasInitialValue(values, i)) {
         LOG.warn(
-            "{} is read as {}. The object was written by a record or by an earlier release of"
-                + " Actormesh, so it does not show whether the field was null or did not exist."
+            "{} is read as {}. The object was written by a record or in version 1 of"
+                + " the stored format, so it does not show whether the field was null or did not exist."
                 + " If that result is wrong, correct the value where it is used."
                 + ONCE,
             name(i),

@@ -9,9 +9,9 @@ import java.util.stream.IntStream;
  * Lists the omitted fields and the aliases of an encoded object. Without this list, a reader cannot
  * distinguish an omitted null from a field that the writer's version of the type lacks. Immutable.
  *
- * <p>The note is the object's first field, which earlier releases skip. It consists of the version
- * byte and of field tags. A plain tag is that of a field that was omitted because it is null or
- * empty. A tag with the lowest bit set is that of a renamed field, and is followed by an alias.
+ * <p>The note is the object's first field. It consists of the version byte and of field tags. A
+ * plain tag is that of a field that was omitted because it is null or empty. A tag with the lowest
+ * bit set is that of a renamed field, and is followed by an alias.
  */
 final class FieldNote {
   /** The name of the field that holds the note. No Java field can have this name. */
@@ -37,7 +37,7 @@ final class FieldNote {
     this.entries = entries;
   }
 
-  /** Parses a note. A later version is ignored, as earlier releases ignore this one. */
+  /** Parses a note. A later version is ignored. */
   static FieldNote parse(byte[] bytes) {
     if (bytes.length == 0 || bytes[0] != VERSION) {
       return ABSENT;

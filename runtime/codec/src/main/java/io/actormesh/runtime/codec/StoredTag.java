@@ -10,8 +10,8 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The CBOR tags of the stored types whose encoding looks like that of another type. Earlier
- * releases neither write nor check them.
+ * The CBOR tags of the stored types whose encoding looks like that of another type. Version 1 of
+ * the stored format has no tags, so a reader also accepts a value without one.
  */
 enum StoredTag {
   UUID(37, "a UUID", new Shape.Scalar(java.util.UUID.class, "uuid")),

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Predicts from the types alone whether {@link StoredCodec} reads every value that an earlier
- * release can have stored. Scalars are identified by their schema names.
+ * version of the application can have stored. Scalars are identified by their schema names.
  */
 public final class TypeChanges {
   /** The integer types, each of which can hold all values of the preceding ones. */
@@ -27,7 +27,7 @@ public final class TypeChanges {
           "offset-date-time", Set.of("zoned-date-time"),
           "zone-offset", Set.of("zone-id"));
 
-  /** The types that earlier releases of Actormesh store as bytes or arrays without a tag. */
+  /** The types that version 1 of the stored format has as bytes or arrays without a tag. */
   private static final Set<String> BINARY = Set.of("uuid", "instant", "duration");
 
   private TypeChanges() {}

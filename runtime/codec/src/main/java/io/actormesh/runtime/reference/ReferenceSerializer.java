@@ -15,7 +15,7 @@ import org.apache.pekko.serialization.SerializerWithStringManifest;
  */
 public final class ReferenceSerializer extends SerializerWithStringManifest {
 
-  /** Nodes of all releases must agree on this ID. */
+  /** All nodes must agree on this ID. */
   private static final int IDENTIFIER = 7_355_046;
 
   private final ConcurrentMap<String, MessageType> types = new ConcurrentHashMap<>();

@@ -242,7 +242,7 @@ public final class CompositeShape implements Shape {
   /**
    * Returns the instance whose components to write, which differs from the value for some {@link
    * UnknownSubclasses}. {@link #value} rejects any other subclass. A class without components is
-   * written nevertheless, as in earlier releases, so this method logs a warning.
+   * written nevertheless, so this method logs a warning.
    */
   public Object instanceToWrite(Object value) {
     if (value.getClass() == rawType || !isPlainClass()) {

@@ -74,8 +74,8 @@ public final class Shapes {
 
   /**
    * Returns the shape of a type that is not part of a contract, such as the result of a getter, or
-   * empty if that type is unsupported or needs a conversion. Earlier releases omit such getters
-   * from JSON, so adding them could reveal data.
+   * empty if that type is unsupported or needs a conversion. Such getters are omitted from JSON,
+   * where they could reveal data.
    */
   public static Optional<Shape> of(Type type) {
     ContractFindings findings = new ContractFindings();

@@ -38,8 +38,8 @@ final class Subtypes {
   }
 
   /**
-   * Reads types with the subtypes in their annotations or, if that fails, without them. Earlier
-   * releases ignore the annotation, and thus accept unsupported types in it.
+   * Reads types with the subtypes in their annotations or, if that fails, without them. An
+   * annotation that was written for Jackson may list types that a contract does not support.
    */
   static <T> T preferAnnotated(Function<Boolean, T> reader) {
     try {

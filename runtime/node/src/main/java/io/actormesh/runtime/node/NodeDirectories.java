@@ -37,8 +37,8 @@ final class NodeDirectories {
   }
 
   /**
-   * Records in {@code members.json} which of the listed members was this node. Files written by
-   * earlier releases lack this information, so the member's address is derived from the former
+   * Records in {@code members.json} which of the listed members was this node. A file without the
+   * field {@code self} lacks this information, so the member's address is derived from the former
    * directory name.
    */
   private static void recordFormerAddress(Path directory, String formerName) {

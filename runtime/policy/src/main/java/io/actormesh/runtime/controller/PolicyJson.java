@@ -10,10 +10,9 @@ import java.io.IOException;
 /**
  * Reads and writes stored policies as JSON.
  *
- * <p>Version 1 is the format of Preview 1 and has no {@code format} field. Later releases can add
- * fields without changing the version, because nodes of this and later releases preserve unknown
- * fields. A format that older releases must reject has to declare {@code "format": 2}. {@code
- * docs/internals/stored-formats.md} lists all versions.
+ * <p>Version 1 has no {@code format} field. Later releases can add fields without changing the
+ * version, because nodes preserve unknown fields. A format that a reader of version 1 must reject
+ * has to declare {@code "format": 2}. {@code docs/internals/stored-formats.md} lists all versions.
  */
 final class PolicyJson {
 

@@ -59,8 +59,7 @@ sealed interface PolicyMessage extends ControlMessage {
 
     public Answer {
       problems = List.copyOf(problems);
-      // Nodes of older releases do not send warnings.
-      warnings = warnings == null ? List.of() : List.copyOf(warnings);
+      warnings = List.copyOf(warnings);
     }
   }
 

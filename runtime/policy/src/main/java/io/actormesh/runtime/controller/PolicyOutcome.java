@@ -45,8 +45,7 @@ public record PolicyOutcome(
     applied = List.copyOf(applied);
     missing = Map.copyOf(missing);
     problems = List.copyOf(problems);
-    // Nodes of older releases do not send warnings.
-    warnings = warnings == null ? List.of() : List.copyOf(warnings);
+    warnings = List.copyOf(warnings);
   }
 
   /** Returns a copy that reports the problem, or else counts the database as every node's copy. */

@@ -1,7 +1,6 @@
 package io.actormesh.runtime.controller;
 
 import java.io.IOException;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.pekko.cluster.ddata.Key;
@@ -9,7 +8,6 @@ import org.apache.pekko.cluster.ddata.LWWMap;
 import org.apache.pekko.cluster.ddata.LWWMapKey;
 import org.apache.pekko.cluster.ddata.SelfUniqueAddress;
 import org.apache.pekko.util.ByteString;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The layout of policies in Distributed Data. One map holds the policy names. Each policy has a
@@ -22,9 +20,6 @@ final class PolicyTable {
 
   private static final String PREFIX = "actormesh-policy-";
   private static final String CONTENT = "content";
-
-  /** The key of the entry that holds the policy's {@link NewerFields}, if it has any. */
-  private static final String MORE = "more";
 
   private PolicyTable() {}
 
@@ -45,13 +40,7 @@ final class PolicyTable {
   }
 
   static Optional<StoredPolicy> read(LWWMap<String, ByteString> map) {
-    Map<String, ByteString> entries = map.getEntries();
-    Optional<StoredPolicy> policy = read(entries.get(CONTENT));
-    Optional<StoredPolicy> more = read(entries.get(MORE));
-    return policy.map(known -> more.map(fields -> NewerFields.merge(known, fields)).orElse(known));
-  }
-
-  private static Optional<StoredPolicy> read(@Nullable ByteString content) {
+    ByteString content = map.getEntries().get(CONTENT);
     if (content == null) {
       return Optional.empty();
     }
@@ -69,20 +58,7 @@ final class PolicyTable {
     if (existing.isPresent() && existing.get().order() >= order) {
       return map;
     }
-    LWWMap<String, ByteString> written =
-        put(map, writer, CONTENT, NewerFields.strip(policy), order);
-    return NewerFields.arePresentIn(policy) || map.contains(MORE)
-        ? put(written, writer, MORE, NewerFields.extract(policy), order)
-        : written;
-  }
-
-  private static LWWMap<String, ByteString> put(
-      LWWMap<String, ByteString> map,
-      SelfUniqueAddress writer,
-      String key,
-      StoredPolicy policy,
-      long order) {
     return map.put(
-        writer, key, ByteString.fromArray(PolicyJson.write(policy)), (before, value) -> order);
+        writer, CONTENT, ByteString.fromArray(PolicyJson.write(policy)), (before, value) -> order);
   }
 }

@@ -144,7 +144,7 @@ class PolicyWireTest {
   }
 
   @Test
-  void distributedDataStoresNewerFieldsSeparately() throws IOException {
+  void distributedDataPreservesTheFieldsOfALaterRelease() throws IOException {
     PolicyRevision revisionWithReason =
         new PolicyRevision(3, "{}", "eve", 9, Map.of("reason", "a test"));
     StoredPolicy later =
@@ -158,7 +158,6 @@ class PolicyWireTest {
     assertThat(JSON.readTree(content(map))).isEqualTo(JSON.readTree(STORED));
 
     map = PolicyTable.write(map, NODE, later);
-    assertThat(content(map)).doesNotContain("reason", "owner");
     assertThat(PolicyTable.read(map)).contains(later);
     assertThat(PolicyTable.write(map, NODE, POLICY)).isEqualTo(map);
   }

@@ -1,7 +1,6 @@
 package io.actormesh.runtime.tap;
 
 import java.util.Map;
-import java.util.Objects;
 
 /**
  * A call captured by a tap.
@@ -55,8 +54,7 @@ public record TappedCall(
     headers = Map.copyOf(headers);
     message = truncate(message);
     reply = truncate(reply);
-    // A node of an earlier release does not send the key.
-    entityKey = truncate(Objects.requireNonNullElse(entityKey, ""));
+    entityKey = truncate(entityKey);
   }
 
   private static String truncate(String text) {

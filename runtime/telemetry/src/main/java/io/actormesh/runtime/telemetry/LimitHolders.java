@@ -78,7 +78,6 @@ public final class LimitHolders {
         Kind.BUSY_KEY, holder.service(), describe(holder, "one key of "), describe(holder, key));
   }
 
-  /** Returns a sentence that nodes of earlier releases parse. */
   private static String describe(LimitHolder holder, String key) {
     if (holder.capacity() == 0 && !key.isEmpty()) {
       return "The wait for a busy key is rejecting work, and "

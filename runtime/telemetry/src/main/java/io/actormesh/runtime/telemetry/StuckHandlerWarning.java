@@ -5,7 +5,7 @@ import java.time.Duration;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * The warning about stuck handlers. Nodes of earlier releases parse its text.
+ * The warning about stuck handlers.
  *
  * @hidden
  */

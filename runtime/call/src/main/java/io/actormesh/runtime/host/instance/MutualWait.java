@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 /**
  * A scan of a stalled instance for the queued calls on which its running calls may depend. Two
  * services that call each other can fill each other's threads, although no call is reentrant. So
- * can functions that wait for detached calls, or whose chain a node of an earlier release drops.
+ * can functions that wait for detached calls.
  */
 final class MutualWait<C> implements Consumer<HostedCall<C>> {
   private final List<HostedCall<C>> queued = new ArrayList<>();
