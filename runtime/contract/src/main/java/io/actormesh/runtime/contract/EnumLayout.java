@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * constant.
  *
  * <p>The constant is also encoded for an enum with a single constant. Otherwise, after a second
- * constant is added, an older node would read it as the first.
+ * constant is added, a node without it would read it as the first.
  */
 final class EnumLayout implements TypeLayout {
 

@@ -61,7 +61,6 @@ public record ApplicationSystem(
     return new ApplicationSystem(name, guardian, setup.withSetup(added));
   }
 
-  /** Returns whether the node can share a cluster with nodes of earlier releases. */
   boolean hasDefaultName() {
     return name.equals(PekkoAliases.DEFAULT_SYSTEM_NAME);
   }

@@ -135,8 +135,8 @@ final class SystemConfig {
   }
 
   /**
-   * Moves the mesh's Distributed Data settings to a separate replicator, unless the node may have
-   * to exchange its data with nodes of an earlier release.
+   * Moves the mesh's Distributed Data settings to a separate replicator, unless the system has the
+   * default name. The nodes of such a mesh find its data in Pekko's default replicator.
    */
   private Config withReplicator(Config cluster) {
     String shared = MeshReplicator.PEKKO_SECTION;

@@ -167,7 +167,7 @@ class PekkoSettingsTest {
   }
 
   @Test
-  void nodeKeepsItsAddressAndStrategyIfItsPeersMayRunAnEarlierRelease() {
+  void nodeWithTheDefaultSystemNameKeepsItsAddressAndStrategy() {
     Result result = load(DEFAULT_NAME, CLUSTER_APPLICATION, Map.of("MESH_SEEDS", "127.0.0.1:7355"));
 
     assertThat(result.plan().settings().node().host()).isEqualTo("127.0.0.1");

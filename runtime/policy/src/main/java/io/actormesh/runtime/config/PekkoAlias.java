@@ -10,8 +10,8 @@ import java.util.List;
 record PekkoAlias(String pekkoKey, String meshKey, Scope scope) {
 
   /**
-   * The effect of a setting on other nodes. Earlier releases ignore the Pekko key, so the scope
-   * determines whether using it could separate this node from a running mesh.
+   * The effect of a setting on other nodes. The scope determines whether using the Pekko key could
+   * separate this node from a running mesh.
    */
   enum Scope {
     /** Nodes with different values can share a cluster. */

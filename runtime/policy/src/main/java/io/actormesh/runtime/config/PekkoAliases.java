@@ -19,9 +19,8 @@ import org.jetbrains.annotations.ApiStatus;
 /**
  * Copies the application's Pekko settings to the Actormesh keys that have the same meaning.
  *
- * <p>Earlier releases ignore these Pekko settings, and a program that ran with them must still
- * start and join its mesh. A value that cannot be used safely therefore causes a warning, not an
- * error.
+ * <p>An application may have these settings for another purpose, and must still start and join its
+ * mesh. A value that cannot be used safely therefore causes a warning, not an error.
  *
  * @hidden
  */
@@ -29,9 +28,9 @@ import org.jetbrains.annotations.ApiStatus;
 public final class PekkoAliases {
 
   /**
-   * The default name of the actor system, and the only name in earlier releases. It is not derived
-   * from {@code cluster.name}, because Pekko silently drops messages from a system with a different
-   * name, whereas a {@code cluster.name} mismatch is reported on both nodes.
+   * The default name of the actor system. It is not derived from {@code cluster.name}, because
+   * Pekko silently drops messages from a system with a different name, whereas a {@code
+   * cluster.name} mismatch is reported on both nodes.
    */
   public static final String DEFAULT_SYSTEM_NAME = "actormesh";
 
@@ -120,17 +119,17 @@ public final class PekkoAliases {
     if (isSet(explicit, alias.meshKey())) {
       return Optional.of(describe(alias.meshKey()) + " takes precedence");
     }
-    // A node with another system name cannot be in a mesh with nodes of an earlier release.
-    boolean mayHaveOldPeers = systemName.equals(DEFAULT_SYSTEM_NAME);
+    // Only an application that names its system has opted in to all of its Pekko settings.
+    boolean hasDefaultName = systemName.equals(DEFAULT_SYSTEM_NAME);
     boolean seeds = alias.pekkoKey().equals(PekkoAlias.SEED_NODES);
-    if (seeds || (mayHaveOldPeers && alias.scope() == PekkoAlias.Scope.ADDRESS)) {
+    if (seeds || (hasDefaultName && alias.scope() == PekkoAlias.Scope.ADDRESS)) {
       return List.of(SEEDS, METHOD).stream()
           .filter(key -> isSet(explicit, key))
           .findFirst()
           .map(key -> "the cluster is formed with " + describe(key));
     }
-    if (mayHaveOldPeers && alias.scope() == PekkoAlias.Scope.CLUSTER_WIDE) {
-      return Optional.of("running nodes of an earlier release would reject a node that uses it");
+    if (hasDefaultName && alias.scope() == PekkoAlias.Scope.CLUSTER_WIDE) {
+      return Optional.of("all nodes must agree on it, and the actor system has the default name");
     }
     return alias.pekkoKey().equals(PekkoAlias.FRAME_SIZE) ? frameTooSmall() : Optional.empty();
   }
