@@ -99,12 +99,6 @@
     </dependency>
     <dependency>
       <groupId>io.micrometer</groupId>
-      <artifactId>context-propagation</artifactId>
-      <version>1.1.4</version>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.micrometer</groupId>
       <artifactId>micrometer-tracing</artifactId>
       <version>1.5.12</version>
       <scope>provided</scope>

@@ -45,7 +45,7 @@ record Cases(DiaryNode diary, History history, double scale) {
 
   String addView() throws Exception {
     awaitReady(DiaryNode.ADDED);
-    check(1, get(diary.node.view(DiaryNode.ADDED).count()));
+    check(1, get(diary.node.asService().view(DiaryNode.ADDED).count()));
     return "ready";
   }
 
@@ -87,7 +87,8 @@ record Cases(DiaryNode diary, History history, double scale) {
     int pages = 0;
     String cursor = "";
     do {
-      ViewPage<DiaryNode.Row> page = get(diary.node.view(DiaryNode.LARGE_ROWS).page(500, cursor));
+      ViewPage<DiaryNode.Row> page =
+          get(diary.node.asService().view(DiaryNode.LARGE_ROWS).page(500, cursor));
       rows += page.rows().size();
       pages++;
       cursor = page.next().orElse("");
@@ -97,7 +98,7 @@ record Cases(DiaryNode diary, History history, double scale) {
   }
 
   String erase() throws Exception {
-    int deleted = get(diary.node.entities("heavy").erase("erased1"));
+    int deleted = get(diary.node.asService().entities("heavy").erase("erased1"));
     check(scaled(600_000, scale), deleted);
     check(0, get(diary.count(DiaryNode.HEAVY, "erased1")));
     return String.format(Locale.ROOT, "%,d rows", deleted);
@@ -122,7 +123,7 @@ record Cases(DiaryNode diary, History history, double scale) {
   }
 
   private void awaitReady(View<?> view) throws Exception {
-    await(() -> get(diary.node.view(view).status()) == ViewStatus.READY);
+    await(() -> get(diary.node.asService().view(view).status()) == ViewStatus.READY);
   }
 
   private static void await(Callable<Boolean> condition) throws Exception {

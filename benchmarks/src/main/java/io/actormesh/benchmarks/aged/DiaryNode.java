@@ -83,11 +83,12 @@ public final class DiaryNode implements AutoCloseable {
   }
 
   CompletionStage<Long> write(ServiceContract<Diary.Command> service, String id, int bytes) {
-    return node.client(service).ask(replyTo -> new Diary.Write(id, bytes, replyTo));
+    return node.asService().client(service).ask(replyTo -> new Diary.Write(id, bytes, replyTo));
   }
 
   CompletionStage<Long> count(ServiceContract<Diary.Command> service, String id) {
-    return node.client(service)
+    return node.asService()
+        .client(service)
         .withDeadline(Duration.ofMinutes(1))
         .ask(replyTo -> new Diary.Count(id, replyTo));
   }

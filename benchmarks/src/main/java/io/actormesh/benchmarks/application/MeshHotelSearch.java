@@ -1,6 +1,5 @@
 package io.actormesh.benchmarks.application;
 
-import com.typesafe.config.ConfigFactory;
 import io.actormesh.benchmarks.application.HotelData.Offer;
 import io.actormesh.benchmarks.calls.Backend;
 import io.actormesh.runtime.contract.ServiceContract;
@@ -15,9 +14,9 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 
 /**
- * The hotel search on Actormesh, as functions with the defaults of edition 2027.1. Arguments: the
- * cluster port of the seed, the cluster port and the HTTP port of this node, and the {@link Tier}s
- * that it hosts.
+ * The hotel search on Actormesh, as functions with the default settings. Arguments: the cluster
+ * port of the seed, the cluster port and the HTTP port of this node, and the {@link Tier}s that it
+ * hosts.
  */
 public final class MeshHotelSearch {
 
@@ -75,7 +74,6 @@ public final class MeshHotelSearch {
   public static void main(String[] arguments) throws IOException {
     MeshNodeBuilder node =
         MeshNode.builder()
-            .config(ConfigFactory.parseString("actormesh.edition = 2027.1"))
             .environment(
                 Map.of(
                     "MESH_SEEDS",

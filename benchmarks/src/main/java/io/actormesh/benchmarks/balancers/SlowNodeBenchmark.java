@@ -62,7 +62,9 @@ public final class SlowNodeBenchmark {
   }
 
   private static List<ServiceClient<Command>> clients(List<MeshNode> callers, String balancer) {
-    return callers.stream().map(node -> node.client(SlowNodeServer.contract(balancer))).toList();
+    return callers.stream()
+        .map(node -> node.asService().client(SlowNodeServer.contract(balancer)))
+        .toList();
   }
 
   private static List<MeshNode> startCluster(List<String> balancers) throws IOException {

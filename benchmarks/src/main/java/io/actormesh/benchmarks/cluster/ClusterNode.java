@@ -19,8 +19,8 @@ import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 
 /**
- * A node with the latest edition's defaults whose services reply with the process ID. The arguments
- * are the policy directory and the {@link Services}.
+ * A node with the default settings whose services reply with the process ID. The arguments are the
+ * policy directory and the {@link Services}.
  */
 public final class ClusterNode {
 
@@ -55,8 +55,7 @@ public final class ClusterNode {
         MeshNode.builder()
             .host(STATELESS, ClusterNode::inMemory)
             .expose(STATELESS, http -> http.post("/stateless/{id}", Locate.class));
-    Map<String, String> settings =
-        new HashMap<>(Map.of("edition", "2027.1", "policies.directory", arguments[0]));
+    Map<String, String> settings = new HashMap<>(Map.of("policies.directory", arguments[0]));
     Services services = Services.valueOf(arguments[1]);
     if (services == Services.DURABLE) {
       builder.host(KEYED, Placement.keyed("id").storing(Located.class), Durable::new);

@@ -50,7 +50,7 @@ final class Backlog {
     // Passivation keeps the 100,000 entities from filling the heap.
     Map<String, Object> settings = Map.of("actormesh.keyed.max-actors", 5_000);
     try (MeshNode node = AccountNode.builder(store, settings).start()) {
-      ServiceClient<Account.Command> accounts = node.client(Account.CONSUMED);
+      ServiceClient<Account.Command> accounts = node.asService().client(Account.CONSUMED);
       Semaphore permits = new Semaphore(WRITES_IN_FLIGHT);
       for (int key = 0; key < keys; key++) {
         permits.acquire();

@@ -55,7 +55,7 @@ final class DeliveryLatency {
   static void measure(EventStore store) throws InterruptedException {
     DeliveryLatency latency = new DeliveryLatency();
     try (MeshNode node = AccountNode.start(store, latency::record)) {
-      Histogram consumer = latency.measureWrites(node.client(Account.CONSUMED));
+      Histogram consumer = latency.measureWrites(node.asService().client(Account.CONSUMED));
       Histogram defaults = latency.measureEventsByTag(node, "default-read-journal", "");
       Histogram tuned = latency.measureEventsByTag(node, "tuned-read-journal", TUNED);
       print("%-36s %10s %10s %20s", "persist to handler", "p50, ms", "p99, ms", "p50 vs. consumer");
@@ -89,7 +89,7 @@ final class DeliveryLatency {
             .to(Sink.foreach(this::record))
             .run(node.system());
     try {
-      return measureWrites(node.client(Account.TAGGED));
+      return measureWrites(node.asService().client(Account.TAGGED));
     } finally {
       stream.shutdown();
     }

@@ -59,7 +59,7 @@ public final class FailoverBenchmark {
     var unusedWest =
         Backends.run(JVM, FailoverNode.class, "west", folder, ingress, ports.get(2), ports.get(2));
     MeshNode caller = FailoverNode.builder("east", folder, ingress, seed, seed).start();
-    ServiceClient<FailoverNode.Command> client = caller.client(FailoverNode.CONTRACT);
+    ServiceClient<FailoverNode.Command> client = caller.asService().client(FailoverNode.CONTRACT);
     ScheduledExecutorService load = Executors.newSingleThreadScheduledExecutor();
     for (int round = 1; round <= rounds; round++) {
       Process local =

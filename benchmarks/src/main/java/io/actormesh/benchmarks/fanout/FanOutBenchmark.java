@@ -50,8 +50,8 @@ public final class FanOutBenchmark {
     System.out.println(
         "| `hedge-after` | p50 ms | p99 ms | p99.9 ms | Extra calls | Failed calls |");
     System.out.println("|---|---:|---:|---:|---:|---:|");
-    benchmark.measure("off", node.client(Leaf.PLAIN), warmUp, seconds);
-    benchmark.measure("p97", node.client(Leaf.HEDGED), warmUp, seconds);
+    benchmark.measure("off", node.asService().client(Leaf.PLAIN), warmUp, seconds);
+    benchmark.measure("p97", node.asService().client(Leaf.HEDGED), warmUp, seconds);
     Runtime.getRuntime().halt(0);
   }
 

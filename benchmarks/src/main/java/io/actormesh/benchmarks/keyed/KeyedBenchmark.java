@@ -62,8 +62,8 @@ public final class KeyedBenchmark {
     // The stateless service runs in a separate JVM so that its CPU time excludes the garbage
     // collection work caused by the entities.
     List<Process> statelessServer = List.of(server("stateless", node.clusterPort(), jvmOptions));
-    ServiceClient<KeyedEcho.Command> stateless = node.client(KeyedEcho.STATELESS);
-    ServiceClient<KeyedEcho.Command> keyed = node.client(KeyedEcho.CONTRACT);
+    ServiceClient<KeyedEcho.Command> stateless = node.asService().client(KeyedEcho.STATELESS);
+    ServiceClient<KeyedEcho.Command> keyed = node.asService().client(KeyedEcho.CONTRACT);
 
     List<Contender> contenders = new ArrayList<>();
     contenders.add(

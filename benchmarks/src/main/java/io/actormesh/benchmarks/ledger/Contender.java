@@ -56,7 +56,6 @@ public enum Contender {
    */
   public List<String> arguments(EventStore database, List<Integer> ports, Path directory) {
     return List.of(
-        "-Dactormesh.edition=2027.1",
         "-Dactormesh.profile=prod",
         "-Dactormesh.node.version=1.0.0",
         "-Dactormesh.node.name=n" + ports.get(0),

@@ -31,7 +31,6 @@ public final class OverloadNode {
       """
       pekko.loglevel = WARNING
       actormesh {
-        edition = 2027.1
         ingress {
           accept-priority = on
           auth.api-keys.keys {

@@ -24,7 +24,7 @@ import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.client.layer.CallLayers;
 import io.actormesh.runtime.codec.Codecs;
 import io.actormesh.runtime.contract.ServiceContract;
-import io.actormesh.runtime.host.CallContexts;
+import io.actormesh.runtime.host.instance.ReplyRef;
 import io.actormesh.runtime.link.Link;
 import io.actormesh.runtime.link.LinkPeer;
 import io.actormesh.runtime.tap.CallTap;
@@ -94,7 +94,7 @@ final class SimulatedMesh {
                 new ClientEnvironment.Futures(() -> ForkJoinPool.commonPool(), Runnable::run, 1),
                 new ClientEnvironment.Observation(
                     new CallMetrics(ticker, TelemetrySettings.DEFAULTS),
-                    CallContexts::of,
+                    ReplyRef::contextOf,
                     servers.host().overloadPropagation(),
                     new CallTap(() -> 0, false),
                     null)));

@@ -49,7 +49,8 @@ public final class StreamBenchmark {
 
   private StreamBenchmark(MeshNode node) {
     this.node = node;
-    this.drops = node.client(StreamingService.CONTRACT).withDeadline(Duration.ofMinutes(1));
+    this.drops =
+        node.asService().client(StreamingService.CONTRACT).withDeadline(Duration.ofMinutes(1));
   }
 
   @FunctionalInterface

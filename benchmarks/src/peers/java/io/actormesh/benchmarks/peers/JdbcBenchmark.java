@@ -1,6 +1,5 @@
 package io.actormesh.benchmarks.peers;
 
-import com.typesafe.config.ConfigFactory;
 import com.zaxxer.hikari.HikariDataSource;
 import io.actormesh.benchmarks.calls.Backend;
 import io.actormesh.benchmarks.calls.Backends;
@@ -110,7 +109,6 @@ public final class JdbcBenchmark {
       ServiceContract<Query> contract = ServiceContract.of("queries", Query.class);
       return MeshNode.builder()
           .environment(Map.of("MESH_PORT", "0", "MESH_HTTP_PORT", "0", "MESH_ADMIN_PORT", "0"))
-          .config(ConfigFactory.parseString("actormesh.edition = 2027.1"))
           .hostWith(
               contract,
               clients ->

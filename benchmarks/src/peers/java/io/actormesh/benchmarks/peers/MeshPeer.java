@@ -62,7 +62,7 @@ record MeshPeer(ServiceContract<Echo.Command> contract, boolean inline, boolean 
                     .filter(endpoint -> endpoint.selectable())
                     .count()
                 == servers);
-    return inline ? node.client(service).inline() : node.client(service);
+    return inline ? node.asService().client(service).inline() : node.asService().client(service);
   }
 
   private MeshNodeBuilder node(int seed) {

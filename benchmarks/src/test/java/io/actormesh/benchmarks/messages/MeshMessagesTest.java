@@ -32,7 +32,9 @@ class MeshMessagesTest {
                         .anyMatch(endpoint -> endpoint.selectable()));
       }
       MeshMessages messages =
-          new MeshMessages(caller.client(Echo.POOL), caller.client(PayloadEcho.CONTRACT));
+          new MeshMessages(
+              caller.asService().client(Echo.POOL),
+              caller.asService().client(PayloadEcho.CONTRACT));
 
       for (MessageShape shape : MessageShape.values()) {
         Echo.Said reply = messages.call(shape, 42).toCompletableFuture().get(30, TimeUnit.SECONDS);

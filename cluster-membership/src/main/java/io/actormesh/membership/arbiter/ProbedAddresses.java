@@ -2,13 +2,8 @@ package io.actormesh.membership.arbiter;
 
 import java.util.Map;
 
-/**
- * The result of a round of probes that has found no mesh to join.
- *
- * @param replacesSilentNodes whether a claim may take several silent processes without a bound for
- *     dead
- */
-public record ProbedAddresses(Map<String, Finding> findings, boolean replacesSilentNodes) {
+/** The result of a round of probes that has found no mesh to join. */
+public record ProbedAddresses(Map<String, Finding> findings) {
 
   /** The evidence about the former process at an address. */
   public enum Finding {

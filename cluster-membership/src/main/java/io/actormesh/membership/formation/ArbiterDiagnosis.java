@@ -37,7 +37,7 @@ final class ArbiterDiagnosis {
           + " respond neither to this node nor in the arbiter, but may still run the mesh together,"
           + " because one or more of them have no actormesh.cluster.max-time-without-arbiter. This node waits until"
           + " they respond. If they have stopped, declare their addresses on this node with meshctl"
-          + " lost. If all nodes have edition 2027.1, no such declaration is needed";
+          + " lost. If that setting is not unlimited on any node, no such declaration is needed";
     }
     return (wait.silent() ? "the silent nodes " : "the former processes at ")
         + wait.addresses()

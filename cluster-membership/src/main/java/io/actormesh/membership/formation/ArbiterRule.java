@@ -29,7 +29,6 @@ final class ArbiterRule {
   final OutsiderMode outsider;
 
   private final boolean formsNew;
-  private final boolean replacesSilentNodes;
   private final UnreachedVoters unreached;
   private final Set<String> lost;
   private final Supplier<Optional<Verdict>> otherMeshes;
@@ -54,7 +53,7 @@ final class ArbiterRule {
     this.onlyMethod = settings.method() instanceof ArbiterFormation;
     this.outsider = settings.outsider();
     this.formsNew = settings.formsNew();
-    this.replacesSilentNodes = settings.replacesSilentNodes();
+
     this.unreached = unreached;
     this.lost = lost;
     this.otherMeshes = otherMeshes;
@@ -116,7 +115,7 @@ final class ArbiterRule {
   private Verdict claim(ArbiterStatus status, Map<String, ProbeResult> nodes) {
     Map<String, Finding> findings = new TreeMap<>();
     nodes.forEach((address, node) -> findings.put(address, finding(address, node)));
-    claim.accept(new ProbedAddresses(findings, replacesSilentNodes));
+    claim.accept(new ProbedAddresses(findings));
     List<NodeId> former =
         status.listed().stream()
             .filter(row -> row.state() != ArbiterRow.State.STARTING && !isForming(row.id(), nodes))
@@ -165,7 +164,6 @@ final class ArbiterRule {
       return unreached.running();
     }
     return switch (outsider) {
-      case SERVE -> List.of();
       case WAIT -> seenAlive();
       // It serves stateless calls while leases expire, but not in the moment before its takeover.
       case SUCCESSOR -> hasFormerMembers(status) ? List.of() : seenAlive();

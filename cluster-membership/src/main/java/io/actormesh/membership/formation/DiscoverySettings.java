@@ -20,7 +20,6 @@ public record DiscoverySettings(
     Duration lookupInterval,
     boolean formsNew,
     Set<String> lostNodes,
-    boolean replacesSilentNodes,
     OutsiderMode outsider,
     Query query) {
 
@@ -62,7 +61,7 @@ public record DiscoverySettings(
             ? discoveredNodes(cluster, adminPort, dnsMethod)
             : seeds.isEmpty() ? alone : FormationMethod.seeds(seeds);
     return new FormationSettings(
-        formation, joinTimeout, lookupInterval, formsNew, lostNodes, replacesSilentNodes, outsider);
+        formation, joinTimeout, lookupInterval, formsNew, lostNodes, outsider);
   }
 
   private DiscoveredNodes discoveredNodes(String cluster, int adminPort, String dnsMethod) {

@@ -13,8 +13,6 @@ import java.util.Set;
  * @param formsNew whether this node may form a new mesh; if not, it only joins an existing mesh
  * @param lostNodes the names or addresses of permanently lost nodes, which are not waited for when
  *     a new mesh is formed
- * @param replacesSilentNodes whether a node with an arbiter takes several silent nodes without a
- *     bound for dead
  */
 public record FormationSettings(
     FormationMethod method,
@@ -22,7 +20,6 @@ public record FormationSettings(
     Duration lookupInterval,
     boolean formsNew,
     Set<String> lostNodes,
-    boolean replacesSilentNodes,
     OutsiderMode outsider) {
 
   private static final String KEY = "actormesh.discovery";
@@ -44,8 +41,7 @@ public record FormationSettings(
         lookupInterval,
         !(method instanceof DiscoveredNodes nodes) || nodes.formsNew(),
         Set.of(),
-        true,
-        OutsiderMode.SERVE);
+        OutsiderMode.WAIT);
   }
 
   private static void requirePositive(String key, Duration value) {

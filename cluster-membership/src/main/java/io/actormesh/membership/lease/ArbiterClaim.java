@@ -36,8 +36,8 @@ final class ArbiterClaim {
    */
   private static final long EVIDENCE_MILLIS = 2_000;
 
-  /** A member probes no addresses. It claims only in a mesh that has lost all of its voters. */
-  private static final ProbedAddresses AS_MEMBER = new ProbedAddresses(Map.of(), true);
+  /** A member probes no addresses. */
+  private static final ProbedAddresses AS_MEMBER = new ProbedAddresses(Map.of());
 
   private final Voters voters;
   private final LeaseTerms terms;
@@ -45,7 +45,7 @@ final class ArbiterClaim {
   private final Revocations revocations;
 
   private Set<NodeId> predecessors = Set.of();
-  private ProbedAddresses probed = new ProbedAddresses(Map.of(), false);
+  private ProbedAddresses probed = new ProbedAddresses(Map.of());
   private long probedAt = NEVER;
 
   /** The last time at which two former processes may have confirmed each other. */
@@ -158,7 +158,8 @@ final class ArbiterClaim {
     if (finding(row) == Finding.UNKNOWN && row.bound() != UNLIMITED) {
       return Math.max(Peer.expiry(idleSince, row.bound()), idleSince + longest) + STOP_MILLIS;
     }
-    if (finding(row) == Finding.LOST || round().replacesSilentNodes()) {
+    // A member claims only in a mesh that has lost all of its voters.
+    if (finding(row) == Finding.LOST || voters.hasJoined()) {
       return idleSince + longest + STOP_MILLIS;
     }
     // Without a bound, the lease ends only after the last other member has stopped confirming it.

@@ -320,8 +320,7 @@ class DiscoveryTest {
           Duration.ofMillis(500),
           config.getBoolean("forms-new"),
           Set.of(),
-          true,
-          OutsiderMode.SERVE,
+          OutsiderMode.WAIT,
           new DiscoverySettings.Query(
               Optional.of(config.getString("name")),
               Optional.of(config.getString("port-name")).filter(name -> !name.isEmpty()),

@@ -148,8 +148,7 @@ class FormationTest {
             SHORT_TIMEOUT,
             false,
             Set.of(),
-            true,
-            OutsiderMode.SERVE);
+            OutsiderMode.WAIT);
     assertThat(failureOf(alone.start(settings, Optional.empty()).join()))
         .hasMessageContaining("forms-new is off");
   }

@@ -33,11 +33,7 @@ class ArbiterRuleTest {
 
   private ArbiterRule rule(OutsiderMode outsider) {
     return new ArbiterRule(
-        SimulatedFormation.settings(true, false, outsider),
-        unreached,
-        lost,
-        Optional::empty,
-        claims::add);
+        SimulatedFormation.settings(true, outsider), unreached, lost, Optional::empty, claims::add);
   }
 
   private static ArbiterStatus status(
@@ -112,10 +108,8 @@ class ArbiterRuleTest {
   void onlyASuccessorClaimsAfterItHasSeenTheMembersAlive() {
     var unused = watchDeparture();
 
-    for (OutsiderMode mode : List.of(OutsiderMode.SERVE, OutsiderMode.WAIT)) {
-      assertThat(evaluate(mode, NodeStatus.UNREACHABLE, END, true).reason())
-          .contains("never takes over", "outsider = successor");
-    }
+    assertThat(evaluate(OutsiderMode.WAIT, NodeStatus.UNREACHABLE, END, true).reason())
+        .contains("never takes over", "outsider = successor");
     assertThat(claims).isEmpty();
     assertThat(evaluate(OutsiderMode.SUCCESSOR, NodeStatus.UNREACHABLE, END, true).reason())
         .contains("until " + END);
@@ -123,10 +117,9 @@ class ArbiterRuleTest {
   }
 
   @Test
-  void outsiderIsReadyAfterADepartureOnlyIfItIsSetToServe() {
+  void outsiderStaysUnreadyAfterADeparture() {
     ArbiterStatus left = watchDeparture();
 
-    assertThat(rule(OutsiderMode.SERVE).excludedBy(left, true)).isEmpty();
     assertThat(rule(OutsiderMode.WAIT).excludedBy(left, true)).containsExactly("ann:1");
     assertThat(rule(OutsiderMode.SUCCESSOR).excludedBy(left, true)).containsExactly("ann:1");
   }

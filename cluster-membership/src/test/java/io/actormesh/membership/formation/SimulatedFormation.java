@@ -78,9 +78,8 @@ public final class SimulatedFormation {
     this.unreached = new UnreachedVoters(terms.acceptablePause());
   }
 
-  public void useArbiter(
-      boolean onlyMethod, boolean replacesSilentNodes, OutsiderMode outsider, LeaseProtocol lease) {
-    FormationSettings settings = settings(onlyMethod, replacesSilentNodes, outsider);
+  public void useArbiter(boolean onlyMethod, OutsiderMode outsider, LeaseProtocol lease) {
+    FormationSettings settings = settings(onlyMethod, outsider);
     ArbiterRule rule =
         new ArbiterRule(settings, unreached, lost, Optional::empty, lease::onNoMeshFound);
     arbiter =
@@ -90,12 +89,10 @@ public final class SimulatedFormation {
         };
   }
 
-  static FormationSettings settings(
-      boolean onlyMethod, boolean replacesSilentNodes, OutsiderMode outsider) {
+  static FormationSettings settings(boolean onlyMethod, OutsiderMode outsider) {
     FormationMethod method = onlyMethod ? new ArbiterFormation() : FormationMethod.self();
     Duration timeout = Duration.ofMinutes(1);
-    return new FormationSettings(
-        method, timeout, timeout, true, Set.of(), replacesSilentNodes, outsider);
+    return new FormationSettings(method, timeout, timeout, true, Set.of(), outsider);
   }
 
   public boolean wasVoter() {

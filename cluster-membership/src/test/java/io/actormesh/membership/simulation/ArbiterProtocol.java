@@ -11,8 +11,7 @@ import java.util.TreeSet;
 final class ArbiterProtocol extends ProductionProtocol {
 
   /** The settings that concern the arbiter. */
-  record Settings(
-      boolean withoutSeeds, boolean replacesSilentNodes, long bound, OutsiderMode outsider) {}
+  record Settings(boolean withoutSeeds, long bound, OutsiderMode outsider) {}
 
   static final long BOUND_MILLIS = 120_000;
 
@@ -24,35 +23,24 @@ final class ArbiterProtocol extends ProductionProtocol {
     protocol.startArbiter(host::exchange, settings.bound());
   }
 
-  /** Returns the protocol of a node without an edition. */
-  static Protocol withoutSeeds(Host host) {
-    return new ArbiterProtocol(host, new Settings(true, true, UNLIMITED, OutsiderMode.SERVE));
-  }
-
   /** Returns the protocol of a node that keeps its seeds, as it does while the mesh switches. */
-  static Protocol withSeeds(Host host) {
-    return new ArbiterProtocol(host, new Settings(false, true, UNLIMITED, OutsiderMode.SERVE));
-  }
-
-  /** Returns the protocol of edition 2027.1 with seeds. */
   static Protocol boundedWithSeeds(Host host) {
-    return new ArbiterProtocol(host, new Settings(false, false, BOUND_MILLIS, OutsiderMode.WAIT));
+    return new ArbiterProtocol(host, new Settings(false, BOUND_MILLIS, OutsiderMode.WAIT));
   }
 
-  /** Returns the protocol of edition 2027. */
-  static Protocol sparingSilentNodes(Host host) {
-    return new ArbiterProtocol(host, new Settings(true, false, UNLIMITED, OutsiderMode.SERVE));
+  /** Returns the protocol with {@code max-time-without-arbiter = unlimited}. */
+  static Protocol unbounded(Host host) {
+    return new ArbiterProtocol(host, new Settings(true, UNLIMITED, OutsiderMode.WAIT));
   }
 
-  /** Returns the protocol of edition 2027.1. */
+  /** Returns the protocol with the default settings. */
   static Protocol bounded(Host host) {
-    return new ArbiterProtocol(host, new Settings(true, false, BOUND_MILLIS, OutsiderMode.WAIT));
+    return new ArbiterProtocol(host, new Settings(true, BOUND_MILLIS, OutsiderMode.WAIT));
   }
 
-  /** Returns the protocol of a successor with edition 2027.1. */
+  /** Returns the protocol of a successor. */
   static Protocol successor(Host host) {
-    return new ArbiterProtocol(
-        host, new Settings(true, false, BOUND_MILLIS, OutsiderMode.SUCCESSOR));
+    return new ArbiterProtocol(host, new Settings(true, BOUND_MILLIS, OutsiderMode.SUCCESSOR));
   }
 
   Settings settings() {

@@ -25,8 +25,7 @@ class ArbiterSimulationTest {
         .mapToObj(
             seed ->
                 Simulation.run(
-                        steps.apply(new Schedule("arbiter", seed, size)),
-                        ArbiterProtocol::withoutSeeds)
+                        steps.apply(new Schedule("arbiter", seed, size)), ArbiterProtocol::bounded)
                     .assertNoViolation())
         .toList();
   }
@@ -145,21 +144,19 @@ class ArbiterSimulationTest {
   }
 
   @Test
-  void newNodeReplacesSeveralRunningNodesUnlessItSparesSilentOnes() {
+  void newNodeNeverReplacesSilentNodesWithoutABound() {
     Schedule s = new Schedule("limit", 1, 3).absent(3).allowAnyClaim();
     s.isolate(3).withoutDatabase(1, 2).start(3).waitSeconds(120);
 
-    assertThat(Simulation.run(s, ArbiterProtocol::withoutSeeds).violations())
-        .containsKey(Outcome.Violation.OVERLAP);
-    Simulation.run(s, ArbiterProtocol::sparingSilentNodes).assertNoViolation();
+    Simulation.run(s, ArbiterProtocol::unbounded).assertNoViolation();
   }
 
   @Tag("extended")
   @ParameterizedTest
   @ValueSource(ints = {2, 3, 4})
-  void noStrangerRunsWorkTwiceIfItSparesSilentNodes(int size) {
+  void noStrangerRunsWorkTwiceWithoutABound(int size) {
     for (long seed : Simulation.seeds(Tier.seeds(60))) {
-      Simulation.run(RandomSchedules.withStrangers(seed, size), ArbiterProtocol::sparingSilentNodes)
+      Simulation.run(RandomSchedules.withStrangers(seed, size), ArbiterProtocol::unbounded)
           .assertNoViolation();
     }
   }
@@ -216,7 +213,8 @@ class ArbiterSimulationTest {
         s.install(2, on).drain(2).waitSeconds(5).expectWhole(20).waitSeconds(5);
         s.kill(on ? 1 : 2).expectWhole(8).start(on ? 1 : 2).expectWhole(20);
       }
-      Simulation.run(s, ProductionProtocol::new, ArbiterProtocol::withSeeds).assertNoViolation();
+      Simulation.run(s, ProductionProtocol::new, ArbiterProtocol::boundedWithSeeds)
+          .assertNoViolation();
     }
   }
 
@@ -225,7 +223,7 @@ class ArbiterSimulationTest {
   @ValueSource(ints = {2, 3, 5})
   void faultsOfTheDatabaseHarmNoNode(int size) {
     for (long seed : Simulation.seeds(Tier.seeds(40))) {
-      Simulation.run(RandomSchedules.databaseFaults(seed, size), ArbiterProtocol::withoutSeeds)
+      Simulation.run(RandomSchedules.databaseFaults(seed, size), ArbiterProtocol::bounded)
           .assertNoViolation();
     }
   }
@@ -235,7 +233,7 @@ class ArbiterSimulationTest {
   @ValueSource(ints = {3, 5})
   void oneFaultyNodeHarmsNoOther(int size) {
     for (long seed : Simulation.seeds(Tier.seeds(100))) {
-      Simulation.run(RandomSchedules.oneFaultyNode(seed, size), ArbiterProtocol::withoutSeeds)
+      Simulation.run(RandomSchedules.oneFaultyNode(seed, size), ArbiterProtocol::bounded)
           .assertNoViolation();
     }
   }
@@ -245,7 +243,7 @@ class ArbiterSimulationTest {
   @ValueSource(ints = {2, 3, 5})
   void noCombinationOfFaultsRunsWorkTwice(int size) {
     for (long seed : Simulation.seeds(Tier.seeds(300))) {
-      Simulation.run(RandomSchedules.withDatabase(seed, size, false), ArbiterProtocol::withoutSeeds)
+      Simulation.run(RandomSchedules.withDatabase(seed, size, false), ArbiterProtocol::bounded)
           .assertNoViolation();
     }
   }
@@ -255,7 +253,7 @@ class ArbiterSimulationTest {
   @CsvSource({"2, true", "3, true", "5, true", "2, false", "3, false", "5, false"})
   void switchIsSafeUnderFaults(int size, boolean on) {
     Protocol.Factory without = ProductionProtocol::new;
-    Protocol.Factory with = ArbiterProtocol::withSeeds;
+    Protocol.Factory with = ArbiterProtocol::boundedWithSeeds;
     for (long seed : Simulation.seeds(Tier.seeds(240 / size))) {
       Simulation.run(
               RandomSchedules.withDatabase(seed, size, true),

@@ -17,8 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @OptimizingJvm
 class BoundSimulationTest {
 
-  private static final Protocol.Factory NO_EDITION = ArbiterProtocol::withoutSeeds;
-  private static final Protocol.Factory UNBOUNDED = ArbiterProtocol::sparingSilentNodes;
+  private static final Protocol.Factory UNBOUNDED = ArbiterProtocol::unbounded;
   private static final Protocol.Factory BOUNDED = ArbiterProtocol::bounded;
 
   private static List<Outcome> run(
@@ -59,7 +58,7 @@ class BoundSimulationTest {
 
   @Test
   void loneNodeKeepsItsWorkThroughARestartOfTheDatabase() {
-    for (Protocol.Factory protocol : List.of(NO_EDITION, UNBOUNDED, BOUNDED)) {
+    for (Protocol.Factory protocol : List.of(UNBOUNDED, BOUNDED)) {
       assertThat(run(1, protocol, s -> s.withoutDatabase(1).waitSeconds(10).promote()))
           .allMatch(outcome -> outcome.longestOutageMillis() == 0);
     }
@@ -114,8 +113,8 @@ class BoundSimulationTest {
   }
 
   @Test
-  void newNodesOfEveryEditionWaitForTheBoundOfAnIsolatedZone() {
-    for (Protocol.Factory replacement : List.of(NO_EDITION, UNBOUNDED, BOUNDED)) {
+  void newNodesWithOrWithoutABoundWaitForTheBoundOfAnIsolatedZone() {
+    for (Protocol.Factory replacement : List.of(UNBOUNDED, BOUNDED)) {
       run(
           4,
           BOUNDED,
@@ -278,7 +277,7 @@ class BoundSimulationTest {
   @Tag("full")
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
-  void editionAndArbiterCanBeSwitchedUnderFaults(int size) {
+  void arbiterWithABoundCanBeSwitchedUnderFaults(int size) {
     for (long seed : Simulation.seeds(Tier.seeds(40))) {
       Schedule update = RandomSchedules.withDatabase(seed, size, true);
       Simulation.run(update, UNBOUNDED, BOUNDED).assertNoViolation();

@@ -34,8 +34,7 @@ final class Formation implements SimulatedFormation.Environment {
     LeaseProtocol lease = lease();
     if (node.protocol() instanceof ArbiterProtocol protocol) {
       ArbiterProtocol.Settings settings = protocol.settings();
-      rules.useArbiter(
-          settings.withoutSeeds(), settings.replacesSilentNodes(), settings.outsider(), lease);
+      rules.useArbiter(settings.withoutSeeds(), settings.outsider(), lease);
       lease.onPredecessors(world.endedHoldersOf(node.machine.disk));
     }
     if (rules.wasVoter()) {

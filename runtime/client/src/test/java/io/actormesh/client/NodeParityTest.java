@@ -272,7 +272,7 @@ class NodeParityTest {
   void connect(MeshCluster cluster) {
     node = cluster.node(0);
     mesh = MeshClient.builder(cluster.uri("/")).build();
-    inside = node.client(SHOP).withDeadline(DEADLINE);
+    inside = node.asService().client(SHOP).withDeadline(DEADLINE);
     outside = mesh.client(SHOP).withDeadline(DEADLINE);
   }
 

@@ -6,7 +6,6 @@ import io.actormesh.runtime.host.actor.SupervisorNames;
 import io.actormesh.runtime.state.ApplicationClock;
 import io.actormesh.runtime.state.EntityFunctions;
 import io.actormesh.runtime.state.ProbedFunctions;
-import io.actormesh.runtime.state.PurityCheck;
 import io.actormesh.runtime.state.ReplayCheck;
 import io.actormesh.runtime.state.StoredSnapshots;
 import java.time.InstantSource;
@@ -41,14 +40,13 @@ final class FoldVersions implements Extension {
   private final boolean preparesEvents;
   private final boolean versionsSnapshots;
   private final ReplayCheck replayCheck;
-  private final PurityCheck purity;
   private final InstantSource clock;
   private volatile StoredSnapshots.Listener listener = (service, key, sequenceNumber) -> {};
 
   private FoldVersions(Config config, InstantSource clock) {
     this.clock = clock;
     replayCheck = ReplayCheck.of(config);
-    purity = PurityCheck.of(config);
+
     Config journal = plugin(config, "journal");
     Config snapshots = plugin(config, "snapshot-store");
     // An event adapter is selected by the class of the event, and must see it before its encoding.
@@ -85,10 +83,6 @@ final class FoldVersions implements Extension {
 
   ReplayCheck replayCheck() {
     return replayCheck;
-  }
-
-  PurityCheck purity() {
-    return purity;
   }
 
   InstantSource clock() {

@@ -12,7 +12,6 @@ import io.actormesh.runtime.state.EntityFunctions.Handler;
 import io.actormesh.runtime.state.EntityFunctions.Position;
 import io.actormesh.runtime.state.EntityFunctions.Responder;
 import io.actormesh.runtime.state.EntityFunctions.Step;
-import io.actormesh.runtime.state.PurityCheck;
 import io.actormesh.runtime.state.ReplayCheck;
 import io.actormesh.state.EventPreparer.Prepared;
 import java.time.InstantSource;
@@ -49,7 +48,6 @@ final class FunctionEntity<S> extends EventSourcedBehavior<Object, Object, S> {
   private final @Nullable GroupCommit link;
   private final InstantSource clock;
   private final boolean checksReplay;
-  private final PurityCheck purity;
 
   /** The rule, or null if the snapshot store cannot tell the snapshots of this fold from others. */
   private final @Nullable SnapshotRule snapshots;
@@ -91,7 +89,7 @@ final class FunctionEntity<S> extends EventSourcedBehavior<Object, Object, S> {
     FoldVersions folds = FoldVersions.of(system);
     this.clock = folds.clock();
     this.checksReplay = folds.replayCheck() == ReplayCheck.ALWAYS;
-    this.purity = folds.purity();
+
     this.snapshots =
         folds.versionsSnapshots()
             ? new SnapshotRule(functions, key, preparer, SnapshotObstacles.of(system))
@@ -178,8 +176,7 @@ final class FunctionEntity<S> extends EventSourcedBehavior<Object, Object, S> {
             state -> {
               startRecovery(state);
               sequenceNumber = lastSequenceNumber(context);
-              current =
-                  new CheckedState<>(functions, purity, state, CheckedState.VALUES_PER_COMMAND);
+              current = new CheckedState<>(functions, state, CheckedState.VALUES_PER_COMMAND);
             })
         .build();
   }
@@ -294,7 +291,7 @@ final class FunctionEntity<S> extends EventSourcedBehavior<Object, Object, S> {
     }
     try {
       Optional<String> problem = replayed.difference(state.state());
-      if (problem.isPresent() && purity.rejects(functions.service(), problem.get())) {
+      if (problem.isPresent()) {
         throw new IllegalStateException(problem.get());
       }
     } catch (RuntimeException failure) {

@@ -85,7 +85,7 @@ class PgBouncerTest {
 
   private static void addToAll(String url) throws Exception {
     try (MeshCluster mesh = CartMesh.start(1, Sql.settings(url))) {
-      ServiceClient<Cart.Command> carts = mesh.node(0).client(Cart.CONTRACT);
+      ServiceClient<Cart.Command> carts = mesh.node(0).asService().client(Cart.CONTRACT);
       for (int round = 1; round <= ROUNDS; round++) {
         List<CompletableFuture<Contents>> added = new ArrayList<>();
         for (int cart = 0; cart < CARTS; cart++) {

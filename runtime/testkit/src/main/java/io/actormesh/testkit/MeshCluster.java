@@ -95,8 +95,7 @@ public final class MeshCluster implements ServiceClients, AutoCloseable {
 
   /** Returns clients that need no binding, because a test's own calls belong to no request. */
   private ServiceClients clientsOfTest() {
-    MeshNode node = firstRunning();
-    return node.managed().hasExplicitContext() ? node.asService() : node;
+    return firstRunning().asService();
   }
 
   /** Returns a client that calls an external service from the first running node. */

@@ -45,9 +45,9 @@ public final class MeshStubs {
 
   /**
    * Returns a client that passes each message to a function, which replies through the message's
-   * reply reference and can read {@code CallContext.current()}. If the function throws a {@link
-   * MeshFailure}, the call fails with the same code. Any other exception fails a request with
-   * {@code MESH-SERVICE-FAILED}, unless it is an error that the contract declares.
+   * reply reference and can read {@code MeshRequest.of(replyTo).context()}. If the function throws
+   * a {@link MeshFailure}, the call fails with the same code. Any other exception fails a request
+   * with {@code MESH-SERVICE-FAILED}, unless it is an error that the contract declares.
    */
   public static <C> ServiceClient<C> client(ServiceContract<C> contract, Consumer<C> handler) {
     requireNonNull(handler, "handler");

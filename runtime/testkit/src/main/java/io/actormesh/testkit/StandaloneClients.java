@@ -19,10 +19,9 @@ import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.client.StubbedCall;
 import io.actormesh.runtime.client.layer.CallLayers;
 import io.actormesh.runtime.codec.Codecs;
-import io.actormesh.runtime.config.ContextModes;
 import io.actormesh.runtime.context.BindingRules;
 import io.actormesh.runtime.contract.ServiceContract;
-import io.actormesh.runtime.host.CallContexts;
+import io.actormesh.runtime.host.instance.ReplyRef;
 import io.actormesh.runtime.policy.ConfiguredPolicies;
 import io.actormesh.runtime.reference.ActorReferences;
 import io.actormesh.runtime.stream.StreamRunner;
@@ -56,11 +55,9 @@ final class StandaloneClients {
   static <C> ServiceClient<C> create(
       ServiceContract<C> contract, Consumer<StubDelivery<C>> receiver) {
     Consumer<StubbedCall<?>> stub = StubDelivery.to(contract, receiver);
-    // The service under test is unknown, so bindings are required only if all services are
-    // explicit.
-    var modes = new ContextModes(ContextModes.of(ConfigFactory.load()).areAllExplicit(), Map.of());
+
     return CallLayers.clients(environment(), Optional.of(new CallStubs(service -> stub)), null)
-        .client(contract, null, new RequestBinding(new BindingRules(modes, NAME), null))
+        .client(contract, null, new RequestBinding(new BindingRules(NAME), null))
         .inline();
   }
 
@@ -95,7 +92,7 @@ final class StandaloneClients {
         new ClientEnvironment.Futures(() -> system.executionContext(), Runnable::run, 1),
         new ClientEnvironment.Observation(
             new CallMetrics(timers, TelemetrySettings.DEFAULTS),
-            replyTo -> CallContexts.of(replyTo).or(() -> Optional.of(assumedParent())),
+            replyTo -> ReplyRef.contextOf(replyTo).or(() -> Optional.of(assumedParent())),
             new OverloadPropagation(),
             new CallTap(() -> 0, false),
             null));

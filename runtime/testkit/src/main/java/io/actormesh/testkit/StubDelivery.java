@@ -118,7 +118,7 @@ record StubDelivery<C>(StubbedCall<C> call, C message) {
   void handle(Consumer<C> handler) {
     CallContext context = call.context();
     try {
-      WorkScope.handling(() -> context, message, false).run(() -> handler.accept(message));
+      WorkScope.handling(() -> context, message).run(() -> handler.accept(message));
     } catch (RuntimeException e) {
       // The sender of a one-way message does not learn of its handler's exception.
       if (e instanceof MeshFailure || !call.operation().oneWay()) {

@@ -5,7 +5,6 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
 import io.actormesh.membership.cluster.SplitBrain;
 import io.actormesh.runtime.codec.LocalSerialization;
-import io.actormesh.runtime.config.Edition;
 import io.actormesh.runtime.host.dispatch.HostDispatchers;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -93,7 +92,7 @@ final class TestNodeConfig {
             withFaultInjection(
                 withKeepMajority(
                     ConfigFactory.parseString(DEFAULTS).withFallback(ConfigFactory.load()))))
-        .withFallback(Edition.replaceableDefault(LocalSerialization.SETTING, "warn"))
+        .withFallback(LocalSerialization.TEST_DEFAULT)
         .resolve();
   }
 

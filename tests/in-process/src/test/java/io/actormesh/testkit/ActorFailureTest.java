@@ -41,7 +41,7 @@ class ActorFailureTest {
   @ParameterizedTest
   @ValueSource(strings = {"stateless", "singleton", "keyed"})
   void serviceKeepsServingWithFreshState(String service, MeshCluster mesh) {
-    ServiceClient<Command> client = mesh.node(0).client(contract(service));
+    ServiceClient<Command> client = mesh.node(0).asService().client(contract(service));
 
     for (int i = 0; i < 100; i++) {
       fail(client, i % 10 == 0);
@@ -56,7 +56,7 @@ class ActorFailureTest {
   @ParameterizedTest
   @ValueSource(strings = {"stateless", "singleton", "keyed"})
   void startedCallsAreAnsweredAfterSeveralFailures(String service, MeshCluster mesh) {
-    ServiceClient<Command> client = mesh.node(0).client(contract(service));
+    ServiceClient<Command> client = mesh.node(0).asService().client(contract(service));
     CompletableFuture<Integer> direct = client.ask(r -> new Workshop.Direct("a b", 1, r));
     CompletableFuture<Integer> faulty = client.ask(r -> new Workshop.Piped("a b", 0, r));
     CompletableFuture<Integer> piped = client.ask(r -> new Workshop.Piped("a b", 2, r));
@@ -76,7 +76,7 @@ class ActorFailureTest {
   @ParameterizedTest
   @ValueSource(strings = {"stateless", "keyed"})
   void resultForLostStateDoesNotAnswerAnotherCall(String service, MeshCluster mesh) {
-    ServiceClient<Command> client = mesh.node(0).client(contract(service));
+    ServiceClient<Command> client = mesh.node(0).asService().client(contract(service));
     fail(client, false);
     CompletableFuture<Integer> lost =
         client.withDeadline(Duration.ofSeconds(2)).ask(r -> new Workshop.Indexed("a b", 1, r));
@@ -97,7 +97,7 @@ class ActorFailureTest {
   @ParameterizedTest
   @ValueSource(strings = {"stateless", "keyed"})
   void responseToAMessageAdapterReachesTheSuccessor(String service, MeshCluster mesh) {
-    ServiceClient<Command> client = mesh.node(0).client(contract(service));
+    ServiceClient<Command> client = mesh.node(0).asService().client(contract(service));
     CompletableFuture<Integer> adapted = client.ask(r -> new Workshop.Adapted("a b", 4, r));
     await().until(() -> WORKSHOP.waiting.size() == 1);
     fail(client, false);

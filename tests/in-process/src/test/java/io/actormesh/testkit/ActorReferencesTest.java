@@ -197,11 +197,13 @@ class ActorReferencesTest {
       throws Exception {
     TestProbe<Event> owner = TestProbe.create(mesh.node(0).system());
     ServiceContract<Notifier> notifier = notifierContract(original);
-    ServiceClient<Notifier> forwarder = mesh.node(1).client(notifier).withDeadline(TIMEOUT);
+    ServiceClient<Notifier> forwarder =
+        mesh.node(1).asService().client(notifier).withDeadline(TIMEOUT);
     if (original.equals("known")) {
-      var unused = mesh.node(2).client(relayContract(original));
+      var unused = mesh.node(2).asService().client(relayContract(original));
     }
     mesh.node(0)
+        .asService()
         .client(relayContract(original))
         .withDeadline(TIMEOUT)
         .<Done>ask(replyTo -> new Subscribe(owner.ref(), replyTo))
@@ -212,7 +214,7 @@ class ActorReferencesTest {
     owner.expectMessage(TIMEOUT, new Deleted("a"));
 
     if (original.equals("unknown")) {
-      var unused = mesh.node(0).client(notifier);
+      var unused = mesh.node(0).asService().client(notifier);
     }
     forwarder.<Done>ask(replyTo -> new NotifyCreated(received.narrow(), replyTo)).get();
     owner.expectMessage(TIMEOUT, new Created("a"));
@@ -271,7 +273,10 @@ class ActorReferencesTest {
   }
 
   private static ServiceClient<Command> client(MeshCluster mesh, int node, String service) {
-    return mesh.node(node).client(requireNonNull(CONTRACTS.get(service))).withDeadline(TIMEOUT);
+    return mesh.node(node)
+        .asService()
+        .client(requireNonNull(CONTRACTS.get(service)))
+        .withDeadline(TIMEOUT);
   }
 
   private static Set<ActorRef<News>> followers(ServiceClient<Command> client) throws Exception {

@@ -61,7 +61,8 @@ class BalancingTest {
     Map<String, Integer> nodes = new TreeMap<>();
     for (int i = 0; i < CUSTOMERS; i++) {
       String customer = "customer-" + i;
-      Opened opened = caller.client(CARTS).<Opened>ask(r -> new Open(customer, r)).get(10, SECONDS);
+      Opened opened =
+          caller.asService().client(CARTS).<Opened>ask(r -> new Open(customer, r)).get(10, SECONDS);
       nodes.put(customer, opened.place());
     }
     return nodes;

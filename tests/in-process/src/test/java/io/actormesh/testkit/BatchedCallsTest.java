@@ -67,7 +67,7 @@ class BatchedCallsTest {
 
   /** Returns a client after enough fast calls for both nodes to batch their work. */
   private static ServiceClient<Command> warmClient(MeshCluster mesh) throws Exception {
-    ServiceClient<Command> client = mesh.node(1).client(CONTRACT);
+    ServiceClient<Command> client = mesh.node(1).asService().client(CONTRACT);
     for (int i = 0; i < 300; i++) {
       awaitAll(burst(client));
     }

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests bound clients in work that follows the reply, and in commands that no call has sent. */
-@MeshTest(nodes = 1, config = "actormesh.edition = 2027")
+@MeshTest(nodes = 1)
 @Tag("extended")
 class BoundClientsTest {
 

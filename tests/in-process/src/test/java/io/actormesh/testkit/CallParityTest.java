@@ -104,7 +104,7 @@ class CallParityTest {
   private static String outcome(
       MeshNode caller, ServiceContract<Command> contract, Part part, Sample sample)
       throws Exception {
-    var client = caller.client(contract);
+    var client = caller.asService().client(contract);
     CompletionStage<?> result =
         switch (part) {
           case MESSAGE -> client.<String>ask(r -> new Put(sample.value.get(), r));
@@ -185,7 +185,8 @@ class CallParityTest {
             .isEqualTo("token=t");
       }
       assertThat(
-              node.client(CONTRACTS.get(0))
+              node.asService()
+                  .client(CONTRACTS.get(0))
                   .<Value>ask(r -> new Get(Sample.ANONYMOUS_MEMBER, r))
                   .get(30, SECONDS))
           .isExactlyInstanceOf(AwkwardValues.Coupon.class);

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.actormesh.runtime.call.AmbientContext;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.client.MeshSharding;
 import io.actormesh.runtime.client.ServiceClient;
+import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.node.MeshNodeBuilder;
@@ -92,7 +92,7 @@ class ClientRefTest {
     this.mesh = mesh;
     this.system = mesh.node(0).system();
     this.scheduler = system.scheduler();
-    this.client = mesh.node(0).client(CONTRACT);
+    this.client = mesh.node(0).asService().client(CONTRACT);
   }
 
   @EachNode
@@ -123,7 +123,7 @@ class ClientRefTest {
           } else if (message instanceof Relay relay) {
             front.tell(new Inspect(relay.replyTo()));
           } else if (message instanceof Inspect inspect) {
-            var call = requireNonNull(AmbientContext.current());
+            var call = requireNonNull(WorkScope.currentContext());
             inspect.replyTo().tell(call.priority() + " " + call.baggage());
           } else if (message instanceof Use use) {
             var unused =
@@ -256,7 +256,7 @@ class ClientRefTest {
 
   @Test
   void handlerCanDelegateItsCallWithItsContext() throws Exception {
-    ServiceClient<Front> front = mesh.node(0).client(FRONT).withDeadline(timeout);
+    ServiceClient<Front> front = mesh.node(0).asService().client(FRONT).withDeadline(timeout);
 
     assertThat(get(front.<Count>ask(r -> new Delegate("delegated", r))).id())
         .isEqualTo("delegated");
@@ -276,6 +276,7 @@ class ClientRefTest {
 
     ActorRef<Front> ref =
         mesh.node(0)
+            .asService()
             .client(FRONT)
             .withPriority(Priority.CRITICAL)
             .withHeader("x-a", "b&c=/#ü")
@@ -291,7 +292,7 @@ class ClientRefTest {
 
   @Test
   void worksOnAnotherNode() throws Exception {
-    ServiceClient<Front> front = mesh.node(0).client(FRONT);
+    ServiceClient<Front> front = mesh.node(0).asService().client(FRONT);
 
     assertThat(get(front.<String>ask(r -> new Use(client.forKey("a/b ü#").ref(), r))))
         .contains("id=a/b ü#, value=1");

@@ -16,14 +16,11 @@ import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.TraceContext;
 import io.actormesh.runtime.client.CallOptions;
 import io.actormesh.runtime.client.ServiceClient;
-import io.actormesh.runtime.context.LostContexts;
 import io.actormesh.runtime.failure.DeadlineExceeded;
 import io.actormesh.runtime.host.MeshReplies;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.Placement;
-import io.actormesh.test.CapturedLogs;
 import io.actormesh.testkit.ContextServices.Backend;
-import io.actormesh.testkit.ContextServices.Check;
 import io.actormesh.testkit.ContextServices.Front;
 import io.actormesh.testkit.ContextServices.Hold;
 import io.actormesh.testkit.ContextServices.Inspect;
@@ -85,7 +82,8 @@ class ContextPropagationTest {
           0,
           null,
           null,
-          "request-" + number);
+          "request-" + number,
+          null);
     }
 
     String call(String deadline) {
@@ -394,24 +392,6 @@ class ContextPropagationTest {
     gate(id).complete("");
 
     assertThat(get(pending)).isEqualTo(ANN.context());
-  }
-
-  @Test
-  void lostContextIsReportedOnceUnlessTheCallIsDetached() throws Exception {
-    CapturedLogs log = CapturedLogs.of(LostContexts.class).start();
-    try (log) {
-      callAfterAllOf(backend -> backend.detached(DEADLINE).askWithStatus(r -> new Check(true, r)));
-      gate(id).complete("");
-      callAfterAllOf(backend -> backend.ask(replyTo -> new Hold(id, replyTo)));
-      callAfterAllOf(backend -> backend.ask(replyTo -> new Hold(id, replyTo)));
-      // Warnings are logged in order, so this one follows any that the calls above have caused.
-      new LostContexts(service -> true).check("last", "last");
-      log.awaitMessage("from last");
-    }
-
-    assertThat(log.messages()).hasSize(2);
-    assertThat(log.messages().get(0))
-        .contains("keyed-front", "backend/hold", "onBehalfOf", "asService");
   }
 
   /** Makes a call in the callback of a future that is not the mesh's. */

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.client.ServiceClient;
+import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.ServiceClients;
 import java.time.Duration;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -104,7 +106,9 @@ final class ContextServices {
     return Behaviors.receiveMessage(
         message -> {
           if (message instanceof Inspect inspect) {
-            inspect.replyTo().tell(describe(CallContext.current().orElseThrow()));
+            inspect
+                .replyTo()
+                .tell(describe(Optional.ofNullable(WorkScope.currentContext()).orElseThrow()));
           } else if (message instanceof Check check) {
             check
                 .replyTo()

@@ -3,9 +3,11 @@ package io.actormesh.testkit;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.TraceContext;
+import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.contract.OperationBuilder;
 import io.actormesh.runtime.contract.ServiceContract;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -70,7 +72,7 @@ final class Depot {
   }
 
   private static Located located(String cluster, String text) {
-    CallContext call = CallContext.current().orElseThrow();
+    CallContext call = Optional.ofNullable(WorkScope.currentContext()).orElseThrow();
     TraceContext trace = call.trace();
     return new Located(
         cluster,

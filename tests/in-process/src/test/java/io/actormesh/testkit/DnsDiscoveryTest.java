@@ -94,6 +94,7 @@ class DnsDiscoveryTest {
 
   private static String call(MeshCluster mesh) {
     return mesh.node(0)
+        .asService()
         .external("billing")
         .send("/a", HttpRequest.Builder::GET)
         .handle((reply, failure) -> failure == null ? "OK" : failure.toString())
@@ -254,7 +255,12 @@ class DnsDiscoveryTest {
               .config(ConfigFactory.load(ConfigFactory.parseString(settings)))
               .start();
       try {
-        assertThat(node.external("billing").send("/a", HttpRequest.Builder::GET).join().status())
+        assertThat(
+                node.asService()
+                    .external("billing")
+                    .send("/a", HttpRequest.Builder::GET)
+                    .join()
+                    .status())
             .isEqualTo(200);
       } finally {
         node.kill().toCompletableFuture().orTimeout(30, TimeUnit.SECONDS).join();

@@ -57,7 +57,7 @@ class DrainByAdminTest {
   void drainedNodeCompletesInFlightCallsAndLeaves(MeshCluster mesh) throws Exception {
     MeshNode draining = mesh.node(1);
     CompletableFuture<Served> inFlight =
-        mesh.node(0).client(DESK).<Served>ask(Serve::new).toCompletableFuture();
+        mesh.node(0).asService().client(DESK).<Served>ask(Serve::new).toCompletableFuture();
     await().atMost(20, SECONDS).until(() -> PENDING_REPLY.get() != null);
 
     assertThat(drain(mesh.node(0), "node-1")).isEqualTo(202);

@@ -10,7 +10,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.client.ServiceClient;
-import io.actormesh.runtime.config.Edition;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
@@ -93,7 +92,8 @@ class EditionTest {
   private static void node(MeshNodeBuilder node, int index) {
     if (index < 2) {
       node.config(
-          ConfigFactory.parseString(index == 0 ? Edition.SETTING : "actormesh.edition = 2027"));
+          ConfigFactory.parseString(
+              index == 0 ? "actormesh.edition = 2027.1" : "actormesh.edition = 2027"));
     }
     node.host(ACTOR, () -> actor((Where where) -> where.replyTo().tell(index)))
         .host(LOCAL, () -> actor((Where where) -> where.replyTo().tell(index)))
@@ -157,7 +157,7 @@ class EditionTest {
         .singleElement()
         .satisfies(
             edition -> {
-              assertThat(edition.path("edition").asText()).isEqualTo(Edition.LATEST);
+              assertThat(edition.path("edition").asText()).isEqualTo("2027.1");
               assertThat(edition.path("nodes"))
                   .extracting(JsonNode::asText)
                   .containsExactly(mesh.node(2).name());

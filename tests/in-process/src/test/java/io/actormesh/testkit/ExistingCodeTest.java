@@ -136,7 +136,7 @@ class ExistingCodeTest {
 
   private static <R> CompletionStage<R> ask(int node, Function<ActorRef<R>, Command> message) {
     return AskPattern.<Command, R>ask(
-        mesh.node(node).client(CONTRACT).ref(),
+        mesh.node(node).asService().client(CONTRACT).ref(),
         message::apply,
         Duration.ofMinutes(1),
         mesh.node(node).system().scheduler());
@@ -167,7 +167,10 @@ class ExistingCodeTest {
         .hasMessage("Only 2 left")
         .isInstanceOfSatisfying(OutOfStock.class, error -> assertThat(error.left).isEqualTo(2));
     assertThat(
-            mesh.node(node).client(CONTRACT).<Done>askWithStatus(replyTo -> new Buy("", replyTo)))
+            mesh.node(node)
+                .asService()
+                .client(CONTRACT)
+                .<Done>askWithStatus(replyTo -> new Buy("", replyTo)))
         .failsWithin(TIMEOUT)
         .withThrowableThat()
         .havingCause()

@@ -325,8 +325,6 @@ class ExplicitContextTest {
                     .thenApplyAsync(reply -> MDC.get("service")));
 
     assertThat(logged.join()).isEqualTo("notes");
-    assertThatThrownBy(() -> inHandler("ann", (note, clients) -> CallContext.current()))
-        .hasMessageContaining("MeshRequest.of(replyTo).context()");
   }
 
   @Test

@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.actormesh.runtime.call.AmbientContext;
 import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.call.TraceContext;
+import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.external.ExternalReply;
 import io.actormesh.runtime.failure.DeadlineExceeded;
 import io.actormesh.runtime.failure.EndpointLost;
@@ -344,23 +344,18 @@ class ExternalClientTest {
   private static <T> T during(
       Duration remaining, int attempt, @Nullable TraceContext trace, Supplier<T> code) {
     long deadline = Ticker.system().nowNanos() + remaining.toNanos();
-    CallContext previous =
-        AmbientContext.enter(
-            new CallContext(
-                "shop",
-                "order",
-                "test",
-                Priority.NORMAL,
-                deadline,
-                attempt,
-                trace,
-                null,
-                Baggage.EMPTY));
-    try {
-      return code.get();
-    } finally {
-      AmbientContext.leave(previous);
-    }
+    CallContext parent =
+        (new CallContext(
+            "shop",
+            "order",
+            "test",
+            Priority.NORMAL,
+            deadline,
+            attempt,
+            trace,
+            null,
+            Baggage.EMPTY));
+    return WorkScope.continuing(() -> parent).call(code);
   }
 
   static ExternalReply join(CompletableFuture<ExternalReply> future) {

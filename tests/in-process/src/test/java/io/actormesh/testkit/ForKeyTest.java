@@ -105,7 +105,7 @@ class ForKeyTest {
   }
 
   private static ServiceClient<Counter.Command> counters(MeshCluster mesh) {
-    return mesh.node(0).client(Counter.CONTRACT);
+    return mesh.node(0).asService().client(Counter.CONTRACT);
   }
 
   private static <R> R get(CompletionStage<R> call) throws Exception {
@@ -133,7 +133,8 @@ class ForKeyTest {
     CompletionStage<Count> count = client.asService().forKey("visits").ask(Increment::new);
     assertThat(get(count).id()).isEqualTo("visits");
     for (MeshNode node : mesh.nodes()) {
-      ServiceClient<Counter.Command> entity = node.client(Counter.CONTRACT).forKey("a/b ü");
+      ServiceClient<Counter.Command> entity =
+          node.asService().client(Counter.CONTRACT).forKey("a/b ü");
       assertThat(get(entity.withDeadline(Duration.ofSeconds(20)).ask(Increment::new)).id())
           .isEqualTo("a/b ü");
     }
@@ -179,12 +180,14 @@ class ForKeyTest {
 
   @Test
   void keyForServiceThatIsNotKeyedIsBadRequest(MeshCluster mesh) throws Exception {
-    assertBadRequest(mesh.node(0).client(PLAIN).forKey("a").ask(Increment::new), "is not keyed");
+    assertBadRequest(
+        mesh.node(0).asService().client(PLAIN).forKey("a").ask(Increment::new), "is not keyed");
   }
 
   @Test
   void keyMustAgreeWithKeyField(MeshCluster mesh) throws Exception {
-    ServiceClient<Account.Command> ann = mesh.node(0).client(Account.CONTRACT).forKey("ann");
+    ServiceClient<Account.Command> ann =
+        mesh.node(0).asService().client(Account.CONTRACT).forKey("ann");
     assertThat(get(ann.<Account.Balance>ask(r -> new Account.Pay("ann", 1, r))).account())
         .isEqualTo("ann");
     assertBadRequest(
@@ -193,7 +196,7 @@ class ForKeyTest {
 
   @Test
   void downstreamCallsDoNotInheritKey(MeshCluster mesh) throws Exception {
-    assertThat(get(mesh.node(0).client(RELAY).forKey("a").ask(Forward::new)))
+    assertThat(get(mesh.node(0).asService().client(RELAY).forKey("a").ask(Forward::new)))
         .contains("key is missing");
   }
 
@@ -209,7 +212,8 @@ class ForKeyTest {
 
   @Test
   void mirroredCallCarriesKey(MeshCluster mesh) throws Exception {
-    ServiceClient<Counter.Command> entity = mesh.node(0).client(MIRRORED).forKey("copy");
+    ServiceClient<Counter.Command> entity =
+        mesh.node(0).asService().client(MIRRORED).forKey("copy");
     // Each call is delivered twice, so the count eventually exceeds the number of calls.
     List<Count> replies = new ArrayList<>();
     await()

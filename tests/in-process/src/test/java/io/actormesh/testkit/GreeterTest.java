@@ -18,7 +18,7 @@ class GreeterTest {
 
   @Test
   void greetsFromAnyNode(MeshCluster mesh) throws Exception {
-    var greeter = mesh.node(2).client(Greeter.CONTRACT);
+    var greeter = mesh.node(2).asService().client(Greeter.CONTRACT);
 
     Greeting greeting = greeter.ask(Greet::new, "Ann").get(5, SECONDS);
 

@@ -94,7 +94,11 @@ class HealthCheckTest {
   }
 
   private static String greet(MeshNode node) {
-    return node.client(Greeter.CONTRACT).<Greeting>ask(r -> new Greet("Ann", r)).join().text();
+    return node.asService()
+        .client(Greeter.CONTRACT)
+        .<Greeting>ask(r -> new Greet("Ann", r))
+        .join()
+        .text();
   }
 
   private static HttpResponse<String> probe(MeshNode node, String name) throws Exception {

@@ -3,14 +3,15 @@ package io.actormesh.testkit;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.client.ServiceClient;
+import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.BeforeAll;
@@ -53,7 +54,7 @@ class IdentityTest {
 
   @BeforeAll
   static void createClient(MeshCluster mesh) {
-    far = mesh.node(1).client(FAR);
+    far = mesh.node(1).asService().client(FAR);
   }
 
   private static org.apache.pekko.actor.typed.Behavior<Ask> relay(Who request) {
@@ -72,7 +73,7 @@ class IdentityTest {
   }
 
   private static String identity() {
-    return String.valueOf(CallContext.current().orElseThrow().identity());
+    return String.valueOf(Optional.ofNullable(WorkScope.currentContext()).orElseThrow().identity());
   }
 
   @Test

@@ -8,8 +8,8 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.ConfigFactory;
-import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.client.ServiceClient;
+import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.host.MeshReplies;
 import io.actormesh.runtime.node.MeshNode;
@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -155,7 +156,7 @@ class IncidentsTest {
                         .host(PAYMENTS, () -> replying(Duration.ZERO))
                         .config(ConfigFactory.parseString(index == 0 ? current : outdated)))
             .start()) {
-      mesh.nodes().forEach(node -> callEvery(80, node.client(SHOP), call -> "any"));
+      mesh.nodes().forEach(node -> callEvery(80, node.asService().client(SHOP), call -> "any"));
 
       awaitOnlyProblem(
           mesh.node(0),
@@ -266,7 +267,10 @@ class IncidentsTest {
                         () ->
                             Behaviors.receiveMessage(
                                 command -> {
-                                  if (CallContext.current().orElseThrow().attempt() == 1) {
+                                  if (Optional.ofNullable(WorkScope.currentContext())
+                                          .orElseThrow()
+                                          .attempt()
+                                      == 1) {
                                     throw new IllegalStateException("The first attempt fails");
                                   }
                                   ((Work) command).replyTo().tell("done");
@@ -317,7 +321,7 @@ class IncidentsTest {
                 })
             .start()) {
       MeshNode crashed = mesh.node(2);
-      callEvery(40, mesh.node(0).client(SHOP), call -> "any");
+      callEvery(40, mesh.node(0).asService().client(SHOP), call -> "any");
 
       mesh.kill(crashed);
 
@@ -404,7 +408,7 @@ class IncidentsTest {
             .start()) {
       List<MeshNode> old = mesh.nodes();
       MeshNode observer = mesh.start();
-      callEvery(40, observer.client(SHOP), call -> "key-" + call % 50);
+      callEvery(40, observer.asService().client(SHOP), call -> "key-" + call % 50);
 
       Future<?> update =
           operator.submit(

@@ -3,8 +3,8 @@ package io.actormesh.testkit;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.actormesh.runtime.call.AmbientContext;
 import io.actormesh.runtime.client.ServiceClient;
+import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.testkit.Greeter.Command;
 import io.actormesh.testkit.Greeter.Greet;
@@ -39,7 +39,7 @@ class InlineClientTest {
 
   @Test
   void inlineClientAndDerivedClientsCompleteOnEventLoop(MeshCluster mesh) throws Exception {
-    ServiceClient<Command> client = mesh.node(1).client(CONTRACT);
+    ServiceClient<Command> client = mesh.node(1).asService().client(CONTRACT);
     ServiceClient<Command> inline = client.inline().withDeadline(Duration.ofSeconds(20));
     assertThat(callback(inline).thread()).contains("-link-");
     assertThat(callback(client).thread()).contains("-callback-");
@@ -47,7 +47,7 @@ class InlineClientTest {
 
   @Test
   void callbackOnLocalInstanceThreadDoesNotInheritCallContext(MeshCluster mesh) throws Exception {
-    Callback callback = callback(mesh.node(0).client(CONTRACT).inline());
+    Callback callback = callback(mesh.node(0).asService().client(CONTRACT).inline());
     assertThat(callback.thread()).contains("service");
     assertThat(callback.withinCall()).isFalse();
   }
@@ -59,7 +59,7 @@ class InlineClientTest {
             .thenApply(
                 greeting ->
                     new Callback(
-                        Thread.currentThread().getName(), AmbientContext.current() != null));
+                        Thread.currentThread().getName(), WorkScope.currentContext() != null));
     MAY_REPLY.release();
     return seen.get(30, SECONDS);
   }

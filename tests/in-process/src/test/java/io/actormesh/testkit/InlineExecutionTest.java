@@ -81,7 +81,7 @@ class InlineExecutionTest {
   }
 
   private CompletionStage<Boolean> probe(ServiceContract<Command> contract, boolean block) {
-    ServiceClient<Command> client = mesh.node(1).client(contract);
+    ServiceClient<Command> client = mesh.node(1).asService().client(contract);
     return client.ask(to -> new Probe(block, to));
   }
 

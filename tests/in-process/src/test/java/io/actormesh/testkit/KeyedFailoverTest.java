@@ -40,7 +40,7 @@ class KeyedFailoverTest {
   @Test
   void keysOfCrashedNodeMoveAsSoonAsItIsRemoved(MeshCluster mesh) throws Exception {
     mesh.awaitVisible("account", 4);
-    ServiceClient<Account.Command> accounts = mesh.node(1).client(Account.CONTRACT);
+    ServiceClient<Account.Command> accounts = mesh.node(1).asService().client(Account.CONTRACT);
     await().atMost(40, SECONDS).until(() -> hostingNodes(accounts).equals(Set.of(0, 1, 2, 3)));
 
     // Kill an ordinary node first, and then the node that runs the shard coordinator.

@@ -38,7 +38,7 @@ class KeyedMoveCrashTest {
     try (MeshCluster mesh = mesh()) {
       mesh.awaitVisible("account", NODES);
       MeshNode caller = mesh.node(NODES);
-      ServiceClient<Account.Command> accounts = caller.client(Account.CONTRACT);
+      ServiceClient<Account.Command> accounts = caller.asService().client(Account.CONTRACT);
       await().atMost(60, SECONDS).until(() -> hostingNodes(accounts).size() == NODES);
       CompletableFuture<Integer> crashing = new CompletableFuture<>();
       var unusedSubscription =

@@ -88,7 +88,7 @@ class KeyedPlacementTest {
   }
 
   private static ServiceClient<Account.Command> caller(MeshCluster mesh) {
-    return mesh.node(CALLER).client(Account.CONTRACT);
+    return mesh.node(CALLER).asService().client(Account.CONTRACT);
   }
 
   private static CompletionStage<Balance> pay(
@@ -115,7 +115,7 @@ class KeyedPlacementTest {
     List<Balance> balances = new ArrayList<>();
     for (MeshNode node : mesh.nodes()) {
       for (int i = 0; i < 40; i++) {
-        balances.add(payAndWait(node.client(Account.CONTRACT), "shared-" + i));
+        balances.add(payAndWait(node.asService().client(Account.CONTRACT), "shared-" + i));
       }
     }
 

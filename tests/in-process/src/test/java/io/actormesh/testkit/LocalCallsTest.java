@@ -96,7 +96,8 @@ class LocalCallsTest {
   private List<String> sequentialCalls(String service) {
     return Stream.generate(
             () ->
-                node.client(contract(service))
+                node.asService()
+                    .client(contract(service))
                     .<String>ask(Where::new)
                     .exceptionally(failure -> "failed")
                     .join())
@@ -124,7 +125,7 @@ class LocalCallsTest {
   @Test
   void explanationNamesTheReason() {
     awaitLocalCalls("idle");
-    ServiceClient<Command> client = node.client(contract("idle"));
+    ServiceClient<Command> client = node.asService().client(contract("idle"));
     Command message = new Where(node.system().ignoreRef());
 
     await()
@@ -149,7 +150,8 @@ class LocalCallsTest {
     var calls =
         Stream.generate(
                 () ->
-                    node.client(contract(service))
+                    node.asService()
+                        .client(contract(service))
                         .<String>ask(service.equals("blocking") ? Block::new : Defer::new))
             .limit(30)
             .toList();
@@ -170,7 +172,7 @@ class LocalCallsTest {
   @Test
   void unansweredCallsSuspendThePreferenceBeforeTheirDeadline() {
     awaitLocalCalls("hanging");
-    ServiceClient<Command> client = node.client(contract("hanging"));
+    ServiceClient<Command> client = node.asService().client(contract("hanging"));
     // A call may sample another node, but not twice in a row.
     var calls = List.of(client.<String>ask(Defer::new), client.<String>ask(Defer::new));
 

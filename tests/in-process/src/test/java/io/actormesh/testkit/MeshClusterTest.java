@@ -34,7 +34,8 @@ class MeshClusterTest {
   }
 
   private static String greet(MeshNode node) throws Exception {
-    return node.client(Greeter.CONTRACT)
+    return node.asService()
+        .client(Greeter.CONTRACT)
         .<Greeting>ask(r -> new Greet("Ann", r))
         .get(10, SECONDS)
         .text();

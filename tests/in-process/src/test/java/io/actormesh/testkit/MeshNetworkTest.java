@@ -34,7 +34,8 @@ class MeshNetworkTest {
   }
 
   private static String greet(MeshNode from) throws Exception {
-    return from.client(Greeter.CONTRACT)
+    return from.asService()
+        .client(Greeter.CONTRACT)
         .<Greeter.Greeting>ask(replyTo -> new Greeter.Greet("Ann", replyTo))
         .get(20, SECONDS)
         .text();
@@ -96,7 +97,10 @@ class MeshNetworkTest {
   }
 
   private static CompletableFuture<Greeter.Greeting> greetLastNode(MeshCluster mesh) {
-    return mesh.node(0).client(ON_LAST_NODE).ask(replyTo -> new Greeter.Greet("Ann", replyTo));
+    return mesh.node(0)
+        .asService()
+        .client(ON_LAST_NODE)
+        .ask(replyTo -> new Greeter.Greet("Ann", replyTo));
   }
 
   @Test

@@ -353,7 +353,7 @@ class MeshRepliesTest {
   }
 
   private ServiceClient<Front> front(int node) {
-    return mesh.node(node).client(FRONT);
+    return mesh.node(node).asService().client(FRONT);
   }
 
   private HttpRequest.Builder request(String path) {

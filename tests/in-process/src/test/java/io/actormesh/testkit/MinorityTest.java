@@ -30,7 +30,7 @@ class MinorityTest {
             .nodes(3)
             .each((node, index) -> node.host(Counter.CONTRACT, Placement.keyed(), Counter::create))
             .start()) {
-      Entities counters = mesh.node(2).entities(Counter.CONTRACT.name());
+      Entities counters = mesh.node(2).asService().entities(Counter.CONTRACT.name());
 
       mesh.network().isolate(mesh.node(2));
 
@@ -58,7 +58,7 @@ class MinorityTest {
       for (MeshNode node : nodes.subList(3, 5)) {
         await()
             .atMost(TIMEOUT)
-            .untilAsserted(() -> assertRejected(node.entities("any").erase("ann")));
+            .untilAsserted(() -> assertRejected(node.asService().entities("any").erase("ann")));
       }
 
       mesh.network().heal();

@@ -135,7 +135,7 @@ class MixedSchemasTest {
 
   @Test
   void retryOnAHostWithAnotherSchemaSendsTheOriginalMessage() throws Exception {
-    ServiceClient<Current.Command> client = mesh.node(2).client(CURRENT);
+    ServiceClient<Current.Command> client = mesh.node(2).asService().client(CURRENT);
     for (int call = 0; call < 1000 && FAILED_ATTEMPTS.get() == 0; call++) {
       WORDS.clear();
       WORDS.addAll(List.of("a", "b"));
@@ -149,7 +149,7 @@ class MixedSchemasTest {
 
   @Test
   void streamsUseTheCodecOfTheirHost() throws Exception {
-    ServiceClient<Current.Command> client = mesh.node(2).client(CURRENT);
+    ServiceClient<Current.Command> client = mesh.node(2).asService().client(CURRENT);
     Set<String> names = new HashSet<>();
     for (int call = 0; call < 1000 && names.size() < 2; call++) {
       Source<Current.Item, NotUsed> echoed =
@@ -170,6 +170,6 @@ class MixedSchemasTest {
 
   private static CompletionStage<Current.Item> count(
       ServiceContract<Current.Command> contract, List<Current.Item> items) {
-    return mesh.node(2).client(contract).ask(to -> new Current.Count(items, to));
+    return mesh.node(2).asService().client(contract).ask(to -> new Current.Count(items, to));
   }
 }

@@ -7,13 +7,13 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.actormesh.runtime.call.AmbientContext;
 import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.TraceContext;
 import io.actormesh.runtime.client.CallExplanation;
 import io.actormesh.runtime.client.CallOptions;
+import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.codec.Codecs;
 import io.actormesh.runtime.contract.Operation;
@@ -130,13 +130,10 @@ class MultiClusterTest {
             trace,
             "ann",
             Baggage.EMPTY.with("tenant", "Zoë"));
-    CompletableFuture<Located> reply;
-    CallContext outer = AmbientContext.enter(parent);
-    try {
-      reply = depot().ask(replyTo -> new Locate("Grüße", replyTo));
-    } finally {
-      AmbientContext.leave(outer);
-    }
+    CompletableFuture<Located> reply =
+        depot()
+            .forRequest(MeshRequest.ofContext(parent))
+            .ask(replyTo -> new Locate("Grüße", replyTo));
 
     Located located = reply.get(30, SECONDS);
 

@@ -21,7 +21,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @MeshTest(
     config =
         """
-        actormesh.edition = 2027
         actormesh.services {
           default { deadline = 60 s, throttle.shadow = on }
           pooled { execution = blocking, blocking-threads = 1 }

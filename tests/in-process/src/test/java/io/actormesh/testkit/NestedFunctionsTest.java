@@ -35,7 +35,6 @@ import org.junit.jupiter.params.provider.CsvSource;
     nodes = 2,
     config =
         """
-        actormesh.edition = 2027.1
         actormesh.services {
           default { deadline = 60 s, throttle.shadow = on }
           pooled { execution = blocking, blocking-threads = 2 }

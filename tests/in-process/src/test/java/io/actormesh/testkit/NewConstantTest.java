@@ -75,7 +75,12 @@ class NewConstantTest {
     ExecutionException thrown =
         catchThrowableOfType(
             ExecutionException.class,
-            () -> mesh.node(1).client(Old.CONTRACT).<Old.Order>ask(Old.Look::new).get(10, SECONDS));
+            () ->
+                mesh.node(1)
+                    .asService()
+                    .client(Old.CONTRACT)
+                    .<Old.Order>ask(Old.Look::new)
+                    .get(10, SECONDS));
 
     assertThat(thrown.getCause())
         .isInstanceOfSatisfying(

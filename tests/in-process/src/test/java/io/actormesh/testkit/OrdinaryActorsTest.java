@@ -59,7 +59,7 @@ class OrdinaryActorsTest {
   @BeforeAll
   static void start() {
     pekko = ActorTestKit.create();
-    edition = MeshCluster.builder().nodes(1).config("actormesh.edition = 2027").start();
+    edition = MeshCluster.builder().nodes(1).start();
     noEdition = MeshCluster.builder().nodes(1).start();
   }
 
@@ -249,8 +249,7 @@ class OrdinaryActorsTest {
     if (platform == Platform.PEKKO) {
       joinAll(host(platform, () -> Routers.pool(3, replica.get())).send(180, 22));
     } else {
-      try (MeshCluster mesh =
-          MeshCluster.builder().nodes(3).config("actormesh.edition = 2027").start()) {
+      try (MeshCluster mesh = MeshCluster.builder().nodes(3).start()) {
         joinAll(OrdinaryActors.inMesh(mesh, replica).send(180, 22));
       }
     }

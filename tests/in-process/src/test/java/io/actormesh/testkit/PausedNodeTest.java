@@ -94,7 +94,7 @@ class PausedNodeTest {
 
   private static CompletableFuture<Source<String, NotUsed>> open(MeshCluster mesh) {
     mesh.awaitVisible(CONTRACT.name(), 1);
-    ServiceClient<Command> client = mesh.node(0).client(CONTRACT).withDeadline(TIMEOUT);
+    ServiceClient<Command> client = mesh.node(0).asService().client(CONTRACT).withDeadline(TIMEOUT);
     return client.ask(Open::new);
   }
 }

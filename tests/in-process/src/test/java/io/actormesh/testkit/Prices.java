@@ -2,12 +2,13 @@ package io.actormesh.testkit;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.client.ServiceClient;
+import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.Rejected;
 import io.actormesh.runtime.host.MeshReplies;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -69,7 +70,10 @@ final class Prices {
                 default -> StatusReply.error("Unknown product");
               });
     } else if (command instanceof WhoAmI who) {
-      who.replyTo().tell(String.valueOf(CallContext.current().orElseThrow().identity()));
+      who.replyTo()
+          .tell(
+              String.valueOf(
+                  Optional.ofNullable(WorkScope.currentContext()).orElseThrow().identity()));
     }
   }
 

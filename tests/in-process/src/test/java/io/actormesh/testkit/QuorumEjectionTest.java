@@ -125,7 +125,7 @@ class QuorumEjectionTest {
 
     FAIL_ALL.set(false);
     for (int i = 0; i < 30; i++) {
-      caller.client(CLERK).<Served>ask(r -> new Serve(3, r)).get(10, SECONDS);
+      caller.asService().client(CLERK).<Served>ask(r -> new Serve(3, r)).get(10, SECONDS);
     }
     await().atMost(20, SECONDS).until(() -> adminGet(caller, "/metrics").contains(PANIC + "0.0"));
   }
@@ -170,7 +170,11 @@ class QuorumEjectionTest {
   /** Sends calls sequentially until the test ends. */
   private void call(MeshNode caller, int customer) {
     CompletableFuture<Served> served =
-        caller.client(CLERK).<Served>ask(r -> new Serve(customer, r)).toCompletableFuture();
+        caller
+            .asService()
+            .client(CLERK)
+            .<Served>ask(r -> new Serve(customer, r))
+            .toCompletableFuture();
     var unused =
         served.handle(
             (reply, failure) -> {

@@ -52,7 +52,8 @@ class ResilienceTest {
    */
   @Test
   void callThatExpiresAtThirdHopIsNeverStarted(MeshCluster mesh) {
-    ServiceClient<Command> first = mesh.node(CALLER).client(ServiceChain.CONTRACTS.get(0));
+    ServiceClient<Command> first =
+        mesh.node(CALLER).asService().client(ServiceChain.CONTRACTS.get(0));
     CompletableFuture<?> blocking = go(first, "kept", Duration.ofSeconds(60));
     await().atMost(20, SECONDS).until(() -> runs("kept").size() == 3);
     long startNanos = System.nanoTime();
@@ -83,7 +84,8 @@ class ResilienceTest {
 
   @Test
   void callsWaitForTheOnlyInstanceWhileItIsReplaced(MeshCluster mesh) {
-    ServiceClient<Command> third = mesh.node(CALLER).client(ServiceChain.CONTRACTS.get(2));
+    ServiceClient<Command> third =
+        mesh.node(CALLER).asService().client(ServiceChain.CONTRACTS.get(2));
     assertThat(go(third, "trip", Duration.ofSeconds(60))).failsWithin(20, SECONDS);
 
     CompletableFuture<?> next = go(third, "after", Duration.ofSeconds(60));
@@ -130,6 +132,7 @@ class ResilienceTest {
   private static CompletableFuture<Integer> greet(
       MeshCluster mesh, Queue<Throwable> failures, AtomicBoolean stopped, int completedCalls) {
     return mesh.node(CALLER)
+        .asService()
         .client(Greeter.CONTRACT)
         .<Greeting>ask(replyTo -> new Greet("Ann", replyTo))
         .handle((greeting, failure) -> failure == null || !failures.add(failure))

@@ -94,8 +94,10 @@ class SeededFaultsTest {
         mesh.injectFaults(FaultPlan.seeded(1).withKinds(FaultKind.REFUSED_ATTEMPT));
     int before = RUNS.get();
 
-    assertThat(failures(mesh.node(caller).client(STATELESS), r -> new Write("a", r))).isEmpty();
-    assertThat(failures(mesh.node(caller).client(KEYED), r -> new Write("a", r))).isEmpty();
+    assertThat(failures(mesh.node(caller).asService().client(STATELESS), r -> new Write("a", r)))
+        .isEmpty();
+    assertThat(failures(mesh.node(caller).asService().client(KEYED), r -> new Write("a", r)))
+        .isEmpty();
 
     assertThat(RUNS.get() - before).isEqualTo(2 * CALLS);
     assertThat(faults.report())
@@ -110,7 +112,7 @@ class SeededFaultsTest {
     int before = RUNS.get();
 
     List<MeshFailure> failures =
-        failures(mesh.node(caller).client(STATELESS), r -> new Write("a", r));
+        failures(mesh.node(caller).asService().client(STATELESS), r -> new Write("a", r));
 
     assertThat(RUNS.get() - before).isEqualTo(CALLS);
     assertThat(failures)
@@ -150,7 +152,8 @@ class SeededFaultsTest {
       SeededFaults faults = mesh.injectFaults(FaultPlan.seeded(seed));
       int before = RUNS.get();
 
-      assertThat(failures(mesh.node(seed % 2).client(STATELESS), r -> new Read("a", r))).isEmpty();
+      assertThat(failures(mesh.node(seed % 2).asService().client(STATELESS), r -> new Read("a", r)))
+          .isEmpty();
 
       assertThat(RUNS.get() - before).isEqualTo(CALLS + count(faults, FaultKind.LOST_REPLY));
     }
@@ -252,7 +255,11 @@ class SeededFaultsTest {
     IntStream.range(0, CALLS)
         .parallel()
         .mapToObj(
-            i -> mesh.node(i % 2).client(KEYED).<Integer>ask(r -> new Read("key-" + i % 5, r)))
+            i ->
+                mesh.node(i % 2)
+                    .asService()
+                    .client(KEYED)
+                    .<Integer>ask(r -> new Read("key-" + i % 5, r)))
         .toList()
         .forEach(CompletableFuture::join);
     return faults.report().lines().skip(1).sorted().toList();

@@ -2,13 +2,14 @@ package io.actormesh.testkit;
 
 import static java.util.concurrent.TimeUnit.MICROSECONDS;
 
-import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.ServiceClient;
+import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.ServiceClients;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -64,7 +65,7 @@ final class ServiceChain {
   }
 
   private static long remainingMicros() {
-    long deadline = CallContext.current().orElseThrow().deadlineNanos();
+    long deadline = Optional.ofNullable(WorkScope.currentContext()).orElseThrow().deadlineNanos();
     return MICROSECONDS.convert(Duration.ofNanos(deadline - Ticker.system().nowNanos()));
   }
 

@@ -69,8 +69,8 @@ class ServiceStubsTest {
     mesh.stub(Prices.CONTRACT, Prices.fixed(900));
 
     for (MeshNode node : mesh.nodes()) {
-      assertThat(Prices.price(node.client(CHECKOUT))).isEqualTo(900);
-      assertThat(Prices.price(node.client(Prices.CONTRACT))).isEqualTo(900);
+      assertThat(Prices.price(node.asService().client(CHECKOUT))).isEqualTo(900);
+      assertThat(Prices.price(node.asService().client(Prices.CONTRACT))).isEqualTo(900);
     }
   }
 

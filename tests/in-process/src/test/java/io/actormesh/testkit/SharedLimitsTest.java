@@ -101,8 +101,8 @@ class SharedLimitsTest {
 
   @Test
   void hungOperationLeavesCallerAndInstancePermits(MeshCluster mesh) {
-    ServiceClient<Command> remote = mesh.node(0).client(contract("shop"));
-    ServiceClient<Command> local = mesh.node(1).client(contract("shop"));
+    ServiceClient<Command> remote = mesh.node(0).asService().client(contract("shop"));
+    ServiceClient<Command> local = mesh.node(1).asService().client(contract("shop"));
 
     assertThat(fill(() -> remote.<Integer>ask(r -> new Workshop.Direct("a", 1, r))))
         .failsWithin(TIMEOUT)
@@ -163,7 +163,7 @@ class SharedLimitsTest {
   @Tag("full")
   @Test
   void checkAndMetricsNameAHungKey(MeshCluster mesh) throws Exception {
-    ServiceClient<Command> carts = mesh.node(0).client(contract("carts"));
+    ServiceClient<Command> carts = mesh.node(0).asService().client(contract("carts"));
     assertServed(carts, "hot");
     Supplier<CompletableFuture<Integer>> hot =
         () -> carts.ask(r -> new Workshop.Direct("hot", 1, r));
@@ -190,7 +190,7 @@ class SharedLimitsTest {
   @Tag("full")
   @Test
   void configuredInstanceLimitQueuesTheCallsOfOperationsThatReply(MeshCluster mesh) {
-    ServiceClient<Command> narrow = mesh.node(0).client(contract("narrow"));
+    ServiceClient<Command> narrow = mesh.node(0).asService().client(contract("narrow"));
     assertServed(narrow, "a");
 
     List<CompletableFuture<Integer>> calls =
@@ -209,7 +209,7 @@ class SharedLimitsTest {
   @Tag("full")
   @Test
   void configuredInstanceLimitRejectsTheCallsOfAHungOperation(MeshCluster mesh) {
-    ServiceClient<Command> narrow = mesh.node(0).client(contract("narrow"));
+    ServiceClient<Command> narrow = mesh.node(0).asService().client(contract("narrow"));
     Duration hang = Duration.ofSeconds(3);
     CompletableFuture<Integer> first =
         narrow.withDeadline(hang).ask(r -> new Workshop.Indexed("a", 1, r));
@@ -235,7 +235,7 @@ class SharedLimitsTest {
   @Tag("full")
   @Test
   void largeRequestsToAHungOperationHaveBoundedMemory(MeshCluster mesh) {
-    ServiceClient<Command> other = mesh.node(0).client(contract("other"));
+    ServiceClient<Command> other = mesh.node(0).asService().client(contract("other"));
     String large = "x".repeat(1 << 20);
     List<CompletableFuture<Integer>> calls = new ArrayList<>();
     for (int i = 0; i < 1024 + 2 * DefaultLimits.JVM.callBytes() / large.length(); i++) {

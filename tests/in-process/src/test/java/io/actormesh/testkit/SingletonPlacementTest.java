@@ -55,7 +55,7 @@ class SingletonPlacementTest {
   }
 
   private static ServiceClient<Till.Command> caller(MeshCluster mesh) {
-    return mesh.node(CALLER).client(Till.CONTRACT);
+    return mesh.node(CALLER).asService().client(Till.CONTRACT);
   }
 
   private static CompletionStage<Till.Total> pay(ServiceClient<Till.Command> client) {
@@ -72,7 +72,8 @@ class SingletonPlacementTest {
     int incarnation = payAndWait(mesh).incarnation();
     List<Till.Total> totals = new ArrayList<>();
     for (MeshNode node : mesh.nodes()) {
-      totals.add(pay(node.client(Till.CONTRACT)).toCompletableFuture().get(25, SECONDS));
+      totals.add(
+          pay(node.asService().client(Till.CONTRACT)).toCompletableFuture().get(25, SECONDS));
     }
 
     assertThat(totals).extracting(Till.Total::incarnation).containsOnly(incarnation);

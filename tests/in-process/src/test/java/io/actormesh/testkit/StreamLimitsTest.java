@@ -92,7 +92,8 @@ class StreamLimitsTest {
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
   void instanceRejectsStreamsAboveLimit(int callerIndex, MeshCluster mesh) throws Exception {
-    ServiceClient<Command> faucet = mesh.node(callerIndex).client(EndlessStreams.CONTRACT);
+    ServiceClient<Command> faucet =
+        mesh.node(callerIndex).asService().client(EndlessStreams.CONTRACT);
     List<CompletionStage<Done>> running = new ArrayList<>();
     for (int i = 0; i < 3; i++) {
       running.add(openStream(faucet));
@@ -121,6 +122,7 @@ class StreamLimitsTest {
   void unreadReplyStreamIsCanceledAfterTimeout(int callerIndex, MeshCluster mesh) throws Exception {
     Source<Drop, NotUsed> unread =
         mesh.node(callerIndex)
+            .asService()
             .client(EndlessStreams.CONTRACT)
             .<Source<Drop, NotUsed>>ask(EndlessStreams.Flow::new)
             .get(20, SECONDS);
@@ -144,7 +146,8 @@ class StreamLimitsTest {
       throws Exception {
     AtomicInteger materializations = new AtomicInteger();
     AtomicInteger terminations = new AtomicInteger();
-    ServiceClient<Command> faucet = mesh.node(callerIndex).client(EndlessStreams.CONTRACT);
+    ServiceClient<Command> faucet =
+        mesh.node(callerIndex).asService().client(EndlessStreams.CONTRACT);
 
     faucet
         .<String>ask(
@@ -164,6 +167,7 @@ class StreamLimitsTest {
   void cancellationByConsumerStopsProducer(int callerIndex, MeshCluster mesh) throws Exception {
     Source<Drop, NotUsed> unwanted =
         mesh.node(callerIndex)
+            .asService()
             .client(EndlessStreams.CONTRACT)
             .<Source<Drop, NotUsed>>ask(EndlessStreams.Flow::new)
             .get(20, SECONDS);
@@ -180,7 +184,8 @@ class StreamLimitsTest {
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
   void cancellationRacingWithReplyDoesNotLeakStreams(int callerIndex, MeshCluster mesh) {
-    ServiceClient<Command> faucet = mesh.node(callerIndex).client(EndlessStreams.CONTRACT);
+    ServiceClient<Command> faucet =
+        mesh.node(callerIndex).asService().client(EndlessStreams.CONTRACT);
     int sent = 0;
     for (int i = 0; i < 300; i++) {
       MeshFuture<Source<Drop, NotUsed>> future = faucet.ask(EndlessStreams.Flow::new);
@@ -212,7 +217,8 @@ class StreamLimitsTest {
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
   void streamSurvivesRestartOfInstance(int callerIndex, MeshCluster mesh) throws Exception {
-    ServiceClient<Command> faucet = mesh.node(callerIndex).client(EndlessStreams.CONTRACT);
+    ServiceClient<Command> faucet =
+        mesh.node(callerIndex).asService().client(EndlessStreams.CONTRACT);
     CompletionStage<Done> independent = openStream(faucet);
 
     assertThat(catchThrowable(() -> faucet.<String>ask(EndlessStreams.Fail::new).get(20, SECONDS)))
@@ -232,7 +238,8 @@ class StreamLimitsTest {
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
   void actorFedStreamFailsWhenActorStops(int callerIndex, MeshCluster mesh) throws Exception {
-    ServiceClient<Command> faucet = mesh.node(callerIndex).client(EndlessStreams.CONTRACT);
+    ServiceClient<Command> faucet =
+        mesh.node(callerIndex).asService().client(EndlessStreams.CONTRACT);
     AtomicInteger seen = new AtomicInteger();
     CompletionStage<Done> fed =
         faucet
@@ -258,7 +265,7 @@ class StreamLimitsTest {
   @ValueSource(ints = {0, 1})
   void withdrawalFailsReplyStreamsWithDraining(int callerIndex, MeshCluster mesh) throws Exception {
     CompletionStage<Done> running =
-        openStream(mesh.node(callerIndex).client(EndlessStreams.CONTRACT));
+        openStream(mesh.node(callerIndex).asService().client(EndlessStreams.CONTRACT));
     MeshNode serving = mesh.node(0);
 
     serving.withdraw("faucet").toCompletableFuture().get(30, SECONDS);
@@ -280,7 +287,8 @@ class StreamLimitsTest {
       throws Exception {
     AtomicInteger materializations = new AtomicInteger();
     AtomicInteger terminations = new AtomicInteger();
-    ServiceClient<Command> faucet = mesh.node(callerIndex).client(EndlessStreams.CONTRACT);
+    ServiceClient<Command> faucet =
+        mesh.node(callerIndex).asService().client(EndlessStreams.CONTRACT);
     faucet
         .<String>ask(
             r ->

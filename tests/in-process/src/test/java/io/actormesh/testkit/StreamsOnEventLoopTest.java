@@ -32,6 +32,7 @@ class StreamsOnEventLoopTest {
       Source<Item, NotUsed> items = Source.range(1, 3_000).map(Item::new);
       List<Item> echoed =
           mesh.node(callerIndex)
+              .asService()
               .client(Feed.CONTRACT)
               .<Source<Item, NotUsed>>ask(r -> new Feed.Echo(items, r))
               .thenCompose(source -> source.runWith(Sink.seq(), kit.system()))

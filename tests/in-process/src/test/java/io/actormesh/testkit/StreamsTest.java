@@ -87,7 +87,7 @@ class StreamsTest {
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
   void serviceCanReplyWithErrorInsteadOfStream(int from, MeshCluster mesh) throws Exception {
-    ServiceClient<Command> feed = mesh.node(from).client(Feed.CONTRACT);
+    ServiceClient<Command> feed = mesh.node(from).asService().client(Feed.CONTRACT);
 
     assertThatThrownBy(
             () ->
@@ -125,6 +125,7 @@ class StreamsTest {
     Source<Item, NotUsed> items = Source.range(1, 2_000).map(Item::new).concat(Source.never());
     Source<Item, NotUsed> echoed =
         mesh.node(from)
+            .asService()
             .client(Feed.CONTRACT)
             .<Source<Item, NotUsed>>ask(r -> new Feed.Echo(items, r))
             .get(20, SECONDS);
@@ -141,6 +142,7 @@ class StreamsTest {
     int terminatedBefore = Feed.TERMINATED.get();
     SinkQueueWithCancel<Item> items =
         mesh.node(from)
+            .asService()
             .client(Feed.CONTRACT)
             .<Source<Item, NotUsed>>askWithStatus(r -> new Feed.Watch("slow", r))
             .get(20, SECONDS)
@@ -168,6 +170,7 @@ class StreamsTest {
     AtomicInteger seen = new AtomicInteger();
     CompletionStage<Done> completion =
         mesh.node(from)
+            .asService()
             .client(Feed.CONTRACT)
             .<Source<Item, NotUsed>>ask(r -> new Feed.Break(10, r))
             .get(20, SECONDS)
@@ -198,7 +201,10 @@ class StreamsTest {
                 });
 
     assertThat(
-            mesh.node(from).client(Feed.CONTRACT).<Long>askWithStatus(r -> new Feed.Sum(broken, r)))
+            mesh.node(from)
+                .asService()
+                .client(Feed.CONTRACT)
+                .<Long>askWithStatus(r -> new Feed.Sum(broken, r)))
         .failsWithin(20, SECONDS)
         .withThrowableOfType(ExecutionException.class)
         .withCauseInstanceOf(Rejected.class)
@@ -211,6 +217,7 @@ class StreamsTest {
   void streamCanBeMaterializedOnlyOnce(int from, MeshCluster mesh) throws Exception {
     Source<Item, NotUsed> items =
         mesh.node(from)
+            .asService()
             .client(Feed.CONTRACT)
             .<Source<Item, NotUsed>>ask(r -> new Feed.Count(3, r))
             .get(20, SECONDS);
@@ -231,6 +238,7 @@ class StreamsTest {
 
     String reply =
         mesh.node(from)
+            .asService()
             .client(Feed.CONTRACT)
             .<String>ask(r -> new Feed.Ignore(items, r))
             .get(20, SECONDS);
@@ -263,7 +271,8 @@ class StreamsTest {
   private static CompletionStage<Done> openIdleStream(MeshNode node) throws Exception {
     AtomicInteger seen = new AtomicInteger();
     CompletionStage<Done> completion =
-        node.client(Feed.CONTRACT)
+        node.asService()
+            .client(Feed.CONTRACT)
             .<Source<Item, NotUsed>>ask(Feed.Quiet::new)
             .get(20, SECONDS)
             .runForeach(item -> seen.incrementAndGet(), reader);

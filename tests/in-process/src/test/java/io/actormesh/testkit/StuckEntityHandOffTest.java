@@ -112,7 +112,8 @@ class StuckEntityHandOffTest {
 
     assertThat(read(second, healthy).node()).isEqualTo(1);
     assertRetainedBy(first, second, key);
-    assertThatThrownBy(() -> second.entities("meter").passivate(key).toCompletableFuture().join())
+    assertThatThrownBy(
+            () -> second.asService().entities("meter").passivate(key).toCompletableFuture().join())
         .hasMessageContaining("restart of " + first.name());
     await()
         .atMost(30, SECONDS)
@@ -222,6 +223,7 @@ class StuckEntityHandOffTest {
 
   private static CompletableFuture<Reading> ask(MeshNode caller, String key, Duration deadline) {
     return caller
+        .asService()
         .client(CONTRACT)
         .withDeadline(deadline)
         .<Reading>ask(replyTo -> new Read(key, replyTo))

@@ -125,12 +125,12 @@ class SubsettingMeshTest {
   }
 
   private static String call(MeshNode caller, ServiceContract<Command> service) throws Exception {
-    return caller.client(service).<Served>ask(Serve::new).get(10, SECONDS).endpoint();
+    return caller.asService().client(service).<Served>ask(Serve::new).get(10, SECONDS).endpoint();
   }
 
   private static Explanation explain(MeshNode caller, ServiceContract<Command> service) {
     Serve message = new Serve(caller.system().ignoreRef());
-    return caller.client(service).explain(message).route();
+    return caller.asService().client(service).explain(message).route();
   }
 
   private static List<String> subset(MeshNode caller, ServiceContract<Command> service) {

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.actormesh.runtime.call.AmbientContext;
 import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.Priority;
+import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -135,7 +136,8 @@ class TellOrderTest {
   }
 
   private static void append(String log, int number, Address node) {
-    String identity = CallContext.current().map(CallContext::identity).orElse("");
+    String identity =
+        Optional.ofNullable(WorkScope.currentContext()).map(CallContext::identity).orElse("");
     received(log).add(new Received(number, node, identity));
   }
 
@@ -157,7 +159,7 @@ class TellOrderTest {
     return switch (target) {
       case CLUSTER_SHARDING -> sharding.entityRefFor(PEKKO_TYPE, key);
       case KEYED -> sharding.entityRefFor(MESH_TYPE, key);
-      case SINGLETON -> mesh.node(node).client(SINGLETON).ref();
+      case SINGLETON -> mesh.node(node).asService().client(SINGLETON).ref();
     };
   }
 
@@ -357,12 +359,8 @@ class TellOrderTest {
               null,
               "user" + number % 7,
               Baggage.EMPTY);
-      CallContext previous = AmbientContext.enter(context);
-      try {
-        ref.tell(new Append(log, number, 1));
-      } finally {
-        AmbientContext.leave(previous);
-      }
+      int sent = number;
+      WorkScope.continuing(() -> context).run(() -> ref.tell(new Append(log, sent, 1)));
     }
 
     assertInOrder(log, 100);
@@ -401,7 +399,7 @@ class TellOrderTest {
   @Tag("full")
   @Test
   void burstToStatelessServiceArrivesOnceAndIsBalanced() {
-    tell(mesh.node(0).client(STATELESS).ref(), log, 0, 5000, 1);
+    tell(mesh.node(0).asService().client(STATELESS).ref(), log, 0, 5000, 1);
 
     awaitSize(log, 5000);
     assertThat(received(log)).extracting(Received::number).doesNotHaveDuplicates();

@@ -341,7 +341,10 @@ class TrafficTest {
                   // Each of the two serving nodes admits one call per second. Send extra calls to
                   // exhaust both limits.
                   var unused =
-                      mesh.node(1).client(PRICES).<Quote>ask(replyTo -> new Price("tea", replyTo));
+                      mesh.node(1)
+                          .asService()
+                          .client(PRICES)
+                          .<Quote>ask(replyTo -> new Price("tea", replyTo));
                   return price(mesh, "X-Other", "");
                 },
                 response -> response.statusCode() == 429);

@@ -38,7 +38,7 @@ class UnownedPartitionTest {
   @Test
   void partitionsOfADeadRegionAreReportedAndGetANewOwner(MeshCluster mesh) throws Exception {
     mesh.awaitVisible("account", 2);
-    ServiceClient<Account.Command> accounts = mesh.node(0).client(Account.CONTRACT);
+    ServiceClient<Account.Command> accounts = mesh.node(0).asService().client(Account.CONTRACT);
     await()
         .atMost(40, SECONDS)
         .until(() -> Account.hostingNodes(accounts, "a", 60).equals(Set.of(0, 1)));

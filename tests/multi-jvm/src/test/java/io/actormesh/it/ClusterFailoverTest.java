@@ -65,7 +65,7 @@ class ClusterFailoverTest {
       MeshNode driver =
           Driver.start(east, ProbeNode.builder(Driver.NAME), "none", callerConfig(a, b));
       try {
-        ServiceClient<Probe.Command> probe = driver.client(Probe.CONTRACT);
+        ServiceClient<Probe.Command> probe = driver.asService().client(Probe.CONTRACT);
         await()
             .atMost(TIMEOUT)
             .ignoreExceptions()

@@ -69,6 +69,7 @@ class ColdNodeTest {
         .mapToObj(
             i ->
                 driver
+                    .asService()
                     .client(service)
                     .<WarmingUpService.Done>ask(r -> new WarmingUpService.Work(0, r))
                     .join())
@@ -94,7 +95,9 @@ class ColdNodeTest {
     MeshNode driver = startDriver(mesh, window);
     try {
       var clients =
-          List.of(driver.client(WarmingUpService.GRADUAL), driver.client(WarmingUpService.ABRUPT));
+          List.of(
+              driver.asService().client(WarmingUpService.GRADUAL),
+              driver.asService().client(WarmingUpService.ABRUPT));
       var warmUp =
           callAtConstantRate(
               Duration.ofMillis(slowCalls * WARM_UP_MILLIS_PER_CALL), clients, slowCalls);

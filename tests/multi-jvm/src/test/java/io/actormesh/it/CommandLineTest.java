@@ -196,7 +196,10 @@ class CommandLineTest {
 
   private static boolean greet(MeshCluster mesh) throws Exception {
     for (MeshNode node : mesh.nodes()) {
-      node.client(GREETER).<String>ask(replyTo -> new Greet("Ann", replyTo)).get(10, SECONDS);
+      node.asService()
+          .client(GREETER)
+          .<String>ask(replyTo -> new Greet("Ann", replyTo))
+          .get(10, SECONDS);
     }
     return true;
   }

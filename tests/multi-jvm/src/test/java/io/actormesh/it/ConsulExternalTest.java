@@ -73,18 +73,18 @@ class ConsulExternalTest {
       MeshNode node =
           ConsulNodes.builder("caller", agent, SETTINGS + site, agent.nameserverSetting()).start();
       try {
-        ExternalClient billing = node.external("billing");
+        ExternalClient billing = node.asService().external("billing");
         awaitCondition(() -> respondingServers(billing).equals(Set.of("one", "two")));
         assertThat(admin(node, "/mesh/v1/services").toString()).contains("\"instances\":2");
         assertThat(admin(node, "/mesh/v1/services/billing").toString())
             .contains("\"canary\":\"true\"", "\"tier\":\"gold\"", "\"version\":\"v2\"");
-        ExternalClient byDns = node.external("billing-by-dns");
+        ExternalClient byDns = node.asService().external("billing-by-dns");
         awaitCondition(() -> respondingServers(byDns).equals(Set.of("one", "two")));
-        assertThat(node.external("site").send("/host", HttpRequest.Builder::GET))
+        assertThat(node.asService().external("site").send("/host", HttpRequest.Builder::GET))
             .succeedsWithin(Duration.ofSeconds(20))
             .extracting(ExternalReply::text)
             .isEqualTo("billing.service.consul:" + one.getAddress().getPort());
-        assertThatThrownBy(() -> call(node.external("nobody")))
+        assertThatThrownBy(() -> call(node.asService().external("nobody")))
             .hasCauseInstanceOf(NoRoute.class)
             .hasMessageContaining("(actormesh-consul) returned no addresses");
 
@@ -122,7 +122,7 @@ class ConsulExternalTest {
                   "")
               .start();
       try {
-        ExternalClient billing = node.external("billing");
+        ExternalClient billing = node.asService().external("billing");
         awaitCondition(
             () -> {
               long heavy =

@@ -114,7 +114,11 @@ class ForwardedReplyTest {
   @Test
   void remoteActorRepliesAndObservesReplyRefTermination(MeshCluster mesh) throws Exception {
     Answer answer =
-        mesh.node(2).client(DESK).<Answer>ask(r -> new Ask("hello", r)).get(10, SECONDS);
+        mesh.node(2)
+            .asService()
+            .client(DESK)
+            .<Answer>ask(r -> new Ask("hello", r))
+            .get(10, SECONDS);
 
     assertThat(answer.text()).isEqualTo("clerk: hello");
     assertThat(TERMINATED_REPLY_REFS.poll(10, SECONDS)).isEqualTo("hello");
@@ -124,6 +128,7 @@ class ForwardedReplyTest {
   void replyRefTerminatesAtDeadlineWithoutReply(MeshCluster mesh) throws Exception {
     var call =
         mesh.node(2)
+            .asService()
             .client(DESK)
             .withDeadline(Duration.ofSeconds(3))
             .<Answer>ask(r -> new Ask("silence", r));

@@ -87,6 +87,7 @@ class FourFaultsTest {
       int pieces,
       List<String> notes) {
     return mesh.node(0)
+        .asService()
         .client(contract)
         .<CallerVersion.Ordered>ask(r -> new CallerVersion.Order(pieces, notes, r));
   }

@@ -302,8 +302,7 @@ class KeycloakTest {
   /** Starts a node with the page's settings and the given overrides, and returns its ingress. */
   private static URI startNode(int port, String overrides) throws IOException {
     Config settings =
-        ConfigFactory.parseString(
-                "actormesh.edition = 2027.1\n" + blocks("actormesh.") + RULES + overrides)
+        ConfigFactory.parseString(blocks("actormesh.") + RULES + overrides)
             .resolveWith(ConfigFactory.parseMap(Map.of("KEYCLOAK", keycloak.url())));
     MeshNode node =
         MeshNode.builder()

@@ -117,6 +117,7 @@ class KillSoakTest {
         4,
         () ->
             caller
+                .asService()
                 .client(Probe.CONTRACT)
                 .<Served>ask(r -> new Probe.Work(10, r))
                 .thenApply(Served::by));

@@ -52,6 +52,7 @@ class MixedVersionsTest {
   void newVersionCallsOldVersion(String service) throws Exception {
     New.Priced priced =
         upgraded
+            .asService()
             .client(New.contract(service))
             .<New.Priced>ask(r -> new New.Price(Optional.of("EUR"), "apple", r))
             .get(10, SECONDS);
@@ -63,6 +64,7 @@ class MixedVersionsTest {
   void oldVersionCallsNewVersion(String service) throws Exception {
     Asker.Answer reply =
         upgraded
+            .asService()
             .client(Asker.CONTRACT)
             .<Asker.Answer>ask(r -> new Asker.Ask(service, "apple", r))
             .get(10, SECONDS);

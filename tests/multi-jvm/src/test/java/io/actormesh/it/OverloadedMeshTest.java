@@ -114,7 +114,8 @@ class OverloadedMeshTest {
   void excessCallsAreRejectedEarlyAndOthersServedInTime() {
     int perSecond = 3 * Counter.PER_SECOND;
     URI ingress = nodes.get(0).uri("/counter/serve");
-    ServiceClient<Counter.Command> unlimited = driver.client(Counter.OPEN).withDeadline(DEADLINE);
+    ServiceClient<Counter.Command> unlimited =
+        driver.asService().client(Counter.OPEN).withDeadline(DEADLINE);
     try (ConstantRateLoad guarded = new ConstantRateLoad(perSecond, () -> post(ingress));
         ConstantRateLoad open = new ConstantRateLoad(perSecond, () -> ask(unlimited))) {
       // Poll, because cold JVMs on a busy machine need time to warm up. Waiting cannot cause a
@@ -262,7 +263,7 @@ class OverloadedMeshTest {
   @Tag("full")
   @Test
   void callerEnforcesInFlightLimitAndStreamStaysBelowIt() throws Exception {
-    ServiceClient<Counter.Command> counter = driver.client(Counter.CALM);
+    ServiceClient<Counter.Command> counter = driver.asService().client(Counter.CALM);
     List<String> outcomes =
         IntStream.range(0, 2 * Counter.CALLER_LIMIT).mapToObj(i -> ask(counter)).toList().stream()
             .map(CompletableFuture::join)

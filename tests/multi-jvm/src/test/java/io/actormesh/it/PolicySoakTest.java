@@ -161,6 +161,7 @@ class PolicySoakTest {
         concurrency,
         () ->
             driver
+                .asService()
                 .client(Probe.CONTRACT)
                 .<Echoed>ask(r -> new Probe.Echo("", 1, List.of(), r))
                 .thenApply(Echoed::servedBy));

@@ -78,6 +78,7 @@ class ProcessFaultsTest {
 
   private static CompletionStage<String> nonIdempotentCall() {
     return driver
+        .asService()
         .client(Probe.CONTRACT)
         .<Served>ask(r -> new Probe.Work(WORK_MILLIS, r))
         .thenApply(Served::by);
@@ -85,6 +86,7 @@ class ProcessFaultsTest {
 
   private static CompletionStage<String> idempotentCall() {
     return driver
+        .asService()
         .client(Probe.CONTRACT)
         .<Served>ask(r -> new Probe.Look(WORK_MILLIS, r))
         .thenApply(Served::by);
@@ -95,7 +97,7 @@ class ProcessFaultsTest {
    * fails.
    */
   private static CompletionStage<String> relayedCall() {
-    ServiceClient<Relay.Command> relay = driver.client(Relay.CONTRACT);
+    ServiceClient<Relay.Command> relay = driver.asService().client(Relay.CONTRACT);
     return relay
         .<Relay.Passed>ask(r -> new Relay.Pass(WORK_MILLIS, r))
         .thenApply(

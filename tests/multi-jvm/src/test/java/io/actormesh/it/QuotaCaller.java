@@ -65,7 +65,7 @@ public final class QuotaCaller {
                         .build())
             .start();
     new QuotaCaller(Integer.parseInt(args[0]), Integer.parseInt(args[1]), Path.of(args[2]))
-        .call(node.client(CONTRACT));
+        .call(node.asService().client(CONTRACT));
   }
 
   private void call(ServiceClient<Pay> client) {

@@ -172,10 +172,11 @@ class RenewedCertificatesTest {
   /** Alternates between direct and relayed calls, so that every node calls every other node. */
   private CompletionStage<String> call() {
     if (callCount.getAndIncrement() % 2 == 0) {
-      ServiceClient<Probe.Command> probe = driver.client(Probe.CONTRACT);
+      ServiceClient<Probe.Command> probe = driver.asService().client(Probe.CONTRACT);
       return probe.<Probe.Served>ask(r -> new Probe.Work(50, r)).thenApply(Probe.Served::by);
     }
     return driver
+        .asService()
         .client(Relay.CONTRACT)
         .<Relay.Passed>ask(r -> new Relay.Pass(50, r))
         .thenCompose(

@@ -106,6 +106,7 @@ class SingletonFailoverTest {
   private CompletionStage<String> enter(MeshNode driver) {
     long id = ids.incrementAndGet();
     return driver
+        .asService()
         .client(Ledger.CONTRACT)
         .<Entered>ask(replyTo -> new Ledger.Enter(id, replyTo))
         .thenApply(Entered::by);

@@ -103,6 +103,7 @@ class StarvedNodeTest {
 
   private static boolean trySend(Occupy occupy) {
     return driver
+        .asService()
         .client(ThreadBlockingService.CONTRACT)
         .tell(occupy)
         .handle((done, failure) -> failure == null)
@@ -116,6 +117,7 @@ class StarvedNodeTest {
   private static String call(Duration deadline) {
     try {
       return driver
+          .asService()
           .client(ThreadBlockingService.CONTRACT)
           .withDeadline(deadline)
           .<Seen>ask(Look::new)

@@ -162,6 +162,7 @@ class StreamFaultsTest {
   private static Source<Counted, NotUsed> numbers(long last, int padding, boolean keepOpen)
       throws Exception {
     return driver
+        .asService()
         .client(Numbers.CONTRACT)
         .<Source<Counted, NotUsed>>ask(r -> new Numbers.Count(last, padding, keepOpen, r))
         .get(20, SECONDS);
@@ -188,7 +189,11 @@ class StreamFaultsTest {
   private static Weight memoryUsage(String node) throws Exception {
     for (int i = 0; i < 200; i++) {
       Weight weight =
-          driver.client(Numbers.CONTRACT).<Weight>ask(Numbers.Weigh::new).get(20, SECONDS);
+          driver
+              .asService()
+              .client(Numbers.CONTRACT)
+              .<Weight>ask(Numbers.Weigh::new)
+              .get(20, SECONDS);
       if (weight.of().equals(node)) {
         return weight;
       }

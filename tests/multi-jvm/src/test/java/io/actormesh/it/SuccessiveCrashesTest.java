@@ -71,6 +71,7 @@ class SuccessiveCrashesTest {
             2,
             () ->
                 driver
+                    .asService()
                     .client(Ledger.CONTRACT)
                     .<Entered>ask(r -> new Ledger.Enter(ids.incrementAndGet(), r))
                     .thenApply(Entered::by));
@@ -79,6 +80,7 @@ class SuccessiveCrashesTest {
             2,
             () ->
                 driver
+                    .asService()
                     .client(Probe.CONTRACT)
                     .<Served>ask(r -> new Probe.Look(10, r))
                     .thenApply(Served::by));

@@ -86,7 +86,7 @@ public final class ThreadBlockingService {
     CountDownLatch release = new CountDownLatch(1);
 
     try {
-      blockCallbacks(node.client(CONTRACT), release);
+      blockCallbacks(node.asService().client(CONTRACT), release);
       if (occupy.loops()) {
         loopsOf(node).all().forEach(loop -> loop.execute(() -> block(release)));
       }

@@ -85,7 +85,7 @@ class ThreeJvmsTest {
   }
 
   private static ServiceClient<Probe.Command> probe() {
-    return driver.client(Probe.CONTRACT);
+    return driver.asService().client(Probe.CONTRACT);
   }
 
   @Test
@@ -181,6 +181,7 @@ class ThreeJvmsTest {
    */
   private static CompletableFuture<Long> readAsService(long last) throws Exception {
     return driver
+        .asService()
         .client(Numbers.CONTRACT)
         .<Source<Counted, NotUsed>>ask(r -> new Numbers.Count(last, 1024, false, r))
         .get(20, SECONDS)
@@ -200,11 +201,15 @@ class ThreeJvmsTest {
   }
 
   private static Weight ingressMemoryUsage() throws Exception {
-    return driver.client(Relay.CONTRACT).<Weight>ask(Relay.Weigh::new).get(20, SECONDS);
+    return driver.asService().client(Relay.CONTRACT).<Weight>ask(Relay.Weigh::new).get(20, SECONDS);
   }
 
   private static Weight producerMemoryUsage() throws Exception {
-    return driver.client(Numbers.CONTRACT).<Weight>ask(Numbers.Weigh::new).get(20, SECONDS);
+    return driver
+        .asService()
+        .client(Numbers.CONTRACT)
+        .<Weight>ask(Numbers.Weigh::new)
+        .get(20, SECONDS);
   }
 
   @Test

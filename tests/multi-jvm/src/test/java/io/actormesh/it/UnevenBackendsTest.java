@@ -107,7 +107,7 @@ class UnevenBackendsTest {
     assertThat(shares.values()).as("%s", shares).allMatch(share -> share > 0.1 && share < 0.8);
     assertThat(serviceStats(Backend.CONTRACT.name(), driver).path("panic").asBoolean()).isTrue();
     for (int i = 0; i < 100; i++) {
-      assertThat(call(driver.client(Backend.CONTRACT), Map.of()).join()).isTrue();
+      assertThat(call(driver.asService().client(Backend.CONTRACT), Map.of()).join()).isTrue();
     }
     assertThat(serviceStats(Backend.CONTRACT.name(), driver).path("panic").asBoolean()).isFalse();
   }
@@ -177,7 +177,11 @@ class UnevenBackendsTest {
     for (int i = 0; i < KEYS; i++) {
       String key = "customer-" + i;
       Backend.Done found =
-          driver.client(contract).<Backend.Done>ask(r -> new Backend.Find(key, r)).join();
+          driver
+              .asService()
+              .client(contract)
+              .<Backend.Done>ask(r -> new Backend.Find(key, r))
+              .join();
       owners.put(key, found.by());
     }
     return owners;
@@ -190,7 +194,8 @@ class UnevenBackendsTest {
     AtomicBoolean stopped = new AtomicBoolean();
     AtomicInteger running = new AtomicInteger(CALLERS);
     for (int i = 0; i < CALLERS; i++) {
-      callRepeatedly(callers[i % callers.length].client(contract), delays, stopped, running);
+      callRepeatedly(
+          callers[i % callers.length].asService().client(contract), delays, stopped, running);
     }
     try {
       await().pollDelay(SETTLING_TIME).until(() -> true);

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Runs workers that wait for a connection pool, in steps of one virtual millisecond. */
 class WorkerCountTest {
   private static final int MAX = 200;
+  private static final int CORES = 4;
   private static final long MILLIS = 1_000_000;
 
   private record Running(long start, long end) {}
@@ -30,7 +31,7 @@ class WorkerCountTest {
   private LongSupplier queryMillis = () -> 20;
   private long now;
   private int workers = 1;
-  private int completed;
+
   private int shed;
   private long longestWait;
 
@@ -54,45 +55,6 @@ class WorkerCountTest {
     assertThat(workers).isLessThanOrEqualTo(4 * millis * rate / 1000 + 8);
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "1, 20, false",
-    "4, 20, false",
-    "20, 20, false",
-    "22, 20, false",
-    "2, 500, false",
-    "10, 200, false",
-    "20, 20, true"
-  })
-  void growthEndsAtAFullPoolAndUsesAllOfIt(int connections, int millis, boolean varies) {
-    pool = connections;
-    queryMillis = () -> varies ? (long) Math.ceil(millis * random.nextExponential()) : millis;
-    int capacity = 1000 * connections / millis;
-    run(60, 3 * capacity);
-    completed = 0;
-
-    run(240, 3 * capacity);
-
-    assertThat(completed / 240.0).isGreaterThan(0.93 * capacity);
-    assertThat(count.value()).isLessThanOrEqualTo(3 * connections + 4);
-    assertThat(count.isGrowing()).isFalse();
-  }
-
-  @Test
-  void growthResumesWhenThePoolGrowsAndIsUndoneWithoutLoad() {
-    pool = 4;
-    run(60, 900);
-    pool = 40;
-    run(30, 900);
-    shed = 0;
-
-    run(10, 900);
-    assertThat(shed).isZero();
-
-    run(31, 0);
-    assertThat(count.value()).isOne();
-  }
-
   @Test
   void occasionalLongWaitsDelayFewOtherRequests() {
     queryMillis = () -> random.nextInt(20) == 0 ? 2_000 : 1;
@@ -103,28 +65,30 @@ class WorkerCountTest {
   }
 
   @Test
-  void anOutageAddsABoundedNumberOfWorkers() {
+  void workersAreRemovedWithoutLoad() {
+    run(10, 900);
+    assertThat(count.value()).isGreaterThan(10);
+
+    run(31, 0);
+
+    assertThat(count.value()).isOne();
+  }
+
+  @Test
+  void outageAddsWorkersOnlyUpToTheMaximum() {
     pool = 0;
     run(60, 200);
 
-    assertThat(workers).isEqualTo(33);
+    assertThat(workers).isEqualTo(MAX);
     assertThat(count.isGrowing()).isFalse();
   }
 
   @Test
-  void computingWorkersAreNotMultiplied() {
+  void computingWorkersGrowOnlyToTheNumberOfCores() {
     blocks = false;
-    run(20, 200);
+    run(20, 400);
 
-    assertThat(workers).isOne();
-  }
-
-  @Test
-  void oneSlowRequestOfAQuietQueueAddsNoWorker() {
-    queryMillis = () -> completed == 10 ? 2_000 : 1;
-    run(60, 1);
-
-    assertThat(workers).isOne();
+    assertThat(workers).isEqualTo(CORES);
   }
 
   private void run(int seconds, int rate) {
@@ -136,15 +100,12 @@ class WorkerCountTest {
       }
       serve();
       if (now % 5 == 0) {
-        boolean urgent = !queue.isEmpty() && now - queue.element() > 5_000;
+
         count.onSample(
             new WorkerCount.Sample(
-                Math.min(workers, count.value()),
-                busy(),
-                blocks && busy() > 0,
-                queue.size(),
-                urgent,
-                MAX),
+                Math.min(workers, count.value()), busy(), blocks && busy() > 0, queue.size(), MAX),
+            queue.isEmpty() ? 0 : (now - queue.element()) * MILLIS,
+            CORES,
             5 * MILLIS);
         workers += Math.max(0, Math.min(queue.size(), count.value() - workers));
       }
@@ -168,7 +129,7 @@ class WorkerCountTest {
       Running each = all.next();
       if (each.end() <= now) {
         all.remove();
-        completed++;
+
         count.onCompleted((now - each.start()) * MILLIS);
       }
     }

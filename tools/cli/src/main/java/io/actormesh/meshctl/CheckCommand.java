@@ -1,8 +1,6 @@
 package io.actormesh.meshctl;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -34,20 +32,6 @@ final class CheckCommand implements Callable<Integer> {
     return ExitStatus.SUCCESS.code();
   }
 
-  private void printEdition(JsonNode edition) {
-    List<String> nodes = new ArrayList<>();
-    edition.path("nodes").forEach(node -> nodes.add(node.asText()));
-    context.println(
-        "Setting actormesh.edition = "
-            + edition.path("edition").asText()
-            + " would change these defaults on "
-            + String.join(", ", nodes)
-            + ":");
-    edition.path("changes").forEach(change -> context.println("  " + change.asText()));
-    context.println("  → Read docs/reference/editions.md before you select it.");
-    context.println("");
-  }
-
   private void printFindings(JsonNode response) {
     for (JsonNode finding : response.path("findings")) {
       context.println(
@@ -61,7 +45,7 @@ final class CheckCommand implements Callable<Integer> {
       context.println("  → " + finding.path("fix").asText());
       context.println("");
     }
-    response.path("editions").forEach(this::printEdition);
+
     int findings = response.path("findings").size();
     context.println(
         "Checked "

@@ -7,7 +7,6 @@ import io.actormesh.runtime.telemetry.NodeWarning;
 import io.actormesh.runtime.telemetry.NodeWarning.Kind;
 import java.time.Instant;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,12 +31,6 @@ public record HealthWarning(
 
   /** The name of the check that reports exemptions from access rules. */
   public static final String ACCESS = "access";
-
-  /** The name of the check that reports authorization by an inferred user. */
-  public static final String AMBIENT = "ambient";
-
-  /** The name of the check that reports that the inference of users has failed. */
-  public static final String CONTEXT = "context";
 
   /** Creates a warning that has only a text. */
   public HealthWarning(String check, String reason) {
@@ -76,7 +69,7 @@ public record HealthWarning(
    */
   static List<HealthWarning> published(List<HealthWarning> warnings) {
     return warnings.stream()
-        .filter(warning -> !Set.of(ACCESS, AMBIENT, CONTEXT).contains(warning.check))
+        .filter(warning -> !warning.check.equals(ACCESS))
         .map(warning -> new HealthWarning(warning.check, warning.toReported().warning().summary()))
         .toList();
   }

@@ -69,10 +69,8 @@ final class MeshCheckRun {
    * @param nodes the number of nodes checked
    * @param services the number of services checked
    * @param findings the findings, most severe first
-   * @param editions the defaults that the latest edition would replace
    */
-  record Result(
-      int nodes, int services, List<MeshFinding> findings, List<EditionChanges> editions) {}
+  record Result(int nodes, int services, List<MeshFinding> findings) {}
 
   /** Runs the check, with or without the entity keys and stacks of warnings. */
   CompletionStage<Result> run(boolean detailed) {
@@ -130,8 +128,7 @@ final class MeshCheckRun {
 
   private Result result(MeshSnapshot snapshot, MeshStats stats, boolean detailed) {
     List<MeshFinding> findings = MeshCheck.of(snapshot.withLost(history.lostNodes()), detailed);
-    return new Result(
-        snapshot.nodes().size(), snapshot.services().size(), findings, EditionChanges.of(stats));
+    return new Result(snapshot.nodes().size(), snapshot.services().size(), findings);
   }
 
   private CompletionStage<MeshSnapshot> scheduleRound(MeshStats before, int round) {

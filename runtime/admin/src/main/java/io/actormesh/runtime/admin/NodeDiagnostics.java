@@ -15,13 +15,11 @@ import java.util.stream.Collectors;
  * @param databaseProblem the reason why the database is unavailable, or an empty string
  * @param settings the configured policy settings of each hosted service, and the membership
  *     settings under {@link #MEMBERSHIP}
- * @param editionChanges the defaults that the latest edition would replace on the node
  */
 public record NodeDiagnostics(
     List<FailedCalls.Count> failedCalls,
     String databaseProblem,
-    Map<String, Map<String, ConfiguredValue>> settings,
-    List<String> editionChanges) {
+    Map<String, Map<String, ConfiguredValue>> settings) {
 
   /** The key of the membership settings, which is not a valid service name. */
   public static final String MEMBERSHIP = "(membership)";
@@ -29,8 +27,6 @@ public record NodeDiagnostics(
   public NodeDiagnostics {
     failedCalls = List.copyOf(failedCalls);
     settings = Map.copyOf(settings);
-    // Nodes of Preview 6 and earlier omit this field.
-    editionChanges = editionChanges == null ? List.of() : List.copyOf(editionChanges);
   }
 
   /** Returns the failed calls by service and failure code, as Preview 4 and earlier expect them. */
@@ -49,6 +45,6 @@ public record NodeDiagnostics(
         (service, codes) ->
             codes.forEach(
                 (code, count) -> counts.add(new FailedCalls.Count("", service, code, count, 0))));
-    return new NodeDiagnostics(counts, "", Map.of(), List.of());
+    return new NodeDiagnostics(counts, "", Map.of());
   }
 }

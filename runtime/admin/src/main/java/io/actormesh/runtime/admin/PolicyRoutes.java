@@ -155,7 +155,7 @@ final class PolicyRoutes {
       return CompletableFuture.completedStage(
           JsonResponses.problem(FailureCode.NOT_FOUND, 404, detail, path));
     }
-    String text = revision.get().text();
+    String text = MeshPolicies.restoring(name, revision.get());
     return PolicyRequests.isDryRun(request) ? preview(name, text) : change(request, name, text);
   }
 

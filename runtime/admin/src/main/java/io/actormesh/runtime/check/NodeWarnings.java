@@ -94,11 +94,7 @@ final class NodeWarnings {
       case "access" ->
           finding(
               FindingCode.ACCESS, Severity.INFO, "Add the rule, unless the exemption is intended.");
-      case "ambient", "context" ->
-          finding(
-              FindingCode.CONTEXT,
-              check.equals("ambient") ? Severity.INFO : Severity.WARNING,
-              "Bind each call with onBehalfOf(replyTo) or asService(), and set actormesh.context = explicit.");
+
       case "heap" ->
           finding(
               FindingCode.HEAP,

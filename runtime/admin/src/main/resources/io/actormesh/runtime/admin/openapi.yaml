@@ -1840,22 +1840,6 @@ components:
               fix: {type: string, description: The suggested fix.}
             required: [code, severity, about, explanation, fix]
           description: The findings, most severe first.
-        editions:
-          type: array
-          items:
-            type: object
-            properties:
-              edition: {type: string, description: The latest edition.}
-              nodes:
-                type: array
-                items: {type: string}
-                description: The nodes on which the edition would make the same changes.
-              changes:
-                type: array
-                items: {type: string}
-                description: One text for each setting, with its current and its new value.
-            required: [edition, nodes, changes]
-          description: The defaults that the latest edition would replace; see docs/reference/editions.md.
       required: [nodes, services, findings]
     TappedCall:
       type: object

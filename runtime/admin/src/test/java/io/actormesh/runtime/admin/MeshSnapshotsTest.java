@@ -204,7 +204,7 @@ class MeshSnapshotsTest {
                 0,
                 Map.of(),
                 Map.of(),
-                new NodeDiagnostics(List.of(counts), "", Map.of(), List.of()))));
+                new NodeDiagnostics(List.of(counts), "", Map.of()))));
   }
 
   private static EdgeReport edge(String caller, long calls) {

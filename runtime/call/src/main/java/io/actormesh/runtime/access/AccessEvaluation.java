@@ -109,14 +109,12 @@ final class AccessEvaluation {
    * Returns the denial that applies when no rule matches, or {@code null} if the call is allowed.
    * Three kinds of callers are exempt from {@code access.default}: ingresses, which have separate
    * access rules; mirrored calls, whose originals were already admitted; and a service that calls
-   * itself, for example to deliver reminders. A setting can also exempt entity management and
-   * views.
+   * itself, for example to deliver reminders.
    */
   private @Nullable AccessDenial defaultDenial(String messagePrefix, String caller, String kind) {
     if (!policy.otherwise().denies(gate.prod())
         || MeshCaller.isBuiltIn(caller)
-        || caller.equals(service)
-        || (target.kind() == AccessTarget.Kind.STORED_DATA && gate.exemptStoredData())) {
+        || caller.equals(service)) {
       return null;
     }
     String setting =

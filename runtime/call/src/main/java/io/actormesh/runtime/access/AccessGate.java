@@ -12,7 +12,6 @@ import java.util.function.Supplier;
  *
  * @param selfSupplier supplies the identity of this node, which changes when its certificate does
  * @param prod whether the node runs with the {@code prod} profile
- * @param exemptStoredData whether entity management and views are exempt from the default action
  * @param groups returns a predicate for the groups that a node belongs to, or empty if they are not
  *     yet known
  * @param denials the counters of denied calls
@@ -20,7 +19,6 @@ import java.util.function.Supplier;
 public record AccessGate(
     Supplier<CallingNode> selfSupplier,
     boolean prod,
-    boolean exemptStoredData,
     Function<CallingNode, Optional<Predicate<String>>> groups,
     Denials denials) {
 
@@ -30,7 +28,7 @@ public record AccessGate(
       boolean prod,
       Function<CallingNode, Optional<Predicate<String>>> groups,
       Denials denials) {
-    this(() -> self, prod, true, groups, denials);
+    this(() -> self, prod, groups, denials);
   }
 
   /** Returns this node as a caller, with the identity from its current certificate. */

@@ -40,7 +40,7 @@ public final class StoredDataAccess {
    */
   public @Nullable String denial(String service, String operation, CallOrigin origin) {
     AccessPolicy policy = policies.of(service).current().access();
-    boolean deniesByDefault = !gate.exemptStoredData() && policy.otherwise().denies(gate.prod());
+    boolean deniesByDefault = policy.otherwise().denies(gate.prod());
     if ((policy.rules().isEmpty() && !deniesByDefault) || origin.caller().equals(service)) {
       return null;
     }

@@ -105,7 +105,7 @@ record CallDefaults(
 
   /** Returns the continuation of a call that the current thread makes. */
   Continuation continuation() {
-    return binding.continuation(owner);
+    return binding.continuation();
   }
 
   private static Duration requirePositive(Duration deadline) {

@@ -119,12 +119,7 @@ final class CallFactory<C> {
       given = given.withUpload(CallSettingsResolver.upload(stream, settings, source, options));
     }
     CallContext parent = settings.parentContext();
-    if (parent == null
-        && source.binding().request() == null
-        && !source.detached()
-        && options.caller() == null) {
-      environment.observation().lostContexts().check(source.owner(), target.path());
-    }
+
     InheritedValues inherited = parent == null ? InheritedValues.NONE : parent.inherited();
     if (parent != null && !Objects.equals(parent.identity(), settings.identity())) {
       // The authorities belong to the parent's user.
@@ -159,8 +154,7 @@ final class CallFactory<C> {
     String explicitKey =
         options.idempotencyKey() == null ? source.idempotencyKey() : options.idempotencyKey();
     Operation<C> operation = call.target.operation();
-    DeliveryScope scope =
-        source.binding().isNone() ? null : DeliveryScope.forCallFrom(call.parentContext);
+    DeliveryScope scope = DeliveryScope.forCallFrom(call.parentContext);
     if (explicitKey != null && operation.forwardsIdempotencyKey()) {
       scope =
           DeliveryScope.of(

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.client;
 
 import io.actormesh.runtime.call.Baggage;
+import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.IdempotencyKeys;
 import io.actormesh.runtime.call.Identity;
 import io.actormesh.runtime.call.Priority;
@@ -40,6 +41,8 @@ import org.jspecify.annotations.Nullable;
  *     the key of {@link ServiceClient#withIdempotencyKey} or a key that the mesh supplies
  * @param requestId the request ID for the logs of handlers, or null to inherit it from the call
  *     context
+ * @param parent the parent of a call that enters the mesh through a client without a binding, or
+ *     null
  * @hidden
  */
 @ApiStatus.Internal
@@ -58,145 +61,8 @@ public record CallOptions(
     int messageBytes,
     @Nullable String entityKey,
     @Nullable String idempotencyKey,
-    @Nullable String requestId) {
-
-  /**
-   * Creates options without a request ID.
-   *
-   * <p>Superseded by the methods of {@link ServiceClient}, such as {@link
-   * ServiceClient#withDeadline}, and by the canonical constructor.
-   */
-  @ApiStatus.Obsolete
-  public CallOptions(
-      @Nullable Duration deadline,
-      @Nullable Priority priority,
-      @Nullable String caller,
-      @Nullable TraceContext trace,
-      @Nullable String identity,
-      int flow,
-      @Nullable String route,
-      Baggage baggage,
-      @Nullable Session session,
-      boolean inline,
-      @Nullable CallReport report,
-      int messageBytes,
-      @Nullable String entityKey,
-      @Nullable String idempotencyKey) {
-    this(
-        deadline,
-        priority,
-        caller,
-        trace,
-        identity,
-        flow,
-        route,
-        baggage,
-        session,
-        inline,
-        report,
-        messageBytes,
-        entityKey,
-        idempotencyKey,
-        null);
-  }
-
-  /**
-   * Creates options without an idempotency key.
-   *
-   * <p>Superseded by the methods of {@link ServiceClient}, such as {@link
-   * ServiceClient#withDeadline}, and by the canonical constructor.
-   */
-  @ApiStatus.Obsolete
-  public CallOptions(
-      @Nullable Duration deadline,
-      @Nullable Priority priority,
-      @Nullable String caller,
-      @Nullable TraceContext trace,
-      @Nullable String identity,
-      int flow,
-      @Nullable String route,
-      Baggage baggage,
-      @Nullable Session session,
-      boolean inline,
-      @Nullable CallReport report,
-      int messageBytes,
-      @Nullable String entityKey) {
-    this(
-        deadline,
-        priority,
-        caller,
-        trace,
-        identity,
-        flow,
-        route,
-        baggage,
-        session,
-        inline,
-        report,
-        messageBytes,
-        entityKey,
-        null);
-  }
-
-  /**
-   * Creates options without an entity key.
-   *
-   * <p>Superseded by the methods of {@link ServiceClient}, such as {@link
-   * ServiceClient#withDeadline}, and by the canonical constructor.
-   */
-  @ApiStatus.Obsolete
-  public CallOptions(
-      @Nullable Duration deadline,
-      @Nullable Priority priority,
-      @Nullable String caller,
-      @Nullable TraceContext trace,
-      @Nullable String identity,
-      int flow,
-      @Nullable String route,
-      Baggage baggage,
-      @Nullable Session session,
-      boolean inline,
-      @Nullable CallReport report,
-      int messageBytes) {
-    this(
-        deadline,
-        priority,
-        caller,
-        trace,
-        identity,
-        flow,
-        route,
-        baggage,
-        session,
-        inline,
-        report,
-        messageBytes,
-        null);
-  }
-
-  /**
-   * Creates options for a message of unknown size.
-   *
-   * <p>Superseded by the methods of {@link ServiceClient}, such as {@link
-   * ServiceClient#withDeadline}, and by the canonical constructor.
-   */
-  @ApiStatus.Obsolete
-  public CallOptions(
-      @Nullable Duration deadline,
-      @Nullable Priority priority,
-      @Nullable String caller,
-      @Nullable TraceContext trace,
-      @Nullable String identity,
-      int flow,
-      @Nullable String route,
-      Baggage baggage,
-      @Nullable Session session,
-      boolean inline,
-      @Nullable CallReport report) {
-    this(
-        deadline, priority, caller, trace, identity, flow, route, baggage, session, inline, report,
-        0);
-  }
+    @Nullable String requestId,
+    @Nullable CallContext parent) {
 
   public CallOptions {
     if (requestId != null && CallValues.loggable(requestId) == null) {
@@ -215,8 +81,7 @@ public record CallOptions(
    * The default options, which do not override any value of the client, the call context or the
    * policy.
    */
-  public static final CallOptions DEFAULT =
-      new CallOptions(null, null, null, null, null, 0, null, Baggage.EMPTY, null, false, null);
+  public static final CallOptions DEFAULT = of(null, null, null, Baggage.EMPTY);
 
   /**
    * Returns a copy of these options with the given deadline.
@@ -243,6 +108,17 @@ public record CallOptions(
     return copy(deadline, entityKey, key);
   }
 
+  /** Returns the options of a call for which the caller sets only the given values. */
+  public static CallOptions of(
+      @Nullable Duration deadline,
+      @Nullable Priority priority,
+      @Nullable String caller,
+      Baggage baggage) {
+    return new CallOptions(
+        deadline, priority, caller, null, null, 0, null, baggage, null, false, null, 0, null, null,
+        null, null);
+  }
+
   private CallOptions copy(
       @Nullable Duration newDeadline,
       @Nullable String newEntityKey,
@@ -262,6 +138,7 @@ public record CallOptions(
         messageBytes,
         newEntityKey,
         newIdempotencyKey,
-        requestId);
+        requestId,
+        parent);
   }
 }

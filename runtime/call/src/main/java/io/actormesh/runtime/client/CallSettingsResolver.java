@@ -1,14 +1,13 @@
 package io.actormesh.runtime.client;
 
-import io.actormesh.runtime.call.AmbientContext;
 import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.TraceContext;
 import io.actormesh.runtime.call.UploadTimeout;
-import io.actormesh.runtime.context.Framework;
 import io.actormesh.runtime.context.OutsideRequest;
 import io.actormesh.runtime.context.RequestOrigin;
+import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.policy.OperationPolicy;
 import io.actormesh.runtime.policy.ServicePolicy;
 import io.actormesh.runtime.stream.RequestStreams;
@@ -34,8 +33,8 @@ final class CallSettingsResolver {
       CallOptions options) {
     MeshRequest bound = source.binding().request();
     RequestOrigin origin = bound == null ? null : bound.origin();
-    CallContext context = bound == null ? ambientParent(options) : bound.contextOf(origin);
-    RequestScope request = origin instanceof RequestScope route ? route : RequestScope.of(context);
+    CallContext context = bound == null ? options.parent() : bound.contextOf(origin);
+    RequestScope request = origin instanceof RequestScope route ? route : null;
     CallContext parentCall = context == null || OutsideRequest.isOutside(context) ? null : context;
     // Without a priority from the HTTP client, the operation's priority applies.
     CallContext prioritySource = request == null || request.hasPriority() ? parentCall : null;
@@ -56,12 +55,6 @@ final class CallSettingsResolver {
         context,
         service,
         operationPolicy);
-  }
-
-  private static @Nullable CallContext ambientParent(CallOptions options) {
-    // The ingress and reminders name their caller. A user that their threads have inherited from
-    // the framework must not apply to them.
-    return options.caller() == null ? Framework.currentContext() : AmbientContext.current();
   }
 
   private String caller(@Nullable CallContext context, CallDefaults source, CallOptions options) {
@@ -155,7 +148,7 @@ final class CallSettingsResolver {
     if (options.trace() != null) {
       return options.trace();
     }
-    CallContext traced = source.binding().isNone() ? AmbientContext.unguarded() : context;
+    CallContext traced = source.binding().isNone() ? WorkScope.currentContext() : context;
     if (environment.observation().tracing() != null) {
       return parentTrace(traced, source);
     }
@@ -175,9 +168,9 @@ final class CallSettingsResolver {
     if (context != null && source.binding().request() != null) {
       current = context.trace() == null ? null : Tracing.currentWithin(context.trace());
     }
-    // If the context is hidden, the current span belongs to another request.
+    // The span of the thread's request does not apply to a call that is bound to none.
     if (context == null) {
-      return AmbientContext.unguarded() == null ? current : null;
+      return WorkScope.currentContext() == null ? current : null;
     }
     return current == null ? context.trace() : current;
   }

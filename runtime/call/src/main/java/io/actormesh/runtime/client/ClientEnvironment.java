@@ -6,7 +6,6 @@ import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.OverloadPropagation;
 import io.actormesh.runtime.codec.MessageValidator;
 import io.actormesh.runtime.codec.PayloadCodec;
-import io.actormesh.runtime.context.LostContexts;
 import io.actormesh.runtime.link.Link;
 import io.actormesh.runtime.policy.Policies;
 import io.actormesh.runtime.tap.CallTap;
@@ -151,7 +150,6 @@ public record ClientEnvironment(
    * @param overload the downstream overload state of the operations hosted on this node
    * @param tap the registry of open taps, which receive completed calls
    * @param tracing the factory for call and attempt spans, or null if tracing is disabled
-   * @param lostContexts the reporter of calls that have lost their request's context
    * @hidden
    */
   public record Observation(
@@ -159,16 +157,5 @@ public record ClientEnvironment(
       Function<ActorRef<?>, Optional<CallContext>> contextOf,
       OverloadPropagation overload,
       CallTap tap,
-      @Nullable Tracing tracing,
-      LostContexts lostContexts) {
-    /** Creates the dependencies of a node that hosts no services. */
-    public Observation(
-        CallMetrics metrics,
-        Function<ActorRef<?>, Optional<CallContext>> contextOf,
-        OverloadPropagation overload,
-        CallTap tap,
-        @Nullable Tracing tracing) {
-      this(metrics, contextOf, overload, tap, tracing, new LostContexts(service -> false));
-    }
-  }
+      @Nullable Tracing tracing) {}
 }

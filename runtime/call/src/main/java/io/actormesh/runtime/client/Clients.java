@@ -131,11 +131,9 @@ public final class Clients implements AutoCloseable {
    * Enables stored steps.
    *
    * @param rows returns the row for a persistence ID and the ID of a step
-   * @param retriesUnauthenticated whether 401 and 407 are failures instead of rejections
    */
-  public void storeStepsIn(
-      BiFunction<String, String, StepRow> rows, boolean retriesUnauthenticated) {
-    steps.retriesUnauthenticated = retriesUnauthenticated;
+  public void storeStepsIn(BiFunction<String, String, StepRow> rows) {
+
     steps.rows = rows;
   }
 
@@ -214,15 +212,6 @@ public final class Clients implements AutoCloseable {
       return rulePriority;
     }
     return options.priority() == null ? policy.operation(operation).priority() : options.priority();
-  }
-
-  /**
-   * Returns whether a service is keyed or a singleton. Also returns true for a service without
-   * endpoints, because its placement is unknown.
-   */
-  public boolean isStateful(String service) {
-    ServiceRoute route = environment.routing().routes().apply(service);
-    return route.isKeyed() || route.isSingleton() || route.endpoints().endpoints().isEmpty();
   }
 
   /** Returns whether a service has an endpoint that accepts calls, possibly as a last resort. */

@@ -1,6 +1,5 @@
 package io.actormesh.runtime.client;
 
-import io.actormesh.runtime.call.AmbientContext;
 import io.actormesh.runtime.replay.DeliveryScope;
 import io.actormesh.runtime.replay.MessageFingerprint;
 import java.util.concurrent.CompletableFuture;
@@ -49,12 +48,9 @@ public record DeliveryStep(
             : RequestBinding.INTERNAL);
   }
 
-  /** Returns the delivery to which a call with the binding on this thread would belong, or null. */
+  /** Returns the delivery to which a call with the binding would belong, or null. */
   public static @Nullable DeliveryScope scopeOf(RequestBinding binding) {
-    return binding.isNone()
-        ? null
-        : DeliveryScope.forCallFrom(
-            binding.request() == null ? AmbientContext.current() : binding.parent());
+    return DeliveryScope.forCallFrom(binding.parent());
   }
 
   /**

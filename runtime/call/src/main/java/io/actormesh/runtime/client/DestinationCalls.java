@@ -142,7 +142,7 @@ public abstract class DestinationCalls<M, R> {
     if (step.name() == null) {
       path.start(call);
     } else {
-      DeliveryScope scope = binding.isNone() ? null : DeliveryScope.forCallFrom(call.parentContext);
+      DeliveryScope scope = DeliveryScope.forCallFrom(call.parentContext);
       call.delivery = scope == null ? null : DeliveryCall.joinExternal(scope, call, step);
       future.limitedStep = step.limit() != null;
       steps.start(call, step, stepReplies(message), completions.others);
@@ -185,7 +185,7 @@ public abstract class DestinationCalls<M, R> {
       completions.add(
           () -> {
             delivery.scope().onCompleted(delivery.scoped(), outcome.failure(), outcome.failure());
-            DeliveryScope.runCallbacks(delivery.scope(), () -> complete(future, response, outcome));
+            complete(future, response, outcome);
           });
     } else if (options.inline()) {
       WorkScope.NONE.run(() -> complete(future, response, outcome));

@@ -25,9 +25,8 @@ import org.jspecify.annotations.Nullable;
  * #get} and the future has no callback, the waiting thread may complete the future itself.
  *
  * <p>Each callback, on any executor, has the MDC and the span of the request whose code added it,
- * or of the request to which that code has bound the call. With {@code context = ambient}, its
- * unbound calls also inherit that request. A thread that waits for the future runs none of its
- * callbacks.
+ * or of the request to which that code has bound the call. A thread that waits for the future runs
+ * none of its callbacks.
  *
  * @param <T> the type of the reply
  */
@@ -62,7 +61,7 @@ public final class MeshFuture<T> extends ScopedFuture<T> {
 
   /** Creates a future whose asynchronous methods run on the given executor by default. */
   MeshFuture(Executor executor) {
-    this(executor, Continuation.AMBIENT);
+    this(executor, Continuation.UNBOUND);
   }
 
   MeshFuture(Executor executor, Continuation continuation) {

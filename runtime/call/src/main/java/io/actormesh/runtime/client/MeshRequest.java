@@ -121,8 +121,8 @@ public final class MeshRequest {
 
   /**
    * Runs a task on this thread with the request's user as Spring Security's user, for example to
-   * call a method with {@code @PreAuthorize}. The task's calls need a bound client in either mode,
-   * and its callbacks do not keep the user.
+   * call a method with {@code @PreAuthorize}. The task's calls need a bound client, and its
+   * callbacks do not keep the user.
    */
   public <T extends @Nullable Object> T runAs(Supplier<T> task) {
     return WorkScope.runningAs(origin()).call(task);

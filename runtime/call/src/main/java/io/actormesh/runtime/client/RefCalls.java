@@ -70,14 +70,14 @@ final class RefCalls {
               FailureDetail.of(
                   FailureCode.UNKNOWN_OPERATION, service, "", String.valueOf(e.getMessage())));
       if (Shapes.referencesIn(message)
-          .noneMatch(ref -> tryFail(ReplyRecipient.of(ref, client.defaults()), false, failure))) {
+          .noneMatch(ref -> tryFail(ref.unsafeUpcast(), false, failure))) {
         reportLost(service, message, e);
       }
       return;
     }
-    ReplyRecipient replyTo = null;
+    ActorRef<Object> replyTo = null;
     try {
-      replyTo = replyTo(client, operation, command);
+      replyTo = replyTo(operation, command);
       start(client, operation, command, replyTo);
     } catch (RuntimeException e) {
       countUnsent(client, operation.name(), FailureCode.INTERNAL);
@@ -86,7 +86,10 @@ final class RefCalls {
   }
 
   private <C> void start(
-      RoutedClient<C> client, Operation<C> operation, C command, @Nullable ReplyRecipient replyTo) {
+      RoutedClient<C> client,
+      Operation<C> operation,
+      C command,
+      @Nullable ActorRef<Object> replyTo) {
     String service = client.contract().name();
     var unused =
         client
@@ -96,19 +99,16 @@ final class RefCalls {
   }
 
   @SuppressWarnings("ReferenceEquality") // equals() would register a temporary reference.
-  private static <C> @Nullable ReplyRecipient replyTo(
-      RoutedClient<C> client, Operation<C> operation, C command) {
+  private static <C> @Nullable ActorRef<Object> replyTo(Operation<C> operation, C command) {
     ActorRef<?> replyTo = operation.replyTo(command);
-    return replyTo == null || replyTo == PlaceholderRef.INSTANCE
-        ? null
-        : ReplyRecipient.of(replyTo.unsafeUpcast(), client.defaults());
+    return replyTo == null || replyTo == PlaceholderRef.INSTANCE ? null : replyTo.unsafeUpcast();
   }
 
   private void complete(
       String service,
       Operation<?> operation,
       Object message,
-      @Nullable ReplyRecipient replyTo,
+      @Nullable ActorRef<Object> replyTo,
       @Nullable Object reply,
       @Nullable Throwable failure) {
     boolean status = operation.replyKind() == ReplyKind.STATUS;
@@ -126,10 +126,10 @@ final class RefCalls {
   }
 
   /** Sends a failure to a reply reference. Returns false if the reference cannot accept one. */
-  private boolean tryFail(ReplyRecipient replyTo, boolean status, Throwable failure) {
+  private boolean tryFail(ActorRef<Object> replyTo, boolean status, Throwable failure) {
     if (status && failure instanceof Rejected rejected) {
       replyTo.tell(DeclaredErrors.toReply(rejected));
-    } else if (ReplyRef.acceptsFailure(replyTo.ref())) {
+    } else if (ReplyRef.acceptsFailure(replyTo)) {
       replyTo.tell(new Status.Failure(failure));
     } else if (status) {
       replyTo.tell(StatusReply.error(failure));

@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.context.BindingRules;
 import io.actormesh.runtime.context.Continuation;
-import io.actormesh.runtime.context.Framework;
 import java.util.Objects;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -27,16 +26,16 @@ public record RequestBinding(@Nullable BindingRules rules, @Nullable MeshRequest
     return new RequestBinding(rules, bound);
   }
 
-  /** Throws if a call from the current thread needs a binding and has none. */
+  /** Throws if this is a client of the application that is not bound. */
   public void require(@Nullable String owner, String target) {
-    if (request == null && rules != null && rules.isExplicit(owner)) {
+    if (request == null && rules != null) {
       throw rules.unbound(owner, target);
     }
   }
 
-  /** Returns the parent of a call from the current thread, or null. */
+  /** Returns the parent of the calls, or null. */
   public @Nullable CallContext parent() {
-    return request == null ? Framework.currentContext() : request.contextOf(request.origin());
+    return request == null ? null : request.contextOf(request.origin());
   }
 
   /** Returns whether the calls are declared to belong to no request. */
@@ -51,14 +50,14 @@ public record RequestBinding(@Nullable BindingRules rules, @Nullable MeshRequest
 
   /** Returns a hash of the user and the request ID, which makes their actor references unequal. */
   int userHash() {
-    CallContext bound = request == null ? null : parent();
+    CallContext bound = parent();
     return bound == null || bound.identity() == null
         ? 0
         : Objects.hash(bound.identity(), bound.requestId());
   }
 
-  Continuation continuation(@Nullable String owner) {
-    return Continuation.of(
-        rules != null && rules.isExplicit(owner), request == null ? null : request.origin());
+  /** Returns the continuation of a call that the current thread makes. */
+  Continuation continuation() {
+    return Continuation.of(request == null ? null : request.origin());
   }
 }

@@ -16,7 +16,6 @@ import io.actormesh.runtime.failure.Rejected;
 import io.actormesh.runtime.failure.Started;
 import io.actormesh.runtime.grpc.DeclaredErrors;
 import io.actormesh.runtime.link.Sampler;
-import io.actormesh.runtime.replay.DeliveryScope;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -330,8 +329,8 @@ final class RoutedClient<C> implements ServiceClient<C>, ConfiguredDeadlines {
   }
 
   /**
-   * Completes the future without the call context of the current thread, so that calls made by a
-   * callback do not inherit it. A local instance replies, and a handler waits, within its context.
+   * Completes the future outside the current thread's scope, whose log entries and span belong to
+   * another request. A local instance replies, and a handler waits, within its scope.
    */
   private void completeWithoutContext(
       Call<C> call, MeshFuture<Object> future, Outcome outcome, boolean asStatus) {
@@ -358,20 +357,17 @@ final class RoutedClient<C> implements ServiceClient<C>, ConfiguredDeadlines {
           .scope()
           .onCompleted(delivery.scoped(), failure, error == null ? failure : error.getError());
     }
-    DeliveryScope.runCallbacks(
-        delivery == null ? null : delivery.scope(),
-        () -> {
-          if (reply != null) {
-            boolean delivered = future.complete(asStatus ? StatusReply.success(reply) : reply);
-            if (!delivered && reply instanceof Source<?, ?> stream) {
-              discard(call, stream);
-            }
-          } else if (error != null) {
-            future.complete(error);
-          } else {
-            future.completeExceptionally(failure);
-          }
-        });
+
+    if (reply != null) {
+      boolean delivered = future.complete(asStatus ? StatusReply.success(reply) : reply);
+      if (!delivered && reply instanceof Source<?, ?> stream) {
+        discard(call, stream);
+      }
+    } else if (error != null) {
+      future.complete(error);
+    } else {
+      future.completeExceptionally(failure);
+    }
   }
 
   /** Decodes a declared error, unless this node only passes it on to another cluster. */

@@ -53,7 +53,7 @@ public final class ScopedStages {
   @SuppressWarnings("FutureReturnValueIgnored") // The proxy returns the future to the application.
   private @Nullable Object invoke(Class<?> type, Object client, Method method, Object[] arguments)
       throws Throwable {
-    CallContext parent = defaults.binding().request() == null ? null : defaults.binding().parent();
+    CallContext parent = defaults.binding().parent();
     if (parent != null
         && CompletionStage.class.isAssignableFrom(method.getReturnType())
         && parent.deadlineNanos() - Ticker.system().nowNanos() <= 0) {

@@ -22,10 +22,8 @@ import org.jetbrains.annotations.ApiStatus;
  * complete on the mesh's executor. Canceling a future cancels the call.
  *
  * <p>Bind the client to the request for which it calls, with {@link #onBehalfOf} or {@link
- * #forRequest}, or to none with {@link #asService}. With {@code context = explicit}, a call through
- * an unbound client throws an {@link IllegalStateException}. With {@code context = ambient}, it
- * inherits the request of its thread. That is a heuristic, which selects another user in work that
- * the application defers or shares.
+ * #forRequest}, or to none with {@link #asService}. A call through an unbound client throws an
+ * {@link IllegalStateException}, because its thread may be working for another request.
  *
  * @param <C> the protocol of the service
  */

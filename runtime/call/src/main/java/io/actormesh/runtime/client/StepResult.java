@@ -47,14 +47,9 @@ record StepResult(Kind kind, Outcome outcome) {
    *
    * @param earlier the attempts before the call, whose own retries are in its history
    * @param limited whether the step has a limit
-   * @param retriesUnauthenticated whether 401 and 407 are failures instead of rejections
    * @param inWorkflow whether the call belongs to a workflow's step
    */
-  record Rules(
-      EarlierAttempts earlier,
-      boolean limited,
-      boolean retriesUnauthenticated,
-      boolean inWorkflow) {}
+  record Rules(EarlierAttempts earlier, boolean limited, boolean inWorkflow) {}
 
   static StepResult of(Call<?> sent, StepReplies replies, Rules rules, Instant now) {
     boolean retried =
@@ -65,7 +60,7 @@ record StepResult(Kind kind, Outcome outcome) {
     StepReplies.ErrorStatus error =
         outcome.reply() == null ? null : replies.errorOf(outcome.reply(), now);
     if (error != null) {
-      FailureCode code = codeOf(error, earlier, rules.retriesUnauthenticated());
+      FailureCode code = codeOf(error, earlier);
       outcome =
           Outcome.failed(
               sent.failure(sent.detail(code, code.started(), error.text(), error.retryAfter())));
@@ -86,8 +81,7 @@ record StepResult(Kind kind, Outcome outcome) {
     return new StepResult(conclusive ? Kind.REJECTED : Kind.UNKNOWN, outcome);
   }
 
-  private static FailureCode codeOf(
-      StepReplies.ErrorStatus error, EarlierAttempts earlier, boolean retriesUnauthenticated) {
+  private static FailureCode codeOf(StepReplies.ErrorStatus error, EarlierAttempts earlier) {
     int status = error.status();
     if (status / 100 != 4) {
       return FailureCode.SERVICE_FAILED;
@@ -98,9 +92,7 @@ record StepResult(Kind kind, Outcome outcome) {
     if (RETRY_LATER.contains(status) || error.retryAfter() != null) {
       return FailureCode.OVERLOADED;
     }
-    return retriesUnauthenticated && UNAUTHENTICATED.contains(status)
-        ? FailureCode.BAD_CREDENTIALS
-        : FailureCode.REJECTED;
+    return UNAUTHENTICATED.contains(status) ? FailureCode.BAD_CREDENTIALS : FailureCode.REJECTED;
   }
 
   /** Returns the failure of a result that is not a success. */

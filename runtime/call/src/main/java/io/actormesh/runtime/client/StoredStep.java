@@ -228,12 +228,8 @@ record StoredStep<C>(
             && delivery().scope().attempt().forced()
             && failedLastDelivery();
     StepRecord known = accepted ? before.with(EarlierAttempts.NONE) : before;
-    var rules =
-        new StepResult.Rules(
-            known.earlier(),
-            step.limit() != null,
-            isInWorkflow() || steps.retriesUnauthenticated,
-            isInWorkflow());
+    var rules = new StepResult.Rules(known.earlier(), step.limit() != null, isInWorkflow());
+
     StepResult result = StepResult.of(sent, replies, rules, steps.node.clock().instant());
     return switch (result.kind()) {
       case SUCCEEDED -> storeReply(before, result.outcome());

@@ -35,9 +35,6 @@ final class StoredSteps {
    */
   volatile @Nullable BiFunction<String, String, StepRow> rows;
 
-  /** Whether 401 and 407 are failures of a named step, as they always are in a workflow. */
-  volatile boolean retriesUnauthenticated;
-
   StoredSteps(ClientEnvironment.Node node) {
     this.node = node;
   }

@@ -1,6 +1,5 @@
 package io.actormesh.runtime.client;
 
-import io.actormesh.runtime.host.instance.ReplyRef;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -17,7 +16,6 @@ import org.apache.pekko.actor.Nobody$;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.dispatch.sysmsg.SystemMessage;
-import org.apache.pekko.pattern.PromiseActorRef;
 import org.jspecify.annotations.Nullable;
 import scala.collection.Iterator;
 
@@ -82,23 +80,6 @@ final class VirtualRef extends InternalActorRef implements MinimalActorRef {
 
   private static ActorRefProvider providerOf(ActorSystem<?> system) {
     return ((ExtendedActorSystem) system.classicSystem()).provider();
-  }
-
-  /** Returns whether a reference is the temporary reference of a Pekko ask on this node. */
-  static boolean isLocalAsk(org.apache.pekko.actor.typed.ActorRef<?> reference) {
-    return ReplyRef.toClassic(reference) instanceof PromiseActorRef;
-  }
-
-  /** Completes a local ask. Returns false, without a dead letter, if it is already complete. */
-  static boolean tryAnswerAsk(org.apache.pekko.actor.typed.ActorRef<?> reference, Object reply) {
-    return Adapter.toClassic(reference) instanceof PromiseActorRef ask
-        && ask.result().trySuccess(reply);
-  }
-
-  /** Fails a local ask. Returns false, without a dead letter, if it is already complete. */
-  static boolean tryFailAsk(org.apache.pekko.actor.typed.ActorRef<?> reference, Throwable failure) {
-    return Adapter.toClassic(reference) instanceof PromiseActorRef ask
-        && ask.result().tryFailure(failure);
   }
 
   <T> org.apache.pekko.actor.typed.ActorRef<T> typed() {

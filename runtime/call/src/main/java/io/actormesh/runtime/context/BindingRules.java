@@ -1,24 +1,22 @@
 package io.actormesh.runtime.context;
 
 import io.actormesh.membership.logging.NonBlockingLogger;
-import io.actormesh.runtime.call.AmbientContext;
-import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.MeshCaller;
-import io.actormesh.runtime.config.ContextModes;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Applies the {@code context} settings to the application's calls on one node. Thread-safe. */
+/**
+ * Names the caller of the application's calls on one node, and rejects unbound ones. Thread-safe.
+ */
 public final class BindingRules {
   private static final NonBlockingLogger LOG = NonBlockingLogger.of(BindingRules.class);
 
-  private final ContextModes modes;
   private final String node;
   private final Set<String> logged = ConcurrentHashMap.newKeySet();
 
-  public BindingRules(ContextModes modes, String node) {
-    this.modes = modes;
+  public BindingRules(String node) {
+
     this.node = node;
   }
 
@@ -29,16 +27,10 @@ public final class BindingRules {
     if (owner != null && !owner.equals(node)) {
       return owner;
     }
-    CallContext context = AmbientContext.unguarded();
-    WorkScope scope = WorkScope.current();
-    String service = context != null ? context.service() : scope == null ? null : scope.service();
-    return service == null || service.isEmpty() ? node : service;
-  }
 
-  /** Returns whether only bindings count for a call that the current thread makes. */
-  public boolean isExplicit(@Nullable String owner) {
     WorkScope scope = WorkScope.current();
-    return (scope != null && scope.isExplicit()) || modes.isExplicit(callerOf(owner));
+    String service = scope == null ? null : scope.service();
+    return service == null || service.isEmpty() ? node : service;
   }
 
   /** Returns the exception for an unbound call. It is logged too, because a future can hide it. */
@@ -57,7 +49,7 @@ public final class BindingRules {
             + caller
             + " to "
             + target
-            + " was not sent, because its client is not bound to a request (context = explicit). Write "
+            + " was not sent, because its client is not bound to a request. Write "
             + line
             + ". If the call belongs to no request, write asService() instead. See docs/reference/request-context.md";
     IllegalStateException failure = new IllegalStateException(message);

@@ -10,36 +10,28 @@ import org.jspecify.annotations.Nullable;
  * @param bound the request to which the call is bound, or null
  * @param overridden the request of the thread that has made the bound call, or null
  */
-public record Continuation(
-    boolean explicit, @Nullable RequestOrigin bound, @Nullable RequestOrigin overridden) {
-  public static final Continuation AMBIENT = new Continuation(false, null, null);
+public record Continuation(@Nullable RequestOrigin bound, @Nullable RequestOrigin overridden) {
+  /** The continuation of a call that belongs to no request. */
+  public static final Continuation UNBOUND = new Continuation(null, null);
 
   /** Returns the continuation of a call that the current thread makes. */
-  public static Continuation of(boolean explicit, @Nullable RequestOrigin bound) {
+  public static Continuation of(@Nullable RequestOrigin bound) {
     if (bound == null) {
-      return explicit ? new Continuation(true, null, null) : AMBIENT;
+      return UNBOUND;
     }
     WorkScope scope = WorkScope.current();
-    return new Continuation(
-        explicit, bound, scope == null ? Framework.outsideRequest() : scope.origin());
+    return new Continuation(bound, scope == null ? Framework.outsideRequest() : scope.origin());
   }
 
   /** Returns the scope of a callback that the current thread adds. */
   public WorkScope capture() {
-    return redirect(WorkScope.capture(explicit));
-  }
-
-  WorkScope redirect(WorkScope captured) {
+    WorkScope captured = WorkScope.capture();
     RequestOrigin adding = captured.origin();
     if (bound == null || (adding != null && adding.isSameRequest(bound))) {
       return captured;
     }
-    if (adding == null) {
-      // An unknown request may share the future, so it gets the binding only for its logs.
-      return explicit ? WorkScope.continuing(bound, true) : captured;
-    }
-    return overridden != null && adding.isSameRequest(overridden)
-        ? WorkScope.continuing(bound, captured.isExplicit())
+    return adding == null || (overridden != null && adding.isSameRequest(overridden))
+        ? WorkScope.continuing(bound)
         : captured;
   }
 }

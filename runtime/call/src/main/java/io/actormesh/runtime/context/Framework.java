@@ -1,7 +1,5 @@
 package io.actormesh.runtime.context;
 
-import io.actormesh.runtime.call.AmbientContext;
-import io.actormesh.runtime.call.CallContext;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
@@ -22,18 +20,10 @@ public abstract class Framework {
     return installed;
   }
 
-  /** Returns the context that a call from the current thread inherits, or null if there is none. */
-  public static @Nullable CallContext currentContext() {
-    OutsideRequest request = outsideRequest();
-    return request == null ? AmbientContext.current() : request.context();
-  }
-
-  /** Returns the framework's current request, unless the thread is working for the mesh. */
+  /** Returns the request that the framework is serving on the current thread, or null. */
   static @Nullable OutsideRequest outsideRequest() {
     Framework framework = installed;
-    return framework == null || AmbientContext.guard() != null || AmbientContext.unguarded() != null
-        ? null
-        : framework.currentRequest();
+    return framework == null ? null : framework.currentRequest();
   }
 
   /** Returns whether an exception is the framework's decision to deny the user. */
@@ -42,19 +32,13 @@ public abstract class Framework {
     return framework != null && framework.denies(error);
   }
 
-  /** Returns whether the framework authorizes method calls by the current thread's user. */
-  public static boolean hasMethodSecurity() {
-    Framework framework = installed;
-    return framework != null && framework.securesMethods();
-  }
-
   /** Returns the HTTP status that the framework's annotations give to a type of error. */
   public static OptionalInt annotatedStatus(Class<?> error) {
     Framework framework = installed;
     return framework == null ? OptionalInt.empty() : framework.statusOf(error);
   }
 
-  /** Returns the request that the framework is serving on the current thread, or null. */
+  /** Implements {@link #outsideRequest}. */
   protected abstract @Nullable OutsideRequest currentRequest();
 
   /**
@@ -64,9 +48,6 @@ public abstract class Framework {
    * @return the action that restores the previous user
    */
   protected abstract Runnable bind(@Nullable RequestOrigin origin);
-
-  /** Implements {@link #hasMethodSecurity}. */
-  protected abstract boolean securesMethods();
 
   /** Implements {@link #isDenial}. */
   protected abstract boolean denies(Throwable error);

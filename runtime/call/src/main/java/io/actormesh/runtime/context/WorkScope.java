@@ -1,8 +1,5 @@
 package io.actormesh.runtime.context;
 
-import static java.util.Objects.requireNonNull;
-
-import io.actormesh.runtime.call.AmbientContext;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.tracing.MeshSpan;
 import io.actormesh.runtime.tracing.TracingAgent;
@@ -13,158 +10,134 @@ import org.jspecify.annotations.Nullable;
  * The request for which a piece of the application's code runs: a handler, or a continuation such
  * as a callback or the handler of a piped result. A scope is immutable, and may run on any thread.
  *
- * <p>Code in a scope can run the work of other requests, by unstashing their messages or by
- * completing their futures. An ambient scope hides its context from the work that it recognizes on
- * the stack. An explicit scope always hides it.
+ * <p>A scope provides the MDC and the current span. A call never takes its user or its deadline
+ * from a scope, because code in a scope can run the work of other requests, for example by
+ * unstashing their messages or by completing their futures.
  */
-public final class WorkScope implements AmbientContext.Guard {
+public final class WorkScope {
   /** The scope of work that belongs to no request. */
-  public static final WorkScope NONE =
-      new WorkScope(null, null, false, Inheritance.VERIFIED, true, null);
+  public static final WorkScope NONE = new WorkScope(null, null, Kind.HANDLER, true, null);
 
   /** The distance of a deadline that no longer applies, about 70 years. */
   static final long NO_DEADLINE_NANOS = Long.MAX_VALUE / 4;
 
-  /** The values that the code in a scope inherits, besides the MDC and the span. */
-  private enum Inheritance {
-    /** The context, unless the stack shows work that may belong to another request. */
-    VERIFIED,
-    /** The same, but the tasks of a route's executor count as callbacks of its request. */
-    TRUSTING,
-    FRAMEWORK_USER,
-    NONE;
+  private static final ThreadLocal<@Nullable WorkScope> CURRENT = new ThreadLocal<>();
 
-    static Inheritance of(boolean explicit) {
-      return explicit ? NONE : VERIFIED;
-    }
+  private enum Kind {
+    HANDLER,
+    CONTINUATION,
+    /** A continuation in which the request's user is also the framework's user. */
+    RUN_AS
   }
 
   private final @Nullable RequestOrigin origin;
   private final @Nullable String service;
-  private final boolean continuation;
-  private final Inheritance inheritance;
+  private final Kind kind;
 
   /** The message whose handler runs in this scope, or null. */
   private final @Nullable Object message;
 
   private final boolean logsRequest;
-  private final AmbientContext.Frame frame;
+
+  /** The context whose entries are in the MDC, or null. */
+  private final @Nullable CallContext logged;
 
   private WorkScope(
       @Nullable RequestOrigin origin,
       @Nullable String service,
-      boolean continuation,
-      Inheritance inheritance,
+      Kind kind,
       boolean logsRequest,
       @Nullable Object message) {
     this.origin = origin;
     this.service = service;
-    this.continuation = continuation;
-    this.inheritance = inheritance;
+    this.kind = kind;
     this.message = message;
     this.logsRequest = logsRequest;
     CallContext context = origin == null ? null : origin.context();
     // The framework owns the MDC of its threads, on which a callback may run.
-    CallContext logged = context == null || OutsideRequest.isOutside(context) ? null : context;
-    this.frame =
-        new AmbientContext.Frame(
-            context, this, logged == null || logsRequest ? logged : anonymous(logged));
+    if (context == null || OutsideRequest.isOutside(context)) {
+      this.logged = null;
+    } else {
+      this.logged = logsRequest ? context : anonymous(context);
+    }
   }
 
   /** Returns the scope of a request's own handler, whose message is null for a route. */
-  public static WorkScope handling(
-      RequestOrigin origin, @Nullable Object message, boolean explicit) {
-    Inheritance ambient = message == null ? Inheritance.TRUSTING : Inheritance.VERIFIED;
-    return new WorkScope(origin, null, false, explicit ? Inheritance.NONE : ambient, true, message);
+  public static WorkScope handling(RequestOrigin origin, @Nullable Object message) {
+    return new WorkScope(origin, null, Kind.HANDLER, true, message);
   }
 
-  /** Returns the scope of work that continues a request after its handler has returned. */
-  public static WorkScope continuing(RequestOrigin origin, boolean explicit) {
-    return new WorkScope(origin, null, true, Inheritance.of(explicit), true, null);
+  /** Returns the scope of work that continues a request outside of its handler. */
+  public static WorkScope continuing(RequestOrigin origin) {
+    return new WorkScope(origin, null, Kind.CONTINUATION, true, null);
   }
 
   /** Returns the scope of a message to a service's actor whose request is unknown. */
-  public static WorkScope unknown(String service, boolean explicit) {
-    return new WorkScope(null, service, false, Inheritance.of(explicit), true, null);
+  public static WorkScope unknown(String service) {
+    return new WorkScope(null, service, Kind.HANDLER, true, null);
   }
 
-  /** Returns an explicit scope in which the request's user is the framework's user. */
+  /** Returns a scope in which the request's user is the framework's user. */
   public static WorkScope runningAs(@Nullable RequestOrigin origin) {
-    return new WorkScope(origin, null, true, Inheritance.FRAMEWORK_USER, true, null);
+    return new WorkScope(origin, null, Kind.RUN_AS, true, null);
   }
 
   /**
-   * Returns a copy that keeps the request ID and the trace ID out of the MDC. Unlike the context,
-   * the MDC cannot be hidden from a message that the actor unstashes.
+   * Returns a copy that keeps the request ID and the trace ID out of the MDC, where they would
+   * apply to the messages that the actor unstashes.
    */
   public WorkScope withoutRequestInLogs() {
-    return new WorkScope(origin, service, continuation, inheritance, false, message);
+    return new WorkScope(origin, service, kind, false, message);
   }
 
-  /**
-   * Returns the scope in which later work continues the current thread's request.
-   *
-   * @param explicit the mode for a thread that is in no scope of a request or a service
-   */
-  public static WorkScope capture(boolean explicit) {
-    return capture(false, explicit);
+  /** Returns a copy for the handler of a message that is not a call. */
+  public WorkScope forMessage(Object handled) {
+    return new WorkScope(origin, service, kind, logsRequest, handled);
   }
 
-  /** Returns the result of {@link #capture}, but distrusts every callback even in a route. */
-  public static WorkScope captureVerified() {
-    return capture(true, false);
+  /** Returns the innermost scope of the current thread, or null if there is none. */
+  public static @Nullable WorkScope current() {
+    return CURRENT.get();
   }
 
-  private static WorkScope capture(boolean verify, boolean explicit) {
-    CallContext context = AmbientContext.unguarded();
+  /** Returns the context of the current thread's request, which serves only logs and traces. */
+  public static @Nullable CallContext currentContext() {
     WorkScope scope = current();
-    if (context == null) {
-      OutsideRequest request = verify ? null : Framework.outsideRequest();
-      if (request != null) {
-        return continuing(request, explicit);
-      }
-      return scope != null && scope.isExplicit() && scope.origin == null ? scope : NONE;
-    }
-    if (scope == null || !scope.owns(context)) {
-      return verify ? NONE : continuing(() -> context, explicit);
-    }
-    if (!scope.isExplicit() && (verify ? ScopeStack.runsOtherWork() : scope.runsOtherWork())) {
-      return unknown(context.service(), false);
-    }
-    return scope.continuation && scope.logsRequest && !scope.grantsUser()
-        ? scope
-        : continuing(requireNonNull(scope.origin), scope.isExplicit());
+    return scope == null || scope.origin == null ? null : scope.origin.context();
   }
 
-  /** Returns whether only bindings count, so that this scope serves only for logs and traces. */
-  public boolean isExplicit() {
-    return inheritance == Inheritance.NONE || grantsUser();
+  /** Returns the scope in which later work continues the current thread's request. */
+  public static WorkScope capture() {
+    WorkScope scope = current();
+    if (scope != null) {
+      return scope.continuation();
+    }
+    OutsideRequest request = Framework.outsideRequest();
+    return request == null ? NONE : continuing(request);
+  }
+
+  /** Returns the scope in which later work continues this one. */
+  public WorkScope continuation() {
+    if (origin == null) {
+      return kind == Kind.RUN_AS ? NONE : this;
+    }
+    return kind == Kind.CONTINUATION && logsRequest ? this : continuing(origin);
   }
 
   /** Returns whether the application has chosen this scope's user for its framework. */
   public boolean grantsUser() {
-    return inheritance == Inheritance.FRAMEWORK_USER;
+    return kind == Kind.RUN_AS;
   }
 
   /** Returns the request if this is the scope of the given message's handler, or else null. */
   public @Nullable RequestOrigin originOf(Object handled) {
-    return isHandling(handled) && !continuation ? origin : null;
+    return isHandling(handled) && kind == Kind.HANDLER ? origin : null;
   }
 
   /** Returns whether this is the scope of the given message's handler. */
   @SuppressWarnings("ReferenceEquality") // An equal message may belong to another request.
   public boolean isHandling(Object handled) {
     return handled == message;
-  }
-
-  /** Returns a copy for the handler of a message that is not a call. */
-  public WorkScope forMessage(Object handled) {
-    return new WorkScope(origin, service, continuation, inheritance, logsRequest, handled);
-  }
-
-  /** Returns the innermost scope of the current thread, or null if there is none. */
-  public static @Nullable WorkScope current() {
-    return AmbientContext.guard() instanceof WorkScope scope ? scope : null;
   }
 
   /** Returns the request, or null if there is none or it is unknown. */
@@ -177,23 +150,22 @@ public final class WorkScope implements AmbientContext.Guard {
     return origin == null ? service : origin.context().service();
   }
 
-  /** Runs a task with this scope's context, user, MDC entries and span, and returns its result. */
+  /** Runs a task with this scope's MDC entries and span, and returns its result. */
   public <R extends @Nullable Object> R call(Supplier<R> task) {
     Framework framework = Framework.installed();
-    Runnable unbind =
-        framework == null ? null : framework.bind(inheritance == Inheritance.NONE ? null : origin);
-    AmbientContext.Frame outer = AmbientContext.swap(frame);
+    Runnable unbind = framework == null ? null : framework.bind(grantsUser() ? origin : null);
+    WorkScope outer = current();
+    switchScope(outer, this);
     try {
       MeshSpan span = origin == null || !logsRequest ? null : origin.span();
       if (span == null && TracingAgent.isActive() && service == null) {
         // The agent's context follows mailboxes and workers, which serve many requests.
         return TracingAgent.runIn(
-            origin == null || !logsRequest ? null : origin.context().trace(),
-            () -> ScopeStack.enter(task));
+            origin == null || !logsRequest ? null : origin.context().trace(), task);
       }
-      return span == null ? ScopeStack.enter(task) : span.runInScope(() -> ScopeStack.enter(task));
+      return span == null ? task.get() : span.runInScope(task);
     } finally {
-      var unused = AmbientContext.swap(outer);
+      switchScope(this, outer);
       if (unbind != null) {
         unbind.run();
       }
@@ -210,37 +182,15 @@ public final class WorkScope implements AmbientContext.Guard {
             });
   }
 
-  @Override
-  public @Nullable CallContext check(CallContext context) {
-    if (origin == null || !owns(context)) {
-      return context;
+  @SuppressWarnings("ReferenceEquality") // The comparison only saves work.
+  private static void switchScope(@Nullable WorkScope from, @Nullable WorkScope to) {
+    // Unlike remove(), storing null keeps the thread's entry for the next scope.
+    CURRENT.set(to);
+    CallContext oldEntries = from == null ? null : from.logged;
+    CallContext newEntries = to == null ? null : to.logged;
+    if (oldEntries != newEntries) {
+      LogContext.replace(oldEntries, newEntries);
     }
-    if (isExplicit() || runsOtherWork()) {
-      return null;
-    }
-    boolean applies = !origin.isAnswered() && (!continuation || origin.isAwaited());
-    return applies ? context : withoutDeadline(context);
-  }
-
-  @Override
-  public void beforeApplicationReads() {
-    if (isExplicit()) {
-      throw new IllegalStateException(
-          "CallContext.current() is not available with context = explicit, because the thread may be"
-              + " working for another request. Write MeshRequest.of(replyTo).context(). See docs/reference/request-context.md");
-    }
-  }
-
-  private boolean runsOtherWork() {
-    return inheritance == Inheritance.VERIFIED
-        ? ScopeStack.runsOtherWork()
-        : ScopeStack.runsCallbackOfApplication();
-  }
-
-  /** Returns whether a context is this scope's, and not one that was entered within it. */
-  @SuppressWarnings("ReferenceEquality") // An equal context may belong to another request.
-  private boolean owns(CallContext context) {
-    return origin != null && origin.context() == context;
   }
 
   /** Returns a copy of a context whose deadline is in the distant future. */

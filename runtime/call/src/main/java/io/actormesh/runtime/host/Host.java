@@ -6,7 +6,6 @@ import io.actormesh.runtime.access.AccessGate;
 import io.actormesh.runtime.call.OverloadPropagation;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.codec.PayloadCodec;
-import io.actormesh.runtime.config.ContextModes;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.host.actor.InstanceBehaviors;
@@ -157,7 +156,7 @@ public final class Host implements InboundHandler, AutoCloseable {
   public <C> CompletionStage<HostedService> host(
       ServiceContract<C> contract, Supplier<Behavior<C>> behavior) {
     ServicePolicy policy = policies.of(contract.name()).current();
-    int instances = ServedService.alternates(environment, policy) ? 2 : policy.instances();
+    int instances = policy.instances();
     return host(
         contract, instances, ServiceContext.NO_LEASE, false, InstanceBehaviors.of(behavior));
   }
@@ -198,14 +197,7 @@ public final class Host implements InboundHandler, AutoCloseable {
     ServiceLifecycle lifecycle = new ServiceLifecycle(contract.name(), instances);
     ServiceContext context =
         new ServiceContext(
-            contract.name(),
-            contract.schema(),
-            policy,
-            environment,
-            lifecycle,
-            leaseCheck,
-            keyed,
-            ContextModes.of(environment.system().settings().config()).isExplicit(contract.name()));
+            contract.name(), contract.schema(), policy, environment, lifecycle, leaseCheck, keyed);
     ServedService<C> served = new ServedService<>(contract, context, instances);
     if (services.putIfAbsent(contract.name(), served) != null) {
       return CompletableFuture.failedStage(
@@ -329,24 +321,11 @@ public final class Host implements InboundHandler, AutoCloseable {
     return services.containsKey(service);
   }
 
-  /** Returns whether a service is hosted and has a call that has started and not finished. */
-  public boolean isServing(String service) {
-    ServedService<?> served = services.get(service);
-    return served != null && served.instances().stream().anyMatch(Instance::hasRunningCalls);
-  }
-
   /** Returns the current load of an instance, or empty if it is not hosted. */
   public Optional<LocalInstance> localInstance(String service, int id) {
     return Optional.ofNullable(services.get(service))
         .map(served -> served.byId(id))
         .map(Instance::backlog);
-  }
-
-  /** Returns a warning for each service that has replied to one user while running as another. */
-  public List<String> crossedUsers() {
-    return services.values().stream()
-        .flatMap(served -> served.context().crossedUsers().warning().stream())
-        .toList();
   }
 
   /** Returns the status of every hosted service, sorted by service name. */

@@ -310,9 +310,7 @@ class CallerLimitsTest {
       CallOptions defaultOptions = CallOptions.DEFAULT;
       assertThat(caller.clients.priority("errands", "run", defaultOptions))
           .isEqualTo(Priority.NORMAL);
-      CallOptions ingress =
-          new CallOptions(
-              null, Priority.HIGH, "ingress", null, null, 0, null, Baggage.EMPTY, null, true, null);
+      CallOptions ingress = CallOptions.of(null, Priority.HIGH, "ingress", Baggage.EMPTY);
       assertThat(caller.clients.priority("errands", "run", ingress)).isEqualTo(Priority.SHEDDABLE);
     }
   }

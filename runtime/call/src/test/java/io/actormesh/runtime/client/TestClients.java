@@ -16,7 +16,6 @@ import io.actormesh.router.balance.Balancers;
 import io.actormesh.router.cluster.EndpointDirectory;
 import io.actormesh.router.resilience.EjectionListener;
 import io.actormesh.router.resilience.OutlierDetector;
-import io.actormesh.runtime.call.AmbientContext;
 import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.OverloadPropagation;
@@ -209,7 +208,22 @@ public final class TestClients implements AutoCloseable {
   public CompletableFuture<?> callViaIngress(String route, int address) {
     CallOptions options =
         new CallOptions(
-            null, null, "ingress", null, null, address, route, Baggage.EMPTY, null, true, null);
+            null,
+            null,
+            "ingress",
+            null,
+            null,
+            address,
+            route,
+            Baggage.EMPTY,
+            null,
+            true,
+            null,
+            0,
+            null,
+            null,
+            null,
+            null);
     TestContract.Run message = new TestContract.Run("", system.ignoreRef());
     return clients
         .client(TestContract.CONTRACT)
@@ -247,12 +261,11 @@ public final class TestClients implements AutoCloseable {
             null,
             null,
             Baggage.EMPTY);
-    CallContext previous = AmbientContext.enter(context);
-    try {
-      return call(deadline);
-    } finally {
-      AmbientContext.leave(previous);
-    }
+    return clients
+        .client(TestContract.CONTRACT, context)
+        .withDeadline(deadline)
+        .<TestContract.Done>ask(replyTo -> new TestContract.Run("", replyTo))
+        .toCompletableFuture();
   }
 
   /** Advances the virtual clock and runs the due tasks in order. */

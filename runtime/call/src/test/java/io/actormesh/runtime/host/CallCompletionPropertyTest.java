@@ -99,7 +99,6 @@ class CallCompletionPropertyTest {
               host,
               new ServiceLifecycle("probe", 1),
               ServiceContext.NO_LEASE,
-              false,
               false);
       instance = new Instance<>(0, context);
       restart();
@@ -107,7 +106,7 @@ class CallCompletionPropertyTest {
 
     void restart() {
       mailbox = TestInbox.create();
-      actor = new InstanceActor(mailbox.getRef(), false);
+      actor = new InstanceActor(mailbox.getRef());
       instance.lifecycle().onActorStarted(actor);
     }
 

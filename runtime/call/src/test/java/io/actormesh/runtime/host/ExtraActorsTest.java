@@ -32,7 +32,7 @@ class ExtraActorsTest {
   private final AtomicLong skippedNanos = new AtomicLong();
   private final HostFixture fixture =
       new HostFixture(HostFixture.CONFIG, () -> Ticker.system().nowNanos() + skippedNanos.get())
-          .with(new HostFixture.Policy().elastic());
+          .with(new HostFixture.Policy());
   private final Semaphore database = new Semaphore(0, true);
   private final AtomicInteger started = new AtomicInteger();
   private final AtomicInteger stopped = new AtomicInteger();

@@ -93,9 +93,8 @@ class OverloadTest {
                 host,
                 new ServiceLifecycle("probe", 1),
                 ServiceContext.NO_LEASE,
-                keyed,
-                false));
-    actor = new InstanceActor(mailbox.getRef(), false);
+                keyed));
+    actor = new InstanceActor(mailbox.getRef());
     instance.lifecycle().onActorStarted(actor);
   }
 

@@ -3,13 +3,14 @@ package io.actormesh.runtime.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.actormesh.runtime.call.AmbientContext;
 import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.host.Probe.Command;
 import io.actormesh.runtime.host.Probe.Held;
 import io.actormesh.runtime.host.Probe.Note;
 import io.actormesh.runtime.host.Probe.Say;
 import io.actormesh.runtime.host.Probe.Tick;
+import io.actormesh.runtime.host.instance.ReplyRef;
 import io.actormesh.runtime.link.RefusalReason;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -248,7 +249,7 @@ class UnchangedActorTest {
   }
 
   @Test
-  void callContextIsAmbientDuringReceiveAndAlwaysAvailableFromReplyRef() {
+  void callContextIsAvailableFromReplyRefAndOneWayMessage() {
     List<CallContext> contexts = new CopyOnWriteArrayList<>();
     List<ActorRef<?>> refs = new CopyOnWriteArrayList<>();
     mesh.serve(
@@ -259,7 +260,7 @@ class UnchangedActorTest {
                         .onMessage(
                             Say.class,
                             say -> {
-                              contexts.add(AmbientContext.current());
+                              contexts.add(MeshRequest.of(say.replyTo()).context().orElseThrow());
                               refs.add(say.replyTo());
                               context.getSelf().tell(new Tick(""));
                               say.replyTo().tell("done");
@@ -268,13 +269,14 @@ class UnchangedActorTest {
                         .onMessage(
                             Tick.class,
                             tick -> {
-                              seen.add("tick " + CallContext.current().orElse(null));
+                              seen.add(
+                                  "tick " + MeshRequest.ofMessage(tick).context().orElse(null));
                               return Behaviors.same();
                             })
                         .onMessage(
                             Note.class,
                             note -> {
-                              contexts.add(AmbientContext.current());
+                              contexts.add(MeshRequest.ofMessage(note).context().orElseThrow());
                               return Behaviors.same();
                             })
                         .build()));
@@ -287,8 +289,8 @@ class UnchangedActorTest {
     assertThat(context.caller()).isEqualTo("test");
     assertThat(context.identity()).isEqualTo("ann");
     assertThat(context.deadlineNanos()).isEqualTo(call.deadlineNanos);
-    assertThat(CallContexts.of(refs.get(0))).containsSame(context);
-    assertThat(CallContexts.of(mesh.kit.createTestProbe().ref())).isEmpty();
+    assertThat(ReplyRef.contextOf(refs.get(0))).containsSame(context);
+    assertThat(ReplyRef.contextOf(mesh.kit.createTestProbe().ref())).isEmpty();
     // No caller waits for a one-way call, so the operation's full deadline applies from the time
     // the call starts.
     FakeCall note = mesh.call(mesh.note("x").withTimeout(Duration.ofMillis(500)));

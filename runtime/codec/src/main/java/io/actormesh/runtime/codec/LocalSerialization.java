@@ -1,6 +1,7 @@
 package io.actormesh.runtime.codec;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import java.util.Locale;
 import java.util.stream.Stream;
 
@@ -14,6 +15,11 @@ public enum LocalSerialization {
   STRICT;
 
   public static final String SETTING = "actormesh-testkit.serialize-local-calls";
+
+  /**
+   * The default of test nodes. It is not in a {@code reference.conf}, which other nodes read too.
+   */
+  public static final Config TEST_DEFAULT = ConfigFactory.parseString(SETTING + " = strict");
 
   /** Reads the setting from the configuration of an actor system. */
   public static LocalSerialization of(Config config) {

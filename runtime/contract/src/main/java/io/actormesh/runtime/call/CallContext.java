@@ -1,6 +1,5 @@
 package io.actormesh.runtime.call;
 
-import java.util.Optional;
 import java.util.Set;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -105,29 +104,6 @@ public record CallContext(
         baggage,
         InheritedValues.NONE,
         null);
-  }
-
-  /**
-   * Returns the context of the call for which the current thread is working, for example to get the
-   * caller's identity. It is available in a service's message handler, in the callbacks of the
-   * mesh's futures, and after {@code pipeToSelf} and {@code context.ask}. Once the caller has
-   * stopped waiting, those continuations see a deadline in the distant future.
-   *
-   * <p>The result is empty where the call is unknown, such as in an unstashed message, and in tests
-   * that send messages directly to the actor. It is a heuristic, which returns another user's
-   * context in work that the application has deferred.
-   *
-   * <p>Superseded by {@code MeshRequest.of(replyTo).context()}.
-   *
-   * @throws IllegalStateException in a service or a route with {@code context = explicit}
-   */
-  @ApiStatus.Obsolete
-  public static Optional<CallContext> current() {
-    AmbientContext.Guard guard = AmbientContext.guard();
-    if (guard != null) {
-      guard.beforeApplicationReads();
-    }
-    return Optional.ofNullable(AmbientContext.current());
   }
 
   /**

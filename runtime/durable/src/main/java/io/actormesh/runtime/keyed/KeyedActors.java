@@ -171,7 +171,7 @@ public final class KeyedActors<C> {
 
   private Behavior<KeyedMessage> run() {
     ownership.onParentStarted(context.getSelf());
-    instance.lifecycle().onActorStarted(new InstanceActor(context.getSelf().narrow(), false));
+    instance.lifecycle().onActorStarted(new InstanceActor(context.getSelf().narrow()));
     return Behaviors.receive(KeyedMessage.class)
         .onMessageEquals(RunToken.RUN, this::onToken)
         .onMessage(StopUnused.class, this::onStopUnused)

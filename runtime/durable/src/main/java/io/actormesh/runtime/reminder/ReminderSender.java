@@ -355,18 +355,7 @@ public final class ReminderSender<C> {
 
   /** Names the caller, so that a reminder is not reported as a call that has lost its request. */
   private CallOptions callOptions() {
-    return new CallOptions(
-        null,
-        null,
-        client.contract().name(),
-        null,
-        null,
-        0,
-        null,
-        Baggage.EMPTY,
-        null,
-        false,
-        null);
+    return CallOptions.of(null, null, client.contract().name(), Baggage.EMPTY);
   }
 
   private void onDeliveryCompleted(

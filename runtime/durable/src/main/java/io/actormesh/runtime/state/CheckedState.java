@@ -25,7 +25,7 @@ public final class CheckedState<S> {
   public static final int MAX_VALUES = 2_000_000;
 
   private final EntityFunctions<S> functions;
-  private final PurityCheck purity;
+
   private final int valuesPerCommand;
   private S state;
   private StateWatch watch;
@@ -33,10 +33,9 @@ public final class CheckedState<S> {
   private boolean large;
   private boolean outdated;
 
-  public CheckedState(
-      EntityFunctions<S> functions, PurityCheck purity, S state, int valuesPerCommand) {
+  public CheckedState(EntityFunctions<S> functions, S state, int valuesPerCommand) {
     this.functions = functions;
-    this.purity = purity;
+
     this.state = state;
     this.valuesPerCommand = valuesPerCommand;
     this.watch = new StateWatch(valuesPerCommand);
@@ -87,8 +86,7 @@ public final class CheckedState<S> {
    * @param needsSnapshot whether a write should keep a large state {@linkplain #isVerified
    *     verified}
    * @param key the key, or null in a unit test
-   * @throws IllegalStateException if a function other than the fold has modified the state, and the
-   *     {@link PurityCheck} rejects that
+   * @throws IllegalStateException if a function other than the fold has modified the state
    */
   public Step<S> run(
       Handler<S> handler,
@@ -228,9 +226,7 @@ public final class CheckedState<S> {
             + " has modified the state (expected: only the fold changes it). Return an event for"
             + " the change, or work on a copy"
             + (large ? ". In a state of this size, the cause can also be an earlier read" : "");
-    if (purity.rejects(functions.service(), problem)) {
-      outdated = true;
-      throw new IllegalStateException(problem, cause);
-    }
+    outdated = true;
+    throw new IllegalStateException(problem, cause);
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.config.KeyedSettings;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.keyed.KeyedActors;
@@ -353,7 +354,9 @@ class SupervisionTest {
     private Behavior<Command> handle(String action, ActorRef<String> replyTo) {
       switch (action) {
         case "count" -> replyTo.tell(String.valueOf(++count));
-        case "who" -> replyTo.tell(CallContext.current().map(CallContext::caller).orElse("nobody"));
+        case "who" ->
+            replyTo.tell(
+                MeshRequest.of(replyTo).context().map(CallContext::caller).orElse("nobody"));
         case "depth" -> replyTo.tell(String.valueOf(Thread.currentThread().getStackTrace().length));
         case "hold" -> held.add(replyTo);
         case "stash" -> stash.stash(new Run("k", "throw", replyTo));

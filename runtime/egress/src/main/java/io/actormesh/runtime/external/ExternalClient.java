@@ -113,7 +113,7 @@ public final class ExternalClient {
    *
    * <p>Most 4xx responses fail the future with {@link io.actormesh.runtime.failure.Rejected}. After
    * any other failure, a redelivery sends the request again. That includes 408, 425 and 429, a 4xx
-   * response that an earlier attempt may have caused, and, in edition 2027.1, 401 and 407.
+   * response that an earlier attempt may have caused, 401 and 407.
    *
    * @see io.actormesh.runtime.client.ServiceClient#step(String)
    */
@@ -152,11 +152,7 @@ public final class ExternalClient {
    */
   public CompletableFuture<ExternalReply> send(
       String path, UnaryOperator<HttpRequest.Builder> request, Duration deadline) {
-    return start(
-        path,
-        request,
-        new CallOptions(
-            deadline, null, null, null, null, 0, null, Baggage.EMPTY, null, false, null));
+    return start(path, request, CallOptions.of(deadline, null, null, Baggage.EMPTY));
   }
 
   /**

@@ -199,8 +199,7 @@ final class ActorTransport<C> implements StubTransport {
       return CallOptions.DEFAULT;
     }
     try {
-      return new CallOptions(
-          null, null, null, null, null, 0, null, Baggage.of(metadata), null, false, null);
+      return CallOptions.of(null, null, null, Baggage.of(metadata));
     } catch (IllegalArgumentException e) {
       throw GrpcException.of(
           GrpcCode.RESOURCE_EXHAUSTED, "The metadata is too large: " + e.getMessage());

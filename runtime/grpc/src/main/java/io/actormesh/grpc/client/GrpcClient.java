@@ -3,13 +3,10 @@ package io.actormesh.grpc.client;
 import static java.util.Objects.requireNonNull;
 
 import com.google.protobuf.MessageLite;
-import io.actormesh.runtime.call.AmbientContext;
 import io.actormesh.runtime.call.Baggage;
-import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.client.CallOptions;
 import io.actormesh.runtime.client.DeliveryStep;
-import io.actormesh.runtime.context.Framework;
 import io.actormesh.runtime.external.ExternalClient;
 import io.actormesh.runtime.external.call.ExternalRequest;
 import io.actormesh.runtime.external.http.ResponseStream;
@@ -173,17 +170,8 @@ public final class GrpcClient {
   }
 
   private <R> Source<R, NotUsed> streamed(GrpcMethod<R> method, ExternalRequest request) {
-    // The source runs on another thread, so the context of the current call is captured here.
-    CallContext parent = Framework.currentContext();
     return Source.lazySource(
-            () -> {
-              CallContext previous = AmbientContext.enter(parent);
-              try {
-                return responses(method, service.exchange(request, options()), response -> {});
-              } finally {
-                AmbientContext.leave(previous);
-              }
-            })
+            () -> responses(method, service.exchange(request, options()), response -> {}))
         .mapMaterializedValue(ignored -> NotUsed.getInstance());
   }
 
@@ -227,8 +215,7 @@ public final class GrpcClient {
   }
 
   CallOptions options() {
-    return new CallOptions(
-        deadline, priority, null, null, null, 0, null, Baggage.EMPTY, null, false, null);
+    return CallOptions.of(deadline, priority, null, Baggage.EMPTY);
   }
 
   private <M extends MessageLite> StreamedBody body(Source<M, ?> requests) {

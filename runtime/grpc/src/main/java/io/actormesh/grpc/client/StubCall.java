@@ -3,9 +3,6 @@ package io.actormesh.grpc.client;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
-import io.actormesh.runtime.call.AmbientContext;
-import io.actormesh.runtime.call.CallContext;
-import io.actormesh.runtime.context.Framework;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Context;
@@ -41,7 +38,6 @@ final class StubCall<Q, R> extends ClientCall<Q, R> {
   private final StubTransport transport;
   private final ActorSystem<?> system;
   private final Context context = Context.current();
-  private final @Nullable CallContext parent = Framework.currentContext();
   private final StubRequests requests = new StubRequests(() -> responses().onReady());
   private volatile @Nullable StubResponses<R> responses;
   private Map<String, List<String>> metadata = Map.of();
@@ -115,7 +111,7 @@ final class StubCall<Q, R> extends ClientCall<Q, R> {
     if (target.closed.isDone()) {
       return;
     }
-    CallContext previous = AmbientContext.enter(parent);
+
     try {
       var request =
           new StubTransport.Request(
@@ -129,8 +125,6 @@ final class StubCall<Q, R> extends ClientCall<Q, R> {
       var unused = transport.start(request).runWith(Sink.fromSubscriber(target), system);
     } catch (RuntimeException e) {
       target.onError(e);
-    } finally {
-      AmbientContext.leave(previous);
     }
   }
 

@@ -72,10 +72,7 @@ final class ContractMethod<C> implements Consumer<GrpcCall> {
       request.requireProgress(call.request.maxReplyTime());
     }
     UnaryOperator<Object> limit =
-        routes
-            .limits()
-            .under(call.settings().http())
-            .newStreamCheck(call.settings().http(), call.settings().requests().maxBody());
+        routes.limits().newStreamCheck(call.settings().requests().maxBody());
     Consumer<GrpcMessage> onHead =
         head ->
             invoke(
@@ -187,7 +184,7 @@ final class ContractMethod<C> implements Consumer<GrpcCall> {
 
   private void checkLimits(GrpcCall call, C request) {
     try {
-      routes.limits().under(call.settings().http()).check(operation, request);
+      routes.limits().check(operation, request);
     } catch (InvalidRequestException invalid) {
       // The status of MEDIA_TYPE is UNIMPLEMENTED, which a client would read as a missing method.
       throw invalid.problem().code() == FailureCode.MEDIA_TYPE

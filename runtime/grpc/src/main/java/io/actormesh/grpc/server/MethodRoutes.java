@@ -10,7 +10,7 @@ import io.actormesh.runtime.ingress.auth.GuardedRequest;
 import io.actormesh.runtime.ingress.auth.GuardedRoute;
 import io.actormesh.runtime.ingress.request.AttachedRequest;
 import io.actormesh.runtime.ingress.route.ErrorCase;
-import io.actormesh.runtime.ingress.route.OperationLimits;
+import io.actormesh.runtime.ingress.route.InputLimits;
 import io.actormesh.runtime.ingress.route.Route;
 import java.util.HashMap;
 import java.util.List;
@@ -28,7 +28,7 @@ final class MethodRoutes<C> {
   private static final Logger LOG = LoggerFactory.getLogger(MethodRoutes.class);
 
   private final Operation<C> operation;
-  private final OperationLimits limits;
+  private final InputLimits limits;
   private final List<Route<C>> routes;
   private final List<Route<C>> withHeaders;
 
@@ -46,7 +46,7 @@ final class MethodRoutes<C> {
         routes.stream().filter(route -> rules.dependOnRequest(route.guarded())).toList();
   }
 
-  OperationLimits limits() {
+  InputLimits limits() {
     return limits;
   }
 

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.StringValue;
-import io.actormesh.runtime.call.AmbientContext;
 import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.failure.DeadlineExceeded;
 import io.actormesh.testkit.MeshCluster;
 import io.grpc.ClientCall;
@@ -169,13 +169,13 @@ class GrpcClientTest {
   @Test
   void callsUnaryMethodWithInheritedDeadline() {
     long deadline = Ticker.system().nowNanos() + Duration.ofSeconds(100).toNanos();
-    CallContext previous =
-        AmbientContext.enter(
-            new CallContext(
-                "shop", "order", "test", Priority.NORMAL, deadline, 1, null, null, Baggage.EMPTY));
+    CallContext parent =
+        new CallContext(
+            "shop", "order", "test", Priority.NORMAL, deadline, 1, null, null, Baggage.EMPTY);
     CompletableFuture<StringValue> reply =
-        client("single").withDeadline(Duration.ofHours(1)).call(RUN, StringValue.of("deadline"));
-    AmbientContext.leave(previous);
+        GrpcClient.of(mesh.forRequest(MeshRequest.ofContext(parent)).external("single"))
+            .withDeadline(Duration.ofHours(1))
+            .call(RUN, StringValue.of("deadline"));
 
     assertThat(Integer.parseInt(join(reply).getValue())).isBetween(1, 100);
   }

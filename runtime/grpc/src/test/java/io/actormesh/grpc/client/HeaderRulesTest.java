@@ -10,8 +10,8 @@ import com.google.protobuf.Empty;
 import com.sun.net.httpserver.HttpServer;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.call.Baggage;
-import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.config.Findings;
+import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.ServiceClients;
@@ -38,6 +38,7 @@ import java.net.URI;
 import java.net.URLConnection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -125,7 +126,7 @@ class HeaderRulesTest {
   private static Behavior<Command> leaf() {
     return Behaviors.receiveMessage(
         message -> {
-          lastBaggage = CallContext.current().orElseThrow().baggage();
+          lastBaggage = Optional.ofNullable(WorkScope.currentContext()).orElseThrow().baggage();
           CompletableFuture<Get> holder = HOLD_NEXT.getAndSet(null);
           if (holder == null) {
             ((Get) message).replyTo().tell(new Result(true));
@@ -206,7 +207,7 @@ class HeaderRulesTest {
   @Test
   void tokenHasTheSameKeyThroughTheIngressAndThroughAChannel() {
     setPolicy(oneCallPerToken(""));
-    Channel channel = GrpcChannel.of(mesh.node(0).client(FRONT), mesh.node(0).system());
+    Channel channel = GrpcChannel.of(mesh.node(0).asService().client(FRONT), mesh.node(0).system());
 
     Runnable release =
         hold(() -> call(channel, "front.v1.Front/Get", Map.of("authorization", TOKEN)));
@@ -335,7 +336,7 @@ class HeaderRulesTest {
   }
 
   private static Channel channelToOther() {
-    return GrpcChannel.of(mesh.node(0).client(OTHER), mesh.node(0).system());
+    return GrpcChannel.of(mesh.node(0).asService().client(OTHER), mesh.node(0).system());
   }
 
   private static void callOther(Channel channel, Map<String, String> entries) {

@@ -12,7 +12,7 @@ import io.actormesh.grpc.client.GrpcCode;
 import io.actormesh.grpc.client.GrpcException;
 import io.actormesh.grpc.metadata.GrpcMetadata;
 import io.actormesh.grpc.metadata.GrpcReply;
-import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.grpc.StatusError;
 import io.actormesh.testkit.MeshCluster;
@@ -40,6 +40,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -105,7 +106,7 @@ class GrpcServerParityTest {
     Channel channel() {
       return this == INGRESS
           ? direct
-          : GrpcChannel.of(mesh.node(0).client(CONTRACT), mesh.node(0).system());
+          : GrpcChannel.of(mesh.node(0).asService().client(CONTRACT), mesh.node(0).system());
     }
   }
 
@@ -186,7 +187,9 @@ class GrpcServerParityTest {
   private static Behavior<Command> reportingItsDeadline() {
     return Behaviors.receiveMessage(
         command -> {
-          long nanos = CallContext.current().orElseThrow().deadlineNanos() - System.nanoTime();
+          long nanos =
+              Optional.ofNullable(WorkScope.currentContext()).orElseThrow().deadlineNanos()
+                  - System.nanoTime();
           ((StreamingInputCall) command)
               .replyTo()
               .tell(
@@ -344,7 +347,8 @@ class GrpcServerParityTest {
   @Test
   void builtInDeadlineDoesNotLimitAnUploadOnAChannelToAnActor() {
     var count = new CompletableFuture<Integer>();
-    Channel channel = GrpcChannel.of(mesh.node(0).client(UNCONFIGURED), mesh.node(0).system());
+    Channel channel =
+        GrpcChannel.of(mesh.node(0).asService().client(UNCONFIGURED), mesh.node(0).system());
 
     upload(channel, count).onCompleted();
 

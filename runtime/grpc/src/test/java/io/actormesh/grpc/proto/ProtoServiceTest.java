@@ -198,7 +198,8 @@ class ProtoServiceTest {
       return switch (this) {
         case GRPC_JAVA -> direct;
         case EXTERNAL -> GrpcChannel.of(other.external("shop"));
-        case ACTOR -> GrpcChannel.of(mesh.node(0).client(contract), mesh.node(0).system());
+        case ACTOR ->
+            GrpcChannel.of(mesh.node(0).asService().client(contract), mesh.node(0).system());
       };
     }
 

@@ -1,9 +1,11 @@
 package io.actormesh.grpc.server;
 
 import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.contract.ServiceContract;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
@@ -60,7 +62,7 @@ public final class Lab {
     return Behaviors.receive(
         (actor, command) -> {
           ActorSystem<?> system = actor.getSystem();
-          context = CallContext.current().orElseThrow();
+          context = Optional.ofNullable(WorkScope.currentContext()).orElseThrow();
           if (command instanceof Echo echo) {
             echo(echo, system);
           } else if (command instanceof Note note) {

@@ -64,7 +64,6 @@ class StreamRevocationTest {
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private static final String CONFIG =
       """
-      actormesh.edition = 2027.1
       actormesh.external.web.endpoints = [{ address = "127.0.0.1:%1$d" }]
       actormesh.external.rpc.endpoints = [{ address = "127.0.0.1:%1$d" }]
       actormesh.ingress {

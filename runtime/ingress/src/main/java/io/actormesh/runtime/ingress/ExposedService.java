@@ -7,7 +7,7 @@ import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.ingress.auth.GuardedRoute;
 import io.actormesh.runtime.ingress.route.ErrorCase;
-import io.actormesh.runtime.ingress.route.OperationLimits;
+import io.actormesh.runtime.ingress.route.InputLimits;
 import io.actormesh.runtime.ingress.route.RequestContent;
 import io.actormesh.runtime.ingress.route.RequestMapping;
 import io.actormesh.runtime.ingress.route.ResponseMapping;
@@ -46,14 +46,14 @@ public final class ExposedService<C> {
   private final ServiceContract<C> contract;
   private final List<Route<C>> routes;
   private final Map<Operation<C>, SseComponents> events;
-  private final Map<Operation<C>, OperationLimits> limits;
+  private final Map<Operation<C>, InputLimits> limits;
   final boolean hasDefaultRoutes;
 
   private ExposedService(
       ServiceContract<C> contract,
       List<Route<C>> routes,
       Map<Operation<C>, SseComponents> events,
-      Map<Operation<C>, OperationLimits> limits,
+      Map<Operation<C>, InputLimits> limits,
       boolean hasDefaultRoutes) {
     this.hasDefaultRoutes = hasDefaultRoutes;
     this.contract = contract;
@@ -85,16 +85,13 @@ public final class ExposedService<C> {
           .filter(Operation::hasDefaultRoute)
           .forEach(operation -> routes.add(defaultRoute(contract, operation)));
     }
-    List<Route<C>> defaults = List.copyOf(routes);
+
     routes.addAll(builder.routes());
     Map<Class<?>, ErrorCase> errors = builder.errors();
-    Map<Operation<C>, OperationLimits> limits = inputLimits(builder.routes());
+    Map<Operation<C>, InputLimits> limits = inputLimits(builder.routes());
     routes.replaceAll(
         route ->
-            route.withShared(
-                errors,
-                limits.getOrDefault(route.operation(), OperationLimits.NONE),
-                defaults.contains(route)));
+            route.withShared(errors, limits.getOrDefault(route.operation(), InputLimits.NONE)));
     String subject = "service '" + contract.name() + "'";
     new RouteConflicts(findings).check(routes);
     checkJsonMapping(contract, routes, findings);
@@ -107,20 +104,20 @@ public final class ExposedService<C> {
         builder.hasDefaultRoutes() && !passEntityKey(routes));
   }
 
-  private static <C> Map<Operation<C>, OperationLimits> inputLimits(List<Route<C>> routes) {
+  private static <C> Map<Operation<C>, InputLimits> inputLimits(List<Route<C>> routes) {
     return routes.stream()
         .collect(
             Collectors.groupingBy(
                 Route::operation,
-                Collectors.mapping(
-                    route -> route.request().content(),
+                Collectors.flatMapping(
+                    route -> route.request().content().stream(),
                     Collectors.collectingAndThen(
-                        Collectors.<Optional<RequestContent>>toList(), OperationLimits::of))));
+                        Collectors.<RequestContent>toList(), InputLimits::of))));
   }
 
   /** Returns the limits that the routes of an operation declare for its input. */
-  public OperationLimits inputLimits(Operation<C> operation) {
-    return limits.getOrDefault(operation, OperationLimits.NONE);
+  public InputLimits inputLimits(Operation<C> operation) {
+    return limits.getOrDefault(operation, InputLimits.NONE);
   }
 
   private static <C> void checkJsonMapping(

@@ -35,8 +35,8 @@ import java.util.Set;
  * make clients retry, such as 429, 5xx and {@code Retry-After}, cannot be declared. If the reply is
  * a stream, only the statuses of errors can be set, unless the route {@linkplain #produces sends it
  * as a file}. Only the limits of a form or a raw body also apply to the operation's default route
- * and, with edition 2027.1, to its other routes. Invalid options are reported in a {@link
- * RouteException}. Not thread-safe.
+ * and to its other routes. Invalid options are reported in a {@link RouteException}. Not
+ * thread-safe.
  */
 public final class RouteOptions {
 

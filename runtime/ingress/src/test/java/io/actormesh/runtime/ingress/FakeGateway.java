@@ -33,11 +33,6 @@ public final class FakeGateway implements CallGateway {
   /** Whether services are reported as keyed or singleton services. */
   volatile boolean stateful;
 
-  @Override
-  public boolean isStateful(String service) {
-    return stateful;
-  }
-
   private volatile Function<Object, CompletionStage<Object>> handler =
       message -> CompletableFuture.completedFuture(new Shop.Greeting("Hello, Ann!"));
 

@@ -11,12 +11,9 @@ import com.nimbusds.jose.jwk.RSAKey;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import com.typesafe.config.Config;
-import com.typesafe.config.ConfigFactory;
 import io.actormesh.membership.tls.CredentialFiles;
 import io.actormesh.membership.tls.Credentials;
 import io.actormesh.runtime.SuppressForbidden;
-import io.actormesh.runtime.config.Edition;
 import io.actormesh.test.CapturedLogs;
 import io.actormesh.test.OpenSsl;
 import java.net.InetAddress;
@@ -100,16 +97,13 @@ class TokenOptionsTest {
   }
 
   @Test
-  void onlyTheEditionAdmitsTwoHundredGroups() throws Exception {
+  void defaultSizeLimitAdmitsTwoHundredGroups() throws Exception {
     List<String> groups = IntStream.range(0, 200).mapToObj(i -> new UUID(i, i).toString()).toList();
     JWTClaimsSet.Builder claims = TokenIssuer.claims().claim("groups", groups);
-    Config selected =
-        ConfigFactory.parseString(Edition.SETTING).withFallback(ConfigFactory.defaultReference());
-    String limit = Edition.resolved(selected).getString("actormesh.ingress.auth.jwt.max-token");
-    try (IngressFixture edition = ingress("roles-claim = groups, max-token = " + limit);
-        IngressFixture former = ingress("roles-claim = groups")) {
-      assertThat(status(edition, claims, JWSAlgorithm.RS256)).isEqualTo(200);
-      assertThat(status(former, claims, JWSAlgorithm.RS256)).isEqualTo(401);
+    try (IngressFixture defaults = ingress("roles-claim = groups");
+        IngressFixture lower = ingress("roles-claim = groups, max-token = 8 KiB")) {
+      assertThat(status(defaults, claims, JWSAlgorithm.RS256)).isEqualTo(200);
+      assertThat(status(lower, claims, JWSAlgorithm.RS256)).isEqualTo(401);
     }
   }
 

@@ -9,10 +9,7 @@ import com.nimbusds.jose.crypto.MACSigner;
 import com.nimbusds.jose.util.JSONObjectUtils;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
-import com.typesafe.config.Config;
-import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.call.Ticker;
-import io.actormesh.runtime.config.Edition;
 import io.actormesh.runtime.ingress.auth.AuthenticationResult;
 import io.actormesh.runtime.ingress.auth.Authenticator;
 import java.time.InstantSource;
@@ -23,19 +20,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TokenTypesTest {
 
   private static final String SECRET = "0123456789abcdef0123456789abcdef";
-  private static final Authenticator EDITION_2027 = ofEdition("2027");
-  private static final Authenticator EDITION_2027_1 = ofEdition("2027.1");
+  private static final Authenticator DEFAULT = authenticator("");
+  private static final Authenticator PERMISSIVE =
+      authenticator("allow-id-tokens = on, allow-bound-tokens = on");
 
-  private static Authenticator ofEdition(String edition) {
-    Config jwt =
-        Edition.resolved(
-                ConfigFactory.parseString("actormesh.edition = " + edition)
-                    .withFallback(ConfigFactory.defaultReference()))
-            .getConfig("actormesh.ingress.auth.jwt");
-    String settings =
-        "auth.jwt { secret = \"%s\", allow-id-tokens = %s, allow-bound-tokens = %s }"
-            .formatted(
-                SECRET, jwt.getString("allow-id-tokens"), jwt.getString("allow-bound-tokens"));
+  private static Authenticator authenticator(String options) {
+    String settings = "auth.jwt { secret = \"%s\", %s }".formatted(SECRET, options);
     return Authenticator.open(
         IngressFixture.withConfig(settings).security().auth(),
         InstantSource.system(),
@@ -84,7 +74,7 @@ class TokenTypesTest {
           JWT                      | {"typ":"DPoP","cnf":{"jkt":"x"}}     | accepted   | bound
           at+jwt                   | {"cnf":{"x5t#S256":"x"}}             | accepted   | bound
           """)
-  void declaredTypeDecides(String type, String json, String in2027, String in20271)
+  void declaredTypeDecides(String type, String json, String ifAllowed, String byDefault)
       throws Exception {
     JWTClaimsSet.Builder claims = TokenIssuer.claims();
     JSONObjectUtils.parse(json).forEach(claims::claim);
@@ -94,8 +84,8 @@ class TokenTypesTest {
             claims.build());
     token.sign(new MACSigner(SECRET));
 
-    assertThat(outcome(EDITION_2027, token)).isEqualTo(in2027);
-    assertThat(outcome(EDITION_2027_1, token)).isEqualTo(in20271);
+    assertThat(outcome(PERMISSIVE, token)).isEqualTo(ifAllowed);
+    assertThat(outcome(DEFAULT, token)).isEqualTo(byDefault);
   }
 
   @ParameterizedTest

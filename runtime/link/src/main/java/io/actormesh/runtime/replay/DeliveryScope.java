@@ -32,9 +32,6 @@ public final class DeliveryScope implements DeliveryContext {
 
   private static final Pattern STEP = Pattern.compile("#[1-9][0-9]{0,5}|(?!#)\\P{Cc}{1,255}");
 
-  /** The scope of the call whose callbacks this thread is running. */
-  private static final ThreadLocal<@Nullable DeliveryScope> COMPLETING = new ThreadLocal<>();
-
   private final DeliveryAttempt attempt;
   private final @Nullable DeliveryTag parent;
   private final String[] parts;
@@ -77,10 +74,7 @@ public final class DeliveryScope implements DeliveryContext {
 
   /** Returns the scope of a new call with the given parent, or null if it has none. */
   public static @Nullable DeliveryScope forCallFrom(@Nullable CallContext parent) {
-    if (parent == null) {
-      return COMPLETING.get();
-    }
-    return parent.delivery() instanceof DeliveryScope scope ? scope : null;
+    return parent != null && parent.delivery() instanceof DeliveryScope scope ? scope : null;
   }
 
   /** Checks a step name and returns it. */
@@ -93,20 +87,6 @@ public final class DeliveryScope implements DeliveryContext {
               + " leading # is followed only by the number of a call)");
     }
     return name;
-  }
-
-  /**
-   * Runs the callbacks of a call, whose own calls then belong to the scope, or to none if it is
-   * null.
-   */
-  public static void runCallbacks(@Nullable DeliveryScope scope, Runnable completion) {
-    DeliveryScope outer = COMPLETING.get();
-    COMPLETING.set(scope);
-    try {
-      completion.run();
-    } finally {
-      COMPLETING.set(outer);
-    }
   }
 
   /** Returns a copy of a context whose calls belong to this scope and have the given caller. */

@@ -2,7 +2,6 @@ package io.actormesh.runtime.replay;
 
 import static java.util.Objects.requireNonNull;
 
-import io.actormesh.runtime.call.AmbientContext;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.StageFailures;
@@ -60,7 +59,7 @@ public final class HandlerOutcome {
   public static CompletionStage<Done> of(
       CallContext context, Callable<@Nullable CompletionStage<?>> handler) {
     DeliveryScope scope = requireNonNull(DeliveryScope.forCallFrom(context));
-    CompletionStage<?> result = start(context, handler);
+    CompletionStage<?> result = start(handler);
     return result
         .thenCompose(HandlerOutcome::requireSuccess)
         .handle(
@@ -85,9 +84,8 @@ public final class HandlerOutcome {
         : Duration.ZERO;
   }
 
-  private static CompletionStage<?> start(
-      CallContext context, Callable<@Nullable CompletionStage<?>> handler) {
-    var outer = AmbientContext.swap(new AmbientContext.Frame(context, null, context));
+  private static CompletionStage<?> start(Callable<@Nullable CompletionStage<?>> handler) {
+
     try {
       CompletionStage<?> stage = handler.call();
       return stage != null
@@ -96,8 +94,6 @@ public final class HandlerOutcome {
               new IllegalStateException("The handler returned null (expected: a CompletionStage)"));
     } catch (Throwable e) {
       return CompletableFuture.failedFuture(e);
-    } finally {
-      var unused = AmbientContext.swap(outer);
     }
   }
 

@@ -6,7 +6,6 @@ import io.actormesh.runtime.ingress.auth.RuleFindings;
 import io.actormesh.runtime.policy.AccessPolicy.Otherwise;
 import io.actormesh.runtime.policy.AccessRule;
 import io.actormesh.runtime.policy.CallerPattern.Kind;
-import io.actormesh.runtime.policy.OperationNames;
 import io.actormesh.runtime.policy.ServicePolicy;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -75,7 +74,7 @@ final class AccessExemptions {
   }
 
   private void checkStoredData() {
-    boolean exempt = plan.features().exemptStoredData();
+
     List<String> keyed =
         plan.hostings().stream()
             .filter(hosting -> hosting.keyed().isPresent())
@@ -86,26 +85,10 @@ final class AccessExemptions {
         policy ->
             !keyed.contains(policy.service())
                 && policy.access().rules().isEmpty()
-                && (exempt || !policy.access().otherwise().denies(isProd())),
+                && !policy.access().otherwise().denies(isProd()),
         "This node queries views without the access rules that other nodes may have configured for"
             + " their sources",
         "Configure the same access.rules on this node, or set them in a runtime policy.");
-    report(
-        keyed,
-        policy ->
-            exempt
-                && policy.access().otherwise().denies(isProd())
-                && !OperationNames.STORED_DATA.stream()
-                    .allMatch(
-                        operation ->
-                            decides(
-                                policy,
-                                Kind.ANYONE,
-                                rule -> OperationNames.concernsStoredData(rule, operation))),
-        "Entity management and views are exempt from access.default, so every service can read and"
-            + " erase the data of these services",
-        "Add a rule that allows or denies anyone for the operations \"entities.*\" and"
-            + " \"views.*\", or set actormesh.node.exempt-stored-data = off.");
   }
 
   private void checkExternalServices() {

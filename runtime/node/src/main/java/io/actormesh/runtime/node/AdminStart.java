@@ -89,7 +89,6 @@ final class AdminStart implements AdminPort {
             node.controller()::state,
             () -> hooks.databaseProblem.get(),
             () -> ConfiguredSettings.of(node.settings().cluster(), hostedPolicies()),
-            node.plan().features().editionChanges(),
             NodeSystem.clock());
 
     StatsCollector peers =

@@ -88,8 +88,7 @@ final class CallerClients implements ServiceClients {
 
   /** Refuses the operations of an abandoned delivery that are not calls, such as an erasure. */
   private void requireNotAbandoned() {
-    DeliveryScope scope =
-        binding.request() == null ? null : DeliveryScope.forCallFrom(binding.parent());
+    DeliveryScope scope = DeliveryScope.forCallFrom(binding.parent());
     if (scope != null && scope.isAbandoned()) {
       throw new IllegalStateException(DeliveryScope.ABANDONED);
     }

@@ -2,7 +2,6 @@ package io.actormesh.runtime.node;
 
 import io.actormesh.runtime.admin.NodeDiagnostics;
 import io.actormesh.runtime.check.ConfiguredValue;
-import io.actormesh.runtime.config.Edition;
 import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.policy.EffectivePolicy;
 import java.util.Collection;
@@ -75,8 +74,7 @@ final class ConfiguredSettings {
               boolean isSet =
                   value.level() == EffectivePolicy.Level.SERVICE
                       || (value.level() == EffectivePolicy.Level.DEFAULT
-                          && !value.origin().contains("reference.conf")
-                          && !Edition.provided(value.origin()));
+                          && !value.origin().contains("reference.conf"));
               if (isSet && !PER_NODE.contains(key)) {
                 configured.put(key, text(value.value()));
               }

@@ -6,7 +6,6 @@ import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.state.CheckedState;
 import io.actormesh.runtime.state.EntityFunctions;
 import io.actormesh.runtime.state.EntityFunctions.Step;
-import io.actormesh.runtime.state.PurityCheck;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -49,7 +48,6 @@ public final class DurableEntity<C, E, S> {
   private final Map<Class<?>, EntityHandler<E, S>> handlers;
   private final EntityFunctions<S> functions;
   private final StoredEventCopies storedEvents;
-  private final PurityCheck purity = PurityCheck.ofClassPath();
 
   DurableEntity(
       ServiceContract<C> contract,
@@ -87,8 +85,7 @@ public final class DurableEntity<C, E, S> {
    * Decides a command and folds its events, without an actor or a database. An exception of a
    * function is propagated. The command's reply reference is not used, and may be null.
    *
-   * @throws IllegalStateException if a function other than the fold modifies the state, and {@code
-   *     application.conf} selects edition 2027.1 or later
+   * @throws IllegalStateException if a function other than the fold modifies the state
    */
   public EntityResult<E, S> apply(S state, C command) {
     return apply(state, command, DecisionContext.withoutKey());
@@ -109,8 +106,7 @@ public final class DurableEntity<C, E, S> {
               + ")");
     }
     Step<S> step =
-        new CheckedState<>(
-                functions, purity, requireNonNull(state, "state"), CheckedState.MAX_VALUES)
+        new CheckedState<>(functions, requireNonNull(state, "state"), CheckedState.MAX_VALUES)
             .run(
                 handler,
                 current -> handler.decide(current, command, () -> context),

@@ -107,7 +107,7 @@ final class DurableParts {
                 Math.max(1, plan.settings().state().connections() / CONNECTIONS_PER_QUERY_THREAD)));
     var deduplication = new NodeDeduplication(node, system.metrics.idempotency(), system.random);
     if (plan.state().store().isPresent()) {
-      clients.storeStepsIn(deduplication::stepRow, plan.features().retryUnauthenticatedSteps());
+      clients.storeStepsIn(deduplication::stepRow);
     }
     keyed =
         new KeyedServices(

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.node;
 
 import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.entity.SelfErasure;
 import io.actormesh.runtime.events.Event;
 import io.actormesh.runtime.events.EventBatch;
@@ -84,13 +85,16 @@ final class HandlerProcessor<E> implements EventProcessor {
             .from(batch.persistenceId())
             .abandonIf(batch.abandoned())
             .bind(batch.context(), service);
-    return HandlerOutcome.of(
-        context,
-        () ->
-            handler.handle(
-                event.as(consumer.type()),
-                clients.forDelivery(context, erasure::intercept),
-                context,
-                batch.executor()));
+    return WorkScope.continuing(() -> context)
+        .call(
+            () ->
+                HandlerOutcome.of(
+                    context,
+                    () ->
+                        handler.handle(
+                            event.as(consumer.type()),
+                            clients.forDelivery(context, erasure::intercept),
+                            context,
+                            batch.executor())));
   }
 }

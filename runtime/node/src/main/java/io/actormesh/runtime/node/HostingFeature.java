@@ -35,11 +35,7 @@ record HostingFeature(
   @Override
   public void install(FeatureHooks hooks) {
     AccessExemptions.of(plan).forEach(exemption -> LOG.warn("{}", exemption));
-    AmbientRisks risks = new AmbientRisks(plan, host);
-    var unused = risks.configured();
-    hooks.warnings(HealthWarning.AMBIENT, risks::configured);
-    hooks.warnings(HealthWarning.CONTEXT, risks::observed);
-    hooks.onStart(Phase.HOSTING, "verify the request context", () -> risks.verify(system));
+
     hooks.onStart(Phase.HOSTING, "start the hosted services", hosting::hostPlanned);
     // A started node must report the actual health of its services.
     hooks.onStart(Phase.OPENING, "run the health checks", health::whenChecked);

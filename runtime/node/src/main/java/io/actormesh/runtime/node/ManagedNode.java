@@ -89,9 +89,4 @@ public final class ManagedNode {
   public SharedSchema sharedSchema() {
     return new SharedSchema(node.parts());
   }
-
-  /** Returns whether the node has {@code context = explicit}. */
-  public boolean hasExplicitContext() {
-    return node.parts().plan().features().contexts().nodeExplicit();
-  }
 }

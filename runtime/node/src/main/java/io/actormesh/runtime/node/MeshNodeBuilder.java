@@ -52,8 +52,6 @@ import org.jspecify.annotations.Nullable;
  *     .start();
  * }</pre>
  *
- * <p>Set {@code actormesh.edition} in {@code application.conf} to select the current defaults.
- *
  * <table>
  *   <caption>The forms of a service</caption>
  *   <tr><th>Form</th><th>Use it for</th><th>Method</th></tr>
@@ -99,12 +97,10 @@ public final class MeshNodeBuilder {
   /**
    * Hosts a stateless service on this node, unless {@code MESH_SERVICES} excludes it.
    *
-   * <p>The policy's {@code instances} sets the number of actors. With an edition, the default is 1.
-   * Without one, it is {@code auto}, which adds actors while calls queue behind blocked handlers.
+   * <p>The policy's {@code instances} sets the number of actors. The default is 1.
    *
-   * @param behavior creates the behavior of an actor; called for each actor, including those that
-   *     {@code auto} adds, and on each restart. Create shared resources, such as a connection pool,
-   *     outside of it
+   * @param behavior creates the behavior of an actor; called for each actor and on each restart.
+   *     Create shared resources, such as a connection pool, outside of it
    */
   @CanIgnoreReturnValue
   public <C> MeshNodeBuilder host(ServiceContract<C> contract, Supplier<Behavior<C>> behavior) {

@@ -7,7 +7,6 @@ import io.actormesh.runtime.controller.PolicyState;
 import io.actormesh.runtime.telemetry.CallMetrics;
 import java.time.InstantSource;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -23,16 +22,14 @@ final class NodeConditions {
   private final InstantSource clock;
   private final Supplier<Optional<String>> databaseProblem;
   private final Supplier<Map<String, Map<String, ConfiguredValue>>> settings;
-  private final List<String> editionChanges;
 
   NodeConditions(
       CallMetrics metrics,
       Supplier<PolicyState> policies,
       Supplier<Optional<String>> databaseProblem,
       Supplier<Map<String, Map<String, ConfiguredValue>>> settings,
-      List<String> editionChanges,
       InstantSource clock) {
-    this.editionChanges = editionChanges;
+
     this.databaseProblem = databaseProblem;
     this.settings = settings;
 
@@ -53,10 +50,7 @@ final class NodeConditions {
     state.policies().forEach((name, policy) -> revisions.put(name, policy.current().revision()));
     NodeDiagnostics diagnostics =
         new NodeDiagnostics(
-            metrics.failedCalls().counts(),
-            databaseProblem.get().orElse(""),
-            settings.get(),
-            editionChanges);
+            metrics.failedCalls().counts(), databaseProblem.get().orElse(""), settings.get());
     return new NodeCondition(
         clock.millis(),
         certificates,

@@ -188,7 +188,6 @@ final class NodeNetwork {
     return new AccessGate(
         node.tls.map(clusterTls -> clusterTls.self(node::asCaller)).orElse(() -> unproven),
         plan.settings().profile() == NodeSettings.Profile.PROD,
-        plan.features().exemptStoredData(),
         new CallerGroupLookup(membership, plan.policies()::groups),
         node.metrics.access()::denialCounter);
   }

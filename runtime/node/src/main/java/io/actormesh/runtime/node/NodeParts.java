@@ -21,7 +21,6 @@ import io.actormesh.runtime.config.HostNameCheck;
 import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.config.PortMappingCheck;
 import io.actormesh.runtime.config.StartRejectedException;
-import io.actormesh.runtime.context.LostContexts;
 import io.actormesh.runtime.controller.FormerPolicies;
 import io.actormesh.runtime.controller.MeshMember;
 import io.actormesh.runtime.controller.PolicyController;
@@ -32,8 +31,8 @@ import io.actormesh.runtime.external.http.HttpTransport;
 import io.actormesh.runtime.fault.FaultSetup;
 import io.actormesh.runtime.health.HealthThreads;
 import io.actormesh.runtime.health.NodeVitals;
-import io.actormesh.runtime.host.CallContexts;
 import io.actormesh.runtime.host.Host;
+import io.actormesh.runtime.host.instance.ReplyRef;
 import io.actormesh.runtime.link.LinkLoops;
 import io.actormesh.runtime.link.NettyLinkTransport;
 import io.actormesh.runtime.node.StartedParts.StopPhase;
@@ -214,11 +213,10 @@ final class NodeParts {
             CallbackExecutor.MAX_COMPLETION_THREADS),
         new ClientEnvironment.Observation(
             node.metrics,
-            CallContexts::of,
+            ReplyRef::contextOf,
             network.host.overloadPropagation(),
             node.tap,
-            node.telemetry.tracing(),
-            new LostContexts(network.host::isServing)));
+            node.telemetry.tracing()));
   }
 
   OpenPorts ports() {

@@ -5,7 +5,6 @@ import io.actormesh.membership.NodeDescriptor;
 import io.actormesh.membership.formation.FormationSettings;
 import io.actormesh.membership.formation.JoinFailedException;
 import io.actormesh.runtime.SuppressForbidden;
-import io.actormesh.runtime.config.Edition;
 import io.actormesh.runtime.config.NodeSettings.Profile;
 import io.actormesh.runtime.durable.store.StoreVerifier;
 import io.actormesh.runtime.node.FeatureHooks.Phase;
@@ -69,11 +68,7 @@ final class NodeStart {
   static CompletionStage<MeshNode> start(NodePlan plan, StartedParts parts) {
     // Log the warnings first, because an ignored setting may explain why a port cannot be bound.
     plan.warnings().forEach(warning -> LOG.warn("{}", warning));
-    if (!plan.features().hasEdition() && !plan.features().editionChanges().isEmpty()) {
-      LOG.info(
-          "This node has no edition, so it keeps the defaults of earlier releases. Run meshctl check to see what {} would change",
-          Edition.SETTING);
-    }
+
     checkStartupCache(plan);
     NodeStart start = new NodeStart(assemble(plan, parts), parts);
     CompletableFuture<Done> run = start.run();

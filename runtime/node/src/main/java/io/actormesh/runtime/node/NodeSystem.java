@@ -109,7 +109,7 @@ final class NodeSystem {
     this.applicationClock = ApplicationClock.of(actors);
     this.id = Membership.nodeId(actors);
     this.name = settings.name(port(id));
-    this.unbound = new RequestBinding(new BindingRules(plan.features().contexts(), name), null);
+    this.unbound = new RequestBinding(new BindingRules(name), null);
     this.metrics =
         new CallMetrics(
             timers,

@@ -9,9 +9,8 @@ import org.apache.pekko.http.javadsl.server.Route;
 /**
  * The actor system and the service clients for the application's Pekko HTTP routes. Thread-safe.
  *
- * <p>Bind each call to its HTTP request with {@link #withRequest}. With {@code context = ambient},
- * an unbound call inherits the request inside a directive, and on the executor that the {@code
- * extractExecutionContext} directive provides.
+ * <p>Bind each call to its HTTP request with {@link #withRequest}. A call through an unbound client
+ * throws an {@link IllegalStateException}.
  */
 public interface RouteContext extends ServiceClients {
 

@@ -32,8 +32,8 @@ import org.apache.pekko.pattern.StatusReply;
  * <p>A stateless service runs its functions concurrently, so they must be thread-safe. They may
  * block. An entity or a singleton runs one at a time, but does not wait for a returned stage. An
  * exception or a failed stage fails only its call, as with {@link MeshReplies}, so a function
- * rejects a request by throwing a declared error. With edition 2027.1, the node interrupts a
- * function that is still running 10 s after its deadline, unless it handles a one-way message.
+ * rejects a request by throwing a declared error. The node interrupts a function that is still
+ * running 10 s after its deadline, unless it handles a one-way message.
  *
  * <p>Each method throws an {@link IllegalArgumentException} if the class is not an operation of the
  * right kind, or already has a handler.

@@ -2,10 +2,10 @@ package io.actormesh.runtime.node;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.actormesh.runtime.call.AmbientContext;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.TraceContext;
+import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.events.Event;
 import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.replay.DeliveryScope;
@@ -191,9 +191,9 @@ final class TaskRun {
     scope.runWorkflowStep(attempt.earlier(), event.id(), task.step());
     StepContext run =
         new StepContext(clients, id, task.step(), event.id(), instance.position().reason());
-    var outer = AmbientContext.swap(new AmbientContext.Frame(context, null, context));
-    CompletionStage<@Nullable Object> result = StepResults.of(() -> action.apply(state(), run));
-    var unused = AmbientContext.swap(outer);
+    CompletionStage<@Nullable Object> result =
+        WorkScope.continuing(() -> context)
+            .call(() -> StepResults.of(() -> action.apply(state(), run)));
     return result
         .handle(
             (value, failure) ->

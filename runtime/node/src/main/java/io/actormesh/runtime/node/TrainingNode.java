@@ -4,7 +4,6 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
 import io.actormesh.runtime.SuppressForbidden;
-import io.actormesh.runtime.config.Edition;
 import io.actormesh.runtime.config.SpringFiles;
 import io.actormesh.runtime.state.StateStore;
 import io.actormesh.runtime.warmup.EchoService;
@@ -118,7 +117,7 @@ final class TrainingNode {
 
   private static Config config(TrainingCertificate tls, String upstream) {
     Config config =
-        ConfigFactory.parseString(ISOLATION + Edition.SETTING)
+        ConfigFactory.parseString(ISOLATION)
             .withValue(
                 "actormesh.ingress.port", ConfigValueFactory.fromAnyRef(HAS_INGRESS ? "0" : ""))
             .withValue(SpringFiles.STARTER_KEY, ConfigValueFactory.fromAnyRef(true))

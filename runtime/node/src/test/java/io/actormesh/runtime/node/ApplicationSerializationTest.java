@@ -58,7 +58,10 @@ class ApplicationSerializationTest {
               .start();
       try {
         var total =
-            custom.client(Tally.CONTRACT).<Tally.Total>ask(replyTo -> new Tally.Add("a", replyTo));
+            custom
+                .asService()
+                .client(Tally.CONTRACT)
+                .<Tally.Total>ask(replyTo -> new Tally.Add("a", replyTo));
         assertThat(total.toCompletableFuture().get(30, SECONDS).value()).isEqualTo(1);
         assertJoinMessagesAreReadable(custom, plain);
 

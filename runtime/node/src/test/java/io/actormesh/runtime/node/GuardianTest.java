@@ -90,7 +90,10 @@ class GuardianTest {
             .guardian(obeying(() -> postStop.complete(true)))
             .start();
     try {
-      var call = node.client(Greeter.CONTRACT).<Greeting>ask(replyTo -> new Greet("Ann", replyTo));
+      var call =
+          node.asService()
+              .client(Greeter.CONTRACT)
+              .<Greeting>ask(replyTo -> new Greet("Ann", replyTo));
       ActorRef<Greeting> replyTo = inFlight.get(30, SECONDS);
 
       node.<String>guardian().tell(command);

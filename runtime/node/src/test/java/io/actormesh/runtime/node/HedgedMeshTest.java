@@ -155,7 +155,7 @@ class HedgedMeshTest {
 
   @Test
   void streamsOneWayMessagesAndStatefulServicesAreNotHedged() throws Exception {
-    ServiceClient<Lookup.Command> lookup = caller.client(LOOKUP);
+    ServiceClient<Lookup.Command> lookup = caller.asService().client(LOOKUP);
     lookup.tell(new Lookup.Touch("a")).get(30, SECONDS);
     Source<String, NotUsed> stream =
         lookup.<Source<String, NotUsed>>ask(to -> new Lookup.Watch("a", to)).get(30, SECONDS);
@@ -209,7 +209,10 @@ class HedgedMeshTest {
 
   private static MeshFuture<String> find(
       ServiceContract<Lookup.Command> contract, String key, int delayMillis) {
-    return caller.client(contract).ask(replyTo -> new Lookup.Find(key, delayMillis, replyTo));
+    return caller
+        .asService()
+        .client(contract)
+        .ask(replyTo -> new Lookup.Find(key, delayMillis, replyTo));
   }
 
   private static int attemptsInFlight() {

@@ -20,6 +20,7 @@ import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.ServiceClient;
+import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.test.ModuleFiles;
 import io.actormesh.test.RecordedSpans;
@@ -39,6 +40,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.regex.Pattern;
@@ -115,7 +117,7 @@ class HttpRoutesTest {
   private static Behavior<Command> mirror() {
     return Behaviors.receiveMessage(
         command -> {
-          CallContext call = CallContext.current().orElseThrow();
+          CallContext call = Optional.ofNullable(WorkScope.currentContext()).orElseThrow();
           long minutes =
               Duration.ofNanos(call.deadlineNanos() - Ticker.system().nowNanos()).toMinutes();
           String trace = call.trace() == null ? "" : call.trace().traceId();

@@ -88,7 +88,10 @@ class MeshNodeTest {
   @Test
   void defaultNodeFormsSingleNodeMesh() throws Exception {
     Greeting greeting =
-        node.client(Greeter.CONTRACT).<Greeting>ask(r -> new Greet("Ann", r)).get(10, SECONDS);
+        node.asService()
+            .client(Greeter.CONTRACT)
+            .<Greeting>ask(r -> new Greet("Ann", r))
+            .get(10, SECONDS);
     assertThat(greeting.text()).isEqualTo("Hello, Ann!");
     assertThat(node.ready()).isTrue();
     assertThat(node.services().lookup("greeter")).hasSize(1);
@@ -105,7 +108,7 @@ class MeshNodeTest {
 
   @Test
   void oneWayMessageIsAccepted() throws Exception {
-    Done accepted = node.client(Greeter.CONTRACT).tell(new Note("hi")).get(10, SECONDS);
+    Done accepted = node.asService().client(Greeter.CONTRACT).tell(new Note("hi")).get(10, SECONDS);
     assertThat(accepted).isNotNull();
   }
 
@@ -147,7 +150,11 @@ class MeshNodeTest {
   void callToUnhostedServiceFailsWithNoRoute() {
     var unhosted = ServiceContract.of("lonely", Greeter.Command.class);
     assertThatThrownBy(
-            () -> node.client(unhosted).<Greeting>ask(r -> new Greet("Ann", r)).get(10, SECONDS))
+            () ->
+                node.asService()
+                    .client(unhosted)
+                    .<Greeting>ask(r -> new Greet("Ann", r))
+                    .get(10, SECONDS))
         .cause()
         .isInstanceOfSatisfying(
             NoRoute.class,
@@ -188,7 +195,11 @@ class MeshNodeTest {
                 Map.of()));
     try {
       assertThatThrownBy(
-              () -> node.client(Greeter.CONTRACT).<Greeting>ask(Ponder::new).get(10, SECONDS))
+              () ->
+                  node.asService()
+                      .client(Greeter.CONTRACT)
+                      .<Greeting>ask(Ponder::new)
+                      .get(10, SECONDS))
           .cause()
           .isInstanceOfSatisfying(
               DeadlineExceeded.class,

@@ -11,7 +11,8 @@ public final class MinimalNode {
   public static void main(String[] args) {
     try (MeshNode node = MeshNode.builder().host(Greeter.CONTRACT, Greeter::create).start()) {
       Greeter.Greeting greeting =
-          node.client(Greeter.CONTRACT)
+          node.asService()
+              .client(Greeter.CONTRACT)
               .<Greeter.Greeting>ask(replyTo -> new Greeter.Greet("Ann", replyTo))
               .join();
       System.out.println(greeting.text() + " Admin port: " + node.adminPort());

@@ -57,8 +57,7 @@ class NodeConditionsTest {
                 new NodeDiagnostics(
                     List.of(new FailedCalls.Count("cart", "stock", "MESH-DEADLINE", 1, 0)),
                     "",
-                    Map.of(),
-                    List.of("a change"))));
+                    Map.of())));
   }
 
   private NodeCondition condition() {
@@ -67,12 +66,7 @@ class NodeConditionsTest {
     PolicyState state =
         new PolicyState(Map.of("greeter", policy), Map.of("greeter", List.of("no")));
     return new NodeConditions(
-            metrics,
-            () -> state,
-            Optional::empty,
-            Map::of,
-            List.of("a change"),
-            InstantSource.fixed(NOW))
+            metrics, () -> state, Optional::empty, Map::of, InstantSource.fixed(NOW))
         .snapshot();
   }
 }

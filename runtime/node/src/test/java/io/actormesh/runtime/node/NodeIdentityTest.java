@@ -76,7 +76,7 @@ class NodeIdentityTest {
     // certificate does not authorize.
     start("greeter-2", "plain", "", true);
     MeshNode desk = start("desk-1", "desk", IDENTITIES, false);
-    ServiceClient<Greeter.Command> client = desk.client(Greeter.CONTRACT);
+    ServiceClient<Greeter.Command> client = desk.asService().client(Greeter.CONTRACT);
     await()
         .atMost(TIMEOUT)
         .untilAsserted(

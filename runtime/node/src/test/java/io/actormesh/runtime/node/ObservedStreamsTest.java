@@ -307,6 +307,7 @@ class ObservedStreamsTest {
     try {
       MeshFuture<StreamOutcomeService.Total> total =
           ingress
+              .asService()
               .client(StreamOutcomeService.CONTRACT)
               .<StreamOutcomeService.Total>askWithStatus(
                   r -> new StreamOutcomeService.Sum(drops, r));

@@ -83,7 +83,9 @@ class PekkoApplicationTest {
       List<Integer> totals = new ArrayList<>();
       for (MeshNode node : NODES) {
         totals.add(
-            get(node.client(contract).<Tally.Total>ask(replyTo -> new Tally.Add("a", replyTo)))
+            get(node.asService()
+                    .client(contract)
+                    .<Tally.Total>ask(replyTo -> new Tally.Add("a", replyTo)))
                 .value());
       }
       assertThat(totals).containsExactly(1, 2, 3);

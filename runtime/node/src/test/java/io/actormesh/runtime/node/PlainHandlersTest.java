@@ -72,7 +72,6 @@ class PlainHandlersTest {
       Map.of("MESH_NODE", "edge", "MESH_PORT", "0", "MESH_ADMIN_PORT", "0", "MESH_HTTP_PORT", "0");
   private static final String SETTINGS =
       """
-      actormesh.edition = "2027.1"
       actormesh.tracing.clients-decide = on
       actormesh.ingress {
         auth { required = on, api-keys.keys { ann.sha256 = "%s", bob.sha256 = "%s" } }

@@ -76,14 +76,14 @@ class SecureTheMeshPageTest {
         .atMost(TIMEOUT)
         .untilAsserted(
             () ->
-                assertThat(failure(unauthorized.client(Greeter.CONTRACT)))
+                assertThat(failure(unauthorized.asService().client(Greeter.CONTRACT)))
                     .contains("MESH-FORBIDDEN", "billing is not allowed to call greeter/greet")
                     .contains("spiffe://shop/desk", "authorized for [desk*] and an ingress"));
     await()
         .atMost(TIMEOUT)
         .untilAsserted(
             () ->
-                assertThat(failure(greeter.client(LEDGER)))
+                assertThat(failure(greeter.asService().client(LEDGER)))
                     .contains("MESH-NO-ROUTE", "is not allowed to host ledger: its certificate"));
 
     assertThatThrownBy(() -> start("desk-1", "", desk + identities, LEDGER))

@@ -74,7 +74,7 @@ class SecuredMeshTest {
     openssl.replace("authorities.pem", "old.pem");
     MeshNode callee = start("callee", "");
     MeshNode caller = start("caller", "127.0.0.1:" + callee.clusterPort());
-    ServiceClient<Greeter.Command> client = caller.client(Greeter.CONTRACT);
+    ServiceClient<Greeter.Command> client = caller.asService().client(Greeter.CONTRACT);
     // Retry until a call succeeds, because the first TLS handshake in a JVM can take longer than
     // the call's deadline.
     await().atMost(TIMEOUT).ignoreExceptions().until(() -> greet(client).join() != null);

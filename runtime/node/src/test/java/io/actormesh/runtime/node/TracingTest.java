@@ -144,7 +144,10 @@ class TracingTest {
     // have been exported by then.
     int before = SPANS.all().size();
     assertThat(
-            ingress.client(Greeter.CONTRACT).<Greeter.Greeting>ask(r -> new Greeter.Greet("B", r)))
+            ingress
+                .asService()
+                .client(Greeter.CONTRACT)
+                .<Greeter.Greeting>ask(r -> new Greeter.Greet("B", r)))
         .succeedsWithin(Duration.ofSeconds(10));
     await().until(() -> SPANS.all().size() >= before + 3);
     assertThat(SPANS.inTrace(traceId)).isEmpty();
@@ -240,6 +243,7 @@ class TracingTest {
             () -> {
               MeshFuture<OutcomeService.Done> call =
                   caller
+                      .asService()
                       .client(OutcomeService.CONTRACT)
                       .withDeadline(Duration.ofSeconds(30))
                       .ask(OutcomeService.Wait::new);
@@ -260,6 +264,7 @@ class TracingTest {
   private static List<SpanData> findRetriedCall() {
     MeshFuture<OutcomeService.Done> call =
         ingress
+            .asService()
             .client(OutcomeService.CONTRACT)
             .withDeadline(Duration.ofMillis(500))
             .ask(OutcomeService.Run::new);

@@ -40,7 +40,6 @@ final class DiscoveryReader {
         discovery.duration("lookup-interval", MIN_DURATION, MAX_DURATION),
         discovery.flag("forms-new"),
         Set.copyOf(discovery.stringList("lost-nodes", TextRule.LINE)),
-        discovery.flag("replace-silent-nodes"),
         discovery.choice("outsider", OutsiderMode.class),
         query(discovery));
   }

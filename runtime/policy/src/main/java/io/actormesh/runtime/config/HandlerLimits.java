@@ -16,13 +16,10 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public record HandlerLimits(
     int maxCallDepth, Optional<Duration> interruptAfter, boolean exemptsNestedCalls) {
-  private static final String DEPTH = "max-call-depth";
 
   /** Reads the settings from a configuration that the node validates. */
   public static HandlerLimits of(Config config) {
-    return config.hasPath("actormesh.node." + DEPTH)
-        ? read(StrictConfig.of(Edition.resolved(config), "actormesh", new Findings()))
-        : new HandlerLimits(Integer.MAX_VALUE, Optional.empty(), false);
+    return read(StrictConfig.of(config, "actormesh", new Findings()));
   }
 
   static HandlerLimits read(StrictConfig root) {
@@ -35,7 +32,7 @@ public record HandlerLimits(
             "never",
             Duration.ZERO);
     return new HandlerLimits(
-        node.integerOr(DEPTH, 100_000, "unlimited", Integer.MAX_VALUE),
+        node.integerOr("max-call-depth", 100_000, "unlimited", Integer.MAX_VALUE),
         after.isZero() ? Optional.empty() : Optional.of(after),
         node.flag("exempt-nested-calls"));
   }

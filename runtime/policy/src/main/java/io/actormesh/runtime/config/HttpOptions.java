@@ -16,8 +16,6 @@ import org.jetbrains.annotations.ApiStatus;
  * @param maxConcurrentStreams the maximum number of concurrent streams on an HTTP/2 connection, or
  *     0 for {@code auto}
  * @param unknownInput the handling of input that does not match a route's declaration
- * @param limitsFileStreams whether the limits of an upload route, including {@code
- *     ingress.max-body} for a streamed file, apply to every route and protocol of its operation
  * @param spool the place and the budget for large uploads
  * @hidden
  */
@@ -29,7 +27,6 @@ public record HttpOptions(
     UnknownOutcomeScope unknownOutcome,
     int maxConcurrentStreams,
     UnknownInput unknownInput,
-    boolean limitsFileStreams,
     SpoolSettings spool) {
 
   private static final TextRule PARAMETER =
@@ -42,8 +39,7 @@ public record HttpOptions(
    * @hidden
    */
   public enum UnknownOutcomeScope {
-    /** Status 520 is used for keyed and singleton services. */
-    STATEFUL,
+
     /** Status 520 is used for all services. */
     ALL,
     /** Status 520 is used only in place of 503 and 429, which ask the client to retry. */
@@ -87,7 +83,6 @@ public record HttpOptions(
         ingress.choice("unknown-outcome-status", UnknownOutcomeScope.class),
         ingress.integerOrAuto("max-concurrent-streams", 100_000, DefaultLimits.AUTO),
         ingress.choice("unknown-input", UnknownInput.class),
-        ingress.flag("limit-file-streams"),
         SpoolSettings.read(ingress.section("spool")));
   }
 }

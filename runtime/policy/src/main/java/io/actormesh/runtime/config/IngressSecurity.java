@@ -35,7 +35,6 @@ public record IngressSecurity(
               new ApiKeys("X-API-Key", Map.of(), Optional.empty(), Duration.ofSeconds(5)),
               Optional.empty(),
               new BrowserTokens(Optional.empty(), Optional.empty(), false),
-              false,
               false),
           new Access(true, List.of()),
           new Cors(List.of(), List.of(), List.of(), List.of(), false, Duration.ZERO),
@@ -59,7 +58,6 @@ public record IngressSecurity(
    * @param jwt the JWT settings, or empty if JWTs are not accepted
    * @param browser where a browser may send a token or an API key when it opens a stream
    * @param application whether the application has its own authenticator
-   * @param recheckStreams whether a stream ends when its credentials expire or are revoked
    * @hidden
    */
   public record Auth(
@@ -67,8 +65,7 @@ public record IngressSecurity(
       ApiKeys apiKeys,
       Optional<Jwt> jwt,
       BrowserTokens browser,
-      boolean application,
-      boolean recheckStreams) {
+      boolean application) {
     /**
      * The key with which the node's builder reports an authenticator to the readers of the
      * settings.

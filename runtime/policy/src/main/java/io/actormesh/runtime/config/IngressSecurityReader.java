@@ -98,13 +98,7 @@ final class IngressSecurityReader {
           "Configure auth.api-keys or auth.jwt, or call MeshNodeBuilder.authenticator");
     }
     boolean isRequired = required.equals("on") || (required.equals("auto") && prod && configured);
-    return new IngressSecurity.Auth(
-        isRequired,
-        keys,
-        jwt,
-        browser(auth, configured),
-        application,
-        auth.flag("recheck-streams"));
+    return new IngressSecurity.Auth(isRequired, keys, jwt, browser(auth, configured), application);
   }
 
   private static IngressSecurity.BrowserTokens browser(StrictConfig auth, boolean configured) {

@@ -38,7 +38,8 @@ final class NodeSettingsReader {
    * Reads the settings and validates all other keys under {@code actormesh}, except for policies.
    */
   static LoadedSettings read(Config given, Map<String, String> environment, Findings findings) {
-    Config config = Edition.resolved(given);
+    Config config = SettingsMigration.apply(given, findings);
+
     Config resolved = ClusterProfile.resolved(config);
     Config merged =
         ConsulTags.withLabels(
@@ -49,7 +50,7 @@ final class NodeSettingsReader {
         new NodeSettingsReader(
                 root, environment, merged.hasPath(IngressSecurity.Auth.APPLICATION_MARKER))
             .settings();
-    FeatureSettings features = FeatureSettings.read(root, config);
+    FeatureSettings features = FeatureSettings.read(root);
     SettingsRules.check(settings, root);
     root.rejectUnknownKeys();
     return new LoadedSettings(settings, features, normalizedConfig(root, config, environment));

@@ -128,7 +128,7 @@ record ParseResult<T>(@Nullable T valueOrNull, String problem, String fix) {
 
   /** Renders a value for an error message, truncated to 60 characters. */
   static String render(ConfigValue value) {
-    // HOCON would render the number 1.10 as 1.1, which is another version or edition.
+    // HOCON would render the number 1.10 as 1.1, which is another version.
     String written =
         value.valueType() == ConfigValueType.NUMBER
             ? UnitFormat.text(value)

@@ -26,12 +26,11 @@ final class StateKeys {
       NodeSettings.Cluster cluster) {
     boolean dev = profile == NodeSettings.Profile.DEV;
     DatabaseUrl url = url(state);
-    // The entities read these settings from their actor system, because they can run without a
+    // The entities read this setting from their actor system, because they can run without a
     // node.
     var unused =
         state.choice(
             "replay-check", Map.of("sample", true, "always", true, "off", false, "false", false));
-    var unusedPurity = state.choice("purity-check", Map.of("warn", false, "strict", true));
 
     int connections = state.integer("connections", 1, MAX_CONNECTIONS);
     return new StateSettings(

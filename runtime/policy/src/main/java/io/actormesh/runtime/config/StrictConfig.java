@@ -259,7 +259,7 @@ public final class StrictConfig {
     return read(key, value -> ParseResult.choice(value, choices), placeholder, true);
   }
 
-  /** Reads an enum constant. For example, {@code event-loop} selects {@code EVENT_LOOP}. */
+  /** Reads an enum constant. For example, {@code least-request} selects {@code LEAST_REQUEST}. */
   public <E extends Enum<E>> E choice(String key, Class<E> type) {
     Map<String, E> choices = new TreeMap<>();
     for (E constant : type.getEnumConstants()) {

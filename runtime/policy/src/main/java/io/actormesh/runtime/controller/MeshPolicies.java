@@ -1,6 +1,7 @@
 package io.actormesh.runtime.controller;
 
 import java.util.concurrent.CompletionStage;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Reads and changes the policies of the whole mesh from any node. Thread-safe. The returned stages
@@ -32,5 +33,15 @@ public interface MeshPolicies {
   static String patched(String patch, String settings) {
     return PolicyText.canonical(
         PolicyText.merge(PolicyText.parse(patch), PolicyText.parse(settings)));
+  }
+
+  /**
+   * Returns the text of a change that restores a revision, without values that have been removed.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  static String restoring(String name, PolicyRevision revision) {
+    return PolicyText.canonical(PolicyText.of(name, revision));
   }
 }

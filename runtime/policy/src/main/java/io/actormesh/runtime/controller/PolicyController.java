@@ -6,6 +6,9 @@ import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.membership.pekko.MeshReplicator;
 import io.actormesh.membership.pekko.PekkoDefaults;
 import io.actormesh.membership.registry.PeerActors;
+import io.actormesh.runtime.config.Finding;
+import io.actormesh.runtime.config.Findings;
+import io.actormesh.runtime.config.SettingsMigration;
 import io.actormesh.runtime.policy.ConfiguredPolicies;
 import io.actormesh.runtime.time.Timers;
 import java.nio.file.Path;
@@ -233,13 +236,22 @@ public final class PolicyController implements MeshPolicies {
     try {
       settings = PolicyText.parse(change.text());
     } catch (IllegalArgumentException failure) {
-      String reason = String.valueOf(failure.getMessage());
-      return CompletableFuture.completedFuture(
-          PolicyOutcome.rejected(PolicyOutcome.Status.INVALID, 0, List.of(reason)));
+      return invalid(List.of(String.valueOf(failure.getMessage())));
+    }
+    // The nodes validate the change as a stored policy, whose removed values they would replace.
+    Findings removed = new Findings();
+    var unused = SettingsMigration.applyToPolicy(change.name(), settings, removed);
+    if (!removed.errors().isEmpty()) {
+      return invalid(removed.errors().stream().map(Finding::toString).toList());
     }
     CompletableFuture<PolicyOutcome> outcome = new CompletableFuture<>();
     keeper.tell(new PolicyKeeper.Change(change.withText(PolicyText.canonical(settings)), outcome));
     return outcome.thenCompose(this::archive);
+  }
+
+  private static CompletionStage<PolicyOutcome> invalid(List<String> reasons) {
+    return CompletableFuture.completedFuture(
+        PolicyOutcome.rejected(PolicyOutcome.Status.INVALID, 0, reasons));
   }
 
   private CompletionStage<PolicyOutcome> archive(PolicyOutcome outcome) {

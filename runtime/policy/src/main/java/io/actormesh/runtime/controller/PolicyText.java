@@ -15,6 +15,8 @@ import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import com.typesafe.config.ConfigValueType;
+import io.actormesh.runtime.config.Findings;
+import io.actormesh.runtime.config.SettingsMigration;
 import io.actormesh.runtime.config.UnitFormat;
 import java.io.File;
 import java.net.URL;
@@ -38,10 +40,13 @@ final class PolicyText {
 
   /**
    * Parses the settings of a revision. Findings report the policy name and revision as their
-   * origin.
+   * origin. A stored policy must always load, so removed values are replaced.
    */
   static Config of(String name, PolicyRevision revision) {
-    return parse(revision.text(), "policy " + name + ", revision " + revision.revision());
+    return SettingsMigration.applyToPolicy(
+        name,
+        parse(revision.text(), "policy " + name + ", revision " + revision.revision()),
+        new Findings());
   }
 
   /** Renders settings in the format that the mesh stores. Equal settings produce equal text. */

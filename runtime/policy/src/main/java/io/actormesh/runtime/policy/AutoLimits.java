@@ -27,7 +27,7 @@ public record AutoLimits(Set<Setting> settings) {
     QUEUE_BYTES,
     INSTANCE_STREAMS,
     MOVING_CALLS,
-    INSTANCES,
+
     CODEC,
     EXECUTION,
     LOCALITY,

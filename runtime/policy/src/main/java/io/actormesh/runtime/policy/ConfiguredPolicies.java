@@ -9,7 +9,6 @@ import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import io.actormesh.router.traffic.Groups;
 import io.actormesh.runtime.config.ConfigurationException;
-import io.actormesh.runtime.config.Edition;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.contract.ServiceContract;
@@ -81,8 +80,7 @@ public final class ConfiguredPolicies implements Policies {
    * must not be used if there are errors.
    */
   public static ConfiguredPolicies load(Config config, Findings findings) {
-    Config files = Edition.resolved(config);
-    return new ConfiguredPolicies(files, PolicyConfig.read(files, findings));
+    return new ConfiguredPolicies(config, PolicyConfig.read(config, findings));
   }
 
   /**

@@ -8,8 +8,8 @@ final class ConstantNames {
   private ConstantNames() {}
 
   /**
-   * Returns the configuration value of a constant, such as {@code event-loop} for {@code
-   * EVENT_LOOP}.
+   * Returns the configuration value of a constant, such as {@code least-request} for {@code
+   * LEAST_REQUEST}.
    */
   static String of(Enum<?> constant) {
     return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -7,12 +7,7 @@ public enum ExecutionModel {
    * are CPU-intensive or block occasionally.
    */
   DISPATCHER,
-  /**
-   * The link's event loop. A call runs to completion on the thread that decoded it, without a
-   * thread handoff. Use this only for short, non-blocking handlers. If a handler blocks, another
-   * thread continues the loop. The service gains no extra actors.
-   */
-  EVENT_LOOP,
+
   /**
    * A thread pool for this service alone, with at most {@link ServicePolicy#blockingThreads}
    * threads. Use this for handlers that block, for example on JDBC or file I/O.

@@ -8,7 +8,6 @@ import static io.actormesh.runtime.policy.PolicyKeyTypes.time;
 
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.config.StrictConfig;
-import io.actormesh.runtime.memory.DefaultLimits;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -36,12 +35,8 @@ final class PolicyKeys {
           (section, key) -> section.integerOr(key, 1024, "virtual", ServicePolicy.VIRTUAL_THREADS),
           ServicePolicy::blockingThreads,
           threads -> threads == ServicePolicy.VIRTUAL_THREADS ? "virtual" : threads);
-  static final PolicyKey<ServicePolicy, LimitValue> INSTANCES =
-      new PolicyKey<>(
-          "instances",
-          (section, key) -> LimitValue.of(section.integerOrAuto(key, 1024, DefaultLimits.AUTO), 1),
-          p -> new LimitValue(p.instances(), p.throttle().auto().has(AutoLimits.Setting.INSTANCES)),
-          LimitValue::count);
+  static final PolicyKey<ServicePolicy, Integer> INSTANCES =
+      number("instances", ServicePolicy::instances, 1024);
   static final PolicyKey<ServicePolicy, Long> MAX_PAYLOAD =
       size("max-payload", policy -> (long) policy.maxPayload(), 64 * MIB);
   static final PolicyKey<ServicePolicy, Duration> MIN_BACKOFF =

@@ -4,14 +4,13 @@ import io.actormesh.runtime.policy.AutoLimits.Setting;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * The encoding, threading and scaling modes of a service. Unlike the components of {@link
- * ServicePolicy}, these values distinguish {@code auto} from the explicit value to which it
- * resolves.
+ * The encoding and threading modes of a service. Unlike the components of {@link ServicePolicy},
+ * these values distinguish {@code auto} from the explicit value to which it resolves.
  *
  * @hidden
  */
 @ApiStatus.Internal
-public record ServiceModes(Encoding encoding, Threads threads, Actors actors) {
+public record ServiceModes(Encoding encoding, Threads threads) {
   /**
    * The choice of a wire format.
    *
@@ -33,16 +32,6 @@ public record ServiceModes(Encoding encoding, Threads threads, Actors actors) {
     OWN_POOL
   }
 
-  /**
-   * The number of actors of a stateless service.
-   *
-   * @hidden
-   */
-  public enum Actors {
-    ELASTIC,
-    EXACT
-  }
-
   /** Returns whether callers prefer an instance in their own JVM even if it is an actor. */
   public static boolean prefersLocalActors(ServicePolicy policy) {
     return !policy.throttle().auto().has(Setting.LOCALITY);
@@ -56,19 +45,14 @@ public record ServiceModes(Encoding encoding, Threads threads, Actors actors) {
   /** Resolves the modes of a policy. */
   public static ServiceModes of(ServicePolicy policy) {
     AutoLimits auto = policy.throttle().auto();
-    // Applications rely on event-loop to keep one actor, as instances = 1 does.
-    boolean elastic =
-        auto.has(Setting.INSTANCES)
-            && policy.instances() == 1
-            && policy.execution() != ExecutionModel.EVENT_LOOP;
+
     return new ServiceModes(
         auto.has(Setting.CODEC) ? Encoding.COMPACT_IF_POSSIBLE : Encoding.CONFIGURED,
         switch (policy.execution()) {
           case BLOCKING -> Threads.OWN_POOL;
-          case EVENT_LOOP -> Threads.INLINE_OR_SHARED_POOL;
+
           case DISPATCHER ->
               auto.has(Setting.EXECUTION) ? Threads.INLINE_OR_SHARED_POOL : Threads.SHARED_POOL;
-        },
-        elastic ? Actors.ELASTIC : Actors.EXACT);
+        });
   }
 }

@@ -259,7 +259,7 @@ public record ServicePolicy(
                     case QUEUE_BYTES -> queueBytes == DefaultLimits.JVM.callBytes();
                     case INSTANCE_STREAMS -> instanceStreams == DefaultLimits.INSTANCE_STREAMS;
                     case MOVING_CALLS -> movingCalls == DefaultLimits.JVM.movingCalls();
-                    case INSTANCES, CODEC, EXECUTION -> true;
+                    case CODEC, EXECUTION -> true;
                     case LOCALITY, ALGORITHM -> false;
                   }));
     }

@@ -90,7 +90,7 @@ final class SettingsLayer {
         service,
         get(PolicyKeys.CODEC).value(),
         get(PolicyKeys.EXECUTION).value(),
-        get(PolicyKeys.INSTANCES).count(),
+        get(PolicyKeys.INSTANCES),
         Math.toIntExact(get(PolicyKeys.MAX_PAYLOAD)),
         BalanceKeys.of(this),
         EjectionKeys.of(this),

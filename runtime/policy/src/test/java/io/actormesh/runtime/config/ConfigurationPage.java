@@ -9,7 +9,6 @@ import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValue;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -26,8 +25,7 @@ import java.util.stream.Stream;
  * <p>The comment of a setting in {@code reference.conf} has a description in Markdown, a line that
  * starts with "Allowed values:" and, if a variable overrides the setting, a line that starts with
  * "Environment variable:". The comment of an object precedes the first of its settings. A path that
- * starts with {@code docs/} becomes a link. The defaults come from the tables of {@link Edition},
- * so a sentence that states an edition's value is omitted.
+ * starts with {@code docs/} becomes a link.
  */
 final class ConfigurationPage {
 
@@ -41,8 +39,7 @@ final class ConfigurationPage {
   private static final List<Section> SECTIONS =
       List.of(
           new Section(2, "Profiles", "profile"),
-          new Section(2, "Edition", "edition"),
-          new Section(2, "Node", "node|warm-up|training|context"),
+          new Section(2, "Node", "node|warm-up|training"),
           new Section(2, "Cluster", "cluster"),
           new Section(2, "Discovery", "discovery"),
           new Section(2, "Consul", "consul"),
@@ -84,8 +81,6 @@ final class ConfigurationPage {
               + "(?:\nEnvironment variable: (?<variable>\\w+)\\.)?");
   private static final Pattern MANUAL_PATH =
       Pattern.compile("docs/((?:[\\w-]+/)*([\\w-]+)\\.md(?:#([\\w-]+))?)");
-  private static final Pattern EDITION_SENTENCE =
-      Pattern.compile("\\s+Edition\\s+[\\d.]+\\s+(sets|selects)\\s[^.]+\\.");
   private static final Pattern WRAPPED_LINE = Pattern.compile("(?m)(.{1,138})(?: |$)\n?");
 
   /** The words of link texts that are not lowercase. */
@@ -181,35 +176,17 @@ final class ConfigurationPage {
             .formatted(
                 ROOT,
                 key,
-                block ? "" : " = " + defaults(key),
+                block ? "" : " = `" + format(value) + "`",
                 comment.group("allowed").replace('\n', ' '),
                 variable.map(name -> " Environment variable: `" + name + "`.").orElse(""));
     append("- " + wrap(summary, "  ").strip());
-    String description = EDITION_SENTENCE.matcher(comment.group("description")).replaceAll("");
-    append(wrap(withLinks(description.strip()), "  "));
+
+    append(wrap(withLinks(comment.group("description").strip()), "  "));
     if (block) {
       String hocon =
           value.render(ConfigRenderOptions.defaults().setOriginComments(false).setJson(false));
       append(wrap("```hocon\n" + hocon + "```", "  "));
     }
-  }
-
-  /** Returns the default of the latest edition, followed by the earlier ones, newest first. */
-  private String defaults(String key) {
-    String current = format(settings.getValue(key));
-    List<String> earlier = new ArrayList<>();
-    for (Edition.Table table : Edition.TABLES) {
-      String replacement = table.defaults().get(ROOT + key);
-      if (replacement != null) {
-        String period =
-            table.equals(Edition.TABLES.get(0))
-                ? "without an edition"
-                : "before edition " + table.edition();
-        earlier.add(0, period + ": `" + current + "`");
-        current = replacement;
-      }
-    }
-    return "`" + current + "`" + (earlier.isEmpty() ? "" : " (" + String.join("; ", earlier) + ")");
   }
 
   private static Optional<String> variableOf(String key) {

@@ -44,13 +44,6 @@ class ConfigurationPageTest {
   }
 
   @Test
-  void latestDefaultPrecedesEarlierOnes() {
-    assertThat(ConfigurationPage.generate(ConfigFactory.parseResources("reference.conf")))
-        .contains("`actormesh.context`** = `explicit` (without an edition: `ambient`)")
-        .contains("max-call-depth`** = `100` (before edition 2027.1: `unlimited`)");
-  }
-
-  @Test
   void everyReferenceKeyIsReadAndHasValidDefault() {
     Findings findings = new Findings();
     Config asUser = withUserOrigin(ConfigFactory.parseResources("reference.conf"));

@@ -104,12 +104,8 @@ class ConfiguredPoliciesTest {
                     defaults.movingCalls()));
 
     assertThat(policies.of("greeter").current().throttle().auto())
-        .isEqualTo(
-            new AutoLimits(
-                Set.of(
-                    AutoLimits.Setting.INSTANCES,
-                    AutoLimits.Setting.CODEC,
-                    AutoLimits.Setting.EXECUTION)));
+        .isEqualTo(new AutoLimits(Set.of(AutoLimits.Setting.CODEC, AutoLimits.Setting.EXECUTION)));
+
     assertThat(policies.of("other").current().throttle().auto())
         .isEqualTo(
             AutoLimits.where(

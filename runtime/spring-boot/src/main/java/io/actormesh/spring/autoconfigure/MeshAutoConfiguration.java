@@ -9,7 +9,6 @@ import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.telemetry.prometheus.MicrometerBridge;
 import io.actormesh.runtime.time.Timers;
 import io.actormesh.spring.MeshNodeCustomizer;
-import io.actormesh.spring.request.ReactiveRequests;
 import io.actormesh.spring.request.SpringFramework;
 import io.actormesh.spring.settings.ApplicationDatabase;
 import io.actormesh.spring.settings.SpringSettings;
@@ -162,16 +161,6 @@ public final class MeshAutoConfiguration {
     @Bean
     NettyResponses meshNettyResponses(ConfigurableApplicationContext context) {
       return new NettyResponses(context);
-    }
-  }
-
-  @Configuration(proxyBeanMethods = false)
-  @ConditionalOnClass(name = "io.micrometer.context.ContextRegistry")
-  @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.REACTIVE)
-  static class Reactive {
-    @Bean
-    ReactiveRequests meshReactiveRequests(ObjectProvider<MeshNode> node) {
-      return new ReactiveRequests(() -> node.getObject().managed());
     }
   }
 

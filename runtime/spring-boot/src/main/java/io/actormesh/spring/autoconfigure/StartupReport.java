@@ -4,7 +4,6 @@ import io.actormesh.runtime.config.IngressSecurity;
 import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.config.StateSettings;
 import io.actormesh.runtime.node.ManagedNode;
-import io.actormesh.spring.request.ReactiveRequests;
 import io.actormesh.spring.settings.ApplicationDatabase;
 import java.util.List;
 import java.util.Optional;
@@ -21,9 +20,7 @@ record StartupReport(ConfigurableApplicationContext context, ManagedNode node) {
       "org.springframework.security.web.server.SecurityWebFilterChain";
 
   List<String> warnings() {
-    return Stream.of(profile(), store(), unprotectedRoutes(), reactiveUsers())
-        .flatMap(Optional::stream)
-        .toList();
+    return Stream.of(profile(), store(), unprotectedRoutes()).flatMap(Optional::stream).toList();
   }
 
   private Optional<String> profile() {
@@ -66,16 +63,6 @@ record StartupReport(ConfigurableApplicationContext context, ManagedNode node) {
                 + String.join(", ", routes)
                 + " without requiring authentication. Call the services from controllers instead, or configure"
                 + " actormesh.ingress.auth with required: on. See docs/how-to/secure-the-ingress.md")
-        : Optional.empty();
-  }
-
-  private Optional<String> reactiveUsers() {
-    return hasBean(REACTIVE_SECURITY)
-            && !node.hasExplicitContext()
-            && !(context.containsBean("meshReactiveRequests") && ReactiveRequests.isEffective())
-        ? Optional.of(
-            "The calls of WebFlux controllers are anonymous, because Reactor does not propagate their user. Add the"
-                + " dependency io.micrometer:context-propagation, and set spring.reactor.context-propagation: auto")
         : Optional.empty();
   }
 

@@ -12,7 +12,6 @@ import io.actormesh.runtime.context.RequestOrigin;
 import io.actormesh.runtime.node.ManagedNode;
 import io.actormesh.runtime.tracing.Tracing;
 import java.security.Principal;
-import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -23,30 +22,18 @@ import org.springframework.util.ClassUtils;
 /** Spring as the mesh's {@link Framework}. Each of the libraries that it uses is optional. */
 public final class SpringFramework extends Framework {
 
-  /** The current request of Spring WebFlux. */
-  static final ThreadLocal<WebRequest> REACTIVE_REQUEST = new ThreadLocal<>();
-
   private static final boolean WEB =
       isPresent("org.springframework.web.bind.annotation.ResponseStatus");
   private static final boolean SERVLET =
       WEB && isPresent("jakarta.servlet.http.HttpServletRequest");
 
-  /** The beans that Spring Security defines for the kinds of method security. */
-  private static final List<String> METHOD_SECURITY =
-      List.of(
-          "preAuthorizeAuthorizationMethodInterceptor",
-          "securedAuthorizationMethodInterceptor",
-          "jsr250AuthorizationMethodInterceptor",
-          "methodSecurityInterceptor");
-
-  private final boolean securesMethods;
   private final SecurityIntegration security;
   private volatile Supplier<@Nullable TraceContext> spans = () -> null;
   private volatile @Nullable ManagedNode node;
 
   /** Creates the integration, before the node starts its services. */
   public SpringFramework(BeanFactory beans) {
-    this.securesMethods = METHOD_SECURITY.stream().anyMatch(beans::containsBean);
+
     this.security =
         isPresent("org.springframework.security.core.context.SecurityContextHolder")
             ? new SpringSecurity(beans)
@@ -109,11 +96,8 @@ public final class SpringFramework extends Framework {
   }
 
   private @Nullable WebRequest webRequest() {
-    WebRequest reactive = REACTIVE_REQUEST.get();
     ManagedNode started = node;
-    return reactive != null || !SERVLET || started == null
-        ? reactive
-        : ServletRequests.current(started);
+    return SERVLET && started != null ? ServletRequests.current(started) : null;
   }
 
   private @Nullable TraceContext currentTrace(@Nullable WebRequest web) {
@@ -127,11 +111,6 @@ public final class SpringFramework extends Framework {
   @Override
   protected Runnable bind(@Nullable RequestOrigin origin) {
     return security.bind(origin);
-  }
-
-  @Override
-  protected boolean securesMethods() {
-    return securesMethods;
   }
 
   @Override

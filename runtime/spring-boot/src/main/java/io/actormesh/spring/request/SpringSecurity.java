@@ -2,7 +2,6 @@ package io.actormesh.spring.request;
 
 import static java.util.Objects.requireNonNull;
 
-import io.actormesh.runtime.call.AmbientContext;
 import io.actormesh.runtime.call.Authorities;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.context.OutsideRequest;
@@ -99,8 +98,8 @@ final class SpringSecurity implements SecurityIntegration {
   }
 
   /**
-   * The security context of one handler or callback. It is selected on each access, because a
-   * handler can run the messages of other users by unstashing them. Such messages have no user.
+   * The security context of one scope, which has a user only within {@code runAs}. It is selected
+   * on each access, because a thread that the task starts can inherit this supplier.
    */
   private static final class HandlerContext implements Supplier<SecurityContext> {
 
@@ -132,13 +131,7 @@ final class SpringSecurity implements SecurityIntegration {
 
     private static boolean isCurrentUser(CallContext own) {
       WorkScope scope = WorkScope.current();
-      if (scope != null && scope.grantsUser()) {
-        return own.identity() != null;
-      }
-      CallContext current = own.identity() == null ? null : AmbientContext.current();
-      return current != null
-          && Objects.equals(own.identity(), current.identity())
-          && own.inherited().withChain(current.inherited().chain()).equals(current.inherited());
+      return scope != null && scope.grantsUser() && own.identity() != null;
     }
 
     private static Authentication authenticationOf(RequestOrigin origin) {

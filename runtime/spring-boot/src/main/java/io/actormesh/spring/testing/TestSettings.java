@@ -6,7 +6,6 @@ import com.typesafe.config.ConfigOriginFactory;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import io.actormesh.runtime.codec.LocalSerialization;
-import io.actormesh.runtime.config.Edition;
 import io.actormesh.spring.settings.ApplicationDatabase;
 import io.actormesh.spring.settings.SpringSettings;
 import java.util.ArrayList;
@@ -97,7 +96,7 @@ record TestSettings(boolean keepPorts, ClassLoader loader) {
           "To isolate this test's node, these settings of the application are replaced: {}",
           new TreeSet<>(replaced));
     }
-    return result.withFallback(Edition.replaceableDefault(LocalSerialization.SETTING, "warn"));
+    return result.withFallback(LocalSerialization.TEST_DEFAULT);
   }
 
   private boolean needsEmptyStore(Config application) {

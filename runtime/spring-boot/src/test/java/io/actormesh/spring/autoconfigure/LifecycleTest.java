@@ -241,7 +241,11 @@ class LifecycleTest {
     try (var context = Applications.of(Services.class).properties("phase=" + phase).run()) {
       connections = context.getBean(Connections.class);
       reply =
-          context.getBean(MeshNode.class).client(CACHE).ask(replyTo -> new Lookup(500, replyTo));
+          context
+              .getBean(MeshNode.class)
+              .asService()
+              .client(CACHE)
+              .ask(replyTo -> new Lookup(500, replyTo));
       context.getBean(CountDownLatch.class).await();
     }
 
@@ -268,6 +272,7 @@ class LifecycleTest {
                                         + Counters.increment(
                                                 beans
                                                     .getBean(MeshNode.class)
+                                                    .asService()
                                                     .client(Counters.CONTRACT),
                                                 "a")
                                             .value());

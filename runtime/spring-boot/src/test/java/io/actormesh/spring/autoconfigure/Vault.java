@@ -2,6 +2,7 @@ package io.actormesh.spring.autoconfigure;
 
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.TraceContext;
+import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.host.MeshReplies;
 import io.actormesh.runtime.node.ServiceClients;
@@ -58,7 +59,7 @@ final class Vault {
       String identity, String user, List<String> authorities, String requestId, String traceId) {
 
     static Seen current() {
-      Optional<CallContext> call = CallContext.current();
+      Optional<CallContext> call = Optional.ofNullable(WorkScope.currentContext());
       Authentication user = SecurityContextHolder.getContext().getAuthentication();
       return new Seen(
           call.map(CallContext::identity).orElse(""),

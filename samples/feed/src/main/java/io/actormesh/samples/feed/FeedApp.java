@@ -1,6 +1,5 @@
 package io.actormesh.samples.feed;
 
-import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 
@@ -20,7 +19,6 @@ public final class FeedApp {
 
   static MeshNodeBuilder feed() {
     return MeshNode.builder()
-        .config(ConfigFactory.parseString("actormesh.edition = 2027.1"))
         .host(Feed.CONTRACT, () -> Feed.create(1_000 * System.currentTimeMillis()))
         .expose(
             Feed.CONTRACT,

@@ -1,6 +1,5 @@
 package io.actormesh.samples.gallery;
 
-import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.ingress.RouteBuilder;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
@@ -26,8 +25,7 @@ public final class GalleryApp {
 
   static MeshNodeBuilder declare(MeshNodeBuilder node, Path directory) {
     new TusServer(directory, MAX_UPLOAD_BYTES).addTo(node);
-    return node.config(ConfigFactory.parseString("actormesh.edition = 2027.1"))
-        .hostWith(Gallery.CONTRACT, clients -> Gallery.create(directory, clients))
+    return node.hostWith(Gallery.CONTRACT, clients -> Gallery.create(directory, clients))
         .expose(Gallery.CONTRACT, GalleryApp::routes);
   }
 

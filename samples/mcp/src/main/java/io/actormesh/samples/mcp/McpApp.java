@@ -8,7 +8,6 @@ import io.actormesh.runtime.node.MeshNodeBuilder;
 public final class McpApp {
   private static final String CONFIG =
       """
-      actormesh.edition = 2027.1
       actormesh.services.tickets {
         instances = 1
         access.rules = [{ deny = ["identity:assistant"], operations = [close, purge] }]

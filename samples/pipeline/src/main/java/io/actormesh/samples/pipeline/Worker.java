@@ -1,6 +1,5 @@
 package io.actormesh.samples.pipeline;
 
-import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.throttle.Rate;
 import java.net.URI;
@@ -27,10 +26,7 @@ final class Worker {
 
   /** Starts a node, and sends jobs until the node stops or a call fails. */
   static void run(URI partner) {
-    try (MeshNode node =
-        MeshNode.builder()
-            .config(ConfigFactory.parseString("actormesh.edition = 2027.1"))
-            .start()) {
+    try (MeshNode node = MeshNode.builder().start()) {
       new Worker(node, partner).sendJobs().toCompletableFuture().join();
     }
   }

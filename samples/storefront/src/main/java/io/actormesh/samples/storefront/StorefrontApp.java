@@ -1,6 +1,5 @@
 package io.actormesh.samples.storefront;
 
-import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.Placement;
@@ -37,7 +36,6 @@ public final class StorefrontApp {
   /** Creates a node builder with all services and HTTP routes of the shop. */
   static MeshNodeBuilder shop() {
     return MeshNode.builder()
-        .config(ConfigFactory.parseString("actormesh.edition = 2027.1"))
         .host(Catalog.CONTRACT, Catalog::create)
         .host(Inventory.CONTRACT, StorefrontApp::inventory)
         .host(Orders.CONTRACT, Placement.keyed("id").storing(Orders.Reported.class), Orders::create)

@@ -88,6 +88,7 @@ class CustomersTest {
             ConfigFactory.load().withoutPath("actormesh.services.orders"));
     assertThat(
             earlier
+                .asService()
                 .client(EarlierOrder.CONTRACT)
                 .withDeadline(TIMEOUT)
                 .<Done>ask(replyTo -> new EarlierOrder.Reserve("old", replyTo)))

@@ -1,10 +1,12 @@
 package io.actormesh.consumers.probe;
 
 import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.Placement;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -70,7 +72,11 @@ public final class Probes {
   private static Behavior<Whoami> whoami(BooleanSupplier connected) {
     return Behaviors.receiveMessage(
         request -> {
-          Caller caller = new Caller(CallContext.current().map(CallContext::identity).orElse(""));
+          Caller caller =
+              new Caller(
+                  Optional.ofNullable(WorkScope.currentContext())
+                      .map(CallContext::identity)
+                      .orElse(""));
           if (request.delay() > 0) {
             System.out.println("Replying after " + request.delay() + " ms");
           }

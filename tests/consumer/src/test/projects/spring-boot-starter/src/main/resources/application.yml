@@ -1,4 +1,3 @@
-actormesh.edition: 2027.1
 actormesh:
   services:
     greeter:

@@ -11,6 +11,7 @@ import static org.awaitility.Awaitility.await;
 import io.actormesh.fixtures.Partitions;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.Priority;
+import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.events.ConsumerStats;
 import io.actormesh.runtime.events.Consumers;
@@ -95,7 +96,7 @@ abstract class ConsumerDeliveryContract {
             () ->
                 Behaviors.receiveMessage(
                     note -> {
-                      audited.add(CallContext.current().orElseThrow());
+                      audited.add(Optional.ofNullable(WorkScope.currentContext()).orElseThrow());
                       ((Note) note).replyTo().tell(Done.done());
                       return Behaviors.same();
                     }))

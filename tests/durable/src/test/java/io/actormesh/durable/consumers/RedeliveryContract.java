@@ -85,6 +85,11 @@ abstract class RedeliveryContract extends ScriptedConsumer {
             Baggage.EMPTY,
             null,
             false,
+            null,
+            0,
+            null,
+            null,
+            null,
             null);
     return get(mesh.client(service).call(service.operationOf(message), message, options));
   }

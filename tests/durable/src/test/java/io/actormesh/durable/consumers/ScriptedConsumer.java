@@ -11,8 +11,8 @@ import static org.awaitility.Awaitility.await;
 import io.actormesh.fixtures.Partitions;
 import io.actormesh.fixtures.ViewAdmin;
 import io.actormesh.fixtures.Wallet;
-import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.client.ServiceClient;
+import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.events.Event;
 import io.actormesh.runtime.events.EventConsumer;
@@ -150,7 +150,8 @@ abstract class ScriptedConsumer {
         new Seen(
             event.id(),
             event.identity(),
-            requireNonNull(CallContext.current().orElseThrow().trace()).traceId()));
+            requireNonNull(Optional.ofNullable(WorkScope.currentContext()).orElseThrow().trace())
+                .traceId()));
   }
 
   @BeforeEach

@@ -60,7 +60,7 @@ class AbandonedDeliveryTest {
       standby.execute("SELECT pg_promote()");
       long events = standby.count("event_journal");
       get(record(mesh.client(Lease.CONTRACT), "lost"));
-      get(mesh.node(0).publisher(TOPIC).publish(new Lease.Event("lost")));
+      get(mesh.node(0).asService().publisher(TOPIC).publish(new Lease.Event("lost")));
       await().atMost(60, SECONDS).until(() -> effects.size() == 5);
 
       primary.crash();

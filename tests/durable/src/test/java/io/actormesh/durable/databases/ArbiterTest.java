@@ -180,7 +180,8 @@ class ArbiterTest {
 
   private static int append(MeshNode node) {
     return get(
-        node.client(Diary.CONTRACT)
+        node.asService()
+            .client(Diary.CONTRACT)
             .<Integer>ask(replyTo -> new Diary.Append("ann", "text", replyTo)));
   }
 
@@ -189,7 +190,8 @@ class ArbiterTest {
         .allMatch(
             key ->
                 Stages.succeeds(
-                    node.client(Diary.CONTRACT)
+                    node.asService()
+                        .client(Diary.CONTRACT)
                         .<Diary.Entries>ask(replyTo -> new Diary.Read("key" + key, replyTo))));
   }
 

@@ -58,7 +58,8 @@ class EmbeddedStateAtNewAddressTest {
                 (clients, key) -> new Diary(PersistenceId.ofUniqueId("diary|" + key)))
             .start()) {
       return Stages.get(
-          node.client(Diary.CONTRACT)
+          node.asService()
+              .client(Diary.CONTRACT)
               .<Integer>ask(replyTo -> new Diary.Append("a", host, replyTo)));
     }
   }

@@ -320,7 +320,7 @@ class IdleDatabaseTest {
   private MeshNode start(MeshNodeBuilder builder, String url, String settings) {
     String text =
         Sql.settings(url)
-            + "actormesh { edition = 2027.1, services.default.deadline = 30 s }\n"
+            + "actormesh { services.default.deadline = 30 s }\n"
             + ("actormesh {" + settings + "}");
     MeshNode node =
         builder

@@ -103,7 +103,10 @@ class OneDatabaseTest {
     }
 
     CompletionStage<Integer> append(String key) throws Exception {
-      return running().client(Diary.CONTRACT).ask(to -> new Diary.Append(key, "text", to));
+      return running()
+          .asService()
+          .client(Diary.CONTRACT)
+          .ask(to -> new Diary.Append(key, "text", to));
     }
 
     /** Appends to all keys, and verifies that each then has the given number of entries. */

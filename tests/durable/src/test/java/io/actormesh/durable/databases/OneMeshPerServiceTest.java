@@ -191,7 +191,8 @@ class OneMeshPerServiceTest {
 
   private static int append(MeshNode node) {
     return get(
-        node.client(Diary.CONTRACT)
+        node.asService()
+            .client(Diary.CONTRACT)
             .<Integer>ask(replyTo -> new Diary.Append("ann", "text", replyTo)));
   }
 }

@@ -47,7 +47,7 @@ class PostgresTest {
   }
 
   private static ServiceClient<Cart.Command> carts() {
-    return mesh.node(0).client(Cart.CONTRACT);
+    return mesh.node(0).asService().client(Cart.CONTRACT);
   }
 
   private static CompletionStage<Contents> add(String cartId) {

@@ -230,6 +230,8 @@ class SequencesTest {
   }
 
   private static CompletionStage<Integer> append(MeshNode node, String key) {
-    return node.client(Diary.CONTRACT).ask(replyTo -> new Diary.Append(key, "text", replyTo));
+    return node.asService()
+        .client(Diary.CONTRACT)
+        .ask(replyTo -> new Diary.Append(key, "text", replyTo));
   }
 }

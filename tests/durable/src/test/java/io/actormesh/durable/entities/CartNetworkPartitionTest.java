@@ -84,8 +84,9 @@ class CartNetworkPartitionTest {
       throws Exception {
     mesh.awaitVisible("cart", 5);
     List<MeshNode> nodes = List.copyOf(mesh.nodes());
-    CartLoad load = new CartLoad(nodes.get(0).client(Cart.CONTRACT), "c", CARTS, 100);
-    CartLoad minorityLoad = new CartLoad(nodes.get(4).client(Cart.CONTRACT), "cut-off-", CARTS, 20);
+    CartLoad load = new CartLoad(nodes.get(0).asService().client(Cart.CONTRACT), "c", CARTS, 100);
+    CartLoad minorityLoad =
+        new CartLoad(nodes.get(4).asService().client(Cart.CONTRACT), "cut-off-", CARTS, 20);
     awaitRebalanced(nodes.get(0));
     awaitAllCartsServed(load);
 
@@ -106,7 +107,7 @@ class CartNetworkPartitionTest {
     awaitAllCartsServed(load);
 
     load.stopAndCheck();
-    minorityLoad.stopAndCheck(nodes.get(0).client(Cart.CONTRACT));
+    minorityLoad.stopAndCheck(nodes.get(0).asService().client(Cart.CONTRACT));
     Journal.assertOneWriterAtATime(
         nodes.get(0).system().settings().config().getString("actormesh.state.url"), "");
     new CartLifetimes().addLog(String.join("\n", LOG)).assertNoOverlap();

@@ -29,7 +29,6 @@ import org.junit.jupiter.api.Test;
     nodes = 2,
     config =
         """
-        actormesh.edition = 2027.1
         actormesh.keyed.partitions = 8
         actormesh.ingress.auth.api-keys.keys {
           desk { sha256 = "6bbd32ca2c389b0a3702460e9091c91120d991bf0af874f8eb68e3c1afb48164", roles = [librarian] }

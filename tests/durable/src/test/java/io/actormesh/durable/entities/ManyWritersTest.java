@@ -50,7 +50,7 @@ class ManyWritersTest {
   private static void sendWhileJournalIsLocked(Duration maxLockTime) throws Exception {
     try (PostgresDatabase database = PostgresDatabase.create();
         MeshCluster mesh = CartMesh.start(1, database.settings())) {
-      ServiceClient<Cart.Command> carts = mesh.node(0).client(Cart.CONTRACT);
+      ServiceClient<Cart.Command> carts = mesh.node(0).asService().client(Cart.CONTRACT);
       callAllCarts(id -> carts.<Contents>ask(replyTo -> new Show(id, replyTo)));
 
       try (Connection other = DriverManager.getConnection(database.url(), "shop", "");

@@ -57,14 +57,15 @@ class PersistentCartTest {
     for (int cart = 0; cart < 12; cart++) {
       // Each cart stores enough events to trigger a snapshot.
       for (int i = 0; i < 25; i++) {
-        added.add(addAsync(mesh.node(cart % 3).client(Cart.CONTRACT), "c" + cart, "tea"));
+        added.add(
+            addAsync(mesh.node(cart % 3).asService().client(Cart.CONTRACT), "c" + cart, "tea"));
       }
     }
     CompletableFuture.allOf(added.toArray(CompletableFuture[]::new)).get(60, SECONDS);
 
     mesh.kill(mesh.node(1));
 
-    ServiceClient<Cart.Command> carts = mesh.node(2).client(Cart.CONTRACT);
+    ServiceClient<Cart.Command> carts = mesh.node(2).asService().client(Cart.CONTRACT);
     for (int cart = 0; cart < 12; cart++) {
       assertThat(show(carts, "c" + cart)).isEqualTo(new Contents(Map.of("tea", 25), 25));
     }

@@ -3,13 +3,14 @@ package io.actormesh.durable.entities;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.client.ServiceClient;
+import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.Placement;
 import io.actormesh.testkit.MeshCluster;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -94,7 +95,9 @@ class PersistentContextTest {
   }
 
   private static String priority() {
-    return CallContext.current().map(call -> call.priority().name()).orElse("none");
+    return Optional.ofNullable(WorkScope.currentContext())
+        .map(call -> call.priority().name())
+        .orElse("none");
   }
 
   @Test

@@ -1,6 +1,6 @@
 package io.actormesh.durable.entities;
 
-import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.context.WorkScope;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
@@ -84,7 +84,9 @@ final class Recorder {
   }
 
   private static String user() {
-    return CallContext.current().map(context -> context.baggage().get("user")).orElse(NO_USER);
+    return Optional.ofNullable(WorkScope.currentContext())
+        .map(context -> context.baggage().get("user"))
+        .orElse(NO_USER);
   }
 
   /**

@@ -12,11 +12,9 @@ import io.actormesh.fixtures.Ledger.Command;
 import io.actormesh.fixtures.Ledger.Overdrawn;
 import io.actormesh.fixtures.Ledger.Posted;
 import io.actormesh.runtime.client.ServiceClient;
-import io.actormesh.runtime.context.CrossedUsers;
 import io.actormesh.runtime.events.Event;
 import io.actormesh.runtime.events.EventConsumer;
 import io.actormesh.runtime.view.View;
-import io.actormesh.test.CapturedLogs;
 import io.actormesh.test.Stages;
 import io.actormesh.test.database.PostgresDatabase;
 import io.actormesh.test.database.Sql;
@@ -37,7 +35,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests groups of commands, which form while a lock on the journal holds back an earlier write. */
 @Tag("extended")
@@ -53,8 +50,6 @@ class GroupCommitTest {
 
   private static PostgresDatabase database;
   private static MeshCluster mesh;
-
-  @RegisterExtension final CapturedLogs crossedUsers = CapturedLogs.of(CrossedUsers.class);
 
   private final String id = UUID.randomUUID().toString();
   private ServiceClient<Command> client;
@@ -232,7 +227,6 @@ class GroupCommitTest {
                     Ledger.read(mesh.as("eve").client(Ledger.CONTRACT), id)));
     calls.forEach(Stages::get);
     mesh.awaitConsumers("audit");
-    assertThat(crossedUsers.messages()).isEmpty();
 
     assertThat(commits()).isEqualTo(2);
     assertThat(

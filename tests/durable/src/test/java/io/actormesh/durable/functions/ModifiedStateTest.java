@@ -60,7 +60,6 @@ class ModifiedStateTest {
             .nodes(1)
             .config(
                 """
-                actormesh.edition = 2027.1
                 actormesh.services { bag.deadline = 60 s, wrapped.deadline = 60 s, shared.deadline = 60 s }
                 """)
             .each(

@@ -33,7 +33,7 @@ class PurityCheckTest {
     try (MeshCluster mesh =
         MeshCluster.builder()
             .nodes(1)
-            .config("actormesh { edition = 2027, services.bag.deadline = 60 s }")
+            .config("actormesh { services.bag.deadline = 60 s }")
             .each((node, index) -> node.host(Bags.builder(BAG).build(), Placement.keyed("id")))
             .start()) {
       ServiceClient<Command> bags = mesh.client(BAG);
@@ -50,8 +50,7 @@ class PurityCheckTest {
   void unitTestFollowsTheEditionOfTheApplication(@TempDir Path resources) throws IOException {
     assertThat(preview().items()).containsExactly("preview");
 
-    Files.writeString(
-        resources.resolve("application.conf"), "actormesh.edition = 2027.1, secret = ${UNSET}");
+    Files.writeString(resources.resolve("application.conf"), "secret = ${UNSET}");
     Thread thread = Thread.currentThread();
     ClassLoader original = thread.getContextClassLoader();
     try (var loader = new URLClassLoader(new URL[] {resources.toUri().toURL()}, original)) {

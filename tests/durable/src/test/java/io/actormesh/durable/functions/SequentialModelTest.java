@@ -63,7 +63,7 @@ class SequentialModelTest {
           create trigger refuse before insert on event_journal for each row
             when (position('refused' in new.event_payload) > 0) execute function refuse()
           """);
-      ServiceClient<Command> client = mesh.node(0).client(Ledger.CONTRACT);
+      ServiceClient<Command> client = mesh.node(0).asService().client(Ledger.CONTRACT);
       List<MeshNode> nodes = mesh.nodes();
       for (int round = 0; round < ROUNDS; round++) {
         int before = calls.size();

@@ -260,7 +260,7 @@ class WriteThreadsTest {
   }
 
   private static CompletionStage<Long> add(String service, String id) {
-    return mesh.node(0).client(contract(service)).ask(replyTo -> new Add(id, replyTo));
+    return mesh.node(0).asService().client(contract(service)).ask(replyTo -> new Add(id, replyTo));
   }
 
   /** Returns a new key that the node holds. */
@@ -273,7 +273,8 @@ class WriteThreadsTest {
 
   private static boolean holds(MeshNode node, ServiceContract<Command> contract, String id) {
     Command add = new Add(id, node.system().ignoreRef());
-    return node.client(contract)
+    return node.asService()
+        .client(contract)
         .explain(contract.operationOf(add), add, CallOptions.DEFAULT)
         .route()
         .picked()

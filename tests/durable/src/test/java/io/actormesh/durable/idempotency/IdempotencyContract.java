@@ -89,7 +89,7 @@ abstract class IdempotencyContract {
   }
 
   private ServiceClient<Purse.Command> remote() {
-    return mesh.node(0).client(Purse.CONTRACT);
+    return mesh.node(0).asService().client(Purse.CONTRACT);
   }
 
   ServiceClient<Purse.Command> keyed(String key) {
@@ -186,7 +186,8 @@ abstract class IdempotencyContract {
     Set<String> tags = new LinkedHashSet<>(List.of("a", "b"));
     for (MeshNode node : mesh.nodes()) {
       CompletionStage<Long> call =
-          node.client(Purse.CONTRACT)
+          node.asService()
+              .client(Purse.CONTRACT)
               .withIdempotencyKey("k")
               .askWithStatus(replyTo -> new Purse.Add(id, 5, Style.PLAIN, tags, replyTo));
       assertThat(get(call)).isEqualTo(5);
@@ -220,6 +221,11 @@ abstract class IdempotencyContract {
               Baggage.EMPTY,
               null,
               false,
+              null,
+              0,
+              null,
+              null,
+              null,
               null);
       replies.add(
           get(

@@ -32,7 +32,7 @@ class IdempotencyFailoverTest {
       Purses.awaitBalanced(mesh);
       MeshNode caller = mesh.node(0);
       MeshNode host = mesh.node(2);
-      ServiceClient<Purse.Command> client = caller.client(Purse.CONTRACT);
+      ServiceClient<Purse.Command> client = caller.asService().client(Purse.CONTRACT);
       String committed = Purses.keyOn(host);
       String consumed = Purses.keyOn(host);
       String uncommitted = Purses.keyOn(host);
@@ -73,12 +73,18 @@ class IdempotencyFailoverTest {
             .start()) {
       Purses.awaitBalanced(mesh);
       MeshNode caller = mesh.node(0);
-      ServiceClient<Purse.Command> client = caller.client(Purse.CONTRACT);
+      ServiceClient<Purse.Command> client = caller.asService().client(Purse.CONTRACT);
       String onEarlier = Purses.keyOn(mesh.node(1));
       String onCurrent = Purses.keyOn(mesh.node(2));
 
       assertThat(get(add(client, onEarlier, 1, Style.PLAIN))).isOne();
-      assertThat(get(add(caller.client(Purse.EARLIER_CONTRACT), onCurrent, 1, Style.PLAIN)))
+      assertThat(
+              get(
+                  add(
+                      caller.asService().client(Purse.EARLIER_CONTRACT),
+                      onCurrent,
+                      1,
+                      Style.PLAIN)))
           .isOne();
       for (var keyed :
           List.of(client.withIdempotencyKey("k"), Purses.inDelivery(client, "event"))) {

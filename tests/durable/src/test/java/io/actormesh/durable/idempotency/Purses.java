@@ -6,19 +6,21 @@ import static org.awaitility.Awaitility.await;
 
 import io.actormesh.durable.idempotency.Purse.Style;
 import io.actormesh.fixtures.Partitions;
+import io.actormesh.runtime.call.Baggage;
+import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.call.Priority;
+import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.CallOptions;
+import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.replay.DeliveryAttempt;
 import io.actormesh.runtime.replay.DeliveryScope;
 import io.actormesh.testkit.MeshCluster;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.FutureTask;
 
 /** Helpers to start and call the {@link Purse} service. */
 final class Purses {
@@ -44,7 +46,8 @@ final class Purses {
   }
 
   static long balance(MeshNode node, String id) {
-    return get(node.client(Purse.CONTRACT).<Long>ask(replyTo -> new Purse.Get(id, replyTo)));
+    return get(
+        node.asService().client(Purse.CONTRACT).<Long>ask(replyTo -> new Purse.Get(id, replyTo)));
   }
 
   /** Returns a new key that the node holds, after waiting until it holds one. */
@@ -57,7 +60,8 @@ final class Purses {
 
   private static boolean holds(MeshNode node, String id) {
     Purse.Command get = new Purse.Get(id, node.system().ignoreRef());
-    return node.client(Purse.CONTRACT)
+    return node.asService()
+        .client(Purse.CONTRACT)
         .explain(Purse.CONTRACT.operationOf(get), get, CallOptions.DEFAULT)
         .route()
         .picked()
@@ -69,17 +73,19 @@ final class Purses {
   }
 
   /** Returns a client whose calls belong to a new attempt of a delivery. */
-  @SuppressWarnings("unchecked") // The proxy delegates to a client of this type.
   static ServiceClient<Purse.Command> inDelivery(ServiceClient<Purse.Command> client, String id) {
     DeliveryScope scope = DeliveryScope.of(new DeliveryAttempt(1, 0, "", false, false), id);
-    InvocationHandler handler =
-        (proxy, method, arguments) -> {
-          FutureTask<Object> call = new FutureTask<>(() -> method.invoke(client, arguments));
-          DeliveryScope.runCallbacks(scope, call);
-          return call.get();
-        };
-    return (ServiceClient<Purse.Command>)
-        Proxy.newProxyInstance(
-            Purses.class.getClassLoader(), new Class<?>[] {ServiceClient.class}, handler);
+    CallContext delivery =
+        new CallContext(
+            "test",
+            "deliver",
+            "test",
+            Priority.NORMAL,
+            Ticker.system().nowNanos() + Duration.ofDays(1).toNanos(),
+            1,
+            null,
+            null,
+            Baggage.EMPTY);
+    return client.forRequest(MeshRequest.ofContext(scope.bind(delivery, "test")));
   }
 }

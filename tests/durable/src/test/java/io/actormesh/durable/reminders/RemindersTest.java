@@ -123,7 +123,7 @@ class RemindersTest {
     await().atMost(20, SECONDS).until(() -> received(first, "b").size() >= 2);
 
     List<MeshNode> old = List.copyOf(mesh.nodes());
-    ServiceClient<Lease.Command> next = mesh.start().client(Lease.CONTRACT);
+    ServiceClient<Lease.Command> next = mesh.start().asService().client(Lease.CONTRACT);
     old.forEach(mesh::drain);
     int before = received(next, "b").size();
 

@@ -12,7 +12,6 @@ import io.actormesh.fixtures.Item;
 import io.actormesh.runtime.client.DeliveryStep;
 import io.actormesh.runtime.client.StepLimit;
 import io.actormesh.runtime.client.StepOutcome;
-import io.actormesh.runtime.config.Edition;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.events.ConsumerChange;
 import io.actormesh.runtime.events.EventConsumer;
@@ -293,7 +292,7 @@ class StepResponsesTest {
 
   @Test
   void editionRetriesFailedAuthentication() {
-    try (MeshCluster latest = startMesh(Edition.SETTING)) {
+    try (MeshCluster latest = startMesh("")) {
       for (String script : List.of("401-407-201", "401-409", "403-201", "504-409-201")) {
         calls.clear();
         submit(latest, clients -> ship(clients, "POST", script));

@@ -62,11 +62,11 @@ class EmbeddedTopicTest {
   @Test
   void subscriptionCollectsMessagesAcrossRestartsWhileItsServiceIsExcluded() throws Exception {
     try (MeshNode node = start("news,mail")) {
-      node.publisher(NEWS).publish("key", new Note("first")).get(30, SECONDS);
+      node.asService().publisher(NEWS).publish("key", new Note("first")).get(30, SECONDS);
       eventually(() -> assertThat(mail.received("")).containsOnly("first"));
     }
     try (MeshNode node = start("news")) {
-      node.publisher(NEWS).publish("key", new Note("second")).get(30, SECONDS);
+      node.asService().publisher(NEWS).publish("key", new Note("second")).get(30, SECONDS);
     }
     assertThat(mail.received("")).containsOnly("first");
 

@@ -123,7 +123,7 @@ abstract class TopicDeliveryContract {
   }
 
   private void publish(Topic<Note> topic, String key, String text) throws Exception {
-    mesh.node(0).publisher(topic).publish(key, new Note(text)).get(30, SECONDS);
+    mesh.node(0).asService().publisher(topic).publish(key, new Note(text)).get(30, SECONDS);
   }
 
   private long stored(String topic, String keyPrefix) throws Exception {
@@ -242,7 +242,7 @@ abstract class TopicDeliveryContract {
   @Tag("full")
   @Test
   void lostConnectionsAndADrainNeitherFailNorDuplicateAPublish() throws Exception {
-    Publisher<Note> publisher = mesh.node(2).publisher(NEWS);
+    Publisher<Note> publisher = mesh.node(2).asService().publisher(NEWS);
     List<CompletableFuture<?>> calls = new ArrayList<>();
     for (int i = 0; i < 8; i++) {
       calls.add(publisher.publish("moved-" + i, new Note("moved-" + i)));
@@ -285,7 +285,8 @@ abstract class TopicDeliveryContract {
     publish(NEWS, "expiry", "expiry-1");
     mesh.awaitConsumers("mail-from-news", "keyed-from-news", "single-from-news");
     Sql.execute(url, "delete from event_journal where " + ofKeys("news", "expiry"));
-    Publisher<Note> publisher = mesh.node(0).publisher(NEWS).withIdempotencyKey("expiry");
+    Publisher<Note> publisher =
+        mesh.node(0).asService().publisher(NEWS).withIdempotencyKey("expiry");
 
     eventually(
         () ->

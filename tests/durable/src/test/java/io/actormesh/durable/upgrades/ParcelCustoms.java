@@ -97,6 +97,11 @@ final class ParcelCustoms
                 Baggage.EMPTY,
                 null,
                 false,
+                null,
+                0,
+                null,
+                null,
+                null,
                 null)
             .withIdempotencyKey("declaration");
     MeshFailure rejection =

@@ -16,9 +16,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.actormesh.fixtures.Counter;
-import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.TraceContext;
 import io.actormesh.runtime.client.ServiceClient;
+import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.events.ConsumerChange;
 import io.actormesh.runtime.events.ConsumerStatus;
 import io.actormesh.runtime.events.Event;
@@ -147,7 +147,9 @@ class ReleasedWorkTest {
       ParcelCustoms.host(
           node,
           event -> {
-            TraceContext trace = requireNonNull(CallContext.current().orElseThrow().trace());
+            TraceContext trace =
+                requireNonNull(
+                    Optional.ofNullable(WorkScope.currentContext()).orElseThrow().trace());
             inspections.add(new Inspection(event, trace));
           });
     }

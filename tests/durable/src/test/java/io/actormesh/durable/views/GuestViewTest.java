@@ -70,7 +70,8 @@ class GuestViewTest {
   }
 
   private static void assertGroup(MeshNode node, String group) {
-    assertThat(Item.current(node.view(Item.VIEW), "lamp").orElseThrow().group()).isEqualTo(group);
+    assertThat(Item.current(node.asService().view(Item.VIEW), "lamp").orElseThrow().group())
+        .isEqualTo(group);
   }
 
   private void saveCrashedMesh(int index) throws IOException {

@@ -50,7 +50,7 @@ abstract class ViewContract extends ViewListContract {
 
   @Test
   void nodeWithoutTheSourceReadsItsOwnWrites() {
-    ViewClient<Row> remote = mesh().node(2).view(Item.VIEW);
+    ViewClient<Row> remote = mesh().node(2).asService().view(Item.VIEW);
     for (int i = 1; i <= 20; i++) {
       Item.persist(mesh().node(2), "own", Item.put("own"));
       assertThat(

@@ -112,13 +112,15 @@ class ViewVersionsTest {
       MeshNode updated = deploy(mesh, V2_REPLACING_V1);
       mesh.drain(mesh.node(0));
       putAll(updated);
-      ViewClient<Summary> view = updated.view(V2_REPLACING_V1);
+      ViewClient<Summary> view = updated.asService().view(V2_REPLACING_V1);
       assertAllRows(view, 2, 1);
       assertThat(KEYS)
-          .map(key -> Item.current(mesh.node(1).view(Item.VIEW), key).orElseThrow().puts())
+          .map(
+              key ->
+                  Item.current(mesh.node(1).asService().view(Item.VIEW), key).orElseThrow().puts())
           .containsOnly(2);
       assertThat(get(view.status())).isEqualTo(ViewStatus.BUILDING);
-      MeshFailure withoutFallback = Stages.failure(updated.view(V2).get("key-10"));
+      MeshFailure withoutFallback = Stages.failure(updated.asService().view(V2).get("key-10"));
       assertThat(withoutFallback.code()).isEqualTo(FailureCode.VIEW_UNAVAILABLE);
       assertThat(withoutFallback).hasMessageContaining("version 2 is being built");
       assertThat(Stages.failure(view.where("puts", 2).page(5)))
@@ -142,7 +144,7 @@ class ViewVersionsTest {
       mesh.drain(second);
       await().atMost(30, SECONDS).until(() -> ViewAdmin.retire(last, Item.VIEW) == 200);
       putAll(last);
-      assertAllRows(last.view(V2), 4, 2);
+      assertAllRows(last.asService().view(V2), 4, 2);
       assertThat(ViewAdmin.select(mesh, "SELECT consumer FROM actormesh_view"))
           .containsExactly("view:items:2");
       assertThatThrownBy(() -> ViewAdmin.select(mesh, "SELECT 1 FROM actormesh_view_items_v1"))
@@ -180,11 +182,11 @@ class ViewVersionsTest {
       MeshNode updated = deploy(mesh, V2_REPLACING_V1);
       mesh.drain(mesh.node(0));
 
-      ViewClient<Summary> view = updated.view(V2_REPLACING_V1);
+      ViewClient<Summary> view = updated.asService().view(V2_REPLACING_V1);
       awaitStatus(view, ViewStatus.REFUSED);
       log.awaitMessage("view items version 2 cannot be built");
       assertThat(ViewAdmin.get(updated, "/mesh/v1/check")).contains("cannot be built");
-      assertThat(Stages.failure(updated.view(V2).get(Item.TRIMMED)))
+      assertThat(Stages.failure(updated.asService().view(V2).get(Item.TRIMMED)))
           .hasMessageContaining("deleted their first events (number of keys: 1)");
       assertThat(Item.current(view, Item.TRIMMED))
           .contains(new Summary(Item.TRIMMED, "all", null, 8, 1));

@@ -66,7 +66,7 @@ class WorkflowDeploymentTest {
   private MeshCluster start(int nodes) {
     return MeshCluster.builder()
         .nodes(nodes)
-        .config("actormesh.edition = 2027.1, actormesh.services.orders.deadline = 30 s")
+        .config("actormesh.services.orders.deadline = 30 s")
         .each((node, index) -> node.host(deployed))
         .start();
   }

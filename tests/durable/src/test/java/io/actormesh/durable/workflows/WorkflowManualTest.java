@@ -68,7 +68,7 @@ class WorkflowManualTest {
   private MeshCluster start() {
     return MeshCluster.builder()
         .nodes(2)
-        .config("actormesh.edition = 2027.1, actormesh.services.default.deadline = 30 s")
+        .config("actormesh.services.default.deadline = 30 s")
         .each(
             (node, index) -> {
               node.host(ORDERS).expose(ORDERS);

@@ -62,7 +62,6 @@ class WorkflowTest {
             .nodes(2)
             .config(
                 """
-                actormesh.edition = 2027.1
                 actormesh.services.orders {
                   deadline = 30 s
                   access.rules = [{ deny = ["identity:eve"], operations = [signal-approval] }]

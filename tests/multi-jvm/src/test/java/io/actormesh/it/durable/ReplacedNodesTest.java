@@ -86,7 +86,8 @@ class ReplacedNodesTest {
       try {
         long loadStartNanos = System.nanoTime();
         CartLoad load =
-            CartLoad.atRandom(driver.client(Cart.CONTRACT).inline(), CARTS, CALLS_PER_SECOND);
+            CartLoad.atRandom(
+                driver.asService().client(Cart.CONTRACT).inline(), CARTS, CALLS_PER_SECOND);
         SingleWriterTest.awaitAllCartsServed(load, loadStartNanos);
         long startNanos = System.nanoTime();
         for (int round = 0; round < REPLACEMENTS; round++) {

@@ -44,7 +44,7 @@ class SingleWriterTest {
               Stream.of("one", "two", "three").map(name -> node(mesh, name, database)).toList());
       MeshNode driver = driver(mesh);
       try {
-        CartLoad load = new CartLoad(driver.client(Cart.CONTRACT), "c", CARTS, 100);
+        CartLoad load = new CartLoad(driver.asService().client(Cart.CONTRACT), "c", CARTS, 100);
         awaitAllCartsServed(load, System.nanoTime());
 
         replace(mesh, nodes.get(0), database, load);

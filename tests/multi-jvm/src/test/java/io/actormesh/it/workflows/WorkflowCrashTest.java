@@ -68,7 +68,7 @@ class WorkflowCrashTest {
   private static JvmNodeBuilder node(
       JvmMesh mesh, String name, PostgresDatabase database, Partner partner) {
     return mesh.node(name)
-        .jvm("-Dactormesh.edition=2027.1", "-Dactormesh.keyed.partitions=12")
+        .jvm("-Dactormesh.keyed.partitions=12")
         .arguments(partner.address())
         .env("MESH_STATE_URL", database.url())
         .env("MESH_STATE_USER", "shop");

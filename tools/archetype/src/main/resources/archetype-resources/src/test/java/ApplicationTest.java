@@ -13,11 +13,8 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests the application on two nodes in this JVM, with real connections on free ports. Two actors
- * of each stateless service take turns, which exposes state that an actor must not keep.
- */
-@MeshTest(nodes = 2, config = "actormesh-testkit.alternate-actors = on")
+/** Tests the application on two nodes in this JVM, with real connections on free ports. */
+@MeshTest(nodes = 2)
 class ApplicationTest {
   @EachNode
   static void node(MeshNodeBuilder node) {

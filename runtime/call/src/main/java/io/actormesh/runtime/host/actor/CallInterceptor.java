@@ -1,9 +1,9 @@
 package io.actormesh.runtime.host.actor;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import io.actormesh.runtime.host.dispatch.RunningHandler;
-import io.actormesh.runtime.host.instance.ConcurrentBehavior;
 import io.actormesh.runtime.host.instance.HostedCall;
 import io.actormesh.runtime.host.instance.Instance;
 import io.actormesh.runtime.host.instance.InstanceActor;
@@ -15,7 +15,6 @@ import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.TypedActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.actor.typed.javadsl.StashBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,9 +33,6 @@ public final class CallInterceptor<C> extends ServiceInterceptor<C> {
   /** Whether the behavior is persistent, so that a second actor would write the same data. */
   private volatile boolean persistent;
 
-  /** The stash of an extra actor that may still be starting, or null. */
-  private @Nullable StashBuffer<?> initialStash;
-
   private CallInterceptor(Instance<C> instance, boolean extra) {
     super(instance);
     this.extra = extra;
@@ -45,10 +41,12 @@ public final class CallInterceptor<C> extends ServiceInterceptor<C> {
   /** Returns the behavior of an actor that passes an instance's calls to the application. */
   public static <C> Behavior<RunToken> behavior(
       Instance<C> instance, boolean extra, Supplier<Behavior<C>> application) {
-    Behavior<C> functions = extra ? instance.actors().functions() : null;
-    return Behaviors.<Object, C>intercept(
-            () -> new CallInterceptor<>(instance, extra),
-            functions == null ? Behaviors.setup(context -> application.get()) : functions)
+    // Only functions may run in an extra actor, because they have no state.
+    Behavior<C> behavior =
+        extra
+            ? requireNonNullElse(instance.actors().functions(), Behaviors.stopped())
+            : Behaviors.setup(context -> application.get());
+    return Behaviors.<Object, C>intercept(() -> new CallInterceptor<>(instance, extra), behavior)
         .narrow();
   }
 
@@ -56,10 +54,10 @@ public final class CallInterceptor<C> extends ServiceInterceptor<C> {
   public Behavior<C> aroundStart(TypedActorContext<Object> context, PreStartTarget<C> target) {
     Behavior<C> started = super.aroundStart(context, target);
     if (Behavior.isAlive(started)) {
-      boolean copy = extra && !(started instanceof ConcurrentBehavior);
-      InstanceActor self = new InstanceActor(context.asJava().getSelf().narrow(), copy);
+
+      InstanceActor self = new InstanceActor(context.asJava().getSelf().narrow());
       actor = self;
-      initialStash = copy ? Stashes.find(started) : null;
+
       if (extra) {
         instance.actors().onExtraStarted(self);
       } else {
@@ -78,9 +76,6 @@ public final class CallInterceptor<C> extends ServiceInterceptor<C> {
   protected void afterBehavior(@Nullable Behavior<C> started, boolean failed) {
     if (!persistent && phase() != ActorPhase.PLAIN && phase() != ActorPhase.RESTARTING) {
       persistent = true;
-    }
-    if (initialStash != null) {
-      actor().setStashing(initialStash.nonEmpty());
     }
   }
 
@@ -163,7 +158,7 @@ public final class CallInterceptor<C> extends ServiceInterceptor<C> {
 
   private Behavior<C> apply(
       HostedCall<C> call, C message, TypedActorContext<?> context, ReceiveTarget<C> target) {
-    actor().onCallStarted(call);
+
     Behavior<C> next = run(call, message, context, target);
     if (!Behavior.isAlive(next) && extra) {
       instance.actors().remove(actor().ref());

@@ -25,10 +25,10 @@ final class MessageScopes {
   /** The request of the last message, which a pending write belongs to, or null. */
   private @Nullable RequestOrigin last;
 
-  WorkScope ofCall(HostedCall<?> call, Object message, ServiceContext service, ActorPhase phase) {
+  WorkScope ofCall(HostedCall<?> call, Object message, ActorPhase phase) {
     // Only a persistent behavior writes, and the store would cost every call a write barrier.
     last = phase == ActorPhase.PLAIN ? null : call;
-    return guardLogs(WorkScope.handling(call, message, service.explicit()));
+    return guardLogs(WorkScope.handling(call, message));
   }
 
   /** Records that the behavior has returned from a call without completing it. */
@@ -45,9 +45,7 @@ final class MessageScopes {
     if (phase != ActorPhase.WRITING) {
       last = HeldResults.isFromApplication(message) ? originOf(message, service) : null;
     }
-    return last == null
-        ? WorkScope.unknown(service.name(), service.explicit())
-        : guardLogs(WorkScope.continuing(last, service.explicit()));
+    return last == null ? WorkScope.unknown(service.name()) : guardLogs(WorkScope.continuing(last));
   }
 
   private static @Nullable RequestOrigin originOf(Object message, ServiceContext service) {
@@ -56,13 +54,7 @@ final class MessageScopes {
       return message instanceof PipedResult piped ? piped.scope().origin() : null;
     }
     HostedCall<?> call = references.iterator().next().call();
-    if (references.size() > 1 || !call.serviceHolder().equals(service.name())) {
-      return null;
-    }
-    if (message instanceof PipedResult piped) {
-      service.crossedUsers().onResult(piped.scope(), call.context());
-    }
-    return call;
+    return references.size() == 1 && call.serviceHolder().equals(service.name()) ? call : null;
   }
 
   /**

@@ -1,6 +1,5 @@
 package io.actormesh.runtime.host.actor;
 
-import io.actormesh.runtime.context.ScopedOutcome;
 import io.actormesh.runtime.context.WorkScope;
 import java.lang.reflect.Field;
 import java.util.Optional;
@@ -196,38 +195,28 @@ public final class PekkoInternals {
 
   /** Applies the function of {@code pipeToSelf} or {@code context.ask} to an undelivered result. */
   static @Nullable Object adapt(Object message) {
-    return withOutcomeScope(message) instanceof AdaptMessage<?, ?> pending
-        ? pending.adapt()
-        : message;
+    return message instanceof AdaptMessage<?, ?> pending ? pending.adapt() : message;
   }
 
   /**
-   * Makes the function of {@code pipeToSelf} or {@code context.ask} return a {@link PipedResult},
-   * if the result's request is known. Must be called on the thread that sends the result.
+   * Makes the function of {@code pipeToSelf} return a {@link PipedResult}, if the result's request
+   * is known. Must be called on the thread that sends the result.
    */
   static Object withScope(Object message) {
     if (!(message instanceof AdaptMessage<?, ?> pending)) {
       return message;
     }
-    if (pending.message() instanceof ScopedOutcome) {
-      return withOutcomeScope(message);
-    }
-    WorkScope scope = WorkScope.captureVerified();
-    return scope.origin() == null ? message : inScope(pending, pending.message(), scope);
-  }
-
-  private static Object withOutcomeScope(Object message) {
-    return message instanceof AdaptMessage<?, ?> pending
-            && pending.message() instanceof ScopedOutcome scoped
-        ? inScope(pending, scoped.outcome(), scoped.scope())
-        : message;
+    WorkScope scope = WorkScope.current();
+    return scope == null || scope.origin() == null
+        ? message
+        : inScope(pending, scope.continuation());
   }
 
   @SuppressWarnings("unchecked") // The value is the one that the function expects.
-  private static Object inScope(AdaptMessage<?, ?> pending, Object value, WorkScope scope) {
+  private static Object inScope(AdaptMessage<?, ?> pending, WorkScope scope) {
     var function = (Function1<Object, Object>) pending.adapter();
     return new AdaptMessage<Object, Object>(
-        value,
+        pending.message(),
         result -> {
           Object adapted = scope.call(() -> function.apply(result));
           // Pekko Persistence pipes messages of its own, which must never be held.

@@ -377,10 +377,7 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
     instance.watchdog().onCallStarted(this, call);
     Behavior<C> result;
     try {
-      result =
-          scopes
-              .ofCall(call, message, instance.context(), phase())
-              .call(() -> target.apply(context, message));
+      result = scopes.ofCall(call, message, phase()).call(() -> target.apply(context, message));
     } catch (RuntimeException thrown) {
       // A user without permission must not be able to restart the actor and erase its state.
       Refusal denied = RefusalMessages.denied(thrown);

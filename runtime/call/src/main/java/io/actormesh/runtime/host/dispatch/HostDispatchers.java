@@ -30,9 +30,6 @@ public final class HostDispatchers implements AutoCloseable {
   /** The configuration path of the shared thread pool. */
   public static final String POOL = "actormesh.dispatchers.service";
 
-  /** The configuration path that all event loop dispatchers share. */
-  static final String LOOP = "actormesh.dispatchers.service-event-loop";
-
   /** The configuration path that the dispatchers of all blocking pools share. */
   private static final String BLOCKING = "actormesh.dispatchers.service-blocking";
 
@@ -92,9 +89,7 @@ public final class HostDispatchers implements AutoCloseable {
     }
     return DispatcherSelector.fromConfig(
         register(
-            policy.execution() == ExecutionModel.EVENT_LOOP ? LOOP : POOL,
-            service,
-            keyExecutor == null ? newSharedExecutor(service, policy) : keyExecutor));
+            POOL, service, keyExecutor == null ? newSharedExecutor(service, policy) : keyExecutor));
   }
 
   /** Returns an executor on the shared pool, with one service's share of the spare threads. */

@@ -52,7 +52,6 @@ final class DeadlineSweep<C> implements Consumer<HostedCall<C>> {
   private @Nullable HostedCall<C> oldest;
   private long longestTimeoutNanos;
   private boolean callsRemain;
-  private boolean urgent;
   private boolean straggler;
 
   /**
@@ -82,7 +81,7 @@ final class DeadlineSweep<C> implements Consumer<HostedCall<C>> {
       return;
     }
     callsRemain = true;
-    urgent |= queued && 3 * (now - call.arrivedNanos()) > call.timeoutNanos();
+
     if (call.state() == CallState.STARTED && !call.inbound.local()) {
       announceTimeout(call);
     }
@@ -176,10 +175,5 @@ final class DeadlineSweep<C> implements Consumer<HostedCall<C>> {
   /** Returns whether a call that is still open has taken far longer than is typical. */
   boolean hasStraggler() {
     return straggler && callsRemain;
-  }
-
-  /** Returns whether a queued call has waited for a third of its timeout. */
-  boolean hasUrgentCall() {
-    return urgent;
   }
 }

@@ -17,45 +17,12 @@ public final class InstanceActor {
   /** The handler that the watchdog has found last, or null. It may have returned since. */
   private volatile @Nullable RunningHandler sampled;
 
-  /** Whether this actor is a copy that has not yet completed its first call. */
-  private volatile boolean onTrial;
-
-  private volatile @Nullable HostedCall<?> trialCall;
-  private volatile boolean stashing;
-
-  public InstanceActor(ActorRef<RunToken> ref, boolean copy) {
+  public InstanceActor(ActorRef<RunToken> ref) {
     this.ref = ref;
-    this.onTrial = copy;
   }
 
   public ActorRef<RunToken> ref() {
     return ref;
-  }
-
-  public void onCallStarted(HostedCall<?> call) {
-    if (onTrial) {
-      trialCall = call;
-    }
-  }
-
-  public void setStashing(boolean hasStashed) {
-    stashing = hasStashed;
-  }
-
-  /**
-   * Returns whether this is a copy that has returned from its first call without an answer. It may
-   * be stashing calls while it starts, and further calls could overflow its stash.
-   */
-  boolean isStarting() {
-    HostedCall<?> call = trialCall;
-    if (call == null || busy) {
-      return false;
-    }
-    if (call.ended() && !stashing) {
-      onTrial = false;
-      trialCall = null;
-    }
-    return onTrial;
   }
 
   /** Sends a token if the mailbox has fewer than {@code max}, and returns whether it did. */

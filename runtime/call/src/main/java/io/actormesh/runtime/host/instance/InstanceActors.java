@@ -24,11 +24,10 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The actors of an instance. Besides its own actor, a stateless instance has as many extra actors
- * as its {@link WorkerCount} demands, if it consists of functions or has {@code instances = auto}.
- * They all take their calls from one queue. A surplus actor gets no calls, but runs until the
- * service stops, because it may have timers, children or a resource that it would close. This class
- * is thread-safe.
+ * The actors of an instance. Besides its own actor, a stateless instance that consists of functions
+ * has as many extra actors as its {@link WorkerCount} demands. They share one behavior, and take
+ * their calls from one queue. A surplus actor gets no calls, but runs until the service stops. This
+ * class is thread-safe.
  */
 public final class InstanceActors {
   static final int MAX_ACTORS = 200;
@@ -49,10 +48,9 @@ public final class InstanceActors {
   private final InstanceLoad load;
   private final TokenIssuer tokens;
   private final Refusal stuck;
-  private final boolean elastic;
   private volatile boolean allStuck;
 
-  /** The behavior that the extra actors share, or null if each needs a new one. */
+  /** The behavior that the extra actors share, or null if the service is an ordinary actor. */
   private volatile @Nullable Behavior<?> functions;
 
   // This object's lock guards the following fields.
@@ -66,16 +64,13 @@ public final class InstanceActors {
   private long sampledNanos;
   private long startedNanos;
   private long notBeforeNanos;
-  private boolean logged;
 
   InstanceActors(int id, ServiceContext service, InstanceLoad load, TokenIssuer tokens) {
     this.service = service;
     this.load = load;
     this.tokens = tokens;
     this.stuck = RefusalMessages.unhealthy(service.name(), "instance " + id + " is stuck");
-    this.elastic =
-        !service.leased()
-            && ServiceModes.of(service.policy()).actors() == ServiceModes.Actors.ELASTIC;
+
     this.notBeforeNanos = service.host().ticker().nowNanos();
     this.sampledNanos = notBeforeNanos;
   }
@@ -120,7 +115,7 @@ public final class InstanceActors {
   }
 
   private boolean mayGrow() {
-    return elastic || functions != null;
+    return functions != null;
   }
 
   /** Sets the instance's own actor. While it is null, no actor receives calls. */
@@ -138,32 +133,24 @@ public final class InstanceActors {
   /**
    * Adapts the number of actors after a sample of the watchdog. Returns whether the samples must
    * continue without calls, so that the number can fall.
-   *
-   * @param urgent whether a queued call is at risk of timing out
    */
-  synchronized boolean update(boolean urgent, long now) {
+  synchronized boolean update(long now) {
     List<InstanceActor> active = tokens.targets();
     int max = maxActors(now);
     if (mayGrow() && !active.isEmpty()) {
       int queued = tokens.runnableCalls();
-      // The count waits for a starting copy, unless the calls cannot.
-      List<InstanceActor> ready = active.stream().filter(actor -> !actor.isStarting()).toList();
-      int workers = urgent ? active.size() : ready.size();
-      boolean blocked = (queued > 0 || active.size() > 1) && isNextBlocked(ready, queued > 0);
-      int busy = (int) ready.stream().filter(actor -> actor.handler() != null).count();
-      var sample = new WorkerCount.Sample(workers, busy, blocked, queued, urgent, max);
-      if (functions == null) {
-        count.onSample(sample, now - sampledNanos);
-      } else {
-        count.onSampleOfFunctions(sample, load.queueAgeNanos(), CORES, now - sampledNanos);
-      }
+
+      boolean blocked = (queued > 0 || active.size() > 1) && isNextBlocked(active, queued > 0);
+      int busy = (int) active.stream().filter(actor -> actor.handler() != null).count();
+      var sample = new WorkerCount.Sample(active.size(), busy, blocked, queued, max);
+      count.onSample(sample, load.queueAgeNanos(), CORES, now - sampledNanos);
       sampledNanos = now;
       start(Math.min(queued, Math.min(max, count.value()) - 1 - extras.size()) - starting, now);
       if (active.size() != Math.min(count.value(), 1 + extras.size())) {
         direct();
       }
     }
-    allStuck = (active.size() >= max || count.isExhausted()) && areAllStuck();
+    allStuck = active.size() >= max && areAllStuck();
     return count.value() > 1 && !active.isEmpty();
   }
 
@@ -187,7 +174,7 @@ public final class InstanceActors {
     BlockingPool pool = boundedPool();
     int max = pool == null ? MAX_ACTORS + stuckFunctions() : pool.threads();
     // An overdue call loses its permit, although its function may still occupy a dependency.
-    return functions == null ? max : (int) Math.min(max, load.permits().limit());
+    return (int) Math.min(max, load.permits().limit());
   }
 
   /**
@@ -195,7 +182,7 @@ public final class InstanceActors {
    * because it may outlast the deadline by design.
    */
   private int stuckFunctions() {
-    if (functions == null || 1 + extras.size() < MAX_ACTORS) {
+    if (1 + extras.size() < MAX_ACTORS) {
       return 0;
     }
     long found = tokens.targets().stream().filter(InstanceActor::isStuckInRequest).count();
@@ -235,14 +222,6 @@ public final class InstanceActors {
       starting++;
       startedNanos = now;
       spawner.run();
-    }
-    if (actors > 0 && functions == null && !logged) {
-      logged = true;
-      LOG.warn(
-          "Calls to service {} are queuing behind a waiting handler, so the service gains actors."
-              + " They share no state. If its actor keeps state, host it as a singleton or a keyed"
-              + " service, or set instances = 1. This warning is logged once.",
-          service.name());
     }
   }
 

@@ -242,13 +242,13 @@ public final class InstanceScheduler<C> {
       load.setStraggler(false);
       load.setBacklogMayWait(false);
       window().close();
-      return actors.update(false, now);
+      return actors.update(now);
     }
     DeadlineSweep<C> sweep = new DeadlineSweep<>(now, unanswered, call -> rejectIfLate(call, now));
     openCalls.forEach(sweep);
     load.updateOldestArrival(sweep.oldestArrivalNanos());
     load.setStraggler(sweep.hasStraggler());
-    boolean hasExtraActors = actors.update(sweep.hasUrgentCall(), now);
+    boolean hasExtraActors = actors.update(now);
     boolean peakDrained = sweep.sample(peaks, mayAbsorbPeak(), queue);
     if ((actors.isGrowing() || peakDrained)
         && !service.policy().throttle().shadow()

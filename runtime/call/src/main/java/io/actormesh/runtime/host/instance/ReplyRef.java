@@ -1,10 +1,12 @@
 package io.actormesh.runtime.host.instance;
 
 import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.context.StubbedRequests;
 import io.actormesh.runtime.host.refusal.RefusalMessages;
 import io.actormesh.throttle.Limiter;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.util.Optional;
 import org.apache.pekko.actor.ActorPath;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorRefProvider;
@@ -91,6 +93,16 @@ public final class ReplyRef extends InternalActorRef implements MinimalActorRef 
     return classic instanceof ReplyRef || classic instanceof PromiseActorRef;
   }
 
+  /**
+   * Returns the context of the call that a reply reference belongs to, even after the call has
+   * completed. The result is empty unless this process serves the call.
+   */
+  public static Optional<CallContext> contextOf(org.apache.pekko.actor.typed.ActorRef<?> replyTo) {
+    return toClassic(replyTo) instanceof ReplyRef ref
+        ? Optional.of(ref.context())
+        : StubbedRequests.contextOf(replyTo);
+  }
+
   /** Returns whether a reference has the path of a call's reply reference, on any node. */
   public static boolean hasCallPath(org.apache.pekko.actor.typed.ActorRef<?> reference) {
     ActorPath path = reference.path();
@@ -164,7 +176,7 @@ public final class ReplyRef extends InternalActorRef implements MinimalActorRef 
       throw InvalidMessageException.apply("Message is null");
     }
     call.answered = true;
-    call.instance.context().crossedUsers().onReply(call.context());
+
     if (message instanceof Status.Failure failure) {
       // MeshReplies sends this, and so does a client's ActorRef if a delegated call has failed.
       FailureReplies.send(call, failure.cause());

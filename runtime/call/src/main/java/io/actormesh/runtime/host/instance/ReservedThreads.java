@@ -211,7 +211,7 @@ final class ReservedThreads<C> implements Handler {
     if (message == null) {
       return;
     }
-    WorkScope scope = WorkScope.handling(call, message, instance.context().explicit());
+    WorkScope scope = WorkScope.handling(call, message);
     if (!(instance.actors().functions() instanceof ConcurrentBehavior functions)
         || !scope.call(() -> functions.tryHandle(message))) {
       call.fail(RefusalMessages.unhandled(call.operation()), Limiter.Outcome.IGNORED);

@@ -1,6 +1,5 @@
 package io.actormesh.runtime.host.instance;
 
-import io.actormesh.runtime.context.CrossedUsers;
 import io.actormesh.runtime.host.refusal.RefusalMessages;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.policy.AutoLimits;
@@ -30,8 +29,6 @@ public final class ServiceContext {
   private final boolean keyed;
   private final PersistenceStats persistence;
   private final ExceptionLog exceptions;
-  private final CrossedUsers crossedUsers = new CrossedUsers();
-  private final boolean explicit;
   private volatile boolean draining;
   private volatile @Nullable Refusal suspension;
 
@@ -41,7 +38,6 @@ public final class ServiceContext {
    * @param leaseCheck returns whether this node holds the lease and may therefore start calls, or
    *     is {@link #NO_LEASE}
    * @param keyed whether each call is delivered to the entity of its key
-   * @param explicit whether the service has {@code context = explicit}
    */
   public ServiceContext(
       String name,
@@ -50,9 +46,7 @@ public final class ServiceContext {
       HostEnvironment host,
       ServiceLifecycle lifecycle,
       BooleanSupplier leaseCheck,
-      boolean keyed,
-      boolean explicit) {
-    this.explicit = explicit;
+      boolean keyed) {
     this.leaseCheck = leaseCheck;
     this.keyed = keyed;
     this.persistence = new PersistenceStats(name, host.ticker());
@@ -102,14 +96,6 @@ public final class ServiceContext {
   /** Returns whether the service is keyed or a singleton, and so runs only under a lease. */
   public boolean leased() {
     return !NO_LEASE.equals(leaseCheck);
-  }
-
-  public boolean explicit() {
-    return explicit;
-  }
-
-  public CrossedUsers crossedUsers() {
-    return crossedUsers;
   }
 
   public boolean keyed() {

@@ -87,7 +87,7 @@ final class TokenIssuer {
     for (int i = 0; wanted > 0 && i < actors.size(); i++) {
       InstanceActor actor = actors.get(i);
       // The lease is checked last, because that check reads the clock.
-      if ((sole || (!actor.busy && !actor.isStarting()))
+      if ((sole || !actor.busy)
           && actor.tokens() < wanted
           && checkLease()
           && actor.tryIssue(wanted)) {

@@ -1,6 +1,5 @@
 package io.actormesh.runtime.host.service;
 
-import com.typesafe.config.Config;
 import io.actormesh.runtime.codec.CodecException;
 import io.actormesh.runtime.codec.Codecs;
 import io.actormesh.runtime.codec.OperationCodec;
@@ -8,7 +7,6 @@ import io.actormesh.runtime.codec.PayloadCodec;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.SchemaCompatibility;
 import io.actormesh.runtime.contract.ServiceContract;
-import io.actormesh.runtime.host.instance.HostEnvironment;
 import io.actormesh.runtime.host.instance.HostedServiceStatus;
 import io.actormesh.runtime.host.instance.HostedServiceStatus.InstanceStatus;
 import io.actormesh.runtime.host.instance.Instance;
@@ -24,8 +22,6 @@ import io.actormesh.runtime.link.OutboundCall;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
 import io.actormesh.runtime.policy.ExecutionModel;
-import io.actormesh.runtime.policy.ServiceModes;
-import io.actormesh.runtime.policy.ServicePolicy;
 import io.actormesh.runtime.telemetry.ServedLimitsSnapshot;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,12 +34,9 @@ import org.jspecify.annotations.Nullable;
 /** A hosted service with its contract and instances. This class is thread-safe. */
 public final class ServedService<C> {
 
-  private static final String ALTERNATE = "actormesh-testkit.alternate-actors";
-
   private final ServiceContract<C> contract;
   private final ServiceContext context;
   private final ExecutionModel execution;
-  private final boolean alternates;
   private final List<Instance<C>> instances;
   private final Map<String, OperationBinding<C>> bindings = new ConcurrentHashMap<>();
   private final AtomicInteger roundRobinIndex = new AtomicInteger();
@@ -51,21 +44,13 @@ public final class ServedService<C> {
   public ServedService(ServiceContract<C> contract, ServiceContext context, int size) {
     this.contract = contract;
     this.context = context;
-    this.alternates = size > 1 && alternates(context.host(), context.policy());
+
     this.execution = context.policy().execution();
     List<Instance<C>> created = new ArrayList<>(size);
     for (int id = 0; id < size; id++) {
       created.add(new Instance<>(id, context));
     }
     this.instances = List.copyOf(created);
-  }
-
-  /** Returns whether a test makes two actors of a service take turns, to expose state in them. */
-  public static boolean alternates(HostEnvironment host, ServicePolicy policy) {
-    Config config = host.system().settings().config();
-    return config.hasPath(ALTERNATE)
-        && config.getBoolean(ALTERNATE)
-        && ServiceModes.of(policy).actors() == ServiceModes.Actors.ELASTIC;
   }
 
   public ServiceContext context() {
@@ -142,7 +127,7 @@ public final class ServedService<C> {
       reject(call, denied);
       return;
     }
-    int instanceId = alternates ? roundRobinIndex.getAndIncrement() & 1 : call.instance();
+    int instanceId = call.instance();
     Instance<C> instance =
         instanceId == OutboundCall.ANY_INSTANCE ? pickInstance() : byId(instanceId);
     if (instance != null) {

@@ -30,6 +30,7 @@ class HostDispatchersTest {
 
   private final LinkLoops loops = LinkLoops.start("test", 2);
   private final HostFixture mesh = new HostFixture(HostFixture.CONFIG);
+  private final CountDownLatch blocked = new CountDownLatch(1);
   private final CountDownLatch gate = new CountDownLatch(1);
 
   @AfterEach
@@ -49,6 +50,7 @@ class HostDispatchersTest {
             Say.class,
             say -> {
               if (say.text().equals("block")) {
+                blocked.countDown();
                 gate.await();
               }
               say.replyTo().tell(Thread.currentThread().getName());
@@ -70,11 +72,10 @@ class HostDispatchersTest {
   }
 
   @Test
-  void eventLoopModelRunsCallOnReceivingLoop() {
-    serveOn(ExecutionModel.EVENT_LOOP);
+  void shortHandlerRunsOnReceivingLoop() {
+    mesh.serve(this::replyWithThreadName);
     awaitInline(0);
     awaitInline(1);
-    assertThat(mesh.host.status().get(0).execution()).isEqualTo(ExecutionModel.EVENT_LOOP);
   }
 
   private Object callFromLoop(EventLoop loop) {
@@ -89,14 +90,14 @@ class HostDispatchersTest {
 
   @Test
   void eventLoopContinuesWhileAHandlerBlocksItsThread() {
-    serveOn(ExecutionModel.EVENT_LOOP);
+    mesh.serve(this::replyWithThreadName);
     mesh.serve(OTHER, this::replyWithThreadName);
     EventLoop loop = loops.all().get(0);
     awaitInline(0);
 
     FakeCall blocking = mesh.say("block");
     loop.execute(() -> mesh.call(blocking));
-    await().until(() -> mesh.host.isServing("probe"));
+    await().until(() -> blocked.getCount() == 0);
     FakeCall other =
         FakeCall.remote(HostFixture.key(OTHER, "say"), Unpooled.copiedBuffer("x", UTF_8));
     loop.execute(() -> mesh.call(other));
@@ -121,7 +122,7 @@ class HostDispatchersTest {
 
   @Test
   void actorsStopCleanlyAfterLoopsShutDown() {
-    serveOn(ExecutionModel.EVENT_LOOP);
+    mesh.serve(this::replyWithThreadName);
     loops.shutdown(Duration.ZERO).toCompletableFuture().join();
     mesh.host.drain(Duration.ofSeconds(10)).toCompletableFuture().join();
     assertThat(mesh.host.status()).isEmpty();

@@ -1,11 +1,12 @@
 package io.actormesh.runtime.events.delivery;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.actormesh.runtime.call.AmbientContext;
 import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.TraceContext;
+import io.actormesh.runtime.context.RequestOrigin;
+import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.events.ConsumerSettings;
 import io.actormesh.runtime.events.Event;
 import io.actormesh.runtime.events.EventBatch;
@@ -236,21 +237,33 @@ final class ProcessorCalls {
   }
 
   /** The thread context of one delivery, and the executor of its continuations. */
-  private final class Scope implements Executor {
+  private final class Scope implements Executor, RequestOrigin {
     private final String key;
     private final CallContext context;
     private final @Nullable MeshSpan span;
     private final CompletableFuture<?> outcome;
 
-    @GuardedBy("this") private int threads;
+    @GuardedBy("this")
+    private int threads;
 
-    @GuardedBy("this") private boolean blocked;
+    @GuardedBy("this")
+    private boolean blocked;
 
     Scope(String key, CallContext context, @Nullable MeshSpan span, CompletableFuture<?> outcome) {
       this.key = key;
       this.context = context;
       this.span = span;
       this.outcome = outcome;
+    }
+
+    @Override
+    public CallContext context() {
+      return context;
+    }
+
+    @Override
+    public @Nullable MeshSpan span() {
+      return span;
     }
 
     @Override
@@ -264,20 +277,9 @@ final class ProcessorCalls {
 
     void run(Runnable work) {
       enter();
-      CallContext previous = AmbientContext.enter(context);
       try {
-        if (span == null) {
-          work.run();
-        } else {
-          var unused =
-              span.runInScope(
-                  () -> {
-                    work.run();
-                    return true;
-                  });
-        }
+        WorkScope.continuing(this).run(work);
       } finally {
-        AmbientContext.leave(previous);
         leave();
       }
     }

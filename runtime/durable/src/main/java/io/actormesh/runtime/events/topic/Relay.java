@@ -2,12 +2,13 @@ package io.actormesh.runtime.events.topic;
 
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.codec.CodecException;
+import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.events.Event;
 import io.actormesh.runtime.events.MessageHandler;
 import io.actormesh.runtime.events.Subscription;
 import io.actormesh.runtime.events.topic.RelayProtocol.Command;
 import io.actormesh.runtime.events.topic.RelayProtocol.Deliver;
-import io.actormesh.runtime.host.CallContexts;
+import io.actormesh.runtime.host.instance.ReplyRef;
 import io.actormesh.runtime.replay.DeliveryAttempt;
 import io.actormesh.runtime.replay.DeliveryScope;
 import io.actormesh.runtime.replay.HandlerOutcome;
@@ -58,7 +59,7 @@ public final class Relay<T, C> {
   }
 
   private CompletionStage<Done> handle(Deliver delivery, T value) {
-    CallContext call = CallContexts.of(delivery.replyTo()).orElseThrow();
+    CallContext call = ReplyRef.contextOf(delivery.replyTo()).orElseThrow();
     DeliveryScope topic = DeliveryScope.forCallFrom(call);
     DeliveryScope scope =
         DeliveryScope.of(
@@ -85,9 +86,15 @@ public final class Relay<T, C> {
             value,
             id,
             Optional.ofNullable(call.identity()));
-    return HandlerOutcome.of(
-        scope.bind(call, call.service()),
-        () -> handler.handle(message, node.clients().client(subscription.subscriber(), parent)));
+    CallContext context = scope.bind(call, call.service());
+    return WorkScope.continuing(() -> context)
+        .call(
+            () ->
+                HandlerOutcome.of(
+                    context,
+                    () ->
+                        handler.handle(
+                            message, node.clients().client(subscription.subscriber(), parent))));
   }
 
   private static StatusReply<Done> toReply(@Nullable Done done, @Nullable Throwable failure) {

@@ -3,7 +3,7 @@ package io.actormesh.runtime.events.topic;
 import io.actormesh.runtime.events.Topic;
 import io.actormesh.runtime.events.topic.TopicProtocol.Publish;
 import io.actormesh.runtime.events.topic.TopicProtocol.Subscribe;
-import io.actormesh.runtime.host.CallContexts;
+import io.actormesh.runtime.host.instance.ReplyRef;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -49,7 +49,7 @@ public final class TopicHost {
    * the caller, so the topic's access rules decide which services receive its messages.
    */
   public void subscribe(Subscribe request) {
-    String caller = CallContexts.of(request.replyTo()).orElseThrow().caller();
+    String caller = ReplyRef.contextOf(request.replyTo()).orElseThrow().caller();
     Optional<String> conflict = findConflict(request.type());
     if (conflict.isPresent()) {
       request.replyTo().tell(StatusReply.error(conflict.get()));

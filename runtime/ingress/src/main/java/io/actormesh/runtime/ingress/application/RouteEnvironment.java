@@ -8,13 +8,11 @@ import org.apache.pekko.actor.typed.ActorSystem;
 /**
  * The dependencies that all requests to the application's routes share.
  *
- * @param explicit whether the node has {@code context = explicit}
  * @param plain whether the routes are plain handlers instead of Pekko HTTP routes
  * @param dispatcher the threads that run the routes, which the application may block
  */
 record RouteEnvironment(
     ActorSystem<?> system,
-    boolean explicit,
     boolean plain,
     Executor dispatcher,
     IngressSettings settings,

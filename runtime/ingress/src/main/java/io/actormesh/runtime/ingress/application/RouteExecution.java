@@ -74,8 +74,8 @@ final class RouteExecution {
     if (request.exchange.head.webSocket()) {
       converted = UnsupportedWebSocket.addTo(converted, this::fail);
     }
-    Runnable updateCallDeadline = () -> request.scope(timeout.deadlineNanos()).replaceCurrent();
-    converted = TimeoutDirectiveAccess.addTo(converted, timeout, updateCallDeadline);
+
+    converted = TimeoutDirectiveAccess.addTo(converted, timeout);
     MeshRequest value = MeshRequest.from(() -> request.scope(timeout.deadlineNanos()));
     return request.tryStart() ? converted.addAttribute(ApplicationExchange.REQUEST, value) : null;
   }
@@ -83,11 +83,7 @@ final class RouteExecution {
   private void execute(Runnable task) {
     environment
         .dispatcher()
-        .execute(
-            () ->
-                request
-                    .scope(timeout.deadlineNanos())
-                    .run(() -> runInSpan(task), environment.explicit()));
+        .execute(() -> request.scope(timeout.deadlineNanos()).run(() -> runInSpan(task)));
   }
 
   private void runInSpan(Runnable task) {

@@ -62,12 +62,10 @@ final class RouteFailures {
     } else if (!expected) {
       reported = new InvalidRequestException(logAndHide(request.exchange, cause));
     }
-    // An exception keeps the status 500 that it has on Pekko's server, unless the scope is ALL.
-    boolean inScope =
-        expected ? scope != UnknownOutcomeScope.NONE : scope == UnknownOutcomeScope.ALL;
+
     return request.fail(
         reported,
-        problem -> withRetrySafety(request, problem, inScope),
+        problem -> withRetrySafety(request, problem, scope == UnknownOutcomeScope.ALL),
         response -> expected || plain ? response : withPekkosBody(response));
   }
 

@@ -8,7 +8,6 @@ import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.UploadClock;
 import io.actormesh.runtime.call.UploadTimeout;
 import io.actormesh.runtime.client.RequestScope;
-import io.actormesh.runtime.config.ContextModes;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
@@ -57,7 +56,6 @@ final class RouteRunner {
     this.environment =
         new RouteEnvironment(
             context.system(),
-            ContextModes.of(context.system().settings().config()).nodeExplicit(),
             plain,
             threads,
             settings,

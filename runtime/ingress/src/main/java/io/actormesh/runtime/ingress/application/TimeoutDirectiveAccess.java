@@ -18,22 +18,15 @@ final class TimeoutDirectiveAccess implements org.apache.pekko.http.scaladsl.Tim
 
   private final HttpRequest request;
   private final RouteTimeout timeout;
-  private final Runnable onChanged;
 
-  private TimeoutDirectiveAccess(HttpRequest request, RouteTimeout timeout, Runnable onChanged) {
+  private TimeoutDirectiveAccess(HttpRequest request, RouteTimeout timeout) {
     this.request = request;
     this.timeout = timeout;
-    this.onChanged = onChanged;
   }
 
-  /**
-   * Returns the request with the synthetic header that the directives look for.
-   *
-   * @param onChanged runs on the route's thread after a directive has changed the timeout
-   */
-  static HttpRequest addTo(HttpRequest request, RouteTimeout timeout, Runnable onChanged) {
-    return request.addHeader(
-        TimeoutAccess.create(new TimeoutDirectiveAccess(request, timeout, onChanged)));
+  /** Returns the request with the synthetic header that the directives look for. */
+  static HttpRequest addTo(HttpRequest request, RouteTimeout timeout) {
+    return request.addHeader(TimeoutAccess.create(new TimeoutDirectiveAccess(request, timeout)));
   }
 
   @Override
@@ -47,7 +40,6 @@ final class TimeoutDirectiveAccess implements org.apache.pekko.http.scaladsl.Tim
   @Override
   public void updateTimeout(java.time.Duration newTimeout) {
     timeout.setTimeout(newTimeout);
-    onChanged.run();
   }
 
   @Override

@@ -1,6 +1,5 @@
 package io.actormesh.runtime.ingress.cluster;
 
-import io.actormesh.runtime.call.AmbientContext;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.MeshCaller;
 import io.actormesh.runtime.client.CallOptions;
@@ -91,6 +90,20 @@ final class ExportedOperation<C> {
     Duration timeout =
         call.timeout().minusNanos(wiring.ticker().nowNanos() - request.startedNanos());
     String caller = MeshCaller.remote(cluster, call.caller());
+    // The attempt number reaches the call through its parent context, as for a call by a service.
+    CallContext parent =
+        new CallContext(
+            "",
+            operation.name(),
+            caller,
+            call.priority(),
+            wiring.ticker().nowNanos() + timeout.toNanos(),
+            call.attempt(),
+            call.trace(),
+            call.identity(),
+            call.values().baggage(),
+            null,
+            call.values().inherited());
     CallOptions options =
         new CallOptions(
             timeout,
@@ -104,27 +117,12 @@ final class ExportedOperation<C> {
             null,
             true,
             request.report(),
-            payloadBytes);
-    // The attempt number reaches the call through its parent context, as for a call by a service.
-    CallContext outer =
-        AmbientContext.enter(
-            new CallContext(
-                "",
-                operation.name(),
-                caller,
-                call.priority(),
-                wiring.ticker().nowNanos() + timeout.toNanos(),
-                call.attempt(),
-                call.trace(),
-                call.identity(),
-                call.values().baggage(),
-                null,
-                call.values().inherited()));
-    try {
-      return wiring.gateway().call(contract, operation, message, options).toCompletableFuture();
-    } finally {
-      AmbientContext.leave(outer);
-    }
+            payloadBytes,
+            null,
+            null,
+            null,
+            parent);
+    return wiring.gateway().call(contract, operation, message, options).toCompletableFuture();
   }
 
   private OperationCodec<C> codec(OperationKey key) {

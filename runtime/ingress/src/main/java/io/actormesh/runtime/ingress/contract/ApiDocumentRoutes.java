@@ -73,7 +73,7 @@ public final class ApiDocumentRoutes {
               OpenApi.document(
                   info,
                   routes.all().stream()
-                      .map(r -> toApiRoute(r, r.request().under(settings.http()), streams.get(r)))
+                      .map(r -> toApiRoute(r, r.request(), streams.get(r)))
                       .toList()),
           List.of());
     }

@@ -218,8 +218,7 @@ final class ContractCalls {
     Optional<HttpHeader> explainHeader = exchange.request.getHeader(RequestHead.EXPLAIN);
     return explainHeader.isPresent()
         ? explain(exchange, route, message, options, explainHeader.get().value())
-        : exchange.withAuthorities(
-            () -> wiring.gateway().call(route.contract(), route.operation(), message, options));
+        : wiring.gateway().call(route.contract(), route.operation(), message, options);
   }
 
   private CallOptions options(

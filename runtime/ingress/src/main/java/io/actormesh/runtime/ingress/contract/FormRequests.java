@@ -95,7 +95,7 @@ final class FormRequests {
   }
 
   private OptionalLong bodyLimit(Route<?> route) {
-    return route.request().under(settings.http()).bodyLimit(settings.requests().maxBody());
+    return route.request().bodyLimit(settings.requests().maxBody());
   }
 
   private static String mediaType(RequestExchange exchange) {

@@ -133,7 +133,7 @@ final class RequestMessages {
 
   /** Returns the limits that apply to the input of a route. */
   InputLimits limits(Route<?> route) {
-    return route.request().under(settings.http()).limits();
+    return route.request().limits();
   }
 
   /** Decodes a message from a form or a raw body, and from the parameters. */
@@ -203,7 +203,7 @@ final class RequestMessages {
 
   /** Returns a function that applies the route's size limit to the elements of one request. */
   UnaryOperator<Object> newStreamCheck(Route<?> route) {
-    return limits(route).newStreamCheck(settings.http(), settings.requests().maxBody());
+    return limits(route).newStreamCheck(settings.requests().maxBody());
   }
 
   /**

@@ -67,10 +67,7 @@ final class StreamedUpload<C> {
     this.body =
         context.bodies.limitedBytes(
             exchange,
-            route
-                .request()
-                .under(context.settings().http())
-                .bodyLimit(context.settings().requests().maxBody()),
+            route.request().bodyLimit(context.settings().requests().maxBody()),
             paced::get);
     Materializer materializer = SystemMaterializer.get(context.system()).materializer();
     this.reader =

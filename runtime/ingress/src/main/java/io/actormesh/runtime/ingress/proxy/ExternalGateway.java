@@ -20,12 +20,6 @@ record ExternalGateway(ExternalCalls calls) implements CallGateway {
     throw new UnsupportedOperationException("An external service has no contract");
   }
 
-  /** Returns true, because the mesh cannot know that an external service has no state. */
-  @Override
-  public boolean isStateful(String service) {
-    return true;
-  }
-
   @Override
   public Priority priority(String service, String operation, CallOptions options) {
     return calls.priority(operation, options);

@@ -184,8 +184,7 @@ public final class AttachedRequest {
       ServiceContract<C> contract, Operation<C> operation, C message) {
     boolean upload = operation.streamsArgument() && !operation.streamsReply();
     CallOptions options = upload ? callOptions().withDeadline(uploadDeadline()) : callOptions();
-    return exchange.withAuthorities(
-        () -> context.wiring().gateway().call(contract, operation, message, options));
+    return context.wiring().gateway().call(contract, operation, message, options);
   }
 
   private Duration uploadDeadline() {

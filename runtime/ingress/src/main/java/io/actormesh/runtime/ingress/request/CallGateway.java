@@ -58,11 +58,6 @@ public interface CallGateway {
     return true;
   }
 
-  /** Returns whether a service is keyed or a singleton. */
-  default boolean isStateful(String service) {
-    return false;
-  }
-
   /**
    * Returns the priority that a call would have, as far as it can be determined without the call's
    * message.

@@ -44,11 +44,6 @@ record ClientGateway(Clients clients, BooleanSupplier nodeReady) implements Call
   }
 
   @Override
-  public boolean isStateful(String service) {
-    return clients.isStateful(service);
-  }
-
-  @Override
   public Priority priority(String service, String operation, CallOptions options) {
     return clients.priority(service, operation, options);
   }

@@ -64,7 +64,7 @@ public final class RequestCompletion {
   public RequestCompletion(SharedLimit limiter, IngressWiring wiring, IngressSettings settings) {
 
     this.compression = settings.http().compression();
-    this.retrySafety = new RetrySafety(settings.http().unknownOutcome(), wiring.gateway());
+    this.retrySafety = new RetrySafety(settings.http().unknownOutcome());
     this.eventSourceRetry = settings.stream().retry();
 
     this.limiter = limiter;

@@ -2,10 +2,8 @@ package io.actormesh.runtime.ingress.request;
 
 import static java.util.Objects.requireNonNull;
 
-import io.actormesh.runtime.call.AmbientContext;
 import io.actormesh.runtime.call.Authorities;
 import io.actormesh.runtime.call.Baggage;
-import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.InheritedValues;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.TraceContext;
@@ -39,7 +37,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
@@ -271,28 +268,15 @@ public final class RequestExchange implements Claimant {
         messageBytes,
         entityKey,
         idempotencyKey,
-        head.requestId());
+        head.requestId(),
+        // The parent carries the client's authorities.
+        caller == null ? null : OutsideRequest.contextOf(identity, null, inherited()));
   }
 
   /** Returns the values that the request's calls inherit. */
   public InheritedValues inherited() {
     return new InheritedValues(
         head.requestId(), caller == null ? Authorities.NONE : caller.authorities());
-  }
-
-  /**
-   * Starts a call with the client's authorities, for which {@link CallOptions} has no component.
-   */
-  public <T> T withAuthorities(Supplier<T> call) {
-    if (caller == null) {
-      return call.get();
-    }
-    CallContext outer = AmbientContext.enter(OutsideRequest.contextOf(identity, null, inherited()));
-    try {
-      return call.get();
-    } finally {
-      AmbientContext.leave(outer);
-    }
   }
 
   /** Returns the baggage of the request's calls. */

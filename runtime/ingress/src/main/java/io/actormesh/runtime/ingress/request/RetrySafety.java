@@ -10,11 +10,9 @@ import org.apache.pekko.http.javadsl.model.HttpRequest;
 final class RetrySafety {
 
   private final UnknownOutcomeScope scope;
-  private final CallGateway gateway;
 
-  RetrySafety(UnknownOutcomeScope scope, CallGateway gateway) {
+  RetrySafety(UnknownOutcomeScope scope) {
     this.scope = scope;
-    this.gateway = gateway;
   }
 
   /**
@@ -27,16 +25,7 @@ final class RetrySafety {
     }
     boolean retried =
         RetryStatuses.invitesRetry(problem.status())
-            || (RetryStatuses.isRetried(problem.status())
-                && isInScope(route.gateway(gateway), route.service()));
+            || (RetryStatuses.isRetried(problem.status()) && scope == UnknownOutcomeScope.ALL);
     return retried ? problem.withUnknownOutcome() : problem;
-  }
-
-  private boolean isInScope(CallGateway services, String service) {
-    return switch (scope) {
-      case ALL -> true;
-      case STATEFUL -> services.isStateful(service);
-      case NONE -> false;
-    };
   }
 }

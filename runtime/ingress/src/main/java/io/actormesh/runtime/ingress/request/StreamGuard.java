@@ -4,9 +4,6 @@ package io.actormesh.runtime.ingress.request;
 @FunctionalInterface
 public interface StreamGuard {
 
-  /** The guard of an ingress that checks credentials only at the start of a request. */
-  StreamGuard NONE = (exchange, handler) -> () -> {};
-
   /**
    * Starts watching the credentials of an authorized request.
    *

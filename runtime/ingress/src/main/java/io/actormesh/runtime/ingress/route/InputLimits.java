@@ -1,7 +1,6 @@
 package io.actormesh.runtime.ingress.route;
 
 import io.actormesh.runtime.codec.JsonText;
-import io.actormesh.runtime.config.HttpOptions;
 import io.actormesh.runtime.contract.FormFile;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.failure.FailureCode;
@@ -42,19 +41,6 @@ public final class InputLimits {
     return new InputLimits(
         List.copyOf(declared),
         declared.stream().flatMapToLong(content -> content.maxBytes().stream()).min());
-  }
-
-  /** Returns the limits that accept any input that one of the declared routes accepts. */
-  public static InputLimits loosest(List<Optional<RequestContent>> routes) {
-    if (routes.stream().anyMatch(Optional::isEmpty)) {
-      return NONE;
-    }
-    List<RequestContent> declared = routes.stream().flatMap(Optional::stream).toList();
-    return new InputLimits(
-        declared,
-        declared.stream().anyMatch(content -> content.maxBytes().isEmpty())
-            ? OptionalLong.empty()
-            : declared.stream().flatMapToLong(content -> content.maxBytes().stream()).max());
   }
 
   /** Returns the limits of a route, whose own {@code maxBody} takes precedence. */
@@ -141,8 +127,8 @@ public final class InputLimits {
    *
    * @param maxBody the value of {@code ingress.max-body}
    */
-  public UnaryOperator<Object> newStreamCheck(HttpOptions options, int maxBody) {
-    if (maxBytes.isEmpty() && (declared.isEmpty() || !options.limitsFileStreams())) {
+  public UnaryOperator<Object> newStreamCheck(int maxBody) {
+    if (maxBytes.isEmpty() && declared.isEmpty()) {
       return element -> element;
     }
     long limit = maxBytes.orElse(maxBody);

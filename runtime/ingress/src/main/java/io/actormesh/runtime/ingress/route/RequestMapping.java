@@ -2,7 +2,6 @@ package io.actormesh.runtime.ingress.route;
 
 import io.actormesh.runtime.codec.JsonBinding;
 import io.actormesh.runtime.codec.JsonText;
-import io.actormesh.runtime.config.HttpOptions;
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.Shape;
 import java.util.HashMap;
@@ -12,7 +11,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
-import org.jspecify.annotations.Nullable;
 
 /** The bindings of a route for the entity key, the whole body, headers and cookies. Immutable. */
 public final class RequestMapping {
@@ -27,9 +25,6 @@ public final class RequestMapping {
   private final Optional<RequestContent> content;
   private final JsonBinding json;
   private final InputLimits limits;
-
-  /** The variant for {@code limit-file-streams = off}, or null if this mapping has no other. */
-  private final @Nullable RequestMapping independent;
 
   public RequestMapping(
       Optional<String> entityKey,
@@ -55,33 +50,20 @@ public final class RequestMapping {
         });
     this.json = new JsonBinding(body, labels);
     this.limits = InputLimits.NONE;
-    this.independent = null;
   }
 
-  private RequestMapping(
-      RequestMapping declared, InputLimits limits, @Nullable RequestMapping independent) {
+  private RequestMapping(RequestMapping declared, InputLimits limits) {
     this.entityKey = declared.entityKey;
     this.headers = declared.headers;
     this.commaSeparated = declared.commaSeparated;
     this.content = declared.content;
     this.json = declared.json;
     this.limits = limits;
-    this.independent = independent;
   }
 
   /** Returns a copy with the limits of the route's operation. */
-  RequestMapping withLimits(OperationLimits operation, boolean isDefaultRoute) {
-    InputLimits own = isDefaultRoute ? operation.loosest() : InputLimits.loosest(List.of(content));
-    return new RequestMapping(
-        this, operation.strictest().forRoute(content), new RequestMapping(this, own, null));
-  }
-
-  /**
-   * Returns the mapping that applies with the given options. A declared route has the limits of the
-   * operation's other routes only if {@code ingress.limit-file-streams} is on.
-   */
-  public RequestMapping under(HttpOptions options) {
-    return independent == null || options.limitsFileStreams() ? this : independent;
+  RequestMapping withLimits(InputLimits operation) {
+    return new RequestMapping(this, operation.forRoute(content));
   }
 
   public InputLimits limits() {

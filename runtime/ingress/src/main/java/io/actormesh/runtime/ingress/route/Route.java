@@ -68,15 +68,14 @@ public final class Route<C> {
    * @param errors the cases for the errors that have none yet
    * @param limits the limits of the operation
    */
-  public Route<C> withShared(
-      Map<Class<?>, ErrorCase> errors, OperationLimits limits, boolean isDefaultRoute) {
+  public Route<C> withShared(Map<Class<?>, ErrorCase> errors, InputLimits limits) {
     return new Route<>(
         method,
         template,
         contract,
         operation,
         List.copyOf(query),
-        request.withLimits(limits, isDefaultRoute),
+        request.withLimits(limits),
         response.withErrors(errors),
         operationId);
   }

@@ -147,13 +147,11 @@ final class IngressParts {
   }
 
   private StreamGuard newStreamGuard() {
-    return settings.security().auth().recheckStreams()
-        ? new StreamCredentials(
-            () -> handler.streamCheck(),
-            wiring.clock(),
-            Timers.system(),
-            system.dispatchers().lookup(DispatcherSelector.blocking()))
-        : StreamGuard.NONE;
+    return new StreamCredentials(
+        () -> handler.streamCheck(),
+        wiring.clock(),
+        Timers.system(),
+        system.dispatchers().lookup(DispatcherSelector.blocking()));
   }
 
   private CompletionStage<HttpResponse> handle(HttpRequest request) {

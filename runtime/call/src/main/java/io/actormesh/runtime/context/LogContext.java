@@ -1,5 +1,6 @@
-package io.actormesh.runtime.call;
+package io.actormesh.runtime.context;
 
+import io.actormesh.runtime.call.CallContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
 
