@@ -22,8 +22,8 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.pattern.StatusReply;
 
 /**
- * A saga and a view that store the formats that Preview 6 introduced: the outcomes of steps, a
- * failure after a commit, and an indexed list. The writer's saga fails after its last step.
+ * A saga and a view that store the outcomes of steps, a failure after a commit, and an indexed
+ * list. The writer's saga fails after its last step.
  */
 final class ParcelBilling {
 

@@ -4,9 +4,11 @@ import static io.actormesh.test.Stages.failure;
 import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.call.Baggage;
+import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.MeshCaller;
+import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.TraceContext;
-import io.actormesh.runtime.client.CallOptions;
+import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.contract.TypeConversion;
 import io.actormesh.runtime.events.Event;
@@ -20,10 +22,11 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalInt;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.pattern.StatusReply;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
@@ -32,8 +35,9 @@ import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An entity that stores the formats that Preview 4 introduced. It persists each declaration, and
- * then replies with a declared error that contains the number of declarations.
+ * An entity that stores converted values, the origin of an event and a declared error. It persists
+ * each declaration, and then replies with a declared error that contains the number of
+ * declarations.
  */
 final class ParcelCustoms
     extends EventSourcedBehavior<ParcelCustoms.Command, ParcelCustoms.Declared, Integer> {
@@ -44,6 +48,11 @@ final class ParcelCustoms
 
   record Declared(
       Path form, OptionalInt grams, List<@Nullable String> items, @Nullable List<String> permits) {}
+
+  /** The message of a stateless service that reports the trace of its call. */
+  record Inspect(ActorRef<Trace> replyTo) {}
+
+  record Trace(String id, String state) {}
 
   static final class Detained extends RuntimeException {
     final int declarations;
@@ -68,44 +77,49 @@ final class ParcelCustoms
           .operation(Declare.class, operation -> operation.deduplicated(Duration.ofDays(1)))
           .build();
 
+  private static final ServiceContract<Inspect> INSPECTION =
+      ServiceContract.of("inspection", Inspect.class);
+
   private ParcelCustoms(String id) {
     super(PersistenceId.of("customs", id));
   }
 
-  static void host(MeshNodeBuilder node, Consumer<Event<Declared>> inspector) {
+  /** Hosts the entity, and a consumer that reports each event with the trace of its delivery. */
+  static void host(MeshNodeBuilder node, BiConsumer<Event<Declared>, Trace> inspector) {
     node.host(CONTRACT, Placement.keyed("id").storing(Declared.class), ParcelCustoms::new)
+        .host(INSPECTION, () -> Behaviors.receiveMessage(ParcelCustoms::inspect))
         .consume(
             EventConsumer.fromBeginning(CONSUMER, CONTRACT, Declared.class),
-            (event, clients) -> {
-              inspector.accept(event);
-              return CompletableFuture.completedFuture(Done.done());
-            });
+            (event, clients) ->
+                clients
+                    .client(INSPECTION)
+                    .<Trace>ask(Inspect::new)
+                    .thenAccept(trace -> inspector.accept(event, trace)));
   }
 
-  /** Sends a declaration with a constant idempotency key and trace, and returns its error. */
+  private static Behavior<Inspect> inspect(Inspect inspect) {
+    CallContext call = MeshRequest.of(inspect.replyTo()).context().orElseThrow();
+    TraceContext trace = requireNonNull(call.trace());
+    inspect.replyTo().tell(new Trace(trace.traceId(), trace.state()));
+    return Behaviors.same();
+  }
+
+  /**
+   * Sends a declaration as the ingress does for a user, with a constant idempotency key and trace,
+   * and returns its error.
+   */
   static Detained declareAs(MeshCluster mesh, String identity) {
-    Command message = new Declare("gift", mesh.node(0).system().ignoreRef());
-    CallOptions options =
-        new CallOptions(
-                null,
-                null,
-                MeshCaller.ingress("n"),
-                TRACE,
-                identity,
-                0,
-                null,
-                Baggage.EMPTY,
-                null,
-                false,
-                null,
-                0,
-                null,
-                null,
-                null,
-                null)
-            .withIdempotencyKey("declaration");
+    long deadline = System.nanoTime() + Duration.ofSeconds(30).toNanos();
+    String ingress = MeshCaller.ingress("n");
+    CallContext request =
+        new CallContext(
+            "", "", ingress, Priority.NORMAL, deadline, 1, TRACE, identity, Baggage.EMPTY);
     MeshFailure rejection =
-        failure(mesh.client(CONTRACT).call(CONTRACT.operationOf(message), message, options));
+        failure(
+            mesh.client(CONTRACT)
+                .forRequest(MeshRequest.ofContext(request))
+                .withIdempotencyKey("declaration")
+                .<Done>askWithStatus(replyTo -> new Declare("gift", replyTo)));
     return (Detained) requireNonNull(rejection.getCause());
   }
 

@@ -12,10 +12,7 @@ import io.actormesh.testkit.MeshCluster;
 import java.util.Collections;
 import org.apache.pekko.actor.typed.ActorRef;
 
-/**
- * An entity of functions, for two formats that Preview 7 introduced: the snapshot of a fold, and an
- * incomplete erasure.
- */
+/** An entity of functions, which stores the snapshot of a fold and an incomplete erasure. */
 final class ParcelScale {
 
   sealed interface Command {}

@@ -20,8 +20,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
 /**
- * An application with a consumer, a view and a subscription, which runs on Preview 3 and later. The
- * consumer and the subscription copy each scan to the archive with a deduplicated call.
+ * An application with a consumer, a view and a subscription. The consumer and the subscription copy
+ * each scan to the archive with a deduplicated call.
  */
 final class ParcelTracking {
 
@@ -60,10 +60,10 @@ final class ParcelTracking {
   }
 
   /** Starts one node with this application and the services that {@code setup} adds. */
-  MeshCluster start(String url, Consumer<MeshNodeBuilder> setup) {
+  MeshCluster start(String url, String settings, Consumer<MeshNodeBuilder> setup) {
     return MeshCluster.builder()
         .nodes(1)
-        .config(Sql.settings(url) + "actormesh.services.default.deadline = 30 s")
+        .config(Sql.settings(url) + settings + "actormesh.services.default.deadline = 30 s")
         .each(
             (node, index) -> {
               host(node);

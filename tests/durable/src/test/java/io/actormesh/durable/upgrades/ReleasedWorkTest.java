@@ -9,6 +9,7 @@ import static io.actormesh.durable.upgrades.RecordedRelease.PREVIEW_4;
 import static io.actormesh.durable.upgrades.RecordedRelease.PREVIEW_5;
 import static io.actormesh.durable.upgrades.RecordedRelease.PREVIEW_6;
 import static io.actormesh.durable.upgrades.RecordedRelease.PREVIEW_7;
+import static io.actormesh.durable.upgrades.RecordedRelease.VERSION_0_1;
 import static io.actormesh.test.Stages.get;
 import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.SECONDS;
@@ -16,9 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.actormesh.fixtures.Counter;
-import io.actormesh.runtime.call.TraceContext;
 import io.actormesh.runtime.client.ServiceClient;
-import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.events.ConsumerChange;
 import io.actormesh.runtime.events.ConsumerStatus;
 import io.actormesh.runtime.events.Event;
@@ -34,6 +33,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -51,10 +51,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("extended")
 class ReleasedWorkTest {
 
-  private record Inspection(Event<ParcelCustoms.Declared> event, TraceContext trace) {}
+  private record Inspection(Event<ParcelCustoms.Declared> event, ParcelCustoms.Trace trace) {}
 
   private final ParcelTracking tracking = ParcelTracking.reader();
   private final ParcelBilling billing = new ParcelBilling(false);
+  private final ParcelShipping shipping = new ParcelShipping(false);
+  private final ParcelLocker locker = new ParcelLocker(false);
+  private final ParcelClaims claims = new ParcelClaims(false);
   private final List<Inspection> inspections = new CopyOnWriteArrayList<>();
 
   @ParameterizedTest
@@ -65,7 +68,7 @@ class ReleasedWorkTest {
             + release.commit
             + ";DB_CLOSE_DELAY=-1;CASE_INSENSITIVE_IDENTIFIERS=TRUE";
     load(url, release.dumpName("h2"));
-    check(release, url);
+    check(release, url, false);
   }
 
   @ParameterizedTest
@@ -76,7 +79,13 @@ class ReleasedWorkTest {
       load(database.url(), release.dumpName("postgresql"));
       Optional<String> databaseId = StateInternals.postgresIdentity(connection);
 
-      check(release, database.url());
+      boolean arbiter = release.isAtLeast(VERSION_0_1);
+      if (arbiter) {
+        RecordedArbiter.closeFormerPort(database.url());
+        RecordedArbiter.checkFormerVoter(database.url());
+      }
+
+      check(release, database.url(), arbiter);
 
       if (release.isAtLeast(PREVIEW_5)) {
         assertThat(StateInternals.postgresIdentity(connection)).isPresent().isEqualTo(databaseId);
@@ -103,15 +112,20 @@ class ReleasedWorkTest {
     // On any date, the idempotency keys must be valid and the retries of parked keys must be due.
     Sql.execute(
         url, "update actormesh_idempotency_key set expires = current_timestamp + interval '1' day");
-    Sql.execute(url, "update actormesh_pending set next_attempt = 1 where next_attempt > 1");
+    // The time 1 would instead request a reevaluation, which discards the marks of the steps.
+    Sql.execute(url, "update actormesh_pending set next_attempt = 2 where next_attempt > 2");
+    Sql.execute(
+        url,
+        "update actormesh_pending set last_error = regexp_replace(last_error, 'not-before/1 [0-9]+', 'not-before/1 2')");
     // A recent marker or announcement would mean that the writer's mesh still uses the database.
     Sql.execute(
         url,
         "update actormesh_reminder set due = 1 where service = '$mesh' or actor_key = 'announcement'");
   }
 
-  private void check(RecordedRelease release, String url) {
-    try (MeshCluster mesh = tracking.start(url, node -> host(release, node))) {
+  private void check(RecordedRelease release, String url, boolean arbiter) throws SQLException {
+    String settings = arbiter ? RecordedArbiter.SETTINGS : "";
+    try (MeshCluster mesh = tracking.start(url, settings, node -> host(release, node))) {
       checkIdempotencyKeys(mesh);
       checkPendingEventsAndMessages(mesh);
       checkView(mesh);
@@ -132,26 +146,32 @@ class ReleasedWorkTest {
           checkErasure(mesh, url);
         }
       }
+      if (release.isAtLeast(VERSION_0_1)) {
+        shipping.check(mesh);
+        locker.check(mesh);
+        claims.check();
+      }
+      if (arbiter) {
+        RecordedArbiter.check(mesh, url);
+      }
     }
     if (release.isAtLeast(PREVIEW_4)) {
       // A restart is faster than the 5 s after which a running node sees the resumed consumer.
-      try (MeshCluster mesh = tracking.start(url, node -> host(release, node))) {
+      try (MeshCluster mesh = tracking.start(url, settings, node -> host(release, node))) {
         checkConvertedEventAndOrigin();
         checkDeclaredError(mesh);
+        if (release.isAtLeast(VERSION_0_1)) {
+          mesh.advance(Duration.between(mesh.clock().instant(), RecordedRelease.DUE).plusDays(2));
+          shipping.checkAfterDueTime(mesh);
+          locker.checkAfterDueTime(mesh, url);
+        }
       }
     }
   }
 
   private void host(RecordedRelease release, MeshNodeBuilder node) {
     if (release.isAtLeast(PREVIEW_4)) {
-      ParcelCustoms.host(
-          node,
-          event -> {
-            TraceContext trace =
-                requireNonNull(
-                    Optional.ofNullable(WorkScope.currentContext()).orElseThrow().trace());
-            inspections.add(new Inspection(event, trace));
-          });
+      ParcelCustoms.host(node, (event, trace) -> inspections.add(new Inspection(event, trace)));
     }
     if (release.isAtLeast(PREVIEW_5)) {
       ParcelLabel.host(node, new ParcelLabel.Changed.Label());
@@ -161,6 +181,11 @@ class ReleasedWorkTest {
     }
     if (release.isAtLeast(PREVIEW_7)) {
       ParcelScale.host(node, false);
+    }
+    if (release.isAtLeast(VERSION_0_1)) {
+      shipping.host(node);
+      locker.host(node);
+      claims.host(node);
     }
   }
 
@@ -249,7 +274,7 @@ class ReleasedWorkTest {
     Inspection inspection = inspections.get(0);
     assertThat(inspection.event().value()).isEqualTo(ParcelCustoms.EVENT);
     assertThat(inspection.event().identity()).contains("maja");
-    assertThat(inspection.trace().traceId()).isEqualTo(ParcelCustoms.TRACE.traceId());
+    assertThat(inspection.trace().id()).isEqualTo(ParcelCustoms.TRACE.traceId());
     assertThat(inspection.trace().state()).isEqualTo(ParcelCustoms.TRACE.state());
   }
 

@@ -4,10 +4,6 @@ import static io.actormesh.durable.upgrades.ParcelTracking.PARCEL;
 import static io.actormesh.durable.upgrades.ParcelTracking.PARCELS;
 import static io.actormesh.durable.upgrades.ParcelTracking.STOPS;
 import static io.actormesh.durable.upgrades.ParcelTracking.TRUCK;
-import static io.actormesh.durable.upgrades.RecordedRelease.PREVIEW_4;
-import static io.actormesh.durable.upgrades.RecordedRelease.PREVIEW_5;
-import static io.actormesh.durable.upgrades.RecordedRelease.PREVIEW_6;
-import static io.actormesh.durable.upgrades.RecordedRelease.PREVIEW_7;
 import static io.actormesh.test.Stages.get;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -36,22 +32,24 @@ import java.util.UUID;
  * A program that leaves unfinished work in H2 and PostgreSQL, and dumps both databases for {@link
  * ReleasedWorkTest}. The dumps fix the names and stored types of the services that it hosts.
  *
- * <p>To record a release, add it to {@link RecordedRelease} and {@code build-earlier-release}, and
- * store its new formats under an {@code isAtLeast} condition. Then compile the tests, and run this
- * class with the jars of that release. It never overwrites a dump.
+ * <p>To record a release, add it to {@link RecordedRelease}, and make this program store its new
+ * formats. Then compile the tests, and run this class with the jars of that release. It never
+ * overwrites a dump.
  *
  * <pre>{@code
- * build-config/build-earlier-release 73f62d39
- * lib=~/.cache/actormesh/releases/73f62d39/lib
- * helpers=tests/fixtures/target/classes:tests/support/target/classes
- * java -cp "tests/durable/target/test-classes:$lib/*:$helpers" \
- *   io.actormesh.durable.upgrades.ReleasedWorkWriter PREVIEW_7 \
+ * build-config/build-earlier-release ec38aca12
+ * lib=~/.cache/actormesh/releases/ec38aca12/lib
+ * java -Dactormesh.edition=2027.1 -cp "tests/durable/target/test-classes:$lib/*" \
+ *   io.actormesh.durable.upgrades.ReleasedWorkWriter VERSION_0_1 \
  *   tests/durable/src/test/resources/io/actormesh/durable/upgrades
  * }</pre>
  */
 final class ReleasedWorkWriter {
 
-  private static final ParcelBilling BILLING = new ParcelBilling(true);
+  private final ParcelBilling billing = new ParcelBilling(true);
+  private final ParcelShipping shipping = new ParcelShipping(true);
+  private final ParcelLocker locker = new ParcelLocker(true);
+  private final ParcelClaims claims = new ParcelClaims(true);
 
   private ReleasedWorkWriter() {}
 
@@ -60,17 +58,18 @@ final class ReleasedWorkWriter {
     Path folder = Path.of(args[1]);
 
     String h2 = "jdbc:h2:mem:work;DB_CLOSE_DELAY=-1;CASE_INSENSITIVE_IDENTIFIERS=TRUE";
-    write(release, h2);
+    new ReleasedWorkWriter().write(h2, false);
     save(release, dumpH2(h2), folder.resolve(release.dumpName("h2")));
 
     try (PostgresServer server = PostgresServer.start()) {
-      write(release, server.url());
+      new ReleasedWorkWriter().write(server.url(), true);
       save(release, dumpPostgres(server), folder.resolve(release.dumpName("postgresql")));
     }
   }
 
-  private static void write(RecordedRelease release, String url) throws SQLException {
-    try (MeshCluster mesh = ParcelTracking.writer().start(url, node -> host(release, node))) {
+  private void write(String url, boolean arbiter) throws SQLException {
+    String settings = arbiter ? RecordedArbiter.SETTINGS : "";
+    try (MeshCluster mesh = ParcelTracking.writer().start(url, settings, this::host)) {
       scanAndPublish(mesh, "depot");
       mesh.awaitConsumers();
       scanAndPublish(mesh, "hub");
@@ -83,24 +82,23 @@ final class ReleasedWorkWriter {
       get(counters.tell(new Counter.Delete("deleted")));
       awaitRows(url, "durable_state where revision = 2", 1);
 
-      if (release.isAtLeast(PREVIEW_4)) {
-        get(mesh.node(0).consumers().change(ParcelCustoms.CONSUMER, ConsumerChange.PAUSE, "", 0));
-        assertThat(ParcelCustoms.declareAs(mesh, "maja").declarations).isOne();
+      get(mesh.node(0).consumers().change(ParcelCustoms.CONSUMER, ConsumerChange.PAUSE, "", 0));
+      assertThat(ParcelCustoms.declareAs(mesh, "maja").declarations).isOne();
+      ParcelLabel.print(mesh);
+      billing.scan(mesh);
+      awaitRows(url, "actormesh_pending where last_error like '%after the last step%'", 1);
+      awaitRows(url, "actormesh_idempotency_key where format = 3", 1);
+      ParcelScale.load(mesh, ParcelScale.KEPT, 250);
+      awaitRows(url, "snapshot where persistence_id = 'scale|pallet'", 1);
+      ParcelScale.load(mesh, ParcelScale.KEPT, 1);
+
+      shipping.write(mesh, url);
+      locker.write(mesh, url);
+      claims.write(mesh, url);
+      if (arbiter) {
+        RecordedArbiter.write(mesh, url);
       }
-      if (release.isAtLeast(PREVIEW_5)) {
-        ParcelLabel.print(mesh);
-      }
-      if (release.isAtLeast(PREVIEW_6)) {
-        BILLING.scan(mesh);
-        awaitRows(url, "actormesh_pending where last_error like '%after the last step%'", 1);
-        awaitRows(url, "actormesh_idempotency_key where format = 3", 1);
-      }
-      if (release.isAtLeast(PREVIEW_7)) {
-        ParcelScale.load(mesh, ParcelScale.KEPT, 250);
-        awaitRows(url, "snapshot where persistence_id = 'scale|pallet'", 1);
-        ParcelScale.load(mesh, ParcelScale.KEPT, 1);
-        interruptErasure(mesh, url);
-      }
+      interruptErasure(mesh, url);
     }
     Sql.execute(url, "drop table if exists obstacle");
   }
@@ -115,28 +113,23 @@ final class ReleasedWorkWriter {
           foreign key (id, event) references event_journal (persistence_id, sequence_number));
         insert into obstacle values ('scale|container', 2015)
         """);
-    var unused = mesh.node(0).entities(ParcelScale.SERVICE).erase(ParcelScale.ERASED);
+    var unused = mesh.entities(ParcelScale.SERVICE).erase(ParcelScale.ERASED);
     awaitRows(url, "actormesh_reminder where service = '$erasure'", 1);
     await()
         .atMost(30, SECONDS)
         .until(() -> Sql.count(url, "event_journal where persistence_id = 'scale|container'") < 30);
   }
 
-  private static void host(RecordedRelease release, MeshNodeBuilder node) {
-    if (release.isAtLeast(PREVIEW_4)) {
-      ParcelCustoms.host(node, event -> {});
-    }
-    if (release.isAtLeast(PREVIEW_5)) {
-      Instant sent = Instant.parse("2024-02-29T08:15:30Z");
-      ParcelLabel.host(
-          node, new ParcelLabel.Original.Label(new UUID(10, 11), sent, Duration.ofHours(36), null));
-    }
-    if (release.isAtLeast(PREVIEW_6)) {
-      BILLING.host(node);
-    }
-    if (release.isAtLeast(PREVIEW_7)) {
-      ParcelScale.host(node, true);
-    }
+  private void host(MeshNodeBuilder node) {
+    ParcelCustoms.host(node, (event, trace) -> {});
+    Instant sent = Instant.parse("2024-02-29T08:15:30Z");
+    ParcelLabel.host(
+        node, new ParcelLabel.Original.Label(new UUID(10, 11), sent, Duration.ofHours(36), null));
+    billing.host(node);
+    ParcelScale.host(node, true);
+    shipping.host(node);
+    locker.host(node);
+    claims.host(node);
   }
 
   private static void scanAndPublish(MeshCluster mesh, String place) {
