@@ -15,6 +15,7 @@ import com.nimbusds.jwt.SignedJWT;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.ingress.HttpCaller;
 import io.actormesh.runtime.node.MeshNodeBuilder;
+import io.actormesh.test.CapturedLogs;
 import io.actormesh.testkit.MeshCluster;
 import io.grpc.Status.Code;
 import java.io.IOException;
@@ -49,6 +50,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Streams through a node of edition 2027.1 that hosts one service and proxies another. */
@@ -69,7 +71,7 @@ class StreamRevocationTest {
       actormesh.ingress {
         proxy = [{ prefix = "/far", service = web }, { grpc-service = far.v1.Far, service = rpc }]
         auth { required = on, jwt { secret-file = "%2$s", clock-skew = 0 s } }
-        access-log { enabled = on, logger = off, file = "%3$s" }
+        access-log.enabled = on
       }
       """;
 
@@ -79,17 +81,17 @@ class StreamRevocationTest {
   private MeshCluster backend;
   private MeshCluster mesh;
   private Path secret;
-  private Path log;
+
+  @RegisterExtension final CapturedLogs accessLog = CapturedLogs.of("actormesh.access");
 
   @BeforeEach
   void start(@TempDir Path directory) throws IOException {
     secret = Files.writeString(directory.resolve("secret"), SECRET);
-    log = directory.resolve("access.log");
     backend = MeshCluster.builder().nodes(1).each((node, index) -> host(node, "far")).start();
     mesh =
         MeshCluster.builder()
             .nodes(1)
-            .config(CONFIG.formatted(backend.uri("/").getPort(), secret, log))
+            .config(CONFIG.formatted(backend.uri("/").getPort(), secret))
             .each(
                 (node, index) -> {
                   host(node, "near");
@@ -187,8 +189,8 @@ class StreamRevocationTest {
     await().atMost(TIMEOUT).until(() -> running.get() == streams);
   }
 
-  private List<String> logged(String code, String outcome) throws IOException {
-    return Files.readAllLines(log).stream()
+  private List<String> logged(String code, String outcome) {
+    return accessLog.messages().stream()
         .filter(line -> line.contains(code) && line.contains('"' + outcome + '"'))
         .toList();
   }

@@ -22,11 +22,10 @@ import io.actormesh.runtime.ingress.log.AccessLog;
 import io.actormesh.runtime.ingress.request.RequestRecords;
 import io.actormesh.runtime.telemetry.CallMetrics;
 import io.actormesh.runtime.telemetry.TelemetrySettings;
+import io.actormesh.test.CapturedLogs;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -38,7 +37,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests the requests and responses of routes that have options. */
 class RouteOptionsTest {
@@ -49,23 +48,14 @@ class RouteOptionsTest {
 
   private static IngressFixture ingress;
   private static AccessLog log;
-  private static Path logFile;
+
+  @RegisterExtension static final CapturedLogs ACCESS_LOG = CapturedLogs.of("actormesh.access");
 
   @BeforeAll
-  static void open(@TempDir Path folder) throws Exception {
-    logFile = folder.resolve("access.log");
+  static void open() throws Exception {
     log =
         AccessLog.start(
-            new NodeSettings.AccessLog(
-                true,
-                1,
-                true,
-                Duration.ofSeconds(1),
-                false,
-                Optional.of(logFile),
-                1 << 20,
-                2,
-                1000),
+            new NodeSettings.AccessLog(true, 1, true, Duration.ofSeconds(1), 1000),
             new Random(1),
             new CallMetrics(Ticker.system(), TelemetrySettings.DEFAULTS).output("access-log"));
     ingress =
@@ -346,6 +336,6 @@ class RouteOptionsTest {
 
   private static String accessLog() throws Exception {
     log.flush(Duration.ofSeconds(10)).toCompletableFuture().get(10, SECONDS);
-    return Files.readString(logFile);
+    return String.join("\n", ACCESS_LOG.messages());
   }
 }

@@ -4,15 +4,14 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.actormesh.test.CapturedLogs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
 /** A reader for the JSON access log of a node. */
-record AccessLogReader(Path file) {
+record AccessLogReader(CapturedLogs log) {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -40,11 +39,7 @@ record AccessLogReader(Path file) {
 
   /** Returns all entries that have been logged so far. */
   List<JsonNode> entries() {
-    try (var lines = Files.lines(file)) {
-      return lines.map(AccessLogReader::parse).toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return log.messages().stream().map(AccessLogReader::parse).toList();
   }
 
   private static JsonNode parse(String line) {

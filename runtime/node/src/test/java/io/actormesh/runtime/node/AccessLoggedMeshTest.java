@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.actormesh.test.CapturedLogs;
 import io.opentelemetry.api.OpenTelemetry;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -18,7 +19,6 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.HashMap;
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -57,27 +57,23 @@ class AccessLoggedMeshTest {
           { allow = ["identity:billing"], routes = ["errand/refuse"] }
           { deny = [anyone], routes = ["errand/refuse"] }
         ]
-        access-log { enabled = on, logger = off, file = "FILE" }
+        access-log.enabled = on
       }
       """;
 
-  @TempDir static Path folder;
-
   private static MeshNode ingress;
   private static MeshNode backend;
-  private static AccessLogReader accessLog;
+
+  @RegisterExtension static final CapturedLogs ACCESS_LOG = CapturedLogs.of("actormesh.access");
+  private static final AccessLogReader ENTRIES = new AccessLogReader(ACCESS_LOG);
 
   private final String id = "request-" + REQUESTS.incrementAndGet();
 
   @BeforeAll
   static void start() throws Exception {
-    accessLog = new AccessLogReader(folder.resolve("access.log"));
     Config config =
         ConfigFactory.parseString(
-                SETTINGS
-                    .replace("BILLING", hash("billing-key"))
-                    .replace("CI", hash("ci-key"))
-                    .replace("FILE", accessLog.file().toString()))
+                SETTINGS.replace("BILLING", hash("billing-key")).replace("CI", hash("ci-key")))
             .withFallback(ConfigFactory.load());
     ingress = node(config, "ingress", "none", "").start();
     backend = node(config, "back", "all", "127.0.0.1:" + ingress.clusterPort()).start();
@@ -124,7 +120,7 @@ class AccessLoggedMeshTest {
                 .header("User-Agent", "till/7")
                 .header("traceparent", "00-" + trace + "-b7ad6b7169203331-01"));
     assertThat(response.statusCode()).isEqualTo(200);
-    JsonNode line = accessLog.awaitEntry(id);
+    JsonNode line = ENTRIES.awaitEntry(id);
     assertFields(line, "outcome", "OK", "caller", "billing", "client", "203.0.113.7");
     assertFields(line, "trace_id", trace, "user_agent", "till/7", "protocol", "HTTP/1.1");
     assertFields(line, "method", "POST", "path", "/errand/run");
@@ -212,7 +208,7 @@ class AccessLoggedMeshTest {
   void logsDisconnectDuringBodyAsNotStarted() throws Exception {
     sendPartialBody().close();
 
-    assertFields(accessLog.awaitEntry(id), "started", "no");
+    assertFields(ENTRIES.awaitEntry(id), "started", "no");
   }
 
   private Socket sendPartialBody() throws IOException {
@@ -233,12 +229,12 @@ class AccessLoggedMeshTest {
     await().atMost(Duration.ofSeconds(20)).until(GATE::hasQueuedThreads);
     String second = id + "-refused";
     assertThat(status(second)).isEqualTo(503);
-    JsonNode rejected = accessLog.awaitEntry(second);
+    JsonNode rejected = ENTRIES.awaitEntry(second);
     assertFields(rejected, "outcome", "MESH-INGRESS-LIMIT", "client", "127.0.0.1");
     assertFields(rejected, "service", "errand");
     GATE.release(OutcomeService.OPEN);
     assertThat(first.get(20, SECONDS).statusCode()).isEqualTo(200);
-    JsonNode line = accessLog.awaitEntry(id);
+    JsonNode line = ENTRIES.awaitEntry(id);
     assertConsistentDurations(line);
     assertThat(line.get("served_ms").asDouble()).isPositive();
   }
@@ -249,7 +245,7 @@ class AccessLoggedMeshTest {
   }
 
   private JsonNode assertLogged(int actualStatus, int status, String outcome) {
-    JsonNode line = accessLog.awaitEntry(id);
+    JsonNode line = ENTRIES.awaitEntry(id);
     assertThat(actualStatus).as(line.toString()).isEqualTo(status);
     assertThat(line.get("status").asInt()).isEqualTo(status);
     assertFields(line, "outcome", outcome, "client", "127.0.0.1");

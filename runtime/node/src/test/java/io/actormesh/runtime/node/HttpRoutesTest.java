@@ -22,6 +22,7 @@ import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.test.CapturedLogs;
 import io.actormesh.test.ModuleFiles;
 import io.actormesh.test.RecordedSpans;
 import io.opentelemetry.api.trace.SpanKind;
@@ -53,6 +54,7 @@ import org.apache.pekko.http.javadsl.unmarshalling.Unmarshaller;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -86,7 +88,7 @@ class HttpRoutesTest {
           { allow = [anyone], routes = ["POST /hello", "/limited"] }
           { deny = ["identity:bob"], routes = ["GET /files/secret/*"] }
         ]
-        access-log { enabled = on, logger = off, file = "%s" }
+        access-log.enabled = on
       }
       actormesh.services.mirror {
         operations.describe { priority = high, deadline = 1 h }
@@ -96,17 +98,16 @@ class HttpRoutesTest {
 
   @TempDir static Path folder;
   private static MeshNode node;
-  private static AccessLogReader accessLog;
+
+  @RegisterExtension static final CapturedLogs ACCESS_LOG = CapturedLogs.of("actormesh.access");
+  private static final AccessLogReader ENTRIES = new AccessLogReader(ACCESS_LOG);
 
   @BeforeAll
   static void start() throws Exception {
     Files.writeString(Files.createDirectories(folder.resolve("secret")).resolve("a.txt"), "12345");
-    accessLog = new AccessLogReader(folder.resolve("access.log"));
     node =
         RoutesPage.builder()
-            .config(
-                ConfigFactory.parseString(
-                    SETTINGS.formatted(hash("ann"), hash("bob"), accessLog.file())))
+            .config(ConfigFactory.parseString(SETTINGS.formatted(hash("ann"), hash("bob"))))
             .environment(ENVIRONMENT)
             .openTelemetry(SPANS)
             .host(MIRROR, HttpRoutesTest::mirror)
@@ -285,7 +286,7 @@ class HttpRoutesTest {
             .header("X-Request-Id", "download")
             .header("traceparent", "00-" + trace + "-b7ad6b7169203331-01"));
 
-    JsonNode entry = accessLog.awaitEntry("download");
+    JsonNode entry = ENTRIES.awaitEntry("download");
     assertThat(entry.path("route").asText()).isEqualTo("(application)");
     assertThat(entry.path("caller").asText()).isEqualTo("ann");
     assertThat(entry.path("status").asInt()).isEqualTo(200);

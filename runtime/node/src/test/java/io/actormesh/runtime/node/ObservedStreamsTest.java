@@ -12,6 +12,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.client.MeshFuture;
+import io.actormesh.test.CapturedLogs;
 import io.actormesh.test.RecordedSpans;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.StatusCode;
@@ -28,7 +29,6 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.WebSocket;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -45,7 +45,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * Tests the access log entries and spans of streams that pass through an ingress to a service on
@@ -60,17 +60,16 @@ class ObservedStreamsTest {
   private static final AtomicInteger TRACES = new AtomicInteger();
   private static final String NDJSON = "application/x-ndjson";
 
-  @TempDir static Path folder;
-
   private static MeshNode ingress;
   private static MeshNode backend;
-  private static AccessLogReader accessLog;
+
+  @RegisterExtension static final CapturedLogs ACCESS_LOG = CapturedLogs.of("actormesh.access");
+  private static final AccessLogReader ENTRIES = new AccessLogReader(ACCESS_LOG);
 
   private final String trace = String.format("%032x", 0xdef0000L + TRACES.incrementAndGet());
 
   @BeforeAll
   static void start() {
-    accessLog = new AccessLogReader(folder.resolve("access.log"));
     ingress = node("ingress", "none", "").start();
     backend = node("back", "all", "127.0.0.1:" + ingress.clusterPort()).start();
     await().until(() -> ingress.services().lookup("brook").size() == 1);
@@ -84,11 +83,7 @@ class ObservedStreamsTest {
     environment.put("MESH_SEEDS", seeds);
     return MeshNode.builder()
         .config(
-            ConfigFactory.parseMap(
-                    Map.of(
-                        "actormesh.ingress.access-log.enabled", "on",
-                        "actormesh.ingress.access-log.logger", "off",
-                        "actormesh.ingress.access-log.file", accessLog.file().toString()))
+            ConfigFactory.parseMap(Map.of("actormesh.ingress.access-log.enabled", "on"))
                 .withFallback(ConfigFactory.load()))
         .environment(environment)
         .openTelemetry(SPANS)
@@ -106,7 +101,7 @@ class ObservedStreamsTest {
   @Test
   void completedStreamHasOneLogEntryAndFourSpans() throws Exception {
     byte[] body = get("three", NDJSON).readAllBytes();
-    JsonNode line = accessLog.awaitEntry(trace);
+    JsonNode line = ENTRIES.awaitEntry(trace);
     assertThat(line.get("status").asInt()).isEqualTo(200);
     assertThat(line.get("outcome").asText()).isEqualTo("OK");
     assertThat(line.get("stream").asText()).isEqualTo("completed");
@@ -130,7 +125,7 @@ class ObservedStreamsTest {
   @Test
   void serverSentEventsAreLoggedLikeOtherStreams() throws Exception {
     byte[] body = get("three", "text/event-stream").readAllBytes();
-    JsonNode line = accessLog.awaitEntry(trace);
+    JsonNode line = ENTRIES.awaitEntry(trace);
     assertThat(line.get("stream").asText()).isEqualTo("completed");
     assertThat(line.get("elements_out").asInt()).isEqualTo(3);
     assertThat(line.get("bytes_out").asInt()).isEqualTo(body.length);
@@ -139,7 +134,7 @@ class ObservedStreamsTest {
   @Test
   void webSocketHasOneLogEntryAndFourSpans() throws Exception {
     assertThat(webSocket("/brook/three")).hasSize(3).last().asString().contains("3");
-    JsonNode line = accessLog.awaitEntry(trace);
+    JsonNode line = ENTRIES.awaitEntry(trace);
     assertThat(line.get("status").asInt()).isEqualTo(101);
     assertThat(line.get("outcome").asText()).isEqualTo("OK");
     assertThat(line.get("stream").asText()).isEqualTo("completed");
@@ -160,7 +155,7 @@ class ObservedStreamsTest {
         .singleElement()
         .asString()
         .contains("3");
-    JsonNode line = accessLog.awaitEntry(trace);
+    JsonNode line = ENTRIES.awaitEntry(trace);
     assertThat(line.get("status").asInt()).isEqualTo(101);
     assertThat(line.get("stream").asText()).isEqualTo("completed");
     assertThat(line.get("elements_in").asInt()).isEqualTo(2);
@@ -218,9 +213,9 @@ class ObservedStreamsTest {
         assertThat(span(name).getStatus().getStatusCode()).isEqualTo(StatusCode.UNSET);
       }
       assertThat(SPANS.inTrace(trace)).hasSize(3);
-      assertThat(accessLog.entries(trace)).isEmpty();
+      assertThat(ENTRIES.entries(trace)).isEmpty();
     }
-    JsonNode line = accessLog.awaitEntry(trace);
+    JsonNode line = ENTRIES.awaitEntry(trace);
     assertThat(line.get("status").asInt()).isEqualTo(200);
     assertThat(line.get("stream").asText()).isEqualTo("cancelled");
     assertThat(line.get("elements_out").asInt()).isEqualTo(2);
@@ -235,7 +230,7 @@ class ObservedStreamsTest {
     try (InputStream body = get("broken", NDJSON)) {
       assertThatThrownBy(body::readAllBytes).isInstanceOf(IOException.class);
     }
-    JsonNode line = accessLog.awaitEntry(trace);
+    JsonNode line = ENTRIES.awaitEntry(trace);
     assertThat(line.get("status").asInt()).isEqualTo(200);
     assertThat(line.get("outcome").asText()).isEqualTo("MESH-SERVICE-FAILED");
     assertThat(line.get("stream").asText()).isEqualTo("failed");
@@ -250,7 +245,7 @@ class ObservedStreamsTest {
   @Test
   void rejectedStreamFailsCallAttemptAndServerSpans() throws Exception {
     assertThat(get("dry", NDJSON).readAllBytes()).isNotEmpty();
-    JsonNode line = accessLog.awaitEntry(trace);
+    JsonNode line = ENTRIES.awaitEntry(trace);
     assertThat(line.get("status").asInt()).isEqualTo(422);
     assertThat(line.get("outcome").asText()).isEqualTo("MESH-REJECTED");
     assertThat(line.get("stream").asText()).isEqualTo("refused");
@@ -266,7 +261,7 @@ class ObservedStreamsTest {
             .header("Content-Type", NDJSON)
             .POST(BodyPublishers.ofString("{\"number\":1}\n{\"number\":2}\n"));
     assertThat(CLIENT.send(request.build(), BodyHandlers.ofString()).body()).contains("3");
-    JsonNode line = accessLog.awaitEntry(trace);
+    JsonNode line = ENTRIES.awaitEntry(trace);
     assertThat(line.get("stream").asText()).isEqualTo("completed");
     assertThat(line.get("elements_in").asInt()).isEqualTo(2);
     assertThat(line.get("served_ms").asDouble()).isNotNegative();

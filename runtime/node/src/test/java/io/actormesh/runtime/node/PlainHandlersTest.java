@@ -13,6 +13,7 @@ import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.ingress.RouteException;
 import io.actormesh.runtime.ingress.RouteRequest;
+import io.actormesh.test.CapturedLogs;
 import io.actormesh.test.RecordedSpans;
 import io.opentelemetry.api.trace.SpanKind;
 import java.io.IOException;
@@ -49,6 +50,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -78,7 +80,7 @@ class PlainHandlersTest {
         access.rules = [
           { deny = ["identity:bob"], routes = ["GET /files/secret/*", "GET /things/{id}", "greeter/*"] }
         ]
-        access-log { enabled = on, logger = off, file = "%s" }
+        access-log.enabled = on
       }
       actormesh.services.http-handlers.throttle.limits = [
         { name = pings, when { route = "POST /limited" }, key = client, rate = 1 }
@@ -91,17 +93,16 @@ class PlainHandlersTest {
 
   @TempDir static Path folder;
   private static MeshNode node;
-  private static AccessLogReader accessLog;
+
+  @RegisterExtension static final CapturedLogs ACCESS_LOG = CapturedLogs.of("actormesh.access");
+  private static final AccessLogReader ENTRIES = new AccessLogReader(ACCESS_LOG);
 
   @BeforeAll
   static void start() throws Exception {
     Files.writeString(Files.createDirectories(folder.resolve("secret")).resolve("a.txt"), "12345");
-    accessLog = new AccessLogReader(folder.resolve("access.log"));
     MeshNodeBuilder builder =
         HandlersPage.builder(folder)
-            .config(
-                ConfigFactory.parseString(
-                    SETTINGS.formatted(hash("ann"), hash("bob"), accessLog.file())))
+            .config(ConfigFactory.parseString(SETTINGS.formatted(hash("ann"), hash("bob"))))
             .environment(ENVIRONMENT)
             .openTelemetry(SPANS)
             .host(USERS, PlainHandlersTest::users)
@@ -334,7 +335,7 @@ class PlainHandlersTest {
             .header("X-Request-Id", "hello")
             .header("traceparent", "00-" + trace + "-b7ad6b7169203331-01"));
 
-    JsonNode entry = accessLog.awaitEntry("hello");
+    JsonNode entry = ENTRIES.awaitEntry("hello");
     assertThat(entry.path("route").asText()).isEqualTo("GET /hello/{name}");
     await()
         .until(

@@ -390,23 +390,11 @@ public record NodeSettings(
    * @param sample the fraction of ordinary requests that are logged, from 0 to 1
    * @param failures whether requests with a status of 400 or higher are always logged
    * @param slowAfter the duration above which requests are always logged
-   * @param logger whether lines are written to the {@code actormesh.access} logger
-   * @param file the file that lines are written to, if any
-   * @param maxFileSize the size at which the file is rotated, in bytes
-   * @param maxFiles the maximum number of files to keep, including the current one
    * @param queue the maximum number of queued lines; further lines are dropped and counted
    * @hidden
    */
   public record AccessLog(
-      boolean enabled,
-      double sample,
-      boolean failures,
-      Duration slowAfter,
-      boolean logger,
-      Optional<Path> file,
-      long maxFileSize,
-      int maxFiles,
-      int queue) {}
+      boolean enabled, double sample, boolean failures, Duration slowAfter, int queue) {}
 
   /**
    * The TLS settings of an HTTP port.

@@ -1,6 +1,5 @@
 package io.actormesh.runtime.config;
 
-import java.nio.file.Path;
 import java.time.Duration;
 
 /** Reads the tracing and access log settings. */
@@ -45,10 +44,6 @@ final class ObservabilityKeys {
         log.ratio("sample"),
         log.flag("failures"),
         log.duration("slow-after", Duration.ZERO, Duration.ofHours(1)),
-        log.flag("logger"),
-        log.optionalString("file", TextRule.PATH).map(Path::of),
-        log.bytes("max-file-size", 64 * 1024, 1024 * 1024 * MIB),
-        log.integer("max-files", 1, 1000),
         log.integer("queue", 16, MAX_QUEUE_SIZE));
   }
 }

@@ -35,6 +35,9 @@ public final class SettingsMigration {
   private static final String BIND =
       "Bind every call with onBehalfOf(replyTo), forRequest(request) or asService()";
 
+  private static final String APPENDER =
+      "Give the logger actormesh.access a rolling file appender with the pattern %msg%n";
+
   private static final List<Row> TABLE =
       List.of(
           new RemovedKey(
@@ -63,6 +66,10 @@ public final class SettingsMigration {
               "ingress.auth.recheck-streams",
               "on",
               "Let the clients of streams and WebSockets reconnect when their credentials expire"),
+          new RemovedKey("ingress.access-log.logger", "on", APPENDER),
+          new RemovedKey("ingress.access-log.file", "", APPENDER),
+          new RemovedKey("ingress.access-log.max-file-size", "64 MiB", APPENDER),
+          new RemovedKey("ingress.access-log.max-files", "5", APPENDER),
           new RemovedKey(
               "state.purity-check",
               "strict",
@@ -134,7 +141,8 @@ public final class SettingsMigration {
               path,
               origin,
               "the setting has been removed, so the value %s is not supported (expected: %s, which has no effect)"
-                  .formatted(ParseResult.render(value), removed.onlyValue()),
+                  .formatted(
+                      ParseResult.render(value), ConfigUtil.quoteString(removed.onlyValue())),
               removed.step() + ". Then remove the setting." + SEE));
     }
     return config.withoutPath(path);

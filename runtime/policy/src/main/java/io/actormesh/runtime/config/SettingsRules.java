@@ -28,7 +28,6 @@ final class SettingsRules {
     rules.checkArbiter();
     AdminRules.check(settings, root);
     rules.checkDocsRequireOpenApi();
-    rules.checkAccessLogOutput();
     rules.checkSpanBatchSize();
     if (settings.profile() == NodeSettings.Profile.PROD) {
       rules.checkNoLoopbackInProd();
@@ -173,20 +172,6 @@ final class SettingsRules {
           "ingress.openapi.enabled",
           "the /docs page requires /openapi.json, which is disabled",
           "Set ingress.openapi.enabled = on, or ingress.docs.enabled = off");
-    }
-  }
-
-  private void checkAccessLogOutput() {
-    NodeSettings.AccessLog log = settings.ingress().accessLog();
-    if (root.isValid("ingress.access-log.logger", "ingress.access-log.enabled")
-        && log.enabled()
-        && !log.logger()
-        && log.file().isEmpty()) {
-      root.rejectEither(
-          "ingress.access-log.logger",
-          "ingress.access-log.file",
-          "the access log is enabled, but neither a logger nor a file is configured as its output",
-          "Set ingress.access-log.logger = on, or set ingress.access-log.file to a path");
     }
   }
 

@@ -37,6 +37,7 @@ class SettingsMigrationTest {
         "discovery.replace-silent-nodes = no",
         "ingress.limit-file-streams = true",
         "ingress.auth.recheck-streams = on",
+        "ingress.access-log { logger = on, file = \"\", max-file-size = 64 MiB, max-files = 5 }",
         "state.purity-check = strict"
       })
   void removedSettingWithItsOnlyValueHasNoEffect(String setting) {
@@ -64,6 +65,10 @@ class SettingsMigrationTest {
     "discovery.replace-silent-nodes, on, max-time-without-arbiter",
     "ingress.limit-file-streams, off, Declare maxBody",
     "ingress.auth.recheck-streams, false, reconnect",
+    "ingress.access-log.logger, off, rolling file appender",
+    "ingress.access-log.file, access.log, rolling file appender",
+    "ingress.access-log.max-file-size, 1 GiB, rolling file appender",
+    "ingress.access-log.max-files, 9, rolling file appender",
     "state.purity-check, warn, only in its fold",
     "discovery.outsider, serve, Open the cluster ports",
     "ingress.unknown-outcome-status, stateful, status 520",

@@ -126,7 +126,6 @@ final class StreamedUpload<C> {
   private StreamedFile.Fields fieldsBefore(BodyPart.Start file, FormParts form) {
     BodyValues values = new BodyValues(route, exchange.request);
     try {
-      // Even invalid text may become valid through a later _charset_.
       values.addAll(form);
       if (values.isFinal()) {
         return StreamedFile.Fields.FINAL;

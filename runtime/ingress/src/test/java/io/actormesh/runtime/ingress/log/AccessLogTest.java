@@ -13,10 +13,9 @@ import io.actormesh.runtime.ingress.request.RequestRecords;
 import io.actormesh.runtime.telemetry.CallMetrics;
 import io.actormesh.runtime.telemetry.OutputStats;
 import io.actormesh.runtime.telemetry.TelemetrySettings;
+import io.actormesh.test.CapturedLogs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -24,7 +23,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -32,21 +30,21 @@ import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 class AccessLogTest {
 
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Instant NOW = Instant.parse("2031-02-03T04:05:06.007Z");
 
-  @TempDir Path folder;
+  @RegisterExtension final CapturedLogs accessLog = CapturedLogs.of("actormesh.access");
 
   private final OutputStats stats =
       new CallMetrics(Ticker.system(), TelemetrySettings.DEFAULTS).output("access-log");
 
   @Test
   void logsOneLinePerRequestForEveryOutcome() throws Exception {
-    AccessLog log = AccessLog.start(settings(1, 1 << 20, 2), new Random(1), stats);
+    AccessLog log = AccessLog.start(settings(1), new Random(1), stats);
     RequestRecords records =
         RequestRecords.of(log, null, InstantSource.fixed(NOW), Ticker.system());
     try (IngressFixture ingress =
@@ -73,7 +71,7 @@ class AccessLogTest {
 
   @Test
   void logsAndCountsRequestWithFramingError() throws Exception {
-    AccessLog log = AccessLog.start(settings(1, 1 << 20, 2), new Random(1), stats);
+    AccessLog log = AccessLog.start(settings(1), new Random(1), stats);
     RequestRecords records =
         RequestRecords.of(log, null, InstantSource.fixed(NOW), Ticker.system());
     try (IngressFixture ingress =
@@ -105,7 +103,7 @@ class AccessLogTest {
     expectedByRequestLine.put(
         "GET " + target + " HTTP/1.1", "414 GET " + target.substring(0, 2048) + "… - HTTP/1.1");
     expectedByRequestLine.put("{\"pin\": \"hidden\", \"path\": \"/a\"}", "400 - - - -");
-    AccessLog log = AccessLog.start(settings(0, 1 << 20, 2), new Random(1), stats);
+    AccessLog log = AccessLog.start(settings(0), new Random(1), stats);
     RequestRecords records =
         RequestRecords.of(log, null, InstantSource.fixed(NOW), Ticker.system());
     try (IngressFixture ingress =
@@ -142,46 +140,11 @@ class AccessLogTest {
 
   @Test
   void samplingDoesNotApplyToFailedOrSlowRequests() {
-    AccessLog log = AccessLog.start(settings(0, 1 << 20, 2), new Random(1), stats);
+    AccessLog log = AccessLog.start(settings(0), new Random(1), stats);
     assertThat(log.shouldLog(false, 1_000_000)).isFalse();
     assertThat(log.shouldLog(true, 1_000_000)).isTrue();
     assertThat(log.shouldLog(false, 1_000_000_000)).isTrue();
     var unused = log.close(Duration.ZERO);
-  }
-
-  @Test
-  void rotatesFileAtSizeLimit() throws IOException {
-    Path file = folder.resolve("rotating.log");
-    try (RotatingFile rotating = new RotatingFile(file, 10, 3)) {
-      for (String line : List.of("aaaaaaa", "bbbbbbb", "ccccccc", "ddddddd")) {
-        rotating.write(List.of(line));
-      }
-    }
-    assertThat(file).hasContent("ddddddd");
-    assertThat(folder.resolve("rotating.log.1")).hasContent("ccccccc");
-    assertThat(folder.resolve("rotating.log.2")).hasContent("bbbbbbb");
-    assertThat(folder.resolve("rotating.log.3")).doesNotExist();
-  }
-
-  @Test
-  void reopensFileAfterItIsMovedOrDeleted() throws IOException {
-    Path file = folder.resolve("moved.log");
-    try (RotatingFile log = new RotatingFile(file, 1_000, 3)) {
-      log.write(List.of("a"));
-      Files.move(file, folder.resolve("moved.log.old"));
-      log.write(List.of("b"));
-      assertThat(file).hasContent("b");
-      Files.delete(file);
-      log.write(List.of("c"));
-      // Simulate logrotate's "create" option, which moves the file and creates an empty
-      // replacement.
-      Files.move(file, folder.resolve("moved.log.older"));
-      Files.createFile(file);
-      log.write(List.of("d"));
-    }
-    assertThat(file).hasContent("d");
-    assertThat(folder.resolve("moved.log.old")).hasContent("a");
-    assertThat(folder.resolve("moved.log.older")).hasContent("c");
   }
 
   @Property(tries = 500, seed = "1")
@@ -211,22 +174,13 @@ class AccessLogTest {
     assertThat(read.get("total_ms").decimalValue().toPlainString()).isEqualTo("0.001");
   }
 
-  private NodeSettings.AccessLog settings(double sample, long maxBytes, int files) {
-    return new NodeSettings.AccessLog(
-        true,
-        sample,
-        true,
-        Duration.ofSeconds(1),
-        false,
-        Optional.of(folder.resolve("access.log")),
-        maxBytes,
-        files,
-        100);
+  private static NodeSettings.AccessLog settings(double sample) {
+    return new NodeSettings.AccessLog(true, sample, true, Duration.ofSeconds(1), 100);
   }
 
   private List<JsonNode> lines(AccessLog log, int expected) throws Exception {
     log.flush(Duration.ofSeconds(10)).toCompletableFuture().get(10, TimeUnit.SECONDS);
-    List<String> lines = Files.readAllLines(folder.resolve("access.log"));
+    List<String> lines = accessLog.messages();
     assertThat(lines).hasSize(expected);
     return lines.stream().map(AccessLogTest::read).toList();
   }
