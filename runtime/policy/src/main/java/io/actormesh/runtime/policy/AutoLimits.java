@@ -4,22 +4,14 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The settings of a {@link ServicePolicy} that are {@code auto}. Such a limit always keeps a
  * reserve for other callers, whereas a sole caller gets all of a configured limit. {@link
  * ServiceModes} interprets the settings that are not limits.
- *
- * @hidden
  */
-@ApiStatus.Internal
 public record AutoLimits(Set<Setting> settings) {
-  /**
-   * A setting that accepts {@code auto}.
-   *
-   * @hidden
-   */
+  /** A setting that accepts {@code auto}. */
   public enum Setting {
     CALLER_IN_FLIGHT,
     INSTANCE_IN_FLIGHT,

@@ -7,7 +7,6 @@ import io.actormesh.throttle.Rate;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,12 +49,7 @@ public record CallLimit(
     return CallLimits.KEY + "." + name;
   }
 
-  /**
-   * Returns whether this limit applies to the given call.
-   *
-   * @hidden
-   */
-  @ApiStatus.Internal
+  /** Returns whether this limit applies to the given call. */
   public boolean matches(RoutedCall call, @Nullable String route) {
     return CallMatches.matchesRoute(route, routes) && when.matches(call);
   }
@@ -90,9 +84,7 @@ public record CallLimit(
      * Returns a hash of the call's key value. All calls without a value have the same hash.
      *
      * @param client the hash of the call's client
-     * @hidden
      */
-    @ApiStatus.Internal
     public int of(RoutedCall call, int client) {
       return attribute.isEmpty() ? client : Long.hashCode(attribute.get().hash(call));
     }

@@ -26,7 +26,6 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Resolves the policies in {@code actormesh.services { … }}. The layers, from lowest to highest
@@ -97,10 +96,7 @@ public final class ConfiguredPolicies implements Policies {
   /**
    * Returns the policy of an external service. If this node has a contract with the same name, the
    * section in {@code actormesh.services} belongs to the contract and does not apply.
-   *
-   * @hidden
    */
-  @ApiStatus.Internal
   public synchronized PublishedPolicy ofExternal(String service, ExternalDefaults defaults) {
     Function<PolicyConfig, ResolvedPolicy> resolver =
         current -> current.resolveExternal(service, defaults, !serves(service));
@@ -114,9 +110,7 @@ public final class ConfiguredPolicies implements Policies {
    *
    * @throws ConfigurationException if the configuration refers to an operation that is not in the
    *     contract
-   * @hidden
    */
-  @ApiStatus.Internal
   public void register(String service, Collection<OperationDefaults> operations) {
     Findings findings = new Findings();
     register(service, operations, findings);
@@ -126,10 +120,7 @@ public final class ConfiguredPolicies implements Policies {
   /**
    * Registers a contract and adds any problems to {@code findings} instead of throwing. The
    * contract is not registered if there are errors.
-   *
-   * @hidden
    */
-  @ApiStatus.Internal
   public void register(
       String service, Collection<OperationDefaults> operations, Findings findings) {
     register(service, operations, path -> true, findings);
@@ -141,9 +132,7 @@ public final class ConfiguredPolicies implements Policies {
    *
    * @param fields tests whether a message of the contract has a single value at a path such as
    *     {@code customer.id}; rules that refer to any other path are errors
-   * @hidden
    */
-  @ApiStatus.Internal
   public synchronized void register(
       String service,
       Collection<OperationDefaults> operations,
@@ -162,12 +151,7 @@ public final class ConfiguredPolicies implements Policies {
     }
   }
 
-  /**
-   * {@inheritDoc}
-   *
-   * @hidden
-   */
-  @ApiStatus.Internal
+  /** {@inheritDoc} */
   @Override
   public void registerClient(ServiceContract<?> contract) {
     List<OperationDefaults> operations = OperationDefaults.of(contract);
@@ -283,9 +267,7 @@ public final class ConfiguredPolicies implements Policies {
    * @param switchRoutes runs while both the added and the removed sections apply, so that no route
    *     is ever without its policy. If it throws, the previous files are restored
    * @throws ConfigurationException if the files conflict with the overrides
-   * @hidden
    */
-  @ApiStatus.Internal
   public void reload(ConfiguredPolicies next, Runnable switchRoutes) {
     Config previous = files;
     Map<String, ConfigValue> both = new TreeMap<>(previous.getObject(SECTION));
@@ -326,9 +308,7 @@ public final class ConfiguredPolicies implements Policies {
    * Returns the policies that {@link #overlay} would produce, without applying them.
    *
    * @return the policies that would change, by service name
-   * @hidden
    */
-  @ApiStatus.Internal
   public synchronized Map<String, Prospect> preview(
       Map<String, Config> sections, Findings findings) {
     PolicyConfig next = readAndValidate(sections, findings);
@@ -409,10 +389,7 @@ public final class ConfiguredPolicies implements Policies {
   /**
    * Returns the effective policy of a service in the form that {@link #preview} uses for a proposed
    * policy.
-   *
-   * @hidden
    */
-  @ApiStatus.Internal
   public Prospect present(String service) {
     KnownService entry = displayedEntry(service);
     return new Prospect(
@@ -474,9 +451,7 @@ public final class ConfiguredPolicies implements Policies {
    *
    * @param statefulServices tests whether a service is keyed, a singleton or external
    * @param operations the operations with actor references, by service
-   * @hidden
    */
-  @ApiStatus.Internal
   public synchronized void keepLocal(
       Predicate<String> statefulServices, Map<String, Set<String>> operations, Findings findings) {
     stateful = stateful.or(statefulServices);
@@ -502,10 +477,7 @@ public final class ConfiguredPolicies implements Policies {
   /**
    * Returns whether an operation has exactly one reply and no streams. Returns true if this node
    * does not know the operation.
-   *
-   * @hidden
    */
-  @ApiStatus.Internal
   public synchronized boolean isUnary(String service, String operation) {
     OperationDefaults declared = contractOf(service).get(operation);
     return declared == null || declared.unary();
@@ -521,42 +493,22 @@ public final class ConfiguredPolicies implements Policies {
     }
   }
 
-  /**
-   * Returns the policy of a mesh service that has no section.
-   *
-   * @hidden
-   */
-  @ApiStatus.Internal
+  /** Returns the policy of a mesh service that has no section. */
   public ServicePolicy defaults() {
     return config.resolve("default", Map.of()).policy();
   }
 
-  /**
-   * Returns the current policy of a mesh service or an external service.
-   *
-   * @hidden
-   */
-  @ApiStatus.Internal
+  /** Returns the current policy of a mesh service or an external service. */
   public ServicePolicy current(String service) {
     return displayedEntry(service).current();
   }
 
-  /**
-   * Returns whether the section of an external service or of its operation sets a deadline.
-   *
-   * @hidden
-   */
-  @ApiStatus.Internal
+  /** Returns whether the section of an external service or of its operation sets a deadline. */
   public boolean setsExternalDeadline(String service, String operation) {
     return !serves(service) && config.setsDeadline(service, operation);
   }
 
-  /**
-   * {@inheritDoc}
-   *
-   * @hidden
-   */
-  @ApiStatus.Internal
+  /** {@inheritDoc} */
   @Override
   public boolean hasConfiguredDeadline(String service, String operation) {
     Duration builtIn =

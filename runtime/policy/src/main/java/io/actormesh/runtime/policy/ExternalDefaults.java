@@ -7,15 +7,11 @@ import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.config.StrictConfig;
 import java.time.Duration;
 import java.util.Map;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The policy values that {@code actormesh.external.<service>} defines. They override {@code
  * services.default} and are overridden by {@code services.<service>}.
- *
- * @hidden
  */
-@ApiStatus.Internal
 public record ExternalDefaults(
     Duration deadline, int maxAttempts, int maxInFlight, boolean autoMaxInFlight) {
 

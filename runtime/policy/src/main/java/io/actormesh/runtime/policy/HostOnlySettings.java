@@ -6,14 +6,8 @@ import io.actormesh.router.traffic.TrafficRule;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jetbrains.annotations.ApiStatus;
 
-/**
- * Finds the settings in the policy of an external service that only a host could apply.
- *
- * @hidden
- */
-@ApiStatus.Internal
+/** Finds the settings in the policy of an external service that only a host could apply. */
 public final class HostOnlySettings {
 
   private static final Pattern KEYS =

@@ -6,7 +6,6 @@ import io.actormesh.runtime.contract.ServiceContract;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The defaults that a contract sets for an operation. They override {@code services.default} and
@@ -18,9 +17,7 @@ import org.jetbrains.annotations.ApiStatus;
  * @param priority the priority, or empty if the contract does not set one
  * @param idempotent whether the contract declares the operation idempotent
  * @param unary whether the operation has exactly one reply and no streams
- * @hidden
  */
-@ApiStatus.Internal
 public record OperationDefaults(
     String service,
     String operation,

@@ -2,14 +2,8 @@ package io.actormesh.runtime.policy;
 
 import java.util.List;
 import java.util.Locale;
-import org.jetbrains.annotations.ApiStatus;
 
-/**
- * The names by which access rules refer to operations that no contract declares.
- *
- * @hidden
- */
-@ApiStatus.Internal
+/** The names by which access rules refer to operations that no contract declares. */
 public final class OperationNames {
 
   /** Listing the keys, events and reminders of a service's entities. */

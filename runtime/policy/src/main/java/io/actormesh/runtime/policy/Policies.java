@@ -1,7 +1,6 @@
 package io.actormesh.runtime.policy;
 
 import io.actormesh.runtime.contract.ServiceContract;
-import org.jetbrains.annotations.ApiStatus;
 
 /** Provides the published policies to the call path. Thread-safe. */
 public interface Policies {
@@ -12,20 +11,12 @@ public interface Policies {
    */
   PublishedPolicy of(String service);
 
-  /**
-   * Applies the defaults of a contract for which this node has created a client.
-   *
-   * @hidden
-   */
-  @ApiStatus.Internal
+  /** Applies the defaults of a contract for which this node has created a client. */
   default void registerClient(ServiceContract<?> contract) {}
 
   /**
    * Returns whether a setting, a contract or an operator has chosen the deadline of an operation.
-   *
-   * @hidden
    */
-  @ApiStatus.Internal
   default boolean hasConfiguredDeadline(String service, String operation) {
     return true;
   }

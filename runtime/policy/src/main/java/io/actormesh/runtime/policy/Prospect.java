@@ -1,7 +1,6 @@
 package io.actormesh.runtime.policy;
 
 import java.util.Set;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A current or proposed policy with the origins of its values.
@@ -10,9 +9,7 @@ import org.jetbrains.annotations.ApiStatus;
  * @param idempotent the operations that the contract declares idempotent
  * @param external whether the policy belongs to an external service, which has neither a contract
  *     nor endpoints in the registry
- * @hidden
  */
-@ApiStatus.Internal
 public record Prospect(
     ServicePolicy policy, EffectivePolicy effective, Set<String> idempotent, boolean external) {
 

@@ -7,7 +7,6 @@ import io.actormesh.throttle.Rate;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,10 +30,7 @@ public record QuotaRule(
   /**
    * Returns whether this quota applies to the given call. The route is {@code null} if the call did
    * not arrive through an ingress.
-   *
-   * @hidden
    */
-  @ApiStatus.Internal
   public boolean matches(RoutedCall call, @Nullable String route) {
     return CallMatches.matchesRoute(route, routes) && when.matches(call);
   }

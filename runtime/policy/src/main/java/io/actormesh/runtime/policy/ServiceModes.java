@@ -1,31 +1,19 @@
 package io.actormesh.runtime.policy;
 
 import io.actormesh.runtime.policy.AutoLimits.Setting;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The encoding and threading modes of a service. Unlike the components of {@link ServicePolicy},
  * these values distinguish {@code auto} from the explicit value to which it resolves.
- *
- * @hidden
  */
-@ApiStatus.Internal
 public record ServiceModes(Encoding encoding, Threads threads) {
-  /**
-   * The choice of a wire format.
-   *
-   * @hidden
-   */
+  /** The choice of a wire format. */
   public enum Encoding {
     COMPACT_IF_POSSIBLE,
     CONFIGURED
   }
 
-  /**
-   * The threads that run the handlers.
-   *
-   * @hidden
-   */
+  /** The threads that run the handlers. */
   public enum Threads {
     INLINE_OR_SHARED_POOL,
     SHARED_POOL,

@@ -9,7 +9,6 @@ import io.actormesh.router.traffic.TrafficRule;
 import io.actormesh.runtime.call.Priority;
 import java.util.List;
 import java.util.stream.Stream;
-import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,10 +55,7 @@ public record TrafficPolicy(
 
   /**
    * Returns the priority of the first rule that matches a call, or {@code null} if no rule matches.
-   *
-   * @hidden
    */
-  @ApiStatus.Internal
   public @Nullable Priority priority(RoutedCall call) {
     for (int i = 0; i < priorities.size(); i++) {
       PriorityRule rule = priorities.get(i);
