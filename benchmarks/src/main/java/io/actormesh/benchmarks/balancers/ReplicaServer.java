@@ -7,6 +7,7 @@ import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.host.MeshReplies;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
+import io.actormesh.runtime.node.ServiceClients;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -85,18 +86,31 @@ public final class ReplicaServer {
         ServiceContract<Work> contract = scenario.contract(mode);
         node.config(
             ConfigFactory.parseMap(
-                    Map.of(
-                        "balance.locality.mode",
-                        mode.name().toLowerCase(Locale.ROOT),
-                        "instances",
-                        scenario == Scenario.BLOCKING ? "auto" : "1"))
+                    Map.of("balance.locality.mode", mode.name().toLowerCase(Locale.ROOT)))
                 .atPath("actormesh.services." + contract.name()));
-        if (scenario != Scenario.COLD || !seeds.isEmpty()) {
+        if (scenario == Scenario.BLOCKING) {
+          node.hostWith(contract, clients -> function(clients, contract, seeds.isEmpty()));
+        } else if (scenario != Scenario.COLD || !seeds.isEmpty()) {
           node.host(contract, () -> behavior(scenario, seeds.isEmpty()));
         }
       }
     }
     return node.start();
+  }
+
+  /** Returns the service as a function, because one actor could not serve its load. */
+  private static Behavior<Work> function(
+      ServiceClients clients, ServiceContract<Work> contract, boolean first) {
+    return clients
+        .handlers(contract)
+        .on(
+            Work.class,
+            Work::replyTo,
+            (work, unused) -> {
+              TimeUnit.NANOSECONDS.sleep(work.nanos());
+              return first;
+            })
+        .build();
   }
 
   static Behavior<Work> behavior(Scenario scenario, boolean first) {

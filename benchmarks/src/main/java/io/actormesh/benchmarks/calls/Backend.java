@@ -44,8 +44,7 @@ public final class Backend {
                     "MESH_HTTP_PORT", "",
                     "MESH_ADMIN_PORT", "0",
                     "MESH_SEEDS", "127.0.0.1:" + seed))
-            .host(Echo.POOL, Echo::create)
-            .host(Echo.LOOP, Echo::create)
+            .host(Echo.CONTRACT, Echo::create)
             .host(StreamingService.CONTRACT, StreamingService::create)
             .start();
     return () -> node.kill();

@@ -10,8 +10,7 @@ public final class BenchConfig {
 
   /** Returns the configuration of an Actormesh node with default settings. */
   public static Config mesh() {
-    return ConfigFactory.parseString(
-            "actormesh.services.echo-loop.execution = auto\npekko.loglevel = WARNING")
+    return ConfigFactory.parseString("pekko.loglevel = WARNING")
         .withFallback(ConfigFactory.load())
         .resolve();
   }

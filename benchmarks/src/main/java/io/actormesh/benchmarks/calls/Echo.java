@@ -11,10 +11,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  */
 public final class Echo {
 
-  public static final ServiceContract<Command> POOL =
-      ServiceContract.of("echo-pool", Command.class);
-  public static final ServiceContract<Command> LOOP =
-      ServiceContract.of("echo-loop", Command.class);
+  public static final ServiceContract<Command> CONTRACT = ServiceContract.of("echo", Command.class);
   public static final String TEXT = "The quick brown fox jumps over the lazy dog 123";
 
   /** The protocol. It extends {@link Wire} only because plain Pekko needs a serializer binding. */

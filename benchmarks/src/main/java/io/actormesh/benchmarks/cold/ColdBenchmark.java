@@ -38,8 +38,8 @@ public final class ColdBenchmark {
     measureStartup(starts);
     System.out.printf("%n%-28s %12s %12s %8s%n", "full load, requests/s", "first 10 s", "warm", "");
     measureFullLoad("bare Pekko HTTP", "bare", "/", warmUpSeconds);
-    measureFullLoad("mesh node, profile dev", "local", "/pool", warmUpSeconds);
-    measureFullLoad("mesh node, profile prod", "local", "/pool", warmUpSeconds, WARM_UP);
+    measureFullLoad("mesh node, profile dev", "local", "/echo", warmUpSeconds);
+    measureFullLoad("mesh node, profile prod", "local", "/echo", warmUpSeconds, WARM_UP);
     System.out.printf("%n%-28s %12s %12s%n", "400 requests/s, p99 in ms", "first 30 s", "later");
     warmClient();
     measureNormalLoad("mesh node, profile dev");

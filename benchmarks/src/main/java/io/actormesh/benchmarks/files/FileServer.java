@@ -57,7 +57,7 @@ public final class FileServer {
   private static String startNode() {
     MeshNode node =
         MeshNode.builder()
-            .config(ConfigFactory.parseString("actormesh { services.files.deadline = 5 min }"))
+            .config(ConfigFactory.parseString("actormesh.services.files.deadline = 5 min"))
             .hostWith(
                 CONTRACT,
                 clients -> Behaviors.setup(context -> service(clients, context.getSystem())))

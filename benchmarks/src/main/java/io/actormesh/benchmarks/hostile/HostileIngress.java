@@ -24,9 +24,9 @@ public final class HostileIngress {
         MeshNode.builder()
             .config(BenchConfig.mesh())
             .environment(Map.of("MESH_PORT", "0", "MESH_HTTP_PORT", "0", "MESH_ADMIN_PORT", "0"))
-            .host(Echo.POOL, Echo::create)
+            .host(Echo.CONTRACT, Echo::create)
             .host(StreamingService.CONTRACT, StreamingService::create)
-            .expose(Echo.POOL, http -> http.post(ECHO, Echo.Say.class))
+            .expose(Echo.CONTRACT, http -> http.post(ECHO, Echo.Say.class))
             .expose(
                 StreamingService.CONTRACT,
                 http ->

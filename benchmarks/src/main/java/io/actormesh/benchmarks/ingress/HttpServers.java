@@ -62,8 +62,7 @@ public final class HttpServers {
     return switch (kind) {
       case "bare" -> bare();
       case "cluster" -> cluster();
-      case "local" ->
-          ports(ingress().host(Echo.POOL, Echo::create).host(Echo.LOOP, Echo::create).start());
+      case "local" -> ports(ingress().host(Echo.CONTRACT, Echo::create).start());
       case "remote" -> ports(ingress().start());
       default -> throw new IllegalArgumentException(kind);
     };
@@ -73,8 +72,7 @@ public final class HttpServers {
     return MeshNode.builder()
         .config(BenchConfig.mesh())
         .environment(Map.of("MESH_PORT", "0", "MESH_HTTP_PORT", "0", "MESH_ADMIN_PORT", "0"))
-        .expose(Echo.POOL, http -> http.get("/pool", Echo.Say.class))
-        .expose(Echo.LOOP, http -> http.get("/loop", Echo.Say.class));
+        .expose(Echo.CONTRACT, http -> http.get("/echo", Echo.Say.class));
   }
 
   private static String proxy(String upstreamPort, int count) {

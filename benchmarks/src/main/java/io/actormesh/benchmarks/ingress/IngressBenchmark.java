@@ -92,12 +92,8 @@ public final class IngressBenchmark {
       all.add(bare(BARE, tool, bare, 0, bareServers));
       all.add(bare("  with a unique header", tool, bare, 1, bareServers));
       all.add(bare("  from another thread", tool, bare, 2, bareServers));
-      for (String execution : List.of("pool", "loop")) {
-        String path = "/" + execution;
-        String kind = execution.equals("pool") ? ", dispatcher" : ", event loop";
-        all.add(contender("same node" + kind, tool, local, path, localServers));
-        all.add(contender("other nodes" + kind, tool, remote, path, remoteServers));
-      }
+      all.add(contender("same node", tool, local, localServers));
+      all.add(contender("other nodes", tool, remote, remoteServers));
       nginx.ifPresent(proxy -> all.add(proxy.contender(tool)));
     }
     awaitResponsive(all);
@@ -129,9 +125,9 @@ public final class IngressBenchmark {
   }
 
   private static Contender contender(
-      String name, LoadTool tool, Backends.Running server, String path, Servers servers) {
+      String name, LoadTool tool, Backends.Running server, Servers servers) {
     String port = server.readyInfo().split(" ", -1)[0];
-    return new Contender(name, tool, "http://127.0.0.1:" + port + path + QUERY, servers);
+    return new Contender(name, tool, "http://127.0.0.1:" + port + "/echo" + QUERY, servers);
   }
 
   private static Contender bare(

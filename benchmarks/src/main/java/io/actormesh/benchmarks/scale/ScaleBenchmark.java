@@ -100,7 +100,7 @@ public final class ScaleBenchmark {
     Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
     OutputStream out = socket.getOutputStream();
     out.write(
-        "GET /pool?text=a&number=1 HTTP/1.1\r\nHost: a\r\n\r\n".getBytes(StandardCharsets.UTF_8));
+        "GET /echo?text=a&number=1 HTTP/1.1\r\nHost: a\r\n\r\n".getBytes(StandardCharsets.UTF_8));
     InputStream in = socket.getInputStream();
     if (in.read(new byte[4096]) < 0) {
       throw new IllegalStateException("The node closed the connection without a response");

@@ -1,12 +1,10 @@
 package io.actormesh.benchmarks.peers;
 
-import com.typesafe.config.ConfigFactory;
 import io.actormesh.benchmarks.calls.BenchConfig;
 import io.actormesh.benchmarks.calls.Echo;
 import io.actormesh.benchmarks.peers.proto.EchoGrpc;
 import io.actormesh.benchmarks.peers.proto.Said;
 import io.actormesh.benchmarks.peers.proto.SayRequest;
-import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.MeshNode;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
@@ -25,13 +23,8 @@ import java.util.function.IntFunction;
 enum GrpcServer implements Peer.Transport {
   /** A grpc-java server with the direct executor, as in {@link GrpcPeer}. */
   GRPC_JAVA,
-  /** A node whose actor runs on the service dispatcher, which is the default. */
-  MESH_DISPATCHER,
-  /** A node whose actor runs on an event loop. */
-  MESH_EVENT_LOOP;
-
-  private static final ServiceContract<Echo.Command> CONTRACT =
-      ServiceContract.of("echo", Echo.Command.class);
+  /** A node with the default settings. */
+  MESH;
 
   String label() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -48,13 +41,11 @@ enum GrpcServer implements Peer.Transport {
           .start()
           .getPort();
     }
-    String execution =
-        this == MESH_EVENT_LOOP ? "actormesh.services.echo.execution = event-loop" : "";
     return MeshNode.builder()
-        .config(ConfigFactory.parseString(execution).withFallback(BenchConfig.mesh()))
+        .config(BenchConfig.mesh())
         .environment(Map.of("MESH_PORT", "0", "MESH_HTTP_PORT", "0", "MESH_ADMIN_PORT", "0"))
-        .host(CONTRACT, Echo::create)
-        .expose(CONTRACT)
+        .host(Echo.CONTRACT, Echo::create)
+        .expose(Echo.CONTRACT)
         .start()
         .httpPort()
         .orElseThrow();

@@ -22,17 +22,15 @@ import java.util.function.IntFunction;
 /**
  * The Actormesh contender, with all features that are enabled by default.
  *
- * @param contract the contract of the service that echoes a text
  * @param inline whether the caller handles replies on its event loop, as the other contenders do
  * @param tls whether the calls use mutual TLS 1.3
  */
-record MeshPeer(ServiceContract<Echo.Command> contract, boolean inline, boolean tls)
-    implements Peer.Transport {
+record MeshPeer(boolean inline, boolean tls) implements Peer.Transport {
 
   @Override
   public int serve(int first) {
     return node(first)
-        .host(contract, Echo::create)
+        .host(Echo.CONTRACT, Echo::create)
         .host(PayloadEcho.CONTRACT, PayloadEcho::create)
         .start()
         .clusterPort();
@@ -49,7 +47,8 @@ record MeshPeer(ServiceContract<Echo.Command> contract, boolean inline, boolean 
     MeshNode node = node(ports.get(0)).start();
     MeshMessages messages =
         new MeshMessages(
-            client(node, contract, ports.size()), client(node, PayloadEcho.CONTRACT, ports.size()));
+            client(node, Echo.CONTRACT, ports.size()),
+            client(node, PayloadEcho.CONTRACT, ports.size()));
     return shape -> number -> messages.call(shape, number);
   }
 
@@ -62,7 +61,8 @@ record MeshPeer(ServiceContract<Echo.Command> contract, boolean inline, boolean 
                     .filter(endpoint -> endpoint.selectable())
                     .count()
                 == servers);
-    return inline ? node.asService().client(service).inline() : node.asService().client(service);
+    ServiceClient<C> client = node.asService().client(service);
+    return inline ? client.inline() : client;
   }
 
   private MeshNodeBuilder node(int seed) {

@@ -38,7 +38,7 @@ public final class MessageBenchmark {
     double seconds = arguments.length > 1 ? Double.parseDouble(arguments[1]) : 1;
     int rounds = arguments.length > 2 ? Integer.parseInt(arguments[2]) : 5;
     List<Scenario> scenarios = select(Stream.of(arguments).skip(3).toList());
-    PeerGroup mesh = PeerGroup.start(Peer.MESH_DISPATCHER);
+    PeerGroup mesh = PeerGroup.start(Peer.MESH);
     PeerGroup grpc = PeerGroup.start(Peer.GRPC);
     warmUp(mesh, scenarios, warmUp);
     warmUp(grpc, scenarios, warmUp);

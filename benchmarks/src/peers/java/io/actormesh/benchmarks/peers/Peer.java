@@ -11,8 +11,7 @@ import java.util.function.IntFunction;
 /** The RPC implementations to compare, each with its default or officially recommended settings. */
 enum Peer {
   MESH_INLINE,
-  MESH_EVENT_LOOP,
-  MESH_DISPATCHER,
+  MESH,
   PEKKO,
   VERTX,
   GRPC,
@@ -23,15 +22,14 @@ enum Peer {
 
   Transport transport() {
     return switch (this) {
-      case MESH_INLINE -> new MeshPeer(Echo.LOOP, true, /* tls= */ false);
-      case MESH_EVENT_LOOP -> new MeshPeer(Echo.LOOP, false, /* tls= */ false);
-      case MESH_DISPATCHER -> new MeshPeer(Echo.POOL, false, /* tls= */ false);
+      case MESH_INLINE -> new MeshPeer(/* inline= */ true, /* tls= */ false);
+      case MESH -> new MeshPeer(/* inline= */ false, /* tls= */ false);
       case PEKKO -> new PekkoPeer();
       case VERTX -> new VertxPeer();
       case GRPC -> new GrpcPeer(/* tls= */ false);
       case ARMERIA -> new ArmeriaPeer();
       case NETTY -> new NettyPeer();
-      case MESH_TLS -> new MeshPeer(Echo.POOL, false, /* tls= */ true);
+      case MESH_TLS -> new MeshPeer(/* inline= */ false, /* tls= */ true);
       case GRPC_TLS -> new GrpcPeer(/* tls= */ true);
     };
   }

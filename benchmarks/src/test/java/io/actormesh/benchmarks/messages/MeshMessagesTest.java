@@ -20,11 +20,11 @@ class MeshMessagesTest {
   void anotherNodeEchoesEveryShape() throws Exception {
     try (MeshNode server =
             node("")
-                .host(Echo.POOL, Echo::create)
+                .host(Echo.CONTRACT, Echo::create)
                 .host(PayloadEcho.CONTRACT, PayloadEcho::create)
                 .start();
         MeshNode caller = node("127.0.0.1:" + server.clusterPort()).start()) {
-      for (String service : List.of(Echo.POOL.name(), PayloadEcho.CONTRACT.name())) {
+      for (String service : List.of(Echo.CONTRACT.name(), PayloadEcho.CONTRACT.name())) {
         await()
             .until(
                 () ->
@@ -33,7 +33,7 @@ class MeshMessagesTest {
       }
       MeshMessages messages =
           new MeshMessages(
-              caller.asService().client(Echo.POOL),
+              caller.asService().client(Echo.CONTRACT),
               caller.asService().client(PayloadEcho.CONTRACT));
 
       for (MessageShape shape : MessageShape.values()) {
