@@ -279,7 +279,7 @@ final class RoutedClient<C> implements ServiceClient<C>, ConfiguredDeadlines {
             && (call.delivery != null || call.hasStreams()));
   }
 
-  /** Captures the current call context, and sends a message when its turn in the buffer comes. */
+  /** Prepares a call now, and sends its message when its turn in the buffer comes. */
   MeshFuture<Object> enqueue(Operation<C> operation, C message, TellBuffer buffer) {
     Completions completions = lanes.of(defaults);
     MeshFuture<Object> future = new MeshFuture<>(completions.executor(), defaults.continuation());

@@ -62,7 +62,7 @@ class MeshNodeTest {
             .hostWith(
                 DIARY,
                 clients -> {
-                  DIARY_GREETER_CLIENT.complete(clients.client(Greeter.CONTRACT));
+                  DIARY_GREETER_CLIENT.complete(clients.asService().client(Greeter.CONTRACT));
                   return Greeter.create();
                 })
             .expose(Greeter.CONTRACT, http -> http.post("/greet", Greet.class))
@@ -192,7 +192,8 @@ class MeshNodeTest {
                 before.restart(),
                 before.health(),
                 shortDeadline,
-                Map.of()));
+                Map.of(),
+                before.blockingThreads()));
     try {
       assertThatThrownBy(
               () ->

@@ -24,23 +24,18 @@ public final class PekkoAssumptions {
       """
       actor.ActorRefProvider registerTempActor unregisterTempActor
       actor.InternalActorRef sendSystemMessage getParent
-      actor.typed.Behavior$
       actor.typed.BehaviorInterceptor$ReceiveTarget signalRestart
-      actor.typed.internal.ActorContextImpl ask
       actor.typed.internal.AdaptMessage adapt adapter message
       actor.typed.internal.AdaptWithRegisteredMessageAdapter
       actor.typed.internal.BehaviorImpl$FailedBehavior cause
       actor.typed.internal.InterceptorImpl interceptor nestedBehavior
       actor.typed.internal.RestartSupervisor restartingInProgress
       actor.typed.internal.ResumeSupervisor
-      actor.typed.internal.StashBufferImpl
       actor.typed.internal.UnstashException cause
-      actor.typed.internal.adapter.ActorAdapter
-      actor.typed.scaladsl.AskPattern$PromiseRef ask
       cluster.ClusterEvent$ReachabilityChanged reachability
       cluster.sharding.ShardCoordinator$ActorSystemDependentAllocationStrategy start
       dispatch.sysmsg.DeathWatchNotification
-      pattern.PromiseActorRef result
+      pattern.PromiseActorRef
       serialization.jackson.JacksonObjectMapperProvider$ createObjectMapper
       stream.ActorMaterializer create
       """;
@@ -50,7 +45,7 @@ public final class PekkoAssumptions {
       persistence.typed.NoOpEventAdapter
       persistence.typed.internal.BehaviorSetup persistenceId settings stashState retention eventAdapter
       persistence.typed.internal.EventSourcedSettings journalPluginId
-      persistence.typed.internal.Running$HandlingCommands Unstash
+      persistence.typed.internal.Running$HandlingCommands
       persistence.typed.internal.SnapshotCountRetentionCriteriaImpl deleteEventsOnSnapshot
       persistence.typed.internal.StashState userStashBuffer
       persistence.typed.state.internal.BehaviorSetup persistenceId stashState
@@ -75,7 +70,7 @@ public final class PekkoAssumptions {
     String problem =
         missing.isEmpty()
             ? "has not been tested with Actormesh"
-            : "lacks internals that Actormesh uses, so calls can fail or get the wrong context: "
+            : "lacks internals that Actormesh uses, so calls can fail: "
                 + String.join(", ", missing);
     return Optional.of(
         Finding.warning(

@@ -33,6 +33,8 @@ public record StateSettings(
     String replacedDatabase,
     PrefixCheck prefixCheck) {
 
+  private static final int DEFAULT_IDLE_CONNECTIONS = 2;
+
   /**
    * The cases in which a service does not start, because its entities have other persistence IDs
    * than its stored data.
@@ -46,7 +48,7 @@ public record StateSettings(
     STRICT
   }
 
-  /** Creates settings with the mesh's serializer and without a password file. */
+  /** Creates settings whose other values are the defaults. */
   public StateSettings(
       String url,
       String user,
@@ -61,11 +63,11 @@ public record StateSettings(
         Optional.empty(),
         directory,
         connections,
-        connections,
+        Math.min(connections, DEFAULT_IDLE_CONNECTIONS),
         createsTables,
         true,
         "",
-        PrefixCheck.WARN);
+        PrefixCheck.STRICT);
   }
 
   /** Returns whether the node uses an embedded database, which other nodes cannot read. */

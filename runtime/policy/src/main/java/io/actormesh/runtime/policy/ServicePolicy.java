@@ -7,7 +7,6 @@ import io.actormesh.router.resilience.BudgetSettings;
 import io.actormesh.router.resilience.EjectionSettings;
 import io.actormesh.router.traffic.Groups;
 import io.actormesh.router.traffic.MirrorRule;
-import io.actormesh.runtime.memory.DefaultLimits;
 import io.actormesh.throttle.adaptive.LimitAlgorithm;
 import java.time.Duration;
 import java.util.HashSet;
@@ -75,42 +74,6 @@ public record ServicePolicy(
 
   public ServicePolicy {
     operations = Map.copyOf(operations);
-  }
-
-  /** Creates a policy with the default of 16 for {@code blockingThreads}. */
-  public ServicePolicy(
-      String service,
-      String codec,
-      ExecutionModel execution,
-      int instances,
-      int maxPayload,
-      BalanceSettings balance,
-      EjectionSettings ejection,
-      TrafficPolicy traffic,
-      AccessPolicy access,
-      Throttle throttle,
-      BudgetSettings retryBudget,
-      Restart restart,
-      Health health,
-      OperationPolicy defaults,
-      Map<String, OperationPolicy> operations) {
-    this(
-        service,
-        codec,
-        execution,
-        instances,
-        maxPayload,
-        balance,
-        ejection,
-        traffic,
-        access,
-        throttle,
-        retryBudget,
-        restart,
-        health,
-        defaults,
-        operations,
-        DEFAULT_BLOCKING_THREADS);
   }
 
   /**
@@ -208,60 +171,6 @@ public record ServicePolicy(
     public Throttle {
       quotas = List.copyOf(quotas);
       limits = List.copyOf(limits);
-    }
-
-    /**
-     * Creates the limits from numbers. A number that equals this node's default stands for {@code
-     * auto}, so that a modified copy of a policy keeps the behavior of its other limits.
-     */
-    public Throttle(
-        int callerInFlight,
-        int instanceInFlight,
-        int queue,
-        long queueBytes,
-        int instanceStreams,
-        int movingCalls,
-        int callerPending,
-        Duration failFastAfter,
-        boolean shadow,
-        int rate,
-        int burst,
-        long byteRate,
-        boolean newestFirst,
-        List<QuotaRule> quotas,
-        List<CallLimit> limits,
-        CallerWeights weights,
-        LimitAlgorithm algorithm) {
-      this(
-          callerInFlight,
-          instanceInFlight,
-          queue,
-          queueBytes,
-          instanceStreams,
-          movingCalls,
-          callerPending,
-          failFastAfter,
-          shadow,
-          rate,
-          burst,
-          byteRate,
-          newestFirst,
-          quotas,
-          limits,
-          weights,
-          algorithm,
-          AutoLimits.where(
-              setting ->
-                  switch (setting) {
-                    case CALLER_IN_FLIGHT -> callerInFlight == DefaultLimits.JVM.calls();
-                    case INSTANCE_IN_FLIGHT -> instanceInFlight == DefaultLimits.JVM.calls();
-                    case QUEUE -> queue == DefaultLimits.JVM.calls();
-                    case QUEUE_BYTES -> queueBytes == DefaultLimits.JVM.callBytes();
-                    case INSTANCE_STREAMS -> instanceStreams == DefaultLimits.INSTANCE_STREAMS;
-                    case MOVING_CALLS -> movingCalls == DefaultLimits.JVM.movingCalls();
-                    case CODEC, EXECUTION -> true;
-                    case LOCALITY, ALGORITHM -> false;
-                  }));
     }
 
     /**

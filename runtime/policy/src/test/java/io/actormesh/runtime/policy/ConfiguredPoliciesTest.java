@@ -77,13 +77,15 @@ class ConfiguredPoliciesTest {
                     List.of(),
                     List.of(),
                     new CallerWeights(Map.of()),
-                    LimitAlgorithm.ADAPTIVE),
+                    LimitAlgorithm.ADAPTIVE,
+                    AutoLimits.where(setting -> true)),
                 BudgetSettings.DEFAULTS,
                 new ServicePolicy.Restart(Duration.ofMillis(200), Duration.ofSeconds(10)),
                 new ServicePolicy.Health(Duration.ofSeconds(5), Duration.ofSeconds(1), 3, 2),
                 new OperationPolicy(
                     Duration.ofSeconds(15), Priority.NORMAL, false, 3, RetrySettings.DEFAULTS),
-                Map.of()));
+                Map.of(),
+                ServicePolicy.DEFAULT_BLOCKING_THREADS));
   }
 
   @Test
@@ -104,14 +106,15 @@ class ConfiguredPoliciesTest {
                     defaults.movingCalls()));
 
     assertThat(policies.of("greeter").current().throttle().auto())
-        .isEqualTo(new AutoLimits(Set.of(AutoLimits.Setting.CODEC, AutoLimits.Setting.EXECUTION)));
-
-    assertThat(policies.of("other").current().throttle().auto())
         .isEqualTo(
-            AutoLimits.where(
-                setting ->
-                    setting != AutoLimits.Setting.LOCALITY
-                        && setting != AutoLimits.Setting.ALGORITHM));
+            new AutoLimits(
+                Set.of(
+                    AutoLimits.Setting.CODEC,
+                    AutoLimits.Setting.EXECUTION,
+                    AutoLimits.Setting.LOCALITY,
+                    AutoLimits.Setting.ALGORITHM)));
+    assertThat(policies.of("other").current().throttle().auto())
+        .isEqualTo(AutoLimits.where(setting -> true));
   }
 
   @ParameterizedTest
@@ -344,7 +347,8 @@ class ConfiguredPoliciesTest {
         policy.restart(),
         policy.health(),
         policy.defaults(),
-        policy.operations());
+        policy.operations(),
+        policy.blockingThreads());
   }
 
   static ConfiguredPolicies load(String text) {

@@ -286,7 +286,8 @@ class TrafficRulesTest {
         policy.restart(),
         policy.health(),
         policy.defaults(),
-        policy.operations());
+        policy.operations(),
+        policy.blockingThreads());
   }
 
   @Test

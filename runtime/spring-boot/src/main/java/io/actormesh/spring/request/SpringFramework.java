@@ -33,7 +33,6 @@ public final class SpringFramework extends Framework {
 
   /** Creates the integration, before the node starts its services. */
   public SpringFramework(BeanFactory beans) {
-
     this.security =
         isPresent("org.springframework.security.core.context.SecurityContextHolder")
             ? new SpringSecurity(beans)

@@ -127,11 +127,6 @@ public final class Instance<C> {
     return service.leased();
   }
 
-  /** Returns whether any call has started and has not finished. */
-  public boolean hasRunningCalls() {
-    return load.running() > 0;
-  }
-
   public InstanceScheduler<C> scheduler() {
     return scheduler;
   }
