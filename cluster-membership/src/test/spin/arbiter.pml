@@ -25,8 +25,7 @@
  *   ASYNC_PROMOTION      The database replies before its standby has the commit.
  *   CLAIM_AFTER_ONE_STOP A stranger replaces an owner without a bound while two members are silent.
  *   CLAIM_LIVE_MESH      A stranger replaces an owner without a bound while all members are silent.
- * The last three are limits of the protocol. A bound removes the last two, and so does the setting
- * replace-silent-nodes = off.
+ * ASYNC_PROMOTION is a limit of the protocol: no node can detect such a database.
  *
  * With PROGRESS, the faults can end in any state. Any members have then died without closing their
  * ports, the others reach the database, and every step that is due happens. Some node must get the

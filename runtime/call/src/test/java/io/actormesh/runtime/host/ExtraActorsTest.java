@@ -4,26 +4,29 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.host.dispatch.RunningHandler;
+import io.actormesh.runtime.host.instance.ConcurrentBehavior;
 import io.actormesh.runtime.link.RefusalReason;
-import io.actormesh.runtime.policy.ConfiguredPolicies;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.ExtensibleBehavior;
 import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.Signal;
+import org.apache.pekko.actor.typed.TypedActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the actors that a stateless instance gains while its handlers wait. */
+/** Tests that an instance gains actors while its functions wait, and that an actor stays alone. */
 class ExtraActorsTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -31,12 +34,38 @@ class ExtraActorsTest {
 
   private final AtomicLong skippedNanos = new AtomicLong();
   private final HostFixture fixture =
-      new HostFixture(HostFixture.CONFIG, () -> Ticker.system().nowNanos() + skippedNanos.get())
-          .with(new HostFixture.Policy());
+      new HostFixture(HostFixture.CONFIG, () -> Ticker.system().nowNanos() + skippedNanos.get());
   private final Semaphore database = new Semaphore(0, true);
   private final AtomicInteger started = new AtomicInteger();
-  private final AtomicInteger stopped = new AtomicInteger();
-  private volatile boolean startFails;
+  private final Set<String> stopped = ConcurrentHashMap.newKeySet();
+
+  /** Functions that reply with the name of the actor that runs them. */
+  private final class Functions extends ExtensibleBehavior<Probe.Command>
+      implements ConcurrentBehavior {
+    @Override
+    public Behavior<Probe.Command> receive(
+        TypedActorContext<Probe.Command> context, Probe.Command command) {
+      return handle((Probe.Say) command, nameOf(context));
+    }
+
+    @Override
+    public Behavior<Probe.Command> receiveSignal(
+        TypedActorContext<Probe.Command> context, Signal signal) {
+      if (signal instanceof PostStop) {
+        stopped.add(nameOf(context));
+      }
+      return Behaviors.same();
+    }
+
+    @Override
+    public boolean tryHandle(Object message) {
+      throw new AssertionError("Only nested calls run outside of an actor.");
+    }
+
+    private static String nameOf(TypedActorContext<?> context) {
+      return context.asJava().getSelf().path().name();
+    }
+  }
 
   @AfterEach
   void stop() {
@@ -45,107 +74,65 @@ class ExtraActorsTest {
   }
 
   @Test
-  void anExtraActorServesABacklogUntilTheBlockedHandlerReturns() {
-    serveWarm();
-    FakeCall blocked = block();
+  void anExtraActorServesABacklogWhileAFunctionIsBlocked() {
+    serveWarm(Functions::new);
+    FakeCall blocked = block("block");
 
-    assertThat(backlog()).extracting(FakeCall::awaitReply).doesNotContain("actor 1");
+    List<Object> actors = backlog().stream().<Object>map(FakeCall::awaitReply).toList();
 
     database.release();
-    assertThat(blocked.awaitReply()).isEqualTo("actor 1");
-    await().atMost(TIMEOUT).until(() -> ask("who").awaitReply().equals("actor 1"));
+    assertThat(actors).doesNotContain(blocked.awaitReply());
   }
 
   @Test
-  void eachWaitingHandlerHasItsOwnActorAndAllStopWithTheService() {
-    serveWarm();
+  void eachWaitingFunctionHasItsOwnActorAndAllStopWithTheService() {
+    serveWarm(Functions::new);
     List<FakeCall> blocked = Stream.generate(() -> ask("block")).limit(10).toList();
     awaitBlocked(10);
 
     database.release(10);
     assertThat(blocked).extracting(FakeCall::awaitReply).doesNotHaveDuplicates();
     fixture.host.withdraw("probe", TIMEOUT).toCompletableFuture().orTimeout(30, SECONDS).join();
-    assertThat(stopped).hasValue(started.get());
+    assertThat(blocked).extracting(FakeCall::awaitReply).isSubsetOf(stopped);
   }
 
   @Test
-  void anExtraActorThatThrowsOrStopsFailsOnlyItsOwnCalls() {
-    serveWarm();
-    FakeCall blocked = block();
+  void anExtraActorThatThrowsFailsOnlyItsOwnCall() {
+    serveWarm(Functions::new);
+    FakeCall blocked = block("block");
     backlog().forEach(FakeCall::awaitReply);
 
     assertThat(ask("throw").awaitRefusal()).isEqualTo(RefusalReason.FAILED);
-    assertThat(ask("stop").awaitRefusal()).isEqualTo(RefusalReason.STOPPED);
-    assertThat(ask("who").awaitReply()).isNotEqualTo("actor 1");
+    Object successor = ask("who").awaitReply();
 
     database.release();
-    assertThat(blocked.awaitReply()).isEqualTo("actor 1");
+    assertThat(blocked.awaitReply()).isNotEqualTo(successor);
   }
 
   @Test
-  void theCallOfAnExtraActorSurvivesTheStopOfTheOwnActor() {
-    serveWarm();
-    FakeCall stopping = ask("block and stop");
-    awaitBlocked(1);
-    backlog().forEach(FakeCall::awaitReply);
-    FakeCall inExtraActor = block();
+  void theCallOfAnExtraActorSurvivesTheFailureOfTheOwnActor() {
+    serveWarm(Functions::new);
+    FakeCall failing = block("block and throw");
+    FakeCall inExtraActor = block("block");
 
     database.release();
-    assertThat(stopping.awaitRefusal()).isEqualTo(RefusalReason.STOPPED);
+    assertThat(failing.awaitRefusal()).isEqualTo(RefusalReason.FAILED);
     database.release();
 
-    assertThat(inExtraActor.awaitReply()).isNotEqualTo("actor 1");
+    assertThat(inExtraActor.awaitReply()).asString().contains("extra");
   }
 
   @Test
-  void aQuietServiceKeepsOneActorUntilACallMayTimeOut() {
-    serveWarm();
-    fixture.call(fixture.say("block").withTimeout(Duration.ofSeconds(10)));
-    awaitBlocked(1);
-    FakeCall waiting = ask("who");
-
-    advance(Duration.ofSeconds(4));
-    await().during(Duration.ofMillis(600)).until(() -> started.get() == 1);
-    skippedNanos.addAndGet(LONG.toNanos() / 2);
-
-    // Advancing the clock before this reply could time out the start of the extra actor.
-    assertThat(waiting.awaitReply()).isEqualTo("actor 2");
-    RunningHandler stuck = advanceUntilStuck();
-    assertThat(stuck.operation()).isEqualTo("say");
-    assertThat(stuck.stack().toString()).contains("ExtraActorsTest");
-  }
-
-  @Test
-  void aStuckInstanceWhoseExtraActorCannotStartRejectsCallsUntilItRecovers() {
-    fixture.serve(this::behavior);
-    startFails = true;
-    fixture.call(fixture.say("block").withTimeout(Duration.ofSeconds(5)));
-    awaitBlocked(1);
-    var unused = advanceUntilStuck();
-
-    assertThat(backlog())
-        .extracting(FakeCall::awaitRefusal)
-        .containsOnly(RefusalReason.INSTANCE_GONE);
-
-    database.release();
-    await().atMost(TIMEOUT).until(() -> "actor 1".equals(ask("who").await().value()));
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"instances = 1", "execution = event-loop"})
-  void aDeclaredSingleActorStaysAloneEvenIfItIsStuck(String setting) {
-    var policies =
-        ConfiguredPolicies.load(
-            ConfigFactory.parseString("actormesh.services.probe." + setting)
-                .withFallback(HostFixture.CONFIG));
-    fixture.policy("probe").publish(policies.current("probe"));
-    serveWarm();
+  void anActorStaysAloneEvenIfItIsStuck() {
+    serveWarm(this::behavior);
     fixture.call(fixture.say("block").withTimeout(Duration.ofSeconds(5)));
     awaitBlocked(1);
     List<FakeCall> waiting = backlog();
 
-    var unused = advanceUntilStuck();
+    RunningHandler stuck = advanceUntilStuck();
 
+    assertThat(stuck.operation()).isEqualTo("say");
+    assertThat(stuck.stack().toString()).contains("ExtraActorsTest");
     assertThat(waiting)
         .extracting(FakeCall::awaitRefusal)
         .containsOnly(RefusalReason.INSTANCE_GONE);
@@ -178,8 +165,8 @@ class ExtraActorsTest {
     return Stream.generate(() -> ask("who")).limit(6).toList();
   }
 
-  private void serveWarm() {
-    fixture.serve(this::behavior);
+  private void serveWarm(Supplier<Behavior<Probe.Command>> behavior) {
+    fixture.serve(behavior);
     warmUp();
   }
 
@@ -189,9 +176,9 @@ class ExtraActorsTest {
     }
   }
 
-  private FakeCall block() {
+  private FakeCall block(String text) {
     int before = database.getQueueLength();
-    FakeCall call = ask("block");
+    FakeCall call = ask(text);
     awaitBlocked(before + 1);
     return call;
   }
@@ -229,33 +216,16 @@ class ExtraActorsTest {
   }
 
   private Behavior<Probe.Command> behavior() {
-    if (startFails) {
-      throw new IllegalStateException("expected");
-    }
     String name = "actor " + started.incrementAndGet();
-    return Behaviors.receive(Probe.Command.class)
-        .onMessage(Probe.Say.class, say -> handle(say, name))
-        .onSignal(
-            PostStop.class,
-            signal -> {
-              stopped.incrementAndGet();
-              return Behaviors.same();
-            })
-        .build();
+    return Behaviors.receiveMessage(command -> handle((Probe.Say) command, name));
   }
 
   private Behavior<Probe.Command> handle(Probe.Say say, String name) {
-    switch (say.text()) {
-      case "block" -> database.acquireUninterruptibly();
-      case "block and stop" -> {
-        database.acquireUninterruptibly();
-        return Behaviors.stopped();
-      }
-      case "throw" -> throw new IllegalStateException("expected");
-      case "stop" -> {
-        return Behaviors.stopped();
-      }
-      default -> {}
+    if (say.text().startsWith("block")) {
+      database.acquireUninterruptibly();
+    }
+    if (say.text().endsWith("throw")) {
+      throw new IllegalStateException("expected");
     }
     say.replyTo().tell(name);
     return Behaviors.same();

@@ -10,8 +10,8 @@ import com.google.protobuf.Empty;
 import com.sun.net.httpserver.HttpServer;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.call.Baggage;
+import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.config.Findings;
-import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.ServiceClients;
@@ -38,7 +38,6 @@ import java.net.URI;
 import java.net.URLConnection;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -126,12 +125,13 @@ class HeaderRulesTest {
   private static Behavior<Command> leaf() {
     return Behaviors.receiveMessage(
         message -> {
-          lastBaggage = Optional.ofNullable(WorkScope.currentContext()).orElseThrow().baggage();
+          Get get = (Get) message;
+          lastBaggage = MeshRequest.of(get.replyTo()).context().orElseThrow().baggage();
           CompletableFuture<Get> holder = HOLD_NEXT.getAndSet(null);
           if (holder == null) {
-            ((Get) message).replyTo().tell(new Result(true));
+            get.replyTo().tell(new Result(true));
           } else {
-            holder.complete((Get) message);
+            holder.complete(get);
           }
           return Behaviors.same();
         });
@@ -140,14 +140,15 @@ class HeaderRulesTest {
   private static Behavior<Command> front(ServiceClients clients) {
     return Behaviors.receiveMessage(
         message -> {
+          Get get = (Get) message;
           var unused =
               clients
+                  .onBehalfOf(get.replyTo())
                   .client(BACK)
                   .withHeader("x-own", "1")
                   .ask(Get::new)
                   .whenComplete(
-                      (reply, failure) ->
-                          ((Get) message).replyTo().tell(new Result(failure == null)));
+                      (reply, failure) -> get.replyTo().tell(new Result(failure == null)));
           return Behaviors.same();
         });
   }

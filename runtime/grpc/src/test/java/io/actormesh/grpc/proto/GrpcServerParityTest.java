@@ -12,7 +12,7 @@ import io.actormesh.grpc.client.GrpcCode;
 import io.actormesh.grpc.client.GrpcException;
 import io.actormesh.grpc.metadata.GrpcMetadata;
 import io.actormesh.grpc.metadata.GrpcReply;
-import io.actormesh.runtime.context.WorkScope;
+import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.grpc.StatusError;
 import io.actormesh.testkit.MeshCluster;
@@ -40,7 +40,6 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -187,11 +186,11 @@ class GrpcServerParityTest {
   private static Behavior<Command> reportingItsDeadline() {
     return Behaviors.receiveMessage(
         command -> {
+          var call = (StreamingInputCall) command;
           long nanos =
-              Optional.ofNullable(WorkScope.currentContext()).orElseThrow().deadlineNanos()
+              MeshRequest.of(call.replyTo()).context().orElseThrow().deadlineNanos()
                   - System.nanoTime();
-          ((StreamingInputCall) command)
-              .replyTo()
+          call.replyTo()
               .tell(
                   StreamingInputCallResponse.newBuilder()
                       .setAggregatedPayloadSize((int) Duration.ofNanos(nanos).toMinutes())

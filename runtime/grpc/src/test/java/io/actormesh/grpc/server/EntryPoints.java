@@ -173,22 +173,24 @@ final class EntryPoints implements AutoCloseable {
   private static Route routes(RouteContext context) {
     return Directives.path(
         PathMatchers.segment("own").slash(PathMatchers.segment()),
-        action -> {
-          CompletionStage<?> call =
-              switch (action) {
-                case "service" ->
-                    context
-                        .client(Lab.CONTRACT)
-                        .<String>askWithStatus(replyTo -> new Lab.Echo("x", replyTo));
-                case "external" -> context.external("billing").send("/", HttpRequest.Builder::GET);
-                default ->
-                    CompletableFuture.completedFuture("/")
-                        .thenComposeAsync(
-                            path ->
-                                context.external("billing").send(path, HttpRequest.Builder::GET));
-              };
-          return Directives.onSuccess(call, done -> Directives.complete("OK"));
-        });
+        action ->
+            context.withRequest(
+                request ->
+                    Directives.onSuccess(
+                        perform(action, context.forRequest(request)),
+                        done -> Directives.complete("OK"))));
+  }
+
+  private static CompletionStage<?> perform(String action, ServiceClients clients) {
+    return switch (action) {
+      case "service" ->
+          clients.client(Lab.CONTRACT).<String>askWithStatus(replyTo -> new Lab.Echo("x", replyTo));
+      case "external" -> clients.external("billing").send("/", HttpRequest.Builder::GET);
+      default ->
+          CompletableFuture.completedFuture("/")
+              .thenComposeAsync(
+                  path -> clients.external("billing").send(path, HttpRequest.Builder::GET));
+    };
   }
 
   private static Behavior<Reports> reports(ServiceClients clients) {
@@ -196,12 +198,13 @@ final class EntryPoints implements AutoCloseable {
         .onMessage(
             Run.class,
             run -> {
+              ServiceClients bound = clients.onBehalfOf(run.replyTo());
               CompletionStage<?> result =
                   switch (run.action()) {
-                    case "publish" -> clients.publisher(NEWS).publish(new Deposited(1));
-                    case "query" -> clients.view(LATEST).get("ann");
-                    case "read" -> clients.entities("accounts").events("ann", 0, 1);
-                    default -> clients.entities("accounts").erase("ann");
+                    case "publish" -> bound.publisher(NEWS).publish(new Deposited(1));
+                    case "query" -> bound.view(LATEST).get("ann");
+                    case "read" -> bound.entities("accounts").events("ann", 0, 1);
+                    default -> bound.entities("accounts").erase("ann");
                   };
               var unused =
                   result.whenComplete(

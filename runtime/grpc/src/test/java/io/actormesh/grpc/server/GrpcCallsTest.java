@@ -52,7 +52,7 @@ class GrpcCallsTest {
             .nodes(1)
             .config(
                 """
-                actormesh.services.lab { instances = 1, execution = blocking }
+                actormesh.services.lab { execution = blocking }
                 actormesh.ingress {
                   max-body = 64 KiB, max-response = 256 KiB, body-timeout = 2 s
                   accept-priority = on, baggage = [x-tenant], max-concurrent-streams = 300

@@ -18,8 +18,6 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that the limits of the upload routes apply to the gRPC method of their operation. */
 @Tag("full")
@@ -60,10 +58,9 @@ class GrpcInputLimitsTest {
     return call.finish();
   }
 
-  private static MeshCluster start(String config) {
+  private static MeshCluster start() {
     return MeshCluster.builder()
         .nodes(1)
-        .config(config)
         .each(
             (node, index) ->
                 node.host(CONTRACT, GrpcInputLimitsTest::service)
@@ -88,15 +85,14 @@ class GrpcInputLimitsTest {
         .start();
   }
 
-  @ParameterizedTest
-  @CsvSource({"on, 100", "off, 300"})
-  void maxBodyLimitsTheTotalSizeOfAClientStream(String strict, int limit) throws Exception {
-    try (MeshCluster mesh = start("actormesh.ingress.limit-file-streams = " + strict);
+  @Test
+  void smallestMaxBodyLimitsTheTotalSizeOfAClientStream() throws Exception {
+    try (MeshCluster mesh = start();
         LabClient client = new LabClient(mesh.node(0))) {
-      assertThat(upload(client, 50, limit - 50).replies).containsExactly(Integer.toString(limit));
-      Call tooLarge = upload(client, 50, limit - 49);
+      assertThat(upload(client, 50, 50).replies).containsExactly("100");
+      Call tooLarge = upload(client, 50, 51);
       assertThat(tooLarge.code()).isEqualTo(Code.RESOURCE_EXHAUSTED);
-      assertThat(tooLarge.status().getDescription()).contains("limit of " + limit + " bytes");
+      assertThat(tooLarge.status().getDescription()).contains("limit of 100 bytes");
     }
   }
 
@@ -108,7 +104,7 @@ class GrpcInputLimitsTest {
 
   @Test
   void omittedMediaTypeCountsAsOctetsAndAWrongOneIsAnInvalidArgument() throws Exception {
-    try (MeshCluster mesh = start("");
+    try (MeshCluster mesh = start();
         LabClient client = new LabClient(mesh.node(0))) {
       assertThat(attach(client, "").replies).containsExactly("attached");
       Call wrong = attach(client, "text/html");

@@ -52,7 +52,7 @@ class GrpcMemoryTest {
             .config(
                 """
                 actormesh.ingress.max-body = 16 MiB
-                actormesh.services.lab { instances = 1, deadline = 30 s }
+                actormesh.services.lab { deadline = 30 s }
                 """)
             .each((node, index) -> node.host(Lab.CONTRACT, LAB::create).expose(Lab.CONTRACT))
             .start();

@@ -89,6 +89,7 @@ class GrpcStatusAndMetadataTest {
             Echo.class,
             echo -> {
               String argument = echo.text().substring(echo.text().indexOf(' ') + 1);
+              ServiceClients bound = clients.onBehalfOf(echo.replyTo());
               CompletionStage<String> reply =
                   switch (echo.text().split(" ", 2)[0]) {
                     case "choose" ->
@@ -97,11 +98,11 @@ class GrpcStatusAndMetadataTest {
                     case "reject" ->
                         CompletableFuture.failedStage(new IllegalArgumentException(argument));
                     case "relay" ->
-                        clients
+                        bound
                             .client(CONTRACT)
                             .askWithStatus(replyTo -> new Echo(argument, replyTo));
                     case "outage" ->
-                        clients
+                        bound
                             .external("down")
                             .send("/a?secret", HttpRequest.Builder::GET)
                             .thenApply(ExternalReply::text);

@@ -1,11 +1,10 @@
 package io.actormesh.grpc.server;
 
 import io.actormesh.runtime.call.CallContext;
-import io.actormesh.runtime.context.WorkScope;
+import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.contract.ServiceContract;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
@@ -62,7 +61,7 @@ public final class Lab {
     return Behaviors.receive(
         (actor, command) -> {
           ActorSystem<?> system = actor.getSystem();
-          context = Optional.ofNullable(WorkScope.currentContext()).orElseThrow();
+          context = MeshRequest.ofMessage(command).context().orElseThrow();
           if (command instanceof Echo echo) {
             echo(echo, system);
           } else if (command instanceof Note note) {

@@ -25,8 +25,7 @@ class ConvertedInputTest {
 
   @BeforeAll
   static void start() throws Exception {
-    ingress =
-        new IngressFixture(IngressFixture.withConfig("unknown-input = convert"), Documents.EXPOSED);
+    ingress = new IngressFixture(IngressFixture.withConfig(""), Documents.EXPOSED);
   }
 
   @AfterAll

@@ -61,98 +61,79 @@ class InputLimitsTest {
 
   private static IngressFixture ingress;
 
-  /** An ingress with the default of the editions before 2027.1. */
-  private static IngressFixture lenient;
-
   @CanIgnoreReturnValue
   private static RouteOptions image(RouteOptions route) {
     return route.rawBody("file", "image/*").fileType("file", "type");
   }
 
-  private static IngressFixture start(String config) throws Exception {
-    IngressFixture started = new IngressFixture(IngressFixture.withConfig(config), EXPOSED);
-    started.gateway.respondWith(
+  @BeforeAll
+  static void start() throws Exception {
+    ingress = new IngressFixture(IngressFixture.withConfig(""), EXPOSED);
+    ingress.gateway.respondWith(
         message ->
             message instanceof Attach attach
                 ? CompletableFuture.completedFuture(attach.file().size())
                 : ((Streamed) message)
                     .file()
-                    .runFold(0L, (sum, chunk) -> sum + chunk.length, started.system)
+                    .runFold(0L, (sum, chunk) -> sum + chunk.length, ingress.system)
                     .thenApply(sum -> sum));
-    return started;
-  }
-
-  @BeforeAll
-  static void start() throws Exception {
-    ingress = start("limit-file-streams = on");
-    lenient = start("");
   }
 
   @AfterAll
   static void stop() {
     ingress.close();
-    lenient.close();
   }
 
   private static String element(int size) {
     return '"' + Base64.getEncoder().encodeToString(new byte[size]) + "\"\n";
   }
 
-  private static HttpResponse<String> send(
-      IngressFixture server, String method, String path, String type, String body)
+  private static HttpResponse<String> send(String method, String path, String type, String body)
       throws Exception {
-    return server.send(
-        server
+    return ingress.send(
+        ingress
             .request(method, path)
             .header("Content-Type", type)
             .method(method, BodyPublishers.ofString(body)));
   }
 
   private static int put(String path, int size) throws Exception {
-    return send(ingress, "PUT", path, "image/png", "x".repeat(size)).statusCode();
+    return send("PUT", path, "image/png", "x".repeat(size)).statusCode();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"/files/upload", "/lines"})
   void smallestLimitAppliesToNdjson(String path) throws Exception {
-    assertThat(send(ingress, "POST", path, NDJSON, element(50).repeat(2)).body()).isEqualTo("100");
-    HttpResponse<String> response = send(ingress, "POST", path, NDJSON, element(50) + element(51));
+    assertThat(send("POST", path, NDJSON, element(50).repeat(2)).body()).isEqualTo("100");
+    HttpResponse<String> response = send("POST", path, NDJSON, element(50) + element(51));
     assertThat(response.statusCode()).isEqualTo(413);
     assertThat(response.body()).contains("limit of 100 bytes", "maxBody");
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"/files/upload", "/lines", "/small", "/undeclared"})
-  void limitAppliesToWebSockets(String path) throws Exception {
-    assertWebSocketLimit(ingress, path, 100);
-  }
-
-  private static void assertWebSocketLimit(IngressFixture server, String path, int limit)
-      throws Exception {
-    WebSocketClient client = WebSocketClient.open(server, path);
+  @CsvSource({
+    "/files/upload, 100",
+    "/lines, 100",
+    "/small, 100",
+    "/undeclared, 100",
+    "/large, 300"
+  })
+  void limitAppliesToWebSockets(String path, int limit) throws Exception {
+    WebSocketClient client = WebSocketClient.open(ingress, path);
     client.send(element(limit));
     client.send(element(1));
     assertThat(client.awaitClose()).isEqualTo(1009);
     assertThat(client.next()).contains("limit of " + limit + " bytes");
   }
 
-  @ParameterizedTest
-  @CsvSource({"/small, 100", "/large, 300", "/files/replace, 300"})
-  void webSocketHasTheLimitOfItsRouteUnlessEnabled(String path, int limit) throws Exception {
-    assertWebSocketLimit(lenient, path, limit);
-  }
-
   @Test
-  void defaultRouteAcceptsWhatAnyDeclaredRouteAcceptsUnlessEnabled() throws Exception {
+  void defaultRouteHasTheStrictestLimitsOfTheDeclaredRoutes() throws Exception {
     String path = "/files/replace";
-    assertThat(send(lenient, "POST", path, NDJSON, element(300)).body()).isEqualTo("300");
-    assertThat(send(lenient, "POST", path, NDJSON, element(301)).statusCode()).isEqualTo(413);
-    assertThat(send(ingress, "POST", path, NDJSON, element(101)).statusCode()).isEqualTo(413);
-    assertThat(send(lenient, "POST", path + "?type=text/html", NDJSON, element(1)).statusCode())
+    assertThat(send("POST", path, NDJSON, element(100)).body()).isEqualTo("100");
+    assertThat(send("POST", path, NDJSON, element(101)).statusCode()).isEqualTo(413);
+    assertThat(send("POST", path + "?type=text/html", NDJSON, element(1)).statusCode())
         .isEqualTo(415);
-    assertThat(lenient.send(crossSite(lenient, path)).statusCode()).isEqualTo(403);
-    assertThat(send(lenient, "POST", "/files/upload?type=text/html", NDJSON, element(301)).body())
-        .isEqualTo("301");
+    assertThat(ingress.send(crossSite(path)).statusCode()).isEqualTo(403);
   }
 
   @Test
@@ -164,26 +145,21 @@ class InputLimitsTest {
   }
 
   @Test
-  void defaultLimitAppliesToOtherRoutesOfAFileOnlyIfEnabled() throws Exception {
+  void defaultLimitAppliesToOtherRoutesOfAFile() throws Exception {
     String body = element(501).repeat(2);
-    assertThat(send(lenient, "POST", "/files/store", NDJSON, body).body()).isEqualTo("1002");
-    assertThat(send(ingress, "POST", "/files/store", NDJSON, body).statusCode()).isEqualTo(413);
-    assertThat(send(ingress, "POST", "/files/pipe", NDJSON, body).body()).isEqualTo("1002");
+    assertThat(send("POST", "/files/store", NDJSON, body).statusCode()).isEqualTo(413);
+    assertThat(send("POST", "/files/pipe", NDJSON, body).body()).isEqualTo("1002");
   }
 
   @Test
-  void declaredRoutesHaveOnlyTheirOwnLimitsUnlessEnabled() throws Exception {
-    String file = "x".repeat(101);
-    assertThat(send(lenient, "PUT", "/undeclared", "image/png", file).body()).isEqualTo("101");
-    assertThat(send(lenient, "PUT", "/small", "image/png", file).statusCode()).isEqualTo(413);
-    assertThat(send(lenient, "POST", "/lines?type=text/html", NDJSON, element(101)).body())
-        .isEqualTo("101");
-    assertThat(lenient.send(crossSite(lenient, "/lines")).statusCode()).isEqualTo(200);
-    assertThat(ingress.send(crossSite(ingress, "/lines")).statusCode()).isEqualTo(403);
+  void routeWithoutLimitsHasTheChecksOfTheOthers() throws Exception {
+    assertThat(send("POST", "/lines?type=text/html", NDJSON, element(1)).statusCode())
+        .isEqualTo(415);
+    assertThat(ingress.send(crossSite("/lines")).statusCode()).isEqualTo(403);
   }
 
-  private static HttpRequest.Builder crossSite(IngressFixture server, String path) {
-    return server.request("POST", path).header("Origin", "https://other.example");
+  private static HttpRequest.Builder crossSite(String path) {
+    return ingress.request("POST", path).header("Origin", "https://other.example");
   }
 
   @ParameterizedTest
@@ -197,16 +173,16 @@ class InputLimitsTest {
   })
   void originIsNotCheckedIfABrowserNeedsAPreflight(String header, String value, int status)
       throws Exception {
-    HttpRequest.Builder request = crossSite(ingress, "/files/upload").setHeader(header, value);
+    HttpRequest.Builder request = crossSite("/files/upload").setHeader(header, value);
     assertThat(ingress.send(request).statusCode()).isEqualTo(status);
   }
 
   @Test
   void mediaTypeInTheQueryMustBeAccepted() throws Exception {
-    assertThat(send(ingress, "POST", "/files/upload?type=Image/png", NDJSON, element(1)).body())
+    assertThat(send("POST", "/files/upload?type=Image/png", NDJSON, element(1)).body())
         .isEqualTo("1");
     HttpResponse<String> response =
-        send(ingress, "POST", "/files/upload?type=text/html", NDJSON, element(1));
+        send("POST", "/files/upload?type=text/html", NDJSON, element(1));
     assertThat(response.statusCode()).isEqualTo(415);
     assertThat(response.body()).contains("'type' (expected: image/*)");
   }
@@ -218,7 +194,7 @@ class InputLimitsTest {
             + "\",\"contents\":"
             + element(size)
             + "}}";
-    return send(ingress, "POST", "/files/attach", "application/json", json).statusCode();
+    return send("POST", "/files/attach", "application/json", json).statusCode();
   }
 
   @Test

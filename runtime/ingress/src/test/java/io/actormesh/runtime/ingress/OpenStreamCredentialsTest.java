@@ -55,7 +55,7 @@ class OpenStreamCredentialsTest {
     writeKeys(key("a", "") + key("b", "") + key("c", "admin") + key("d", ""));
     issuer = new TokenIssuer();
     bearer = "Bearer " + issuer.token(TokenIssuer.claims());
-    ingress = newIngress("auth.recheck-streams = on");
+    ingress = newIngress();
   }
 
   @AfterEach
@@ -74,7 +74,7 @@ class OpenStreamCredentialsTest {
             .formatted(keys, issuer.url(), TokenIssuer.NAME, more));
   }
 
-  private IngressFixture newIngress(String more) throws Exception {
+  private IngressFixture newIngress() throws Exception {
     ByteString event = ByteString.fromString("data: 1\n\n");
     Route events =
         Directives.path(
@@ -92,7 +92,7 @@ class OpenStreamCredentialsTest {
                         ContentTypes.APPLICATION_OCTET_STREAM,
                         Source.completionStage(restOfFile))));
     IngressFixture started =
-        new IngressFixture(settings(more), Feed.EXPOSED, null, List.of(events, file));
+        new IngressFixture(settings(""), Feed.EXPOSED, null, List.of(events, file));
     started.gateway.respondWith(
         message ->
             message instanceof Feed.Add add
@@ -234,19 +234,5 @@ class OpenStreamCredentialsTest {
 
     assertThat(token.get(30, SECONDS)).contains("MESH-BAD-CREDENTIALS");
     assertThat(allowed).isNotDone();
-  }
-
-  @Test
-  void streamOutlivesItsTokenByDefault() throws Exception {
-    ingress.close();
-    ingress = newIngress("");
-    var events = get("/feeds/a", "Authorization", bearer);
-    awaitRunning(1);
-
-    ingress.clockOffset = Duration.ofHours(1);
-
-    assertThat(get("/feeds/a", "Authorization", bearer).get(30, SECONDS))
-        .contains("\"status\":401");
-    await().during(Duration.ofSeconds(2)).atMost(TIMEOUT).until(() -> !events.isDone());
   }
 }

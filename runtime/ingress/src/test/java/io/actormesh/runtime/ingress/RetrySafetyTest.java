@@ -8,6 +8,7 @@ import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.Started;
 import java.net.http.HttpResponse;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -24,13 +25,9 @@ class RetrySafetyTest {
     return ingress.send(ingress.request(method, path));
   }
 
-  @ParameterizedTest
-  @CsvSource({"stateful, true", "all, false"})
-  void possiblyStartedCallNeverReturnsRetryableStatus(String scope, boolean stateful)
-      throws Exception {
-    try (IngressFixture ingress =
-        new IngressFixture(IngressFixture.withConfig("unknown-outcome-status = " + scope))) {
-      ingress.gateway.stateful = stateful;
+  @Test
+  void possiblyStartedCallNeverReturnsRetryableStatus() throws Exception {
+    try (IngressFixture ingress = new IngressFixture(IngressFixture.withConfig(""))) {
       for (FailureCode code : FailureCode.values()) {
         HttpResponse<String> response = sendFailingRequest(ingress, code, "DELETE", "/orders/1");
 
@@ -45,13 +42,10 @@ class RetrySafetyTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"stateful, false, DELETE", "none, true, DELETE", "all, true, GET"})
-  void otherRequestsUseStandardStatuses(String scope, boolean stateful, String method)
-      throws Exception {
+  @CsvSource({"none, DELETE", "all, GET"})
+  void otherRequestsUseStandardStatuses(String scope, String method) throws Exception {
     try (IngressFixture ingress =
         new IngressFixture(IngressFixture.withConfig("unknown-outcome-status = " + scope))) {
-      ingress.gateway.stateful = stateful;
-
       assertThat(
               sendFailingRequest(ingress, FailureCode.DEADLINE, method, "/orders/1").statusCode())
           .isEqualTo(504);

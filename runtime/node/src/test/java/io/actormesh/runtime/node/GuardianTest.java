@@ -46,7 +46,10 @@ class GuardianTest {
             .guardianWith(
                 clients -> {
                   greeting.complete(
-                      clients.client(Greeter.CONTRACT).ask(replyTo -> new Greet("Ann", replyTo)));
+                      clients
+                          .asService()
+                          .client(Greeter.CONTRACT)
+                          .ask(replyTo -> new Greet("Ann", replyTo)));
                   return Behaviors.<String>receiveMessage(
                       message -> {
                         early.complete(message);

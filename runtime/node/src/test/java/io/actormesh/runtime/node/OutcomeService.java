@@ -117,7 +117,9 @@ final class OutcomeService {
     Scope current = span.makeCurrent();
     try {
       context.pipeToSelf(
-          greeter.<Greeter.Greeting>ask(r -> new Greeter.Greet("Ann", r)),
+          greeter
+              .onBehalfOf(message.replyTo())
+              .<Greeter.Greeting>ask(r -> new Greeter.Greet("Ann", r)),
           (greeting, failure) ->
               new Delegated(message.replyTo(), failure == null ? "greeter" : "nobody"));
     } finally {

@@ -178,7 +178,7 @@ class TracingTest {
 
   @Test
   void serviceExceptionFailsServerSpan() throws Exception {
-    assertThat(post("/errand/trip", "01").statusCode()).isEqualTo(500);
+    assertThat(post("/errand/trip", "01").statusCode()).isEqualTo(520);
     SpanData serve = span("serve errand/trip");
     assertThat(serve.getAttributes().get(ERROR_TYPE)).isEqualTo("MESH-SERVICE-FAILED");
     assertThat(serve.getAttributes().get(STARTED)).isEqualTo("yes");
@@ -188,7 +188,7 @@ class TracingTest {
   @Tag("full")
   @Test
   void deadlineEndsCallerAndServerSpans() throws Exception {
-    assertThat(post("/errand/ponder", "01", "Mesh-Deadline", "1s").statusCode()).isEqualTo(504);
+    assertThat(post("/errand/ponder", "01", "Mesh-Deadline", "1s").statusCode()).isEqualTo(520);
     for (String name : List.of("call errand/ponder", "errand/ponder", "serve errand/ponder")) {
       assertThat(span(name).getAttributes().get(ERROR_TYPE)).isEqualTo("MESH-DEADLINE");
     }

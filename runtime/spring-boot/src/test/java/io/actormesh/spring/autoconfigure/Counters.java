@@ -39,7 +39,7 @@ public final class Counters extends DurableStateBehavior<Counters.Increment, Cou
   }
 
   public static Count increment(ServiceClient<Increment> client, String name) {
-    return client.<Count>ask(replyTo -> new Increment(name, replyTo)).join();
+    return client.asService().<Count>ask(replyTo -> new Increment(name, replyTo)).join();
   }
 
   @Override

@@ -1,17 +1,19 @@
 package io.actormesh.spring.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.client.ServiceClient;
-import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.spring.MeshNodeCustomizer;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
-import org.springframework.boot.autoconfigure.reactor.ReactorAutoConfiguration;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -28,24 +30,35 @@ import org.springframework.test.web.reactive.server.WebTestClient;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.reactive.config.EnableWebFlux;
-import reactor.core.publisher.Hooks;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
 
 @Tag("extended")
 @DirtiesContext
 @SpringBootTest(
     classes = ReactiveSecurityTest.Application.class,
-    properties = {
-      "spring.main.web-application-type=reactive",
-      "spring.reactor.context-propagation=auto"
-    })
+    properties = "spring.main.web-application-type=reactive")
 class ReactiveSecurityTest {
+
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+  private static final Sinks.One<String> LOADED = Sinks.one();
+
+  private final WebTestClient client;
+
+  @Autowired
+  ReactiveSecurityTest(ConfigurableApplicationContext context) {
+    client =
+        WebTestClient.bindToApplicationContext(context)
+            .configureClient()
+            .responseTimeout(TIMEOUT)
+            .build();
+  }
 
   @Configuration(proxyBeanMethods = false)
   @EnableWebFlux
   @EnableWebFluxSecurity
   @Import({Vault.Door.class, Controller.class})
-  @ImportAutoConfiguration({MeshAutoConfiguration.class, ReactorAutoConfiguration.class})
+  @ImportAutoConfiguration(MeshAutoConfiguration.class)
   static class Application {
     @Bean
     MeshNodeCustomizer services(Vault.Door door) {
@@ -69,22 +82,23 @@ class ReactiveSecurityTest {
 
     /** Makes its call after the request has moved to another thread. */
     @GetMapping("/whoami")
-    Mono<Vault.Seen> whoami() {
-      return Mono.delay(Duration.ofMillis(1))
-          .flatMap(tick -> Mono.fromCompletionStage(vault.<Vault.Seen>ask(Vault.Whoami::new)));
+    Mono<Vault.Seen> whoami(MeshRequest request) {
+      return Mono.delay(Duration.ofMillis(1)).flatMap(tick -> ask(request));
+    }
+
+    /** Continues on the thread that has loaded a value for all requests. */
+    @GetMapping("/shared")
+    Mono<String> shared(MeshRequest request) {
+      return LOADED.asMono().flatMap(value -> ask(request)).map(Vault.Seen::user);
+    }
+
+    private Mono<Vault.Seen> ask(MeshRequest request) {
+      return Mono.fromCompletionStage(vault.forRequest(request).<Vault.Seen>ask(Vault.Whoami::new));
     }
   }
 
   @Test
-  void callsCarryTheUserIfReactorPropagatesItAndAreReportedOtherwise(
-      @Autowired ConfigurableApplicationContext context) {
-    WebTestClient client =
-        WebTestClient.bindToApplicationContext(context)
-            .configureClient()
-            .responseTimeout(Duration.ofMinutes(1))
-            .build();
-    StartupReport report = new StartupReport(context, context.getBean(MeshNode.class).managed());
-
+  void callsCarryTheUserAndTheRequestId() {
     client
         .get()
         .uri("/whoami")
@@ -100,12 +114,31 @@ class ReactiveSecurityTest {
         .exchange()
         .expectBody(Vault.Seen.class)
         .isEqualTo(new Vault.Seen("", "", List.of(), "r-2", ""));
-    assertThat(report.warnings()).isEmpty();
+  }
 
-    Hooks.disableAutomaticContextPropagation();
-    assertThat(report.warnings())
-        .singleElement()
-        .asString()
-        .contains("spring.reactor.context-propagation");
+  @Test
+  void requestsThatShareAMonoKeepTheirUsers() {
+    List<CompletableFuture<Void>> requests =
+        Stream.of("ann", "bob", "cy", "di")
+            .map(
+                user ->
+                    CompletableFuture.runAsync(
+                        () -> expectOwnUser(user), task -> new Thread(task).start()))
+            .toList();
+    await().atMost(TIMEOUT).until(() -> LOADED.currentSubscriberCount() == requests.size());
+
+    LOADED.tryEmitValue("value").orThrow();
+
+    assertThat(requests).allSatisfy(request -> assertThat(request).succeedsWithin(TIMEOUT));
+  }
+
+  private void expectOwnUser(String user) {
+    client
+        .get()
+        .uri("/shared")
+        .headers(headers -> headers.setBasicAuth(user, "password"))
+        .exchange()
+        .expectBody(String.class)
+        .isEqualTo(user);
   }
 }

@@ -2,6 +2,7 @@ package io.actormesh.spring.autoconfigure;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
@@ -20,9 +21,11 @@ import java.net.http.HttpResponse;
 import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.apache.pekko.Done;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -63,7 +66,6 @@ import org.springframework.web.bind.annotation.RestController;
     webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
     properties = {
       "server.address=127.0.0.1",
-      "actormesh.services.vault.instances=1",
       "actormesh.services.vault.access.rules[0].deny=identity:mallory",
       // The hash is that of the key "secret".
       "actormesh.ingress.auth.apiKeys.keys.ci.sha256=2bb80d537b1da3e38bd30361aa855686bde0eacd7162fef6a25fe97bf527a25b",
@@ -74,6 +76,7 @@ class SecurityTest {
   private static final HttpClient CLIENT =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private static final String TRACE_ID = "4bf92f3577b34da6a3ce929d0e0e4736";
+  private static final Queue<MeshRequest> KEPT = new ConcurrentLinkedQueue<>();
 
   private final ConfigurableApplicationContext context;
   private final MeshCluster mesh;
@@ -128,12 +131,14 @@ class SecurityTest {
   @RestController
   record Controller(ServiceClient<Vault.Command> vault, ServiceClient<Vault.Relay> front) {
 
-    /** Makes its second call in a callback, on a thread of the mesh. */
     @GetMapping("/whoami")
-    CompletionStage<Vault.Seen> whoami() {
-      return vault
-          .<Vault.Seen>ask(Vault.Whoami::new)
-          .thenComposeAsync(first -> vault.<Vault.Seen>ask(Vault.Whoami::new));
+    CompletionStage<Vault.Seen> whoami(MeshRequest request) {
+      return vault.forRequest(request).ask(Vault.Whoami::new);
+    }
+
+    @GetMapping("/keep")
+    void keep(MeshRequest request) {
+      KEPT.add(request);
     }
 
     @GetMapping("/bound")
@@ -145,18 +150,18 @@ class SecurityTest {
     }
 
     @GetMapping("/open")
-    int open() {
-      return vault.<Integer>ask(Vault.Open::new).join();
+    int open(MeshRequest request) {
+      return vault.forRequest(request).<Integer>ask(Vault.Open::new).join();
     }
 
     @GetMapping("/relay")
-    CompletionStage<Integer> relay() {
-      return front.ask(Vault.Relay::new);
+    CompletionStage<Integer> relay(MeshRequest request) {
+      return front.forRequest(request).ask(Vault.Relay::new);
     }
 
     @GetMapping("/rent/{box}")
-    CompletionStage<Done> rent(@PathVariable String box) {
-      return vault.askWithStatus(replyTo -> new Vault.Rent(box, replyTo));
+    CompletionStage<Done> rent(@PathVariable String box, MeshRequest request) {
+      return vault.forRequest(request).askWithStatus(replyTo -> new Vault.Rent(box, replyTo));
     }
   }
 
@@ -190,7 +195,22 @@ class SecurityTest {
   }
 
   @Test
-  void methodSecurityIsDetectedForTheWarningAboutAmbientServices() {}
+  void userOfTheThreadNeverAppliesToACall() {
+    logIn("alice", "ROLE_ADMIN");
+
+    assertThatIllegalStateException()
+        .isThrownBy(() -> vault.<Vault.Seen>ask(Vault.Whoami::new).join())
+        .withMessageContaining("not bound to a request");
+    assertThat(vault.asService().<Vault.Seen>ask(Vault.Whoami::new).join())
+        .returns("", Vault.Seen::identity)
+        .returns(List.of(), Vault.Seen::authorities);
+  }
+
+  @Test
+  void handlerHasNoUserOutsideOfRunAs() {
+    assertThat(vault.forRequest(requestOf("bob")).<Boolean>ask(Vault.HasThreadUser::new).join())
+        .isFalse();
+  }
 
   @Test
   void clientCannotChooseItsIdentityOrForgeARequestId() {
@@ -235,13 +255,17 @@ class SecurityTest {
   void handlerOnAnotherNodeSeesTheUser() {
     MeshNode other = mesh.start();
     other.withdraw("vault").toCompletableFuture().join();
-    ServiceClient<Vault.Command> remote = other.asService().client(Vault.CONTRACT);
+    ServiceClient<Vault.Command> remote = other.client(Vault.CONTRACT);
 
-    logIn("alice", "ROLE_ADMIN", "SCOPE_read");
-    assertThat(remote.<Vault.Seen>ask(Vault.Whoami::new).join().authorities())
-        .containsExactly("ROLE_ADMIN", "SCOPE_read");
-    logIn("bob");
-    assertThatThrownBy(() -> remote.<Integer>ask(Vault.Open::new).join())
+    assertThat(
+            remote
+                .forRequest(requestOf("alice"))
+                .<Vault.Seen>ask(Vault.Whoami::new)
+                .join()
+                .authorities())
+        .containsExactly("ROLE_ADMIN");
+    assertThatThrownBy(
+            () -> remote.forRequest(requestOf("bob")).<Integer>ask(Vault.Open::new).join())
         .cause()
         .isInstanceOfSatisfying(
             MeshFailure.class,
@@ -261,37 +285,50 @@ class SecurityTest {
 
   @Test
   void unstashedMessageDoesNotSeeTheUserThatReleasedIt() {
-    logIn("bob");
-    CompletableFuture<Vault.Seen> held = vault.ask(Vault.Hold::new);
+    CompletableFuture<Vault.Seen> held = vault.forRequest(requestOf("bob")).ask(Vault.Hold::new);
 
-    logIn("alice", "ROLE_ADMIN");
-    await().pollInSameThread().until(() -> vault.<Integer>ask(Vault.Release::new).join() == 1);
+    ServiceClient<Vault.Command> ofAlice = vault.forRequest(requestOf("alice"));
+    await().until(() -> ofAlice.<Integer>ask(Vault.Release::new).join() == 1);
 
-    assertThat(held.join().user()).isEmpty();
+    assertThat(held.join().user()).isEqualTo("bob");
   }
 
   @Test
   void invalidNamesGetDistinctIdentities() {
     Set<String> identities = new HashSet<>();
     for (String name : List.of("bob", " bob", "b".repeat(300), "b".repeat(301))) {
-      logIn(name);
-      identities.add(vault.<Vault.Seen>ask(Vault.Whoami::new).join().identity());
+      identities.add(
+          vault.forRequest(requestOf(name)).<Vault.Seen>ask(Vault.Whoami::new).join().identity());
     }
 
     assertThat(identities).hasSize(4);
   }
 
   @Test
-  void callbackKeepsTheOriginalAuthentication() {
-    Authentication user = logIn("bob");
+  void runAsHasTheOriginalAuthenticationAndRestoresThatOfTheThread() {
+    MeshRequest request = requestOf("bob");
+    Authentication own = logIn("alice");
 
-    assertThat(
-            vault
-                .<Vault.Seen>ask(Vault.Whoami::new)
-                .thenApplyAsync(seen -> SecurityContextHolder.getContext().getAuthentication())
-                .join())
-        .isSameAs(user);
-    assertThat(SecurityContextHolder.getContext().getAuthentication()).isSameAs(user);
+    assertThat(request.runAs(Vault::currentUser))
+        .extracting(Authentication::getPrincipal)
+        .isInstanceOfSatisfying(
+            User.class, user -> assertThat(user.getUsername()).isEqualTo("bob"));
+    assertThat(Vault.currentUser()).isSameAs(own);
+  }
+
+  @Test
+  void callbackDoesNotKeepTheUserOfRunAs() {
+    MeshRequest request = requestOf("bob");
+
+    CompletableFuture<Boolean> hasUser =
+        request.runAs(
+            () ->
+                vault
+                    .forRequest(request)
+                    .<Vault.Seen>ask(Vault.Whoami::new)
+                    .thenApply(seen -> Vault.currentUser() != null));
+
+    assertThat(hasUser.join()).isFalse();
   }
 
   @Test
@@ -318,6 +355,12 @@ class SecurityTest {
         .isEqualTo(402);
     assertThat(send(HttpRequest.newBuilder(mesh.uri("/openapi.json"))).body())
         .contains("Problem402");
+  }
+
+  /** Returns the request that a controller has received from a user. */
+  private MeshRequest requestOf(String user) {
+    assertThat(get("/keep", user).statusCode()).isEqualTo(200);
+    return KEPT.remove();
   }
 
   @CanIgnoreReturnValue

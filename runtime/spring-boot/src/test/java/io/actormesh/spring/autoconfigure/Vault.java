@@ -2,7 +2,7 @@ package io.actormesh.spring.autoconfigure;
 
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.TraceContext;
-import io.actormesh.runtime.context.WorkScope;
+import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.host.MeshReplies;
 import io.actormesh.runtime.node.ServiceClients;
@@ -22,6 +22,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.pattern.StatusReply;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.security.core.Authentication;
@@ -42,6 +43,9 @@ final class Vault {
 
   record Whoami(ActorRef<Seen> replyTo) implements Command {}
 
+  /** Replies whether Spring Security has a user outside of {@code runAs}. */
+  record HasThreadUser(ActorRef<Boolean> replyTo) implements Command {}
+
   /** Opens the vault, and replies with the number of times that this actor has opened it. */
   record Open(ActorRef<Integer> replyTo) implements Command {}
 
@@ -58,9 +62,10 @@ final class Vault {
   record Seen(
       String identity, String user, List<String> authorities, String requestId, String traceId) {
 
-    static Seen current() {
-      Optional<CallContext> call = Optional.ofNullable(WorkScope.currentContext());
-      Authentication user = SecurityContextHolder.getContext().getAuthentication();
+    static Seen of(ActorRef<?> replyTo) {
+      MeshRequest request = MeshRequest.of(replyTo);
+      Optional<CallContext> call = request.context();
+      Authentication user = request.runAs(Vault::currentUser);
       return new Seen(
           call.map(CallContext::identity).orElse(""),
           user == null ? "" : user.getName(),
@@ -113,12 +118,17 @@ final class Vault {
 
   private Vault() {}
 
+  static @Nullable Authentication currentUser() {
+    return SecurityContextHolder.getContext().getAuthentication();
+  }
+
   static Behavior<Command> create(Door door) {
     AtomicInteger opened = new AtomicInteger();
     Behavior<Command> released =
         Behaviors.receiveMessage(
             command -> {
-              ((Hold) command).replyTo().tell(Seen.current());
+              Hold hold = (Hold) command;
+              hold.replyTo().tell(Seen.of(hold.replyTo()));
               return Behaviors.same();
             });
     return Behaviors.withStash(
@@ -127,10 +137,18 @@ final class Vault {
             Behaviors.receiveMessage(
                 command -> {
                   if (command instanceof Whoami whoami) {
-                    whoami.replyTo().tell(Seen.current());
+                    whoami.replyTo().tell(Seen.of(whoami.replyTo()));
                   } else if (command instanceof Open open) {
-                    door.open();
-                    open.replyTo().tell(opened.incrementAndGet());
+                    int times =
+                        MeshRequest.of(open.replyTo())
+                            .runAs(
+                                () -> {
+                                  door.open();
+                                  return opened.incrementAndGet();
+                                });
+                    open.replyTo().tell(times);
+                  } else if (command instanceof HasThreadUser query) {
+                    query.replyTo().tell(currentUser() != null);
                   } else if (command instanceof Rent rent) {
                     rent.replyTo().tell(StatusReply.error(new PaymentRequired("Pay first")));
                   } else if (command instanceof Release release) {
@@ -146,7 +164,9 @@ final class Vault {
   static Behavior<Relay> front(ServiceClients clients) {
     return Behaviors.receiveMessage(
         relay -> {
-          MeshReplies.reply(relay.replyTo(), clients.client(CONTRACT).<Integer>ask(Open::new));
+          MeshReplies.reply(
+              relay.replyTo(),
+              clients.onBehalfOf(relay.replyTo()).client(CONTRACT).<Integer>ask(Open::new));
           return Behaviors.same();
         });
   }

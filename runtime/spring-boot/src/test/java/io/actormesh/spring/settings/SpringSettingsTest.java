@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.config.LoadedSettings;
 import io.actormesh.runtime.config.SpringFiles;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.env.YamlPropertySourceLoader;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.PropertySource;
@@ -61,17 +63,47 @@ class SpringSettingsTest {
     return new SpringSettings(environment, List.of(LEDGER)).load(false);
   }
 
-  @ParameterizedTest
-  @CsvSource({"2027, 2027", "2027.1, 2027.1", "\"2027.1\", 2027.1"})
-  void editionIsANumberOrText(String written, String edition) throws IOException {
-    Config variable =
+  private static List<Config> editionInEverySource(String edition) throws IOException {
+    return List.of(
+        yaml("actormesh.edition: " + edition),
+        yaml("actormesh.edition: '" + edition + "'"),
+        load(new MapPropertySource("properties", Map.of("actormesh.edition", edition))),
         load(
-            new SystemEnvironmentPropertySource("variables", Map.of("ACTORMESH_EDITION", edition)));
+            new SystemEnvironmentPropertySource(
+                "variables", Map.of("ACTORMESH_EDITION", edition))));
+  }
 
-    for (Config config : List.of(yaml("actormesh.edition: " + written), variable)) {
-      assertThat(validated(config).getString("actormesh.edition")).isEqualTo(edition);
-      assertThat(validated(config).getString("actormesh.context")).isEqualTo("explicit");
+  @Test
+  void removedEditionIsAcceptedWithoutEffect() throws IOException {
+    for (Config config : editionInEverySource("2027.1")) {
+      assertThat(validated(config).getConfig("actormesh"))
+          .isEqualTo(validated(load()).getConfig("actormesh"));
     }
+  }
+
+  @Test
+  void anotherEditionIsRejectedWithItsUpgradeStep() throws IOException {
+    for (Config config : editionInEverySource("2027")) {
+      assertThat(errorsOf(config)).singleElement().asString().contains("Select edition 2027.1");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"ACTORMESH_INGRESS_AUTH_RECHECK_STREAMS", "actormesh.ingress.auth.recheckStreams"})
+  void removedSettingKeepsItsRelaxedNames(String name) {
+    assertThat(errorsOf(load(new SystemEnvironmentPropertySource("on", Map.of(name, "true")))))
+        .isEmpty();
+    assertThat(errorsOf(load(new SystemEnvironmentPropertySource("off", Map.of(name, "false")))))
+        .singleElement()
+        .asString()
+        .contains("has been removed", "reconnect");
+  }
+
+  private static List<Finding> errorsOf(Config config) {
+    Findings findings = new Findings();
+    var unused = LoadedSettings.load(config, Map.of(), findings);
+    return findings.errors();
   }
 
   @Test

@@ -100,7 +100,7 @@ class SharedSchemaTest {
     }
   }
 
-  @TestPropertySource(properties = "actormesh.edition=2027")
+  @TestPropertySource(properties = "actormesh.node.zone=second")
   static class Second extends First {}
 
   @TestPropertySource(properties = "actormesh.cluster.arbiter=postgresql")

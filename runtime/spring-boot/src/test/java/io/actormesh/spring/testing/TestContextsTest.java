@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.mockito.Answers;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -104,7 +105,8 @@ class TestContextsTest {
   @SuppressWarnings("NullAway.Init") // Spring sets the field.
   class WithAMockedClient {
 
-    @MockitoBean ServiceClient<Counters.Increment> client;
+    @MockitoBean(answers = Answers.RETURNS_SELF)
+    ServiceClient<Counters.Increment> client;
 
     @Tag("full")
     @Test

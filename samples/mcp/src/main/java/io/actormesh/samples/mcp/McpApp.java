@@ -9,7 +9,6 @@ public final class McpApp {
   private static final String CONFIG =
       """
       actormesh.services.tickets {
-        instances = 1
         access.rules = [{ deny = ["identity:assistant"], operations = [close, purge] }]
       }
       actormesh.ingress {
