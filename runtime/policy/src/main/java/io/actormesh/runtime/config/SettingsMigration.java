@@ -1,12 +1,14 @@
 package io.actormesh.runtime.config;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import com.typesafe.config.ConfigValueType;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -112,7 +114,18 @@ public final class SettingsMigration {
     return result;
   }
 
-  /** Does the same for the settings of one policy. */
+  /** Returns the removed settings that have a fixed path, with the values that are accepted. */
+  public static Config removedSettings() {
+    Map<String, String> values = new HashMap<>();
+    for (Row row : TABLE) {
+      if (row instanceof RemovedKey removed && !removed.path().contains("*")) {
+        values.put(removed.path(), removed.onlyValue());
+      }
+    }
+    return ConfigFactory.parseMap(values).atPath(ROOT);
+  }
+
+  /** Does the same as {@link #apply(Config, Findings)} for the settings of one policy. */
   public static Config applyToPolicy(String name, Config settings, Findings findings) {
     String path = ConfigUtil.joinPath(ROOT, "services", name);
     return apply(settings.atPath(path), findings).getConfig(path);
