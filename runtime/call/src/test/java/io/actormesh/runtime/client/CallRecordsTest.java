@@ -8,17 +8,11 @@ import io.actormesh.runtime.call.InheritedValues;
 import io.actormesh.runtime.link.CallValues;
 import org.junit.jupiter.api.Test;
 
-/** Checks that optional values stay out of the public records of a call. */
+/** Checks that optional values stay out of the public record of a call. */
 class CallRecordsTest {
 
   private static final String ADVICE =
       "Add the value to InheritedValues or CallValues instead; see docs/internals/conventions.md";
-
-  @Test
-  void callOptionsGainsNoComponentOrConstructor() {
-    assertThat(CallOptions.class.getRecordComponents()).as(ADVICE).hasSize(15);
-    assertThat(CallOptions.class.getConstructors()).as(ADVICE).hasSize(5);
-  }
 
   @Test
   void callContextGainsNoComponent() {

@@ -31,8 +31,6 @@ public final class FakeGateway implements CallGateway {
   volatile @Nullable CallerBytes bytes;
 
   /** Whether services are reported as keyed or singleton services. */
-  volatile boolean stateful;
-
   private volatile Function<Object, CompletionStage<Object>> handler =
       message -> CompletableFuture.completedFuture(new Shop.Greeting("Hello, Ann!"));
 

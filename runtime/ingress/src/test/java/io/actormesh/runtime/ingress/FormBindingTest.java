@@ -238,12 +238,11 @@ class FormBindingTest {
 
   @Test
   void otherClientsMaySendUnknownFieldsUnlessTheSettingIsStrict() throws Exception {
-    assertRejected(ingress.send(request(ingress, "/profiles/7", FORM, "save=1")), "'save'");
-    try (IngressFixture converting =
-        new IngressFixture(IngressFixture.withConfig("unknown-input = convert"), EXPOSED)) {
-      converting.gateway.replyWith(Done.done());
-      assertThat(converting.send(request(converting, "/profiles/7", FORM, "save=1")).statusCode())
-          .isEqualTo(204);
+    assertThat(ingress.send(request(ingress, "/profiles/7", FORM, "save=1")).statusCode())
+        .isEqualTo(204);
+    try (IngressFixture strict =
+        new IngressFixture(IngressFixture.withConfig("unknown-input = reject"), EXPOSED)) {
+      assertRejected(strict.send(request(strict, "/profiles/7", FORM, "save=1")), "'save'");
     }
   }
 

@@ -226,14 +226,9 @@ class RouteOptionsTest {
 
   @Test
   void oversizedHeaderFailsWithoutInvitingRetry() throws Exception {
-    ingress.gateway.stateful = true;
-    try {
-      assertThat(summary(send("/".repeat(3000), tags("", "[]"))))
-          .startsWith("520 ")
-          .contains("MESH-REPLY-TOO-LARGE", "X-Encoded", "\"started\":\"yes\"");
-    } finally {
-      ingress.gateway.stateful = false;
-    }
+    assertThat(summary(send("/".repeat(3000), tags("", "[]"))))
+        .startsWith("520 ")
+        .contains("MESH-REPLY-TOO-LARGE", "X-Encoded", "\"started\":\"yes\"");
   }
 
   @Test

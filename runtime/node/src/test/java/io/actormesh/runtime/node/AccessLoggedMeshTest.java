@@ -137,7 +137,7 @@ class AccessLoggedMeshTest {
   @ParameterizedTest
   @CsvSource({
     "POST, /errand/note,   '{\"text\":\"x\"}', 202, OK",
-    "POST, /errand/trip,   '{}',               500, MESH-SERVICE-FAILED",
+    "POST, /errand/trip,   '{}',               520, MESH-SERVICE-FAILED",
     "POST, /nowhere,       '{}',               404, MESH-NOT-FOUND",
     "GET,  /errand/run,    '',                 405, MESH-METHOD-NOT-ALLOWED",
     "POST, /errand/note,   'no json',          400, MESH-BAD-REQUEST",
@@ -189,7 +189,7 @@ class AccessLoggedMeshTest {
   @Test
   void logsExceededDeadlineWithDuration() throws Exception {
     int status = send(post("/errand/ponder", "{}").header("Mesh-Deadline", "1s")).statusCode();
-    JsonNode line = assertLogged(status, 504, "MESH-DEADLINE");
+    JsonNode line = assertLogged(status, 520, "MESH-DEADLINE");
     assertFields(line, "endpoint", "back/0", "service", "errand", "operation", "ponder");
     assertThat(line.get("total_ms").asDouble()).isGreaterThanOrEqualTo(1000);
   }

@@ -4,7 +4,6 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.apache.pekko.http.javadsl.server.Directives.complete;
 import static org.apache.pekko.http.javadsl.server.Directives.concat;
 import static org.apache.pekko.http.javadsl.server.Directives.entity;
-import static org.apache.pekko.http.javadsl.server.Directives.extractExecutionContext;
 import static org.apache.pekko.http.javadsl.server.Directives.getFromDirectory;
 import static org.apache.pekko.http.javadsl.server.Directives.onSuccess;
 import static org.apache.pekko.http.javadsl.server.Directives.path;
@@ -19,8 +18,8 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.client.ServiceClient;
-import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.test.CapturedLogs;
 import io.actormesh.test.ModuleFiles;
@@ -41,9 +40,9 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -118,14 +117,14 @@ class HttpRoutesTest {
   private static Behavior<Command> mirror() {
     return Behaviors.receiveMessage(
         command -> {
-          CallContext call = Optional.ofNullable(WorkScope.currentContext()).orElseThrow();
-          long minutes =
-              Duration.ofNanos(call.deadlineNanos() - Ticker.system().nowNanos()).toMinutes();
-          String trace = call.trace() == null ? "" : call.trace().traceId();
           ActorRef<String> replyTo =
               command instanceof Describe describe
                   ? describe.replyTo()
                   : ((Limited) command).replyTo();
+          CallContext call = MeshRequest.of(replyTo).context().orElseThrow();
+          long minutes =
+              Duration.ofNanos(call.deadlineNanos() - Ticker.system().nowNanos()).toMinutes();
+          String trace = call.trace() == null ? "" : call.trace().traceId();
           replyTo.tell(
               "%s %s %s %dmin %s"
                   .formatted(
@@ -139,46 +138,56 @@ class HttpRoutesTest {
   }
 
   private static Route routes(RouteContext context) {
-    ServiceClient<Command> mirror = context.client(MIRROR);
     RoutesPage page = new RoutesPage(context);
     return concat(
         path(
             "describe",
             () ->
-                entity(
-                    Unmarshaller.entityToString(),
-                    body -> onSuccess(describe(mirror), first -> reply(describe(mirror))))),
+                withMirror(
+                    context,
+                    mirror ->
+                        entity(
+                            Unmarshaller.entityToString(),
+                            body ->
+                                onSuccess(describe(mirror), first -> reply(describe(mirror)))))),
         path(
             "callback",
             () ->
-                extractExecutionContext(
-                    executor ->
+                withMirror(
+                    context,
+                    mirror ->
                         reply(
                             describe(mirror)
-                                .thenComposeAsync(first -> describe(mirror), executor)))),
-        path(
-            "elsewhere",
-            () ->
-                reply(
-                    CompletableFuture.completedFuture("")
-                        .thenComposeAsync(
-                            start -> describe(mirror), context.system().executionContext()))),
+                                .thenComposeAsync(
+                                    first -> describe(mirror),
+                                    context.system().executionContext())))),
+        path("unbound", () -> reply(describe(context.client(MIRROR)))),
         path(
             "long",
-            () -> withRequestTimeout(Duration.ofSeconds(630), () -> reply(describe(mirror)))),
+            () ->
+                withMirror(
+                    context,
+                    mirror ->
+                        withRequestTimeout(
+                            Duration.ofSeconds(630), () -> reply(describe(mirror))))),
         path(
             "accept",
             () ->
-                context.withRequest(
-                    request -> {
-                      BOUND.complete(mirror.forRequest(request));
+                withMirror(
+                    context,
+                    mirror -> {
+                      BOUND.complete(mirror);
                       return complete("accepted");
                     })),
-        path("limited", () -> reply(mirror.ask(Limited::new))),
-        path("twice", page::twice),
+        path("limited", () -> withMirror(context, mirror -> reply(mirror.ask(Limited::new)))),
         path("me", page::whoAmI),
         path("upload", () -> page.upload(folder.resolve("upload"))),
         pathPrefix("files", () -> getFromDirectory(folder.toString())));
+  }
+
+  private static Route withMirror(
+      RouteContext context, Function<ServiceClient<Command>, Route> inner) {
+    return context.withRequest(request -> inner.apply(context.client(MIRROR).forRequest(request)));
   }
 
   private static CompletionStage<String> describe(ServiceClient<Command> mirror) {
@@ -239,8 +248,8 @@ class HttpRoutesTest {
   }
 
   @Test
-  void callOnAnotherExecutorIsAnAnonymousCallOfTheIngress() throws Exception {
-    assertThat(send(as("ann", "/elsewhere")).body()).startsWith("null ingress@edge ");
+  void unboundCallFailsTheRequest() throws Exception {
+    assertThat(send(as("ann", "/unbound")).statusCode()).isEqualTo(500);
   }
 
   @Test
@@ -303,7 +312,6 @@ class HttpRoutesTest {
         request("/hello").header("Content-Type", "application/x-www-form-urlencoded");
     assertThat(send(form.POST(BodyPublishers.ofString("name=Ann"))).body())
         .isEqualTo("Hello, Ann!");
-    assertThat(send(as("ann", "/twice")).body()).isEqualTo("Hello, Hello, Ann!!");
     assertThat(send(as("bob", "/me")).body()).isEqualTo("bob");
     assertThat(
             send(as("ann", "/upload").PUT(BodyPublishers.ofByteArray(new byte[3_000_000])))

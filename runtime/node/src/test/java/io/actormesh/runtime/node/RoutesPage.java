@@ -16,11 +16,9 @@ import org.apache.pekko.stream.javadsl.FileIO;
 final class RoutesPage extends AllDirectives {
 
   private final RouteContext context;
-  private final ServiceClient<Greeter.Command> greeter;
 
   RoutesPage(RouteContext context) {
     this.context = context;
-    this.greeter = context.client(Greeter.CONTRACT);
   }
 
   static MeshNodeBuilder builder() {
@@ -53,18 +51,6 @@ final class RoutesPage extends AllDirectives {
           greeter.forRequest(request).ask(replyTo -> new Greet(name, replyTo));
       return onSuccess(greeting, reply -> complete(reply.text()));
     }
-  }
-
-  private CompletionStage<Greeting> greet(String name) {
-    return greeter.ask(replyTo -> new Greet(name, replyTo));
-  }
-
-  Route twice() {
-    return extractExecutionContext(
-        executor ->
-            onSuccess(
-                greet("Ann").thenComposeAsync(first -> greet(first.text()), executor),
-                second -> complete(second.text())));
   }
 
   Route whoAmI() {
