@@ -67,7 +67,7 @@
       <artifactId>actormesh-cli</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- TutorialTest runs this sample. The type keeps its application.conf from the other tests. -->
+    <!-- TutorialTest runs this sample. The type keeps its logback.xml from the other tests. -->
     <dependency>
       <groupId>io.actormesh</groupId>
       <artifactId>actormesh-sample-greeter</artifactId>

@@ -126,8 +126,7 @@ class ApiServerTest {
     List<JvmNode> nodes = new ArrayList<>();
     for (String name : List.of("a", "b", "c")) {
       JvmNodeBuilder node = mesh.node(name);
-      // The label is misspelled. Like the pods of Preview 7, these have no mesh label and use no
-      // Lease.
+      // The label is misspelled. These pods have no mesh label and use no Lease.
       pods.create(name, node.adminPort(), Map.of("app", "gretter"));
       nodes.add(pods.launch(name, node.jvm("-Dactormesh.discovery.required-nodes=3")));
     }

@@ -5,7 +5,7 @@ import io.actormesh.it.Counter.Served;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.ServiceClients;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -31,20 +31,21 @@ final class ChainedServices {
   private ChainedServices() {}
 
   static Behavior<Command> first(ServiceClients clients) {
-    return create(() -> clients.client(SECOND).askWithStatus(Pass::new));
+    return create(clients, bound -> bound.client(SECOND).askWithStatus(Pass::new));
   }
 
   static Behavior<Command> second(ServiceClients clients) {
-    return create(() -> clients.client(LAST).ask(Serve::new));
+    return create(clients, bound -> bound.client(LAST).ask(Serve::new));
   }
 
-  private static Behavior<Command> create(Supplier<CompletionStage<Served>> next) {
+  private static Behavior<Command> create(
+      ServiceClients clients, Function<ServiceClients, CompletionStage<Served>> next) {
     return Behaviors.receive(Command.class)
         .onMessage(
             Pass.class,
             pass -> {
               var unused =
-                  next.get()
+                  next.apply(clients.onBehalfOf(pass.replyTo()))
                       .whenComplete(
                           (served, failure) -> pass.replyTo().tell(reply(served, failure)));
               return Behaviors.same();

@@ -31,6 +31,7 @@ public final class OldVersionNode {
                     ask -> {
                       context.pipeToSelf(
                           clients
+                              .onBehalfOf(ask.replyTo())
                               .client(Old.contract(ask.service()))
                               .<Old.Priced>ask(r -> new Old.Price(ask.item(), r)),
                           (priced, failure) ->

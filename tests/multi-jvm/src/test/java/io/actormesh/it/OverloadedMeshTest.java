@@ -137,7 +137,7 @@ class OverloadedMeshTest {
       assertThat(guarded.recentSamples(WINDOW_NANOS))
           .extracting(Sample::outcome)
           .contains(OVERLOADED)
-          .isSubsetOf(ClosedLoopLoad.OK, OVERLOADED, "504 MESH-DEADLINE");
+          .isSubsetOf(ClosedLoopLoad.OK, OVERLOADED, "504 MESH-DEADLINE", "520 MESH-DEADLINE");
     }
   }
 

@@ -55,7 +55,9 @@ final class Relay {
 
   private Behavior<Command> pass(Pass message) {
     context.pipeToSelf(
-        probe.<Probe.Served>ask(r -> new Probe.Work(message.millis(), r)),
+        probe
+            .onBehalfOf(message.replyTo())
+            .<Probe.Served>ask(r -> new Probe.Work(message.millis(), r)),
         (served, failure) -> new Back(message.replyTo(), toReply(served, failure)));
     return Behaviors.same();
   }

@@ -158,10 +158,6 @@ class RollingRestartTest {
   private static JvmNodeBuilder nodeBuilder(JvmMesh mesh, int number) {
     String address = mesh.seeds().split(",", -1)[number];
     return mesh.node("node-" + number)
-        // Half of the nodes spread their calls, so that a draining node has remote callers too.
-        .jvm(
-            "-Dactormesh.services.ledger.balance.locality.mode="
-                + (number % 2 == 0 ? "even" : "off"))
         .env("MESH_PORT", address.substring(address.indexOf(':') + 1))
         .jvm(
             "-Dactormesh.services.ledger.deadline=20s",

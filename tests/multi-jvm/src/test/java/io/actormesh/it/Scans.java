@@ -107,7 +107,8 @@ public final class Scans {
                         all -> check.replyTo().tell(all.equals(blocking) ? blocking : List.of()));
           } else if (message instanceof Forward forward) {
             var unused =
-                back.<List<String>>ask(replyTo -> new Check(forward.files(), replyTo))
+                back.onBehalfOf(forward.replyTo())
+                    .<List<String>>ask(replyTo -> new Check(forward.files(), replyTo))
                     .thenAccept(forward.replyTo()::tell);
           } else if (message instanceof Flaky flaky) {
             List<String> all = flaky.files().stream().map(Scans::readBlocking).toList();

@@ -63,6 +63,7 @@ final class Shop {
                       context.pipeToSelf(
                           CompletableFuture.allOf(
                               services.stream()
+                                  .map(service -> service.onBehalfOf(buy.replyTo()))
                                   .map(service -> service.<Bought>ask(r -> new Buy(buy.item(), r)))
                                   .toArray(CompletableFuture[]::new)),
                           (@Nullable Void all, @Nullable Throwable failure) ->

@@ -27,8 +27,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.pattern.Patterns;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Test;
 import org.slf4j.MDC;
 
 /** Runs a node under the OpenTelemetry Java agent, without tracing settings. */
@@ -88,16 +87,14 @@ class TracingAgentTest {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"ambient", "explicit"})
-  void concurrentRequestsKeepTheirSampledAndUnsampledTraces(String mode) {
+  @Test
+  void concurrentRequestsKeepTheirSampledAndUnsampledTraces() {
     try (JvmMesh mesh = JvmMesh.of(Application.class, 1)) {
       JvmNode node =
           mesh.node("a")
               .jvm(
                   "-javaagent:"
                       + Path.of("target/agent/opentelemetry-javaagent.jar").toAbsolutePath(),
-                  "-Dactormesh.context=" + mode,
                   "-Dotel.traces.exporter=none",
                   "-Dotel.metrics.exporter=none",
                   "-Dotel.logs.exporter=none")

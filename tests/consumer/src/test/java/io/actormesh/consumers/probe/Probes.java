@@ -1,12 +1,11 @@
 package io.actormesh.consumers.probe;
 
 import io.actormesh.runtime.call.CallContext;
-import io.actormesh.runtime.context.WorkScope;
+import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.Placement;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -74,7 +73,8 @@ public final class Probes {
         request -> {
           Caller caller =
               new Caller(
-                  Optional.ofNullable(WorkScope.currentContext())
+                  MeshRequest.of(request.replyTo())
+                      .context()
                       .map(CallContext::identity)
                       .orElse(""));
           if (request.delay() > 0) {

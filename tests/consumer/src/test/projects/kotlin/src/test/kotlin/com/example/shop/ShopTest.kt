@@ -62,7 +62,7 @@ class ShopTest {
             discounts = listOf(Percent(5), FreeShipping), related = setOf(Sku("t-2")), isActive = false,
         ).apply { shelf = "B2" }
 
-        val reply = mesh.node(caller).client(catalogs.getValue(service)).ask<Product> { Publish(product, it) }.get()
+        val reply = mesh.node(caller).asService().client(catalogs.getValue(service)).ask<Product> { Publish(product, it) }.get()
 
         assertEquals(product, reply)
         assertSame(FreeShipping, reply.discounts[1])
@@ -72,7 +72,7 @@ class ShopTest {
     @ParameterizedTest
     @ValueSource(strings = ["cbor", "kryo"])
     fun `subscriber on another node receives objects and classes`(service: String, mesh: MeshCluster) {
-        val client = mesh.node(1).client(catalogs.getValue(service))
+        val client = mesh.node(1).asService().client(catalogs.getValue(service))
         val subscriber = TestProbe.create<News>(mesh.node(1).system())
         val product = Product(Sku("t-1"), "Tea", "Acme", null, null)
 
@@ -97,7 +97,7 @@ class ShopTest {
     @ParameterizedTest
     @ValueSource(strings = ["cbor", "kryo"])
     fun `properties that an older sender lacks get their defaults`(service: String, mesh: MeshCluster) {
-        val client = mesh.node(1).client(ServiceContract.of(service, Earlier::class.java))
+        val client = mesh.node(1).asService().client(ServiceContract.of(service, Earlier::class.java))
 
         val reply = client.ask<Product> { Earlier.Publish(Earlier.Product("t-1", "Tea", "Acme"), it) }.get()
 
@@ -107,7 +107,7 @@ class ShopTest {
 
     @Test
     fun `entity recovers from its snapshot and events`(mesh: MeshCluster) {
-        val client = mesh.node(1).client(carts)
+        val client = mesh.node(1).asService().client(carts)
         client.ask<Cart.State> { Cart.Command.Add("c1", Sku("tea"), 2, it) }.get()
         assertEquals(200, post(mesh.ingress("/cart/add"), """{"cartId":"c1","sku":"cup"}""").statusCode())
         client.ask<Cart.State> { Cart.Command.Close("c1", it) }.get()

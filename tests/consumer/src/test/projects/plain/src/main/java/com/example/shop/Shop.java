@@ -13,7 +13,8 @@ public final class Shop {
             .host(Greeter.CONTRACT, Greeter::create)
             .expose(Greeter.CONTRACT)
             .start()) {
-      var greeting = node.client(Greeter.CONTRACT).<Greeting>ask(r -> new Greet("Ann", r));
+      var greeting =
+          node.asService().client(Greeter.CONTRACT).<Greeting>ask(r -> new Greet("Ann", r));
       System.out.println(greeting.join().text());
     }
     System.out.println("Closed");

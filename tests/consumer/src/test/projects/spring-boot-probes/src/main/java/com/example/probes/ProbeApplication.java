@@ -1,6 +1,7 @@
 package com.example.probes;
 
 import io.actormesh.consumers.probe.Probes;
+import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.spring.MeshNodeCustomizer;
 import jakarta.servlet.ServletException;
@@ -110,8 +111,8 @@ public class ProbeApplication {
     }
 
     @PostMapping("/shared/after/{delay}")
-    CompletionStage<Probes.Caller> whoami(@PathVariable int delay) {
-      return shared.askWithStatus(replyTo -> new Probes.Whoami(delay, replyTo));
+    CompletionStage<Probes.Caller> whoami(@PathVariable int delay, MeshRequest request) {
+      return shared.forRequest(request).askWithStatus(replyTo -> new Probes.Whoami(delay, replyTo));
     }
   }
 }

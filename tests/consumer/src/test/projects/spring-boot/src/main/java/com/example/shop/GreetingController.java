@@ -15,7 +15,7 @@ class GreetingController {
   private final ServiceClient<Greeter.Command> greeter;
 
   GreetingController(MeshNode mesh) {
-    greeter = mesh.client(Greeter.CONTRACT);
+    greeter = mesh.asService().client(Greeter.CONTRACT);
   }
 
   @GetMapping("/hello/{name}")
