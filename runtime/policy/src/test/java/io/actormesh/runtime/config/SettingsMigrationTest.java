@@ -111,7 +111,7 @@ class SettingsMigrationTest {
     Config defaults = ConfigFactory.defaultReference().getConfig("actormesh");
 
     Map.ofEntries(
-            Map.entry("cluster.max-time-without-arbiter", "2 min"),
+            Map.entry("cluster.max-time-without-arbiter", "2 m"),
             Map.entry("discovery.outsider", "wait"),
             Map.entry("ingress.auth.jwt.allow-bound-tokens", "off"),
             Map.entry("ingress.auth.jwt.allow-id-tokens", "off"),
