@@ -11,7 +11,7 @@ import static org.awaitility.Awaitility.await;
 import io.actormesh.fixtures.Partitions;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.Priority;
-import io.actormesh.runtime.context.WorkScope;
+import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.events.ConsumerStats;
 import io.actormesh.runtime.events.Consumers;
@@ -96,8 +96,9 @@ abstract class ConsumerDeliveryContract {
             () ->
                 Behaviors.receiveMessage(
                     note -> {
-                      audited.add(Optional.ofNullable(WorkScope.currentContext()).orElseThrow());
-                      ((Note) note).replyTo().tell(Done.done());
+                      ActorRef<Done> replyTo = ((Note) note).replyTo();
+                      audited.add(MeshRequest.of(replyTo).context().orElseThrow());
+                      replyTo.tell(Done.done());
                       return Behaviors.same();
                     }))
         .consume(

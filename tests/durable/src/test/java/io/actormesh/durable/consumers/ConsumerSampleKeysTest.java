@@ -53,10 +53,11 @@ class ConsumerSampleKeysTest {
                       effects.add(
                           clients
                               .client(Blog.CONTRACT)
+                              .asService()
                               .detached(Duration.ofSeconds(30))
                               .<Integer>ask(
                                   replyTo -> new Blog.Write(key, List.of("created"), replyTo)));
-                      effects.add(clients.entities("blog").erase(key));
+                      effects.add(clients.asService().entities("blog").erase(key));
                       return new Blog("blog", key);
                     }))) {
       assertThat(effects)

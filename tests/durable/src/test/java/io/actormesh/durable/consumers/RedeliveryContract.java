@@ -280,7 +280,7 @@ abstract class RedeliveryContract extends ScriptedConsumer {
 
   @Tag("full")
   @Test
-  void keyBelongsToTheInheritedIdentity() {
+  void keyBelongsToTheIdentityOfTheBoundRequest() {
     assertThat(
             Stream.of("ann", "bob", null, "ann", "bob", null)
                 .map(user -> callAs(user, TELLER, null)))
@@ -354,7 +354,7 @@ abstract class RedeliveryContract extends ScriptedConsumer {
     mesh.awaitConsumers();
     String redeliver = "script/redeliver?sequenceNumber=1&key=" + id;
     assertThat(operate(redeliver).body()).contains("consumers pause script");
-    // The databases of earlier releases lack the table.
+    // The first pause creates the table if the schema lacks it.
     Sql.execute(url, "drop table actormesh_consumer_pause");
 
     assertThat(operate("script/pause").statusCode()).isEqualTo(200);

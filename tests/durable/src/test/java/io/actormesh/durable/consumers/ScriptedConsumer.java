@@ -12,7 +12,6 @@ import io.actormesh.fixtures.Partitions;
 import io.actormesh.fixtures.ViewAdmin;
 import io.actormesh.fixtures.Wallet;
 import io.actormesh.runtime.client.ServiceClient;
-import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.events.Event;
 import io.actormesh.runtime.events.EventConsumer;
@@ -46,6 +45,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.TestInstance;
+import org.slf4j.MDC;
 
 /** A mesh whose consumer runs a different handler for each key and attempt. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -127,6 +127,7 @@ abstract class ScriptedConsumer {
                   book.note().startsWith("key") ? wallets.withIdempotencyKey(book.note()) : wallets;
               var unused =
                   client
+                      .onBehalfOf(book.replyTo())
                       .<Long>askWithStatus(
                           replyTo ->
                               new Wallet.Book(
@@ -146,12 +147,7 @@ abstract class ScriptedConsumer {
   }
 
   private void see(Event<?> event) {
-    seen.add(
-        new Seen(
-            event.id(),
-            event.identity(),
-            requireNonNull(Optional.ofNullable(WorkScope.currentContext()).orElseThrow().trace())
-                .traceId()));
+    seen.add(new Seen(event.id(), event.identity(), requireNonNull(MDC.get("traceId"))));
   }
 
   @BeforeEach

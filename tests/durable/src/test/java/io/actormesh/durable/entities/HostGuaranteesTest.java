@@ -164,7 +164,7 @@ class HostGuaranteesTest {
   @Tag("full")
   @ParameterizedTest
   @MethodSource("all")
-  void commandsThatTheBehaviorStashedNeverGetAnotherCallersContext(Service service) {
+  void commandsThatTheBehaviorStashedKeepTheirOwnRequest(Service service) {
     get(as("ann", service).<String>ask(replyTo -> new Recorder.Close(KEY, replyTo)));
     Supplier<CompletionStage<String>> whoAmI =
         () -> as("ann", service).ask(replyTo -> new Recorder.WhoAmI(KEY, replyTo));
@@ -172,7 +172,7 @@ class HostGuaranteesTest {
 
     assertThat(get(as("bob", service).<String>ask(replyTo -> new Recorder.Open(KEY, replyTo))))
         .isEqualTo("bob");
-    assertThat(stashed.stream().map(Stages::get)).containsOnly(Recorder.NO_USER);
+    assertThat(stashed.stream().map(Stages::get)).containsOnly("ann");
     assertThat(get(whoAmI.get())).isEqualTo("ann");
   }
 

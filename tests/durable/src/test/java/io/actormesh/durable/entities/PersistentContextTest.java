@@ -4,13 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.actormesh.runtime.call.Priority;
+import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.client.ServiceClient;
-import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.Placement;
 import io.actormesh.testkit.MeshCluster;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -23,15 +22,17 @@ import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.junit.jupiter.api.Test;
 import org.slf4j.MDC;
 
-/** Tests the request context in the side effects and unstashed commands of a persistent actor. */
+/**
+ * Tests the request and the MDC in the side effects and unstashed commands of a persistent actor.
+ */
 class PersistentContextTest {
 
   sealed interface Command {}
 
-  /** Replies with the context of a side effect, and unstashes all commands. */
+  /** Replies from a side effect, and unstashes all commands. */
   record Write(ActorRef<String> replyTo) implements Command {}
 
-  /** Stays in the stash until the first write, and then replies with its context. */
+  /** Stays in the stash until the first write, and then replies with its priority. */
   record Read(ActorRef<String> replyTo) implements Command {}
 
   /** Pipes a message without a reply reference to the entity, which then writes. */
@@ -66,12 +67,12 @@ class PersistentContextTest {
         if (command instanceof Write write) {
           return Effect()
               .persist("written")
-              .thenRun(() -> write.replyTo().tell(priority()))
+              .thenRun(() -> write.replyTo().tell(describe(write.replyTo())))
               .thenUnstashAll();
         }
         if (command instanceof Read read) {
           if (writes > 0) {
-            return Effect().reply(read.replyTo(), priority());
+            return Effect().reply(read.replyTo(), priority(read.replyTo()));
           }
           stashed.incrementAndGet();
           return Effect().stash();
@@ -82,9 +83,7 @@ class PersistentContextTest {
               CompletableFuture.completedFuture(1), (one, failure) -> new Continue());
           return Effect().none();
         }
-        return Effect()
-            .persist("written")
-            .thenRun(() -> waiting.tell(priority() + " " + MDC.get("operation")));
+        return Effect().persist("written").thenRun(() -> waiting.tell(describe(waiting)));
       };
     }
 
@@ -94,14 +93,16 @@ class PersistentContextTest {
     }
   }
 
-  private static String priority() {
-    return Optional.ofNullable(WorkScope.currentContext())
-        .map(call -> call.priority().name())
-        .orElse("none");
+  private static String describe(ActorRef<String> replyTo) {
+    return priority(replyTo) + " " + MDC.get("operation");
+  }
+
+  private static String priority(ActorRef<String> replyTo) {
+    return MeshRequest.of(replyTo).context().map(call -> call.priority().name()).orElse("none");
   }
 
   @Test
-  void sideEffectsHaveTheContextOfTheirCommandAndUnstashedCommandsHaveNone() {
+  void sideEffectsLogTheirCommandAndUnstashedCommandsKeepTheirRequest() {
     try (MeshCluster mesh =
         MeshCluster.builder()
             .nodes(1)
@@ -112,14 +113,14 @@ class PersistentContextTest {
             .start()) {
       ServiceClient<Command> client = mesh.client(CONTRACT).forKey("k").withDeadline(TIMEOUT);
       CompletableFuture<String> first = client.ask(Read::new);
-      CompletableFuture<String> second = client.ask(Read::new);
+      CompletableFuture<String> second = client.withPriority(Priority.SHEDDABLE).ask(Read::new);
       await().atMost(TIMEOUT).until(() -> stashed.get() == 2);
 
       CompletableFuture<String> write = client.withPriority(Priority.HIGH).ask(Write::new);
 
-      assertThat(write).succeedsWithin(TIMEOUT).isEqualTo("HIGH");
-      assertThat(first).succeedsWithin(TIMEOUT).isEqualTo("none");
-      assertThat(second).succeedsWithin(TIMEOUT).isEqualTo("none");
+      assertThat(write).succeedsWithin(TIMEOUT).isEqualTo("HIGH write");
+      assertThat(first).succeedsWithin(TIMEOUT).isEqualTo("NORMAL");
+      assertThat(second).succeedsWithin(TIMEOUT).isEqualTo("SHEDDABLE");
 
       CompletableFuture<String> later = client.withPriority(Priority.CRITICAL).ask(WriteLater::new);
       assertThat(later).succeedsWithin(TIMEOUT).isEqualTo("CRITICAL write-later");

@@ -1,6 +1,6 @@
 package io.actormesh.durable.entities;
 
-import io.actormesh.runtime.context.WorkScope;
+import io.actormesh.runtime.client.MeshRequest;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
@@ -22,9 +22,6 @@ import org.apache.pekko.persistence.typed.state.javadsl.DurableStateBehavior;
  * each kind of behavior.
  */
 final class Recorder {
-
-  /** The reply of a handler that ran without a call context. */
-  static final String NO_USER = "nobody";
 
   private static final String CLOSED = "closed";
   private static final String OPENED = "opened";
@@ -55,7 +52,7 @@ final class Recorder {
 
   sealed interface Command {}
 
-  /** Stores a label, and replies with the user in the call context. */
+  /** Stores a label, and replies with the user of the request. */
   record Write(String key, String label, ActorRef<String> replyTo) implements Command {}
 
   record WriteOneWay(String key, String label) implements Command {}
@@ -83,10 +80,11 @@ final class Recorder {
     return SupervisorStrategy.restartWithBackoff(Duration.ofMillis(50), Duration.ofMillis(200), 0);
   }
 
-  private static String user() {
-    return Optional.ofNullable(WorkScope.currentContext())
+  private static String userOf(ActorRef<String> replyTo) {
+    return MeshRequest.of(replyTo)
+        .context()
         .map(context -> context.baggage().get("user"))
-        .orElse(NO_USER);
+        .orElse("nobody");
   }
 
   /**
@@ -99,19 +97,19 @@ final class Recorder {
         command -> {
           if (command instanceof Write write) {
             store.write(write.label()).join();
-            write.replyTo().tell(user());
+            write.replyTo().tell(userOf(write.replyTo()));
           } else if (command instanceof WriteOneWay write) {
             store.write(write.label()).join();
           } else if (command instanceof Close close) {
-            close.replyTo().tell(user());
+            close.replyTo().tell(userOf(close.replyTo()));
             return stashing(store, stash, true);
           } else if (command instanceof Open open) {
-            open.replyTo().tell(user());
+            open.replyTo().tell(userOf(open.replyTo()));
             return stash.unstashAll(stashing(store, stash, false));
           } else if (command instanceof WhoAmI && closed) {
             stash.stash(command);
           } else if (command instanceof WhoAmI request) {
-            request.replyTo().tell(user());
+            request.replyTo().tell(userOf(request.replyTo()));
           } else {
             return Behaviors.unhandled();
           }
@@ -139,19 +137,22 @@ final class Recorder {
     @Override
     public CommandHandler<Command, String, String> commandHandler() {
       return (state, command) -> {
-        String user = user();
         if (command instanceof Write write) {
-          return Effect().persist(write.label()).thenReply(write.replyTo(), after -> user);
+          return Effect()
+              .persist(write.label())
+              .thenReply(write.replyTo(), after -> userOf(write.replyTo()));
         } else if (command instanceof WriteOneWay write) {
           return Effect().persist(write.label());
         } else if (command instanceof Close close) {
           closed = true;
-          return Effect().reply(close.replyTo(), user);
+          return Effect().reply(close.replyTo(), userOf(close.replyTo()));
         } else if (command instanceof Open open) {
           closed = false;
-          return Effect().reply(open.replyTo(), user).thenUnstashAll();
+          return Effect().reply(open.replyTo(), userOf(open.replyTo())).thenUnstashAll();
         } else if (command instanceof WhoAmI request) {
-          return closed ? Effect().stash() : Effect().reply(request.replyTo(), user);
+          return closed
+              ? Effect().stash()
+              : Effect().reply(request.replyTo(), userOf(request.replyTo()));
         } else if (command instanceof Fail) {
           throw new IllegalStateException("invalid command");
         }
@@ -184,17 +185,25 @@ final class Recorder {
     public org.apache.pekko.persistence.typed.state.javadsl.CommandHandler<Command, String>
         commandHandler() {
       return (state, command) -> {
-        String user = user();
         if (command instanceof Write write) {
-          return Effect().persist(write.label()).thenReply(write.replyTo(), after -> user);
+          return Effect()
+              .persist(write.label())
+              .thenReply(write.replyTo(), after -> userOf(write.replyTo()));
         } else if (command instanceof WriteOneWay write) {
           return Effect().persist(write.label());
         } else if (command instanceof Close close) {
-          return Effect().persist(CLOSED).thenReply(close.replyTo(), after -> user);
+          return Effect()
+              .persist(CLOSED)
+              .thenReply(close.replyTo(), after -> userOf(close.replyTo()));
         } else if (command instanceof Open open) {
-          return Effect().persist(OPENED).thenReply(open.replyTo(), after -> user).thenUnstashAll();
+          return Effect()
+              .persist(OPENED)
+              .thenReply(open.replyTo(), after -> userOf(open.replyTo()))
+              .thenUnstashAll();
         } else if (command instanceof WhoAmI request) {
-          return state.equals(CLOSED) ? Effect().stash() : Effect().reply(request.replyTo(), user);
+          return state.equals(CLOSED)
+              ? Effect().stash()
+              : Effect().reply(request.replyTo(), userOf(request.replyTo()));
         }
         return Effect().unhandled();
       };

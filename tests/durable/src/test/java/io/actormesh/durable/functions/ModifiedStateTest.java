@@ -262,4 +262,14 @@ class ModifiedStateTest {
     assertThatThrownBy(() -> entity.apply(bag, new Bags.Stamp("ann", replyTo)))
         .hasMessageContaining("DecisionContext.of(key)");
   }
+
+  @Test
+  void unitTestRejectsADecisionThatModifiesTheState() {
+    DurableEntity<Command, Added, Bag> entity = Bags.builder(BAG).build();
+    Bag bag = entity.replay("ann", List.of(Added.of("a")));
+    var preview = new Bags.Preview("ann", 0, TestInbox.<Bag>create().getRef());
+
+    assertThatThrownBy(() -> entity.apply(bag, preview))
+        .hasMessageContainingAll("decision for Preview", "modified the state");
+  }
 }

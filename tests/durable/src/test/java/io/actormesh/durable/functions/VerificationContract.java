@@ -138,7 +138,7 @@ abstract class VerificationContract {
       assertThat(fill(mesh, "ann", 1200) + fill(mesh, "bob", 250)).isEqualTo(1450);
       await().atMost(60, SECONDS).until(() -> snapshots("ann") + snapshots("bob") == 2);
       get(mesh.entities("ledger").passivate("ann"));
-      // This is the format of Preview 7.
+      // Ann gets the snapshot of Bob, which has the current fold version.
       Sql.execute(
           connection,
           "update snapshot set meta_payload = ?, snapshot_payload = (select snapshot_payload from"

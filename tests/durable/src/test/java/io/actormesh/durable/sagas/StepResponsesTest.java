@@ -80,27 +80,23 @@ class StepResponsesTest {
     partner = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     partner.createContext("/", this::respond);
     partner.start();
-    mesh = startMesh("");
-  }
-
-  private MeshCluster startMesh(String settings) {
-    return MeshCluster.builder()
-        .config(
-            settings
-                + "\nactormesh.external.partner.endpoints = [{ address = \"127.0.0.1:"
-                + partner.getAddress().getPort()
-                + "\" }]")
-        .each(
-            (node, index) ->
-                Item.host(node)
-                    .host(DESK, () -> Behaviors.receiveMessage(this::onReserve))
-                    .consume(
-                        EventConsumer.fromNow("steps", Item.CONTRACT, Item.Put.class),
-                        (event, clients) -> {
-                          deliveries.incrementAndGet();
-                          return handler.apply(clients).thenAccept(results::add);
-                        }))
-        .start();
+    mesh =
+        MeshCluster.builder()
+            .config(
+                "actormesh.external.partner.endpoints = [{ address = \"127.0.0.1:"
+                    + partner.getAddress().getPort()
+                    + "\" }]")
+            .each(
+                (node, index) ->
+                    Item.host(node)
+                        .host(DESK, () -> Behaviors.receiveMessage(this::onReserve))
+                        .consume(
+                            EventConsumer.fromNow("steps", Item.CONTRACT, Item.Put.class),
+                            (event, clients) -> {
+                              deliveries.incrementAndGet();
+                              return handler.apply(clients).thenAccept(results::add);
+                            }))
+            .start();
   }
 
   /** Records a call. A script lists the answers to successive calls, of which the last repeats. */
@@ -147,13 +143,9 @@ class StepResponsesTest {
     unanswered = new CompletableFuture<>();
   }
 
-  private void submit(MeshCluster target, Function<ServiceClients, CompletionStage<?>> steps) {
-    handler = steps;
-    Item.persist(target, "order", Item.put("order"));
-  }
-
   private void deliver(Function<ServiceClients, CompletionStage<?>> steps) {
-    submit(mesh, steps);
+    handler = steps;
+    Item.persist(mesh, "order", Item.put("order"));
     mesh.advanceThroughOutage(Duration.ofSeconds(12));
   }
 
@@ -201,7 +193,9 @@ class StepResponsesTest {
     "POST, 409-201, rejected",
     "POST, 429-409-201, rejected",
     "POST, 429-422-201, rejected",
-    "POST, 401-201, rejected",
+    "POST, 401-407-201, 201",
+    "POST, 401-409, rejected",
+    "POST, 403-201, rejected",
     "DELETE, 504-404-204, 204",
     "GET, 504-404-200, rejected",
     "GET, 504-409-200, 200"
@@ -291,19 +285,7 @@ class StepResponsesTest {
   }
 
   @Test
-  void editionRetriesFailedAuthentication() {
-    try (MeshCluster latest = startMesh("")) {
-      for (String script : List.of("401-407-201", "401-409", "403-201", "504-409-201")) {
-        calls.clear();
-        submit(latest, clients -> ship(clients, "POST", script));
-        latest.advanceThroughOutage(Duration.ofSeconds(12));
-      }
-      assertThat(results).containsExactly("201", "rejected", "rejected", "201");
-    }
-  }
-
-  @Test
-  void markOfPreview7RefusesItsRequest() {
+  void unversionedMarkInTheStoredErrorRefusesItsRequest() {
     String stored =
         "io.actormesh.runtime.failure.InvalidRequest: MESH-IDEMPOTENCY-KEY-REUSED: partner/POST: The step 'pay' was already used for a different message in this delivery. Use a different one for each call. [request 380ff004]. Use a new key for each new request, and send the same request when you retry.";
     deliver(

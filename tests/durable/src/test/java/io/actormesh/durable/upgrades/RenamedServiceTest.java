@@ -40,8 +40,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class RenamedServiceTest {
   private static final ServiceContract<Add> BASKET = Tally.contract("basket");
   private static final ServiceContract<Add> CART = Tally.contract("cart");
-  private static final String STRICT = "actormesh.edition = 2027.1";
-  private static final String EARLIER = "actormesh.edition = 2027";
+  private static final String WARN = "actormesh.state.prefix-check = warn";
 
   interface Plain {
     record Item(int amount) {}
@@ -80,6 +79,10 @@ class RenamedServiceTest {
   }
 
   /** Starts a release, stores one event, and returns the number of the entity's events. */
+  private int add(ServiceContract<Add> service, Consumer<MeshNodeBuilder> release) {
+    return add(service, "", release);
+  }
+
   private int add(
       ServiceContract<Add> service, String settings, Consumer<MeshNodeBuilder> release) {
     try (MeshCluster mesh = Tally.start(url, settings, release)) {
@@ -87,8 +90,8 @@ class RenamedServiceTest {
     }
   }
 
-  private void assertRejected(String settings, Consumer<MeshNodeBuilder> release, String prefix) {
-    assertThatThrownBy(() -> Tally.start(url, settings, release).close())
+  private void assertRejected(Consumer<MeshNodeBuilder> release, String prefix) {
+    assertThatThrownBy(() -> Tally.start(url, "", release).close())
         .isInstanceOf(StartException.class)
         .hasMessageContainingAll("persistenceIdPrefix(\"" + prefix + "\")", "prefix-check = warn");
   }
@@ -116,7 +119,7 @@ class RenamedServiceTest {
     Queue<String> received = new ConcurrentLinkedQueue<>();
     deploy(basket, host(basket).andThen(RenamedServiceTest::remindCarl), 1, received);
 
-    assertRejected(STRICT, host(cart), "basket|");
+    assertRejected(host(cart), "basket|");
     String update = "UPDATE actormesh_reminder SET service = 'cart' WHERE service = 'basket';";
     log.awaitMessage("The reminders of basket", update);
     Sql.execute(url, update);
@@ -155,9 +158,7 @@ class RenamedServiceTest {
     View<Row> view = tally.view(n == 2 ? 2 : 1);
     try (MeshCluster mesh =
         Tally.start(
-            url,
-            STRICT,
-            release.andThen(node -> tally.consume(node.view(view), "audit", received)))) {
+            url, "", release.andThen(node -> tally.consume(node.view(view), "audit", received)))) {
       assertThat(tally.add(mesh, "ann", 1)).isEqualTo(n);
       assertThat(tally.add(mesh, "bob", 250)).isEqualTo(250 * n);
       assertThat(Tally.add(mesh.client(tally.contract()).withIdempotencyKey("once"), "dora", 1))
@@ -183,29 +184,29 @@ class RenamedServiceTest {
 
   @Test
   void prefixWithoutItsSeparatorIsRejected() {
-    assertThat(add(BASKET, STRICT, host(Annotated.named(BASKET)))).isOne();
+    assertThat(add(BASKET, host(Annotated.named(BASKET)))).isOne();
 
-    assertRejected(STRICT, host(Annotated.named(CART), "basket"), "basket|");
+    assertRejected(host(Annotated.named(CART), "basket"), "basket|");
   }
 
   @Test
   void deletedKeyDoesNotHideARename() throws SQLException {
-    assertThat(add(BASKET, STRICT, host(Plain.named(BASKET)))).isOne();
+    assertThat(add(BASKET, host(Plain.named(BASKET)))).isOne();
     Sql.execute(
         url,
         "INSERT INTO event_journal (persistence_id, sequence_number, writer, write_timestamp, adapter_manifest, event_ser_id, event_ser_manifest, event_payload) VALUES ('basket|aaa', 2, 'w', 1, '', 7355026, '1/$deleted', X'')");
 
-    assertThat(add(CART, STRICT, host(Plain.named(CART)))).isOne();
+    assertThat(add(CART, host(Plain.named(CART)))).isOne();
 
     assertThat(warnings()).singleElement().asString().contains("persistenceIdPrefix(\"basket|\")");
   }
 
   @Test
   void renameWithoutAnnotationWarnsUntilTheServiceHasEntities() {
-    assertThat(add(BASKET, STRICT, host(Plain.named(BASKET)))).isOne();
+    assertThat(add(BASKET, host(Plain.named(BASKET)))).isOne();
 
-    assertThat(add(CART, STRICT, host(Plain.named(CART)))).isOne();
-    assertThat(add(CART, STRICT, host(Plain.named(CART)))).isEqualTo(2);
+    assertThat(add(CART, host(Plain.named(CART)))).isOne();
+    assertThat(add(CART, host(Plain.named(CART)))).isEqualTo(2);
 
     assertThat(warnings())
         .singleElement()
@@ -214,27 +215,25 @@ class RenamedServiceTest {
   }
 
   @Test
-  void removedPrefixIsRejectedSinceTheEditionAndCanBeAbandoned() {
+  void removedPrefixIsRejectedAndCanBeAbandoned() {
     Tally<?, ?> cart = Plain.named(CART);
-    assertThat(add(CART, STRICT, host(cart, "Cart-"))).isOne();
+    assertThat(add(CART, host(cart, "Cart-"))).isOne();
 
-    assertRejected(STRICT, host(cart), "Cart-");
-    Tally.start(url, EARLIER, host(cart)).close();
-    assertThat(add(CART, STRICT + "\nactormesh.state.prefix-check = warn", host(cart))).isOne();
-    assertThat(add(CART, STRICT, host(cart))).isEqualTo(2);
+    assertRejected(host(cart), "Cart-");
+    assertThat(add(CART, WARN, host(cart))).isOne();
+    assertThat(add(CART, host(cart))).isEqualTo(2);
 
-    assertThat(warnings()).hasSize(2).allMatch(warning -> warning.contains("'Cart-'"));
+    assertThat(warnings()).singleElement().asString().contains("'Cart-'");
   }
 
   @Test
   void newServiceStartsBesideOneThatHasTakenOverItsTypes() {
-    assertThat(add(BASKET, STRICT, host(Plain.named(BASKET)))).isOne();
+    assertThat(add(BASKET, host(Plain.named(BASKET)))).isOne();
     ServiceContract<Add> wishes = Tally.contract("wishes");
 
     assertThat(
             add(
                 wishes,
-                STRICT,
                 host(Annotated.named(CART), "basket|").andThen(host(Annotated.named(wishes)))))
         .isOne();
 
@@ -242,22 +241,22 @@ class RenamedServiceTest {
   }
 
   @Test
-  void newServiceWithAnnotatedTypesOnlyWarnsBeforeTheEdition() {
-    assertThat(add(BASKET, STRICT, host(Plain.named(BASKET)))).isOne();
+  void newServiceWithAnnotatedTypesStartsIfTheCheckOnlyWarns() {
+    assertThat(add(BASKET, host(Plain.named(BASKET)))).isOne();
     ServiceContract<Add> wishes = Tally.contract("wishes");
 
-    assertThat(add(wishes, EARLIER, host(Annotated.named(wishes)))).isOne();
+    assertThat(add(wishes, WARN, host(Annotated.named(wishes)))).isOne();
 
     assertThat(warnings()).singleElement().asString().contains("persistenceIdPrefix");
   }
 
   @Test
   void behaviorWhoseIdContainsTheServiceIsRejected() {
-    assertThat(add(BASKET, STRICT, behavior(BASKET, "Basket"))).isOne();
+    assertThat(add(BASKET, behavior(BASKET, "Basket"))).isOne();
 
-    assertRejected(STRICT, behavior(CART, "Cart"), "Basket|");
+    assertRejected(behavior(CART, "Cart"), "Basket|");
 
-    assertThat(add(CART, STRICT, behavior(CART, "Basket"))).isEqualTo(2);
+    assertThat(add(CART, behavior(CART, "Basket"))).isEqualTo(2);
   }
 
   private static Consumer<MeshNodeBuilder> behavior(ServiceContract<Add> service, String type) {

@@ -161,6 +161,7 @@ class ViewResilienceTest {
             page -> {
               var unused =
                   clients
+                      .onBehalfOf(page.replyTo())
                       .view(view)
                       .page(1, page.cursor())
                       .thenApply(StatusReply::success)

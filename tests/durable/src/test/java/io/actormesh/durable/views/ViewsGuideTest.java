@@ -138,11 +138,13 @@ class ViewsGuideTest {
   }
 
   private static Behavior<Count> counts(ServiceClients clients) {
-    ViewClient<OrderRow> view = clients.view(ORDERS);
     return Behaviors.receiveMessage(
         count -> {
           var unused =
-              view.where("customer", count.customer())
+              clients
+                  .onBehalfOf(count.replyTo())
+                  .view(ORDERS)
+                  .where("customer", count.customer())
                   .page(50)
                   .thenAccept(page -> count.replyTo().tell(page.rows().size()));
           return Behaviors.same();
@@ -158,9 +160,11 @@ class ViewsGuideTest {
                 parameter(
                     "cursor",
                     cursor ->
-                        onSuccess(
-                            context.view(ORDERS).page(5, cursor),
-                            page -> complete(page.rows().get(0).id()))));
+                        context.withRequest(
+                            request ->
+                                onSuccess(
+                                    context.forRequest(request).view(ORDERS).page(5, cursor),
+                                    page -> complete(page.rows().get(0).id())))));
   }
 
   @Test

@@ -89,7 +89,7 @@ class KafkaGuideTest {
       consumer.addRecord(new ConsumerRecord<>("payments", 0, 0, "bob", "5"));
       consumer.addRecord(new ConsumerRecord<>("payments", 0, 1, "bob", "5"));
 
-      new KafkaReader(consumer, node.asService().client(Accounts.CONTRACT)).poll();
+      new KafkaReader(consumer, node.client(Accounts.CONTRACT)).poll();
 
       assertThat(committed(consumer, FIRST)).isEqualTo(2);
     }
