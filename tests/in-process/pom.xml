@@ -41,7 +41,7 @@
       <scope>test</scope>
     </dependency>
 
-    <!-- ExplicitContextTest continues requests in the callbacks of these libraries. -->
+    <!-- RequestBindingTest continues requests in the callbacks of these libraries. -->
     <dependency>
       <groupId>io.projectreactor</groupId>
       <artifactId>reactor-core</artifactId>

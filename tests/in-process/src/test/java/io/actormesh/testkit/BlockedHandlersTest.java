@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -44,11 +43,9 @@ class BlockedHandlersTest {
     mesh =
         MeshCluster.builder()
             .nodes(1)
-            .config("actormesh.services.pinned.instances = 1")
             .each(
                 (node, index) -> {
                   node.host(contract("stateless"), BlockedHandlersTest::behavior);
-                  node.host(contract("pinned"), BlockedHandlersTest::behavior);
                   node.host(contract("single"), Placement.single(), BlockedHandlersTest::behavior);
                   node.host(contract("keyed"), Placement.keyed("key"), key -> behavior());
                 })
@@ -79,16 +76,12 @@ class BlockedHandlersTest {
   }
 
   @Test
-  void onlyAStatelessServiceWithoutAnExplicitSingleInstanceGainsAnActor() {
-    int stateless = warmUpAndBlock("stateless");
-    List<String> exclusive = List.of("pinned", "single", "keyed");
-    List<Integer> actors = exclusive.stream().map(this::warmUpAndBlock).toList();
+  void callsWaitForABlockedActorOfAnyPlacement() {
+    List<String> services = List.of("stateless", "single", "keyed");
+    List<Integer> actors = services.stream().map(this::warmUpAndBlock).toList();
     List<CompletableFuture<Integer>> waiting =
-        exclusive.stream().map(service -> query(service, "k", false)).toList();
+        services.stream().map(service -> query(service, "k", false)).toList();
 
-    assertThat(Stream.generate(() -> query("stateless", "k", false)).limit(6).toList())
-        .extracting(BlockedHandlersTest::get)
-        .doesNotContain(stateless);
     await()
         .during(Duration.ofSeconds(1))
         .until(() -> waiting.stream().noneMatch(CompletableFuture::isDone));

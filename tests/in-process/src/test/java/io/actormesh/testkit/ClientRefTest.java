@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.actormesh.runtime.call.Priority;
+import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.client.MeshSharding;
 import io.actormesh.runtime.client.ServiceClient;
-import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.node.MeshNodeBuilder;
@@ -100,7 +100,7 @@ class ClientRefTest {
     if (index == 1) {
       Function<EntityContext<Command>, Behavior<Command>> factory = ClientRefTest::sharded;
       node.host(CONTRACT, Placement.keyed(), id -> MeshSharding.entity(TYPE_KEY, id, factory));
-      node.hostWith(FRONT, clients -> front(clients.client(CONTRACT), clients.client(FRONT).ref()));
+      node.hostWith(FRONT, clients -> front(clients.client(CONTRACT), clients.client(FRONT)));
     }
   }
 
@@ -115,15 +115,20 @@ class ClientRefTest {
         });
   }
 
-  private static Behavior<Front> front(ServiceClient<Command> counters, ActorRef<Front> front) {
+  private static Behavior<Front> front(
+      ServiceClient<Command> counters, ServiceClient<Front> front) {
     return Behaviors.receive(
         (context, message) -> {
           if (message instanceof Delegate delegate) {
-            counters.forKey(delegate.key()).ref().tell(new Increment(delegate.replyTo()));
+            counters
+                .onBehalfOf(delegate.replyTo())
+                .forKey(delegate.key())
+                .ref()
+                .tell(new Increment(delegate.replyTo()));
           } else if (message instanceof Relay relay) {
-            front.tell(new Inspect(relay.replyTo()));
+            front.onBehalfOf(relay.replyTo()).ref().tell(new Inspect(relay.replyTo()));
           } else if (message instanceof Inspect inspect) {
-            var call = requireNonNull(WorkScope.currentContext());
+            var call = MeshRequest.of(inspect.replyTo()).context().orElseThrow();
             inspect.replyTo().tell(call.priority() + " " + call.baggage());
           } else if (message instanceof Use use) {
             var unused =
@@ -342,20 +347,6 @@ class ClientRefTest {
     assertThat(get(entity.ask(Increment::new, timeout)).value()).isEqualTo(4);
     assertThat(get(entity.<Count>askWithStatus(r -> new Subtract(4, r), timeout)).value()).isZero();
     assertThat(entity.getEntityId()).isEqualTo("station-1");
-  }
-
-  @Test
-  void shardingExtensionFindsAHostedKeyedService() throws Exception {
-    ClusterSharding sharding = ClusterSharding.get(mesh.node(1).system());
-    EntityRef<Command> entity = sharding.entityRefFor(TYPE_KEY, "station-2");
-
-    entity.tell(new Add(2));
-
-    assertThat(get(entity.ask(Increment::new, timeout)).value()).isEqualTo(3);
-    assertThat(get(client.forKey("station-2").ask(Increment::new)).value()).isEqualTo(4);
-    assertThat(entity).isEqualTo(sharding.entityRefFor(TYPE_KEY, "station-2"));
-    assertThatThrownBy(() -> sharding.entityRefFor(EntityTypeKey.create(String.class, "s"), "1"))
-        .hasMessageContaining("must be started first");
   }
 
   @Test

@@ -16,10 +16,10 @@ import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.TraceContext;
 import io.actormesh.runtime.client.CallOptions;
 import io.actormesh.runtime.client.ServiceClient;
-import io.actormesh.runtime.failure.DeadlineExceeded;
 import io.actormesh.runtime.host.MeshReplies;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.Placement;
+import io.actormesh.runtime.node.RouteContext;
 import io.actormesh.testkit.ContextServices.Backend;
 import io.actormesh.testkit.ContextServices.Front;
 import io.actormesh.testkit.ContextServices.Hold;
@@ -41,7 +41,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.http.javadsl.server.Directives;
 import org.apache.pekko.http.javadsl.server.Route;
 import org.junit.jupiter.api.Test;
@@ -49,12 +48,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that a request's context follows its work, and never reaches another request's work. */
+/** Tests that a request's context reaches its bound calls, and that the MDC follows its work. */
 @MeshTest(nodes = 1)
 class ContextPropagationTest {
 
   private static final String NO_CONTEXT =
       "identity=null trace=null priority=NORMAL request=null deadline=own";
+  private static final String NO_MDC = " mdc=null/null";
 
   /** A caller whose values all differ from those of other callers, except for the priority. */
   private record User(int number) {
@@ -99,6 +99,10 @@ class ContextPropagationTest {
     String context() {
       return call("inherited") + mdc();
     }
+
+    String context(Style style) {
+      return call("inherited") + (style.keepsMdc() ? mdc() : NO_MDC);
+    }
   }
 
   private static final User ANN = new User(1);
@@ -116,42 +120,31 @@ class ContextPropagationTest {
     node.host(BACKEND, ContextServices::backend)
         .hostWith(STATELESS, ContextServices::front)
         .hostWith(KEYED, Placement.keyed(), (clients, key) -> ContextServices.front(clients))
-        .routes(context -> route(context.client(BACKEND)));
+        .routes(context -> Directives.withRequestTimeout(DEADLINE, () -> route(context)));
   }
 
-  private static Route route(ServiceClient<Backend> backend) {
-    return Directives.concat(
-        Directives.path(
-            "chain",
-            () ->
-                Directives.withRequestTimeout(
-                    DEADLINE,
-                    () ->
-                        Directives.onSuccess(
-                            backend.ask(Inspect::new).thenComposeAsync(first -> inspect(backend)),
-                            Directives::complete))),
-        Directives.path(
-            "promise",
-            () -> {
-              CompletableFuture<String> promise = new CompletableFuture<>();
-              CompletionStage<String> callback = promise.thenCompose(value -> inspect(backend));
-              promise.complete("");
-              return Directives.onSuccess(callback, Directives::complete);
-            }),
-        Directives.path(
-            "executor",
-            () ->
-                Directives.extractExecutionContext(
-                    executor ->
-                        Directives.onSuccess(
-                            CompletableFuture.completedFuture(backend)
-                                .thenComposeAsync(
-                                    client ->
-                                        client
-                                            .ask(Inspect::new)
-                                            .thenComposeAsync(first -> inspect(backend), executor),
-                                    task -> new Thread(task, "foreign").start()),
-                            Directives::complete))));
+  private static Route route(RouteContext context) {
+    return context.withRequest(
+        request -> {
+          ServiceClient<Backend> backend = context.client(BACKEND).forRequest(request);
+          return Directives.concat(
+              Directives.path(
+                  "chain",
+                  () ->
+                      Directives.onSuccess(
+                          backend.ask(Inspect::new).thenComposeAsync(first -> inspect(backend)),
+                          Directives::complete)),
+              Directives.path(
+                  "thread",
+                  () -> Directives.onSuccess(callFromOwnThread(backend), Directives::complete)));
+        });
+  }
+
+  private static CompletionStage<String> callFromOwnThread(ServiceClient<Backend> backend) {
+    return CompletableFuture.completedFuture(backend)
+        .thenComposeAsync(
+            client -> client.ask(Inspect::new).thenComposeAsync(first -> inspect(client)),
+            task -> new Thread(task, "foreign").start());
   }
 
   private ServiceClient<Front> entity(String key) {
@@ -207,41 +200,40 @@ class ContextPropagationTest {
   @ParameterizedTest
   @EnumSource
   void nestedCallAndMdcHaveTheContextOfTheRequest(Style style) throws Exception {
-    assertThat(get(run(front(false), ANN, style))).isEqualTo(ANN.context());
-    assertThat(get(run(front(true), BOB, style))).isEqualTo(BOB.context());
+    assertThat(get(run(front(false), ANN, style))).isEqualTo(ANN.context(style));
+    assertThat(get(run(front(true), BOB, style))).isEqualTo(BOB.context(style));
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void interleavedUsersKeepTheirOwnContexts(boolean keyed) throws Exception {
     for (int round = 0; round < 4; round++) {
-      Map<User, CompletableFuture<Object>> results = new LinkedHashMap<>();
+      Map<String, CompletableFuture<Object>> results = new LinkedHashMap<>();
       for (Style style : Style.values()) {
         User user = new User(100 * round + results.size() + 1);
-        results.put(user, run(front(keyed), user, style));
+        results.put(user.context(style), run(front(keyed), user, style));
       }
       for (var result : results.entrySet()) {
-        assertThat(get(result.getValue())).isEqualTo(result.getKey().context());
+        assertThat(get(result.getValue())).isEqualTo(result.getKey());
       }
     }
   }
 
   @Test
-  void unstashedMessageHasNoContextUntilItNamesItsRequest() throws Exception {
+  void unstashedMessageKeepsItsBindingAndLogsNoRequest() throws Exception {
     var stashed = send(entity(""), ANN.options(DEADLINE), replyTo -> new Stash(id, replyTo));
     get(gate(id));
 
     var unstashing = send(entity(""), BOB.options(DEADLINE), Unstash::new);
 
-    assertThat(get(stashed).lines())
-        .containsExactly(NO_CONTEXT + " mdc=null/null", ANN.call("inherited") + " mdc=null/null");
+    assertThat(get(stashed)).isEqualTo(ANN.call("inherited") + NO_MDC);
     assertThat(get(unstashing)).startsWith(BOB.call("inherited"));
     assertThat(get(run(entity(""), BOB, Style.HANDLER))).isEqualTo(BOB.context());
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void callbackOnPromiseDoesNotInheritTheRequestThatCompletesIt(boolean inHandler)
+  void callbackKeepsItsBindingWhenAnotherRequestCompletesItsPromise(boolean inHandler)
       throws Exception {
     CompletableFuture<String> promise = new CompletableFuture<>();
     var waiting =
@@ -265,7 +257,7 @@ class ContextPropagationTest {
             });
     gate(id).complete("");
 
-    assertThat(get(waiting)).startsWith(NO_CONTEXT);
+    assertThat(get(waiting)).startsWith(ANN.call("inherited"));
     assertThat(get(completing)).isEqualTo(BOB.context());
   }
 
@@ -287,7 +279,7 @@ class ContextPropagationTest {
 
     assertThat(get(first)).isEqualTo(ANN.context());
     assertThat(get(second)).isEqualTo(BOB.context());
-    assertThat(get(outside)).isEqualTo(NO_CONTEXT + " mdc=null/null");
+    assertThat(get(outside)).isEqualTo(NO_CONTEXT + NO_MDC);
   }
 
   @Test
@@ -343,33 +335,6 @@ class ContextPropagationTest {
     assertThat(get(later)).isEqualTo(ANN.call("own") + ANN.mdc());
   }
 
-  @Test
-  void messageToActorRefAfterTheDeadlineHasItsOwnDeadline() throws Exception {
-    get(run(entity(""), ANN, Style.HANDLER));
-    CompletableFuture<String> later = new CompletableFuture<>();
-    var expiring =
-        run(
-            entity(""),
-            ANN.options(Duration.ofSeconds(1)),
-            (context, backend, replyTo) -> {
-              ActorRef<String> receiver =
-                  context.spawnAnonymous(
-                      Behaviors.receiveMessage(
-                          seen -> {
-                            later.complete(seen);
-                            return Behaviors.stopped();
-                          }));
-              var unused = hold(backend).thenRun(() -> backend.ref().tell(new Inspect(receiver)));
-            });
-    assertThatThrownBy(() -> get(expiring)).hasCauseInstanceOf(DeadlineExceeded.class);
-    // The caller's timer may fire slightly before the deadline on the serving side.
-    get(run(entity(""), ANN, Style.HANDLER));
-
-    gate(id).complete("");
-
-    assertThat(get(later)).isEqualTo(ANN.call("own"));
-  }
-
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void pipedResultKeepsItsContextWhenAnotherRequestFailsTheActor(boolean keyed) throws Exception {
@@ -394,23 +359,6 @@ class ContextPropagationTest {
     assertThat(get(pending)).isEqualTo(ANN.context());
   }
 
-  /** Makes a call in the callback of a future that is not the mesh's. */
-  private void callAfterAllOf(Function<ServiceClient<Backend>, CompletionStage<String>> call)
-      throws Exception {
-    String name = UUID.randomUUID().toString();
-    var result =
-        start(
-            entity(""),
-            ANN,
-            (context, backend, replyTo) ->
-                reply(
-                    CompletableFuture.allOf(backend.<String>ask(held -> new Hold(name, held)))
-                        .thenCompose(done -> call.apply(backend)),
-                    replyTo));
-    gate(name).complete("");
-    assertThat(get(result)).isEmpty();
-  }
-
   @Test
   void callbackInRouteHasTheContextOfTheHttpRequest() throws Exception {
     assertThat(fetch("/chain"))
@@ -419,13 +367,8 @@ class ContextPropagationTest {
   }
 
   @Test
-  void executorOfRouteSuppliesTheContextOfCallbackThatHasNone() throws Exception {
-    assertThat(fetch("/executor")).contains("request=request-1");
-  }
-
-  @Test
-  void callbackOnPromiseDoesNotInheritTheRouteThatCompletesIt() throws Exception {
-    assertThat(fetch("/promise")).contains("request=null");
+  void callbackOfABoundCallFromAnotherThreadHasTheMdcOfItsRequest() throws Exception {
+    assertThat(fetch("/thread")).contains("request=request-1").endsWith(ANN.mdc());
   }
 
   private String fetch(String path) throws Exception {

@@ -3,16 +3,14 @@ package io.actormesh.testkit;
 import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.client.ServiceClient;
-import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.ServiceClients;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,7 +19,6 @@ import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.StashBuffer;
 import org.apache.pekko.pattern.StatusReply;
@@ -80,11 +77,19 @@ final class ContextServices {
     ASK_REPLY,
     ASK_FAILURE,
     ASK_WITH_STATUS_REPLY,
-    ASK_WITH_STATUS_ERROR,
-    ASK_IN_MESSAGE_FACTORY
+    ASK_WITH_STATUS_ERROR;
+
+    /**
+     * Returns whether the MDC follows the request, which it does not through {@code context.ask}.
+     */
+    boolean keepsMdc() {
+      return !name().startsWith("ASK_");
+    }
   }
 
-  /** Code of a test that runs in the front's handler. */
+  /**
+   * Code of a test that runs in the front's handler, with a client that is bound to its request.
+   */
   interface Script {
     void run(ActorContext<Front> context, ServiceClient<Backend> backend, ActorRef<String> replyTo);
   }
@@ -108,7 +113,7 @@ final class ContextServices {
           if (message instanceof Inspect inspect) {
             inspect
                 .replyTo()
-                .tell(describe(Optional.ofNullable(WorkScope.currentContext()).orElseThrow()));
+                .tell(describe(MeshRequest.of(inspect.replyTo()).context().orElseThrow()));
           } else if (message instanceof Check check) {
             check
                 .replyTo()
@@ -130,7 +135,7 @@ final class ContextServices {
         call.deadlineNanos() - System.nanoTime() <= DEADLINE.toNanos() ? "inherited" : "own");
   }
 
-  /** Returns the backend's view of a call from the current thread, and the thread's MDC. */
+  /** Returns the backend's view of a call through the client, and the current thread's MDC. */
   static CompletableFuture<String> inspect(ServiceClient<Backend> backend) {
     String logged = " mdc=" + MDC.get("requestId") + "/" + MDC.get("traceId");
     return backend.ask(Inspect::new).thenApply(seen -> seen + logged);
@@ -159,7 +164,6 @@ final class ContextServices {
     private final ActorContext<Front> context;
     private final StashBuffer<Front> stash;
     private final ServiceClients clients;
-    private final ServiceClient<Backend> backend;
     private final Map<String, Run> pending = new HashMap<>();
     private boolean unstashing;
 
@@ -167,26 +171,24 @@ final class ContextServices {
       this.context = context;
       this.stash = stash;
       this.clients = clients;
-      this.backend = clients.client(BACKEND);
     }
 
     Behavior<Front> receive(Front message) {
       if (message instanceof Run run) {
         start(run);
       } else if (message instanceof RunScript script) {
-        requireNonNull(SCRIPTS.remove(script.name())).run(context, backend, script.replyTo());
+        requireNonNull(SCRIPTS.remove(script.name()))
+            .run(context, backendFor(script.replyTo()), script.replyTo());
       } else if (message instanceof Continue next) {
         Run run = requireNonNull(pending.remove(next.id()));
         boolean expected = next.failed() == run.style().name().matches(".*(FAILURE|ERROR)");
-        reply(inspect(backend).thenApply(seen -> expected ? seen : "" + next), run.replyTo());
-      } else if (message instanceof ContinueFor next) {
-        reply(inspect(backend), next.replyTo());
-      } else if (message instanceof Stash stashed && unstashing) {
         reply(
-            inspect(backend)
-                .thenCombine(
-                    inspect(backend.onBehalfOf(stashed.replyTo())), (a, b) -> a + "\n" + b),
-            stashed.replyTo());
+            inspect(backendFor(run.replyTo())).thenApply(seen -> expected ? seen : "" + next),
+            run.replyTo());
+      } else if (message instanceof ContinueFor next) {
+        reply(inspect(backendFor(next.replyTo())), next.replyTo());
+      } else if (message instanceof Stash stashed && unstashing) {
+        reply(inspect(backendFor(stashed.replyTo())), stashed.replyTo());
       } else if (message instanceof Stash stashed) {
         stash.stash(stashed);
         gate(stashed.id()).complete("");
@@ -194,39 +196,52 @@ final class ContextServices {
         unstashing = true;
         Behavior<Front> next = stash.unstashAll(Behaviors.receiveMessage(this::receive));
         unstashing = false;
-        reply(inspect(backend), unstash.replyTo());
+        reply(inspect(backendFor(unstash.replyTo())), unstash.replyTo());
         return next;
       }
       return Behaviors.same();
     }
 
-    private CompletableFuture<String> check(boolean accept) {
+    private ServiceClient<Backend> backendFor(ActorRef<String> replyTo) {
+      return clients.client(BACKEND).onBehalfOf(replyTo);
+    }
+
+    private static CompletableFuture<String> check(ServiceClient<Backend> backend, boolean accept) {
       return backend.askWithStatus(replyTo -> new Check(accept, replyTo));
     }
 
     private void start(Run run) {
+      ServiceClient<Backend> backend = backendFor(run.replyTo());
       Function<Object, CompletionStage<String>> next = ignored -> inspect(backend);
       ActorRef<String> replyTo = run.replyTo();
       switch (run.style()) {
         case HANDLER -> reply(inspect(backend), replyTo);
         case THEN_COMPOSE ->
-            reply(check(true).thenCompose(ok -> check(true)).thenCompose(next), replyTo);
-        case THEN_COMPOSE_ASYNC -> reply(check(true).thenComposeAsync(next), replyTo);
-        case FOREIGN_EXECUTOR -> reply(check(true).thenComposeAsync(next, FOREIGN), replyTo);
+            reply(
+                check(backend, true).thenCompose(ok -> check(backend, true)).thenCompose(next),
+                replyTo);
+        case THEN_COMPOSE_ASYNC -> reply(check(backend, true).thenComposeAsync(next), replyTo);
+        case FOREIGN_EXECUTOR ->
+            reply(check(backend, true).thenComposeAsync(next, FOREIGN), replyTo);
         case THEN_COMBINE ->
             reply(
-                check(true)
+                check(backend, true)
                     .thenCombine(foreign(), (first, second) -> List.of(inspect(backend)))
                     .thenCompose(result -> result.get(0)),
                 replyTo);
         case EXCEPTIONALLY_COMPOSE ->
-            reply(check(false).exceptionallyCompose(next::apply), replyTo);
+            reply(check(backend, false).exceptionallyCompose(next::apply), replyTo);
         case ENTITY_QUERY ->
-            reply(clients.entities(KEYED.name()).passivate("absent").thenCompose(next), replyTo);
+            reply(
+                clients
+                    .onBehalfOf(replyTo)
+                    .entities(KEYED.name())
+                    .passivate("absent")
+                    .thenCompose(next),
+                replyTo);
         case PIPED_FOREIGN_FUTURE ->
             context.pipeToSelf(foreign(), (value, failure) -> new ContinueFor(replyTo));
-        case ASK_IN_MESSAGE_FACTORY -> askInMessageFactory(run);
-        default -> startWithoutReplyTo(run);
+        default -> startWithoutReplyTo(run, backend);
       }
     }
 
@@ -234,32 +249,15 @@ final class ContextServices {
       return CompletableFuture.supplyAsync(() -> "", FOREIGN);
     }
 
-    /** Uses an ask whose reply the application reads directly, within a {@code context.ask}. */
-    private void askInMessageFactory(Run run) {
-      List<CompletionStage<String>> inner = new ArrayList<>();
-      String logged = " mdc=" + MDC.get("requestId") + "/" + MDC.get("traceId");
-      context.ask(
-          String.class,
-          backend.ref(),
-          ASK_TIMEOUT,
-          replyTo -> {
-            inner.add(
-                AskPattern.ask(
-                    backend.ref(), Inspect::new, ASK_TIMEOUT, context.getSystem().scheduler()));
-            return new Hold("never", replyTo);
-          },
-          (value, failure) -> null);
-      reply(inner.get(0).thenApply(seen -> seen + logged), run.replyTo());
-    }
-
-    private void startWithoutReplyTo(Run run) {
+    private void startWithoutReplyTo(Run run, ServiceClient<Backend> backend) {
       String id = run.id();
       pending.put(id, run);
       Style style = run.style();
       switch (style) {
         case PIPED_REPLY, PIPED_FAILURE ->
             context.pipeToSelf(
-                check(style == Style.PIPED_REPLY), (value, failure) -> outcome(id, value, failure));
+                check(backend, style == Style.PIPED_REPLY),
+                (value, failure) -> outcome(id, value, failure));
         case ASK_REPLY, ASK_FAILURE ->
             context.ask(
                 String.class,
@@ -280,8 +278,7 @@ final class ContextServices {
     }
 
     private static Front outcome(String id, @Nullable String value, @Nullable Throwable failure) {
-      // An envelope of the mesh has no message, and must not take the place of the failure.
-      return new Continue(id, value == null && failure != null && failure.getMessage() != null);
+      return new Continue(id, value == null && failure != null);
     }
   }
 }

@@ -38,7 +38,6 @@ final class ContextStyles {
     CAFFEINE,
     CAFFEINE_GET_ALL,
     DATA_LOADER,
-    BOUND_FIRST_CALL,
     STASH,
     ALL_OF,
     PEKKO_RETRY,
@@ -197,10 +196,6 @@ final class ContextStyles {
           context.pipeToSelf(
               load(), (value, failure) -> (Runnable) () -> batch.forEach(this::answer));
       case QUEUE -> startNext(batch);
-
-      case BOUND_FIRST_CALL ->
-          batch.forEach(
-              run -> answerAfter(backend.onBehalfOf(run.replyTo()).ask(Whoami::new), run));
       default -> {
         batch.forEach(stash::stash);
         var unused =

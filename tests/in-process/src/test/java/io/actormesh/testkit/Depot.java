@@ -3,11 +3,10 @@ package io.actormesh.testkit;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.TraceContext;
-import io.actormesh.runtime.context.WorkScope;
+import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.contract.OperationBuilder;
 import io.actormesh.runtime.contract.ServiceContract;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Queue;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -58,7 +57,7 @@ final class Depot {
     return Behaviors.receiveMessage(
         command -> {
           if (command instanceof Locate locate) {
-            locate.replyTo().tell(located(cluster, locate.text()));
+            locate.replyTo().tell(located(cluster, locate));
             return Behaviors.same();
           }
           received.add(command);
@@ -71,12 +70,12 @@ final class Depot {
         });
   }
 
-  private static Located located(String cluster, String text) {
-    CallContext call = Optional.ofNullable(WorkScope.currentContext()).orElseThrow();
+  private static Located located(String cluster, Locate locate) {
+    CallContext call = MeshRequest.of(locate.replyTo()).context().orElseThrow();
     TraceContext trace = call.trace();
     return new Located(
         cluster,
-        text,
+        locate.text(),
         call.caller(),
         call.priority(),
         call.attempt(),

@@ -126,7 +126,11 @@ class ExistingCodeTest {
           } else if (message instanceof Parent parent) {
             parent.replyTo().tell(parent.path().getParent());
           } else if (message instanceof Log log && log.nested()) {
-            clients.client(CONTRACT).ref().tell(new Log(false, log.replyTo()));
+            clients
+                .onBehalfOf(log.replyTo())
+                .client(CONTRACT)
+                .ref()
+                .tell(new Log(false, log.replyTo()));
           } else if (message instanceof Log log) {
             log.replyTo().tell(new TreeMap<>(MDC.getCopyOfContextMap()).toString());
           }

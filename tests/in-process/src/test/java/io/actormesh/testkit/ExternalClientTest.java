@@ -9,7 +9,7 @@ import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.call.TraceContext;
-import io.actormesh.runtime.context.WorkScope;
+import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.external.ExternalReply;
 import io.actormesh.runtime.failure.DeadlineExceeded;
 import io.actormesh.runtime.failure.EndpointLost;
@@ -19,6 +19,7 @@ import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.NoRoute;
 import io.actormesh.runtime.failure.Phase;
 import io.actormesh.runtime.failure.Started;
+import io.actormesh.runtime.node.ServiceClients;
 import io.actormesh.test.UnusedPorts;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -35,7 +36,6 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -128,7 +128,10 @@ class ExternalClientTest {
     TraceContext trace = TraceContext.root(new Random(1));
 
     ExternalReply reply =
-        join(during(Duration.ofSeconds(30), 1, trace, () -> post("billing", "/missing?a=b")));
+        join(
+            boundTo(Duration.ofSeconds(30), 1, trace)
+                .external("billing")
+                .send("/missing?a=b", request -> request.POST(BodyPublishers.ofString("pay"))));
 
     assertThat(reply.status()).isEqualTo(404);
     assertThat(reply.header("X-Trace").orElse("")).contains(trace.traceId());
@@ -184,8 +187,8 @@ class ExternalClientTest {
     assertThat(ONE.requests.get() + TWO.requests.get()).isEqualTo(before + 1);
 
     assertThat(failure(get("pair", "/drop")).attempts()).hasSize(2);
-    assertThat(
-            failure(during(Duration.ofSeconds(30), 2, null, () -> get("pair", "/drop"))).attempts())
+    ServiceClients ofRetry = boundTo(Duration.ofSeconds(30), 2, null);
+    assertThat(failure(ofRetry.external("pair").send("/drop", HttpRequest.Builder::GET)).attempts())
         .hasSize(1);
   }
 
@@ -197,16 +200,15 @@ class ExternalClientTest {
         .hasMessageContaining("hurried//slow");
 
     var inherited =
-        during(
-            Duration.ofMillis(100),
-            1,
-            null,
-            () ->
-                mesh.external("hurried")
-                    .send("/slow", HttpRequest.Builder::GET, Duration.ofMinutes(1)));
+        boundTo(Duration.ofMillis(100), 1, null)
+            .external("hurried")
+            .send("/slow", HttpRequest.Builder::GET, Duration.ofMinutes(1));
     assertThat(failure(inherited)).isInstanceOf(DeadlineExceeded.class);
 
-    var expired = during(Duration.ofMillis(-1), 1, null, () -> get("hurried", "/"));
+    var expired =
+        boundTo(Duration.ofMillis(-1), 1, null)
+            .external("hurried")
+            .send("/", HttpRequest.Builder::GET);
     assertThat(((DeadlineExceeded) failure(expired)).phase()).isEqualTo(Phase.UNSENT);
   }
 
@@ -340,12 +342,12 @@ class ExternalClientTest {
         .send(path, request -> request.POST(BodyPublishers.ofString("pay")));
   }
 
-  /** Runs code as if it were handling a call with the given remaining time and attempt number. */
-  private static <T> T during(
-      Duration remaining, int attempt, @Nullable TraceContext trace, Supplier<T> code) {
+  /** Returns the clients of a request with the given remaining time and attempt number. */
+  private static ServiceClients boundTo(
+      Duration remaining, int attempt, @Nullable TraceContext trace) {
     long deadline = Ticker.system().nowNanos() + remaining.toNanos();
     CallContext parent =
-        (new CallContext(
+        new CallContext(
             "shop",
             "order",
             "test",
@@ -354,8 +356,8 @@ class ExternalClientTest {
             attempt,
             trace,
             null,
-            Baggage.EMPTY));
-    return WorkScope.continuing(() -> parent).call(code);
+            Baggage.EMPTY);
+    return mesh.forRequest(MeshRequest.ofContext(parent));
   }
 
   static ExternalReply join(CompletableFuture<ExternalReply> future) {

@@ -92,6 +92,7 @@ class ForKeyTest {
             forward -> {
               var unused =
                   counters
+                      .onBehalfOf(forward.replyTo())
                       .ask(Increment::new)
                       .whenComplete((count, failure) -> forward.replyTo().tell("" + failure));
               return Behaviors.same();

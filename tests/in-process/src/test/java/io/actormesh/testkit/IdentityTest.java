@@ -3,18 +3,17 @@ package io.actormesh.testkit;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.client.ServiceClient;
-import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -40,40 +39,40 @@ class IdentityTest {
 
   private static final ServiceContract<Ask> NEAR = ServiceContract.of("near", Ask.class);
   private static final ServiceContract<Ask> FAR = ServiceContract.of("far", Ask.class);
-  private static volatile @org.jspecify.annotations.Nullable ServiceClient<Ask> far;
 
   @EachNode
   static void node(MeshNodeBuilder node, int index) {
     if (index == 0) {
       node.expose(NEAR);
-      node.host(FAR, () -> Behaviors.receiveMessage(ask -> reply((Who) ask, "")));
+      node.host(FAR, () -> Behaviors.receiveMessage(ask -> reply((Who) ask)));
     } else {
-      node.host(NEAR, () -> Behaviors.receiveMessage(ask -> relay((Who) ask)));
+      node.hostWith(NEAR, clients -> relay(clients.client(FAR)));
     }
   }
 
-  @BeforeAll
-  static void createClient(MeshCluster mesh) {
-    far = mesh.node(1).asService().client(FAR);
+  private static Behavior<Ask> relay(ServiceClient<Ask> far) {
+    return Behaviors.receiveMessage(
+        ask -> {
+          Who request = (Who) ask;
+          var unused =
+              far.onBehalfOf(request.replyTo())
+                  .<Names>ask(Who::new)
+                  .thenAccept(
+                      reply ->
+                          request
+                              .replyTo()
+                              .tell(new Names(identity(request) + " " + reply.names())));
+          return Behaviors.same();
+        });
   }
 
-  private static org.apache.pekko.actor.typed.Behavior<Ask> relay(Who request) {
-    String localIdentity = identity();
-    var unused =
-        java.util.Objects.requireNonNull(far)
-            .<Names>ask(Who::new)
-            .thenAccept(
-                reply -> request.replyTo().tell(new Names(localIdentity + " " + reply.names())));
+  private static Behavior<Ask> reply(Who request) {
+    request.replyTo().tell(new Names(identity(request)));
     return Behaviors.same();
   }
 
-  private static org.apache.pekko.actor.typed.Behavior<Ask> reply(Who request, String prefix) {
-    request.replyTo().tell(new Names(prefix + identity()));
-    return Behaviors.same();
-  }
-
-  private static String identity() {
-    return String.valueOf(Optional.ofNullable(WorkScope.currentContext()).orElseThrow().identity());
+  private static String identity(Who request) {
+    return String.valueOf(MeshRequest.of(request.replyTo()).context().orElseThrow().identity());
   }
 
   @Test

@@ -8,8 +8,8 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.ConfigFactory;
+import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.client.ServiceClient;
-import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.host.MeshReplies;
 import io.actormesh.runtime.node.MeshNode;
@@ -25,7 +25,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -85,7 +84,9 @@ class IncidentsTest {
         command -> {
           Work work = (Work) command;
           MeshReplies.reply(
-              work.replyTo(), next.<String>ask(replyTo -> new Work(work.key(), replyTo)));
+              work.replyTo(),
+              next.onBehalfOf(work.replyTo())
+                  .<String>ask(replyTo -> new Work(work.key(), replyTo)));
           return Behaviors.same();
         });
   }
@@ -267,13 +268,12 @@ class IncidentsTest {
                         () ->
                             Behaviors.receiveMessage(
                                 command -> {
-                                  if (Optional.ofNullable(WorkScope.currentContext())
-                                          .orElseThrow()
-                                          .attempt()
+                                  ActorRef<String> replyTo = ((Work) command).replyTo();
+                                  if (MeshRequest.of(replyTo).context().orElseThrow().attempt()
                                       == 1) {
                                     throw new IllegalStateException("The first attempt fails");
                                   }
-                                  ((Work) command).replyTo().tell("done");
+                                  replyTo.tell("done");
                                   return Behaviors.same();
                                 })))
             .start()) {

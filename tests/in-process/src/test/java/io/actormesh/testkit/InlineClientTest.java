@@ -4,7 +4,6 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.runtime.client.ServiceClient;
-import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.testkit.Greeter.Command;
 import io.actormesh.testkit.Greeter.Greet;
@@ -16,6 +15,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.slf4j.MDC;
 
 /** Tests on which thread the futures of a client complete. Node 0 hosts the service. */
 @SharesMesh
@@ -30,7 +30,7 @@ class InlineClientTest {
    */
   private static final Semaphore MAY_REPLY = new Semaphore(0);
 
-  private record Callback(String thread, boolean withinCall) {}
+  private record Callback(String thread, boolean logsCall) {}
 
   @BeforeAll
   static void host() throws Exception {
@@ -46,10 +46,10 @@ class InlineClientTest {
   }
 
   @Test
-  void callbackOnLocalInstanceThreadDoesNotInheritCallContext(MeshCluster mesh) throws Exception {
+  void callbackOnLocalInstanceThreadDoesNotHaveTheMdcOfTheCall(MeshCluster mesh) throws Exception {
     Callback callback = callback(mesh.node(0).asService().client(CONTRACT).inline());
     assertThat(callback.thread()).contains("service");
-    assertThat(callback.withinCall()).isFalse();
+    assertThat(callback.logsCall()).isFalse();
   }
 
   private static Callback callback(ServiceClient<Command> client) throws Exception {
@@ -58,8 +58,7 @@ class InlineClientTest {
             .<Greeting>ask(replyTo -> new Greet("Ann", replyTo))
             .thenApply(
                 greeting ->
-                    new Callback(
-                        Thread.currentThread().getName(), WorkScope.currentContext() != null));
+                    new Callback(Thread.currentThread().getName(), MDC.get("service") != null));
     MAY_REPLY.release();
     return seen.get(30, SECONDS);
   }

@@ -25,13 +25,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs three replicas, and checks where the calls of the first one go. */
+/** Runs three actors that prefer local calls, and checks where the calls of the first node go. */
 @MeshTest(
     nodes = 3,
     config =
         """
     actormesh.services.spread.balance.locality.mode = off
-    actormesh.services.default.instances = 1
+    actormesh.services.default.balance.locality.mode = even
     """)
 @Tag("extended")
 class LocalCallsTest {

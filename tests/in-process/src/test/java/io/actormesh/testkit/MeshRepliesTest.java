@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.OperationBuilder;
 import io.actormesh.runtime.contract.ServiceContract;
@@ -127,16 +128,24 @@ class MeshRepliesTest {
     return Behaviors.receiveMessage(
         message -> {
           if (message instanceof Plain plain) {
-            MeshReplies.reply(plain.replyTo(), run(plain.scenario(), clients));
+            MeshReplies.reply(
+                plain.replyTo(), run(plain.scenario(), clients.onBehalfOf(plain.replyTo())));
           } else if (message instanceof Write write) {
-            MeshReplies.reply(write.replyTo(), run(write.scenario(), clients));
+            MeshReplies.reply(
+                write.replyTo(), run(write.scenario(), clients.onBehalfOf(write.replyTo())));
           } else if (message instanceof WithStatus status) {
-            MeshReplies.replyWithStatus(status.replyTo(), run(status.scenario(), clients));
+            MeshReplies.replyWithStatus(
+                status.replyTo(), run(status.scenario(), clients.onBehalfOf(status.replyTo())));
           } else if (message instanceof Careless careless) {
-            var unused = run(careless.scenario(), clients).thenAccept(careless.replyTo()::tell);
+            var unused =
+                run(careless.scenario(), clients.onBehalfOf(careless.replyTo()))
+                    .thenAccept(careless.replyTo()::tell);
           } else if (message instanceof Forward forward) {
             var unused =
-                clients.client(BACK).tell(new Answer(forward.scenario(), forward.replyTo()));
+                clients
+                    .onBehalfOf(forward.replyTo())
+                    .client(BACK)
+                    .tell(new Answer(forward.scenario(), forward.replyTo()));
           }
           return Behaviors.same();
         });
@@ -146,7 +155,8 @@ class MeshRepliesTest {
     return Behaviors.receiveMessage(
         message -> {
           if (message instanceof Answer answer) {
-            MeshReplies.reply(answer.target(), run(answer.scenario(), clients));
+            ServiceClients bound = clients.forRequest(MeshRequest.ofMessage(answer));
+            MeshReplies.reply(answer.target(), run(answer.scenario(), bound));
           } else if (message instanceof Find find && find.scenario().equals("ok")) {
             find.replyTo().tell(StatusReply.success("found"));
           } else if (message instanceof Find find && find.scenario().equals("rejected")) {

@@ -37,7 +37,8 @@ class MeshStubsTest {
   @Test
   void probeReceivesRequestAndReplies() throws Exception {
     TestProbe<Prices.Command> probe = KIT.createTestProbe();
-    ServiceClient<Prices.Command> prices = MeshStubs.client(Prices.CONTRACT, probe.ref());
+    ServiceClient<Prices.Command> prices =
+        MeshStubs.client(Prices.CONTRACT, probe.ref()).asService();
 
     CompletableFuture<Long> price = prices.ask(r -> new GetPrice("mug", r));
     probe.expectMessageClass(GetPrice.class).replyTo().tell(900L);
@@ -62,7 +63,8 @@ class MeshStubsTest {
   @Test
   void referenceRepliesToTestInbox() {
     TestInbox<Long> caller = TestInbox.create();
-    var prices = MeshStubs.client(Prices.CONTRACT, message -> Prices.handle(message, 900));
+    var prices =
+        MeshStubs.client(Prices.CONTRACT, message -> Prices.handle(message, 900)).asService();
 
     prices.ref().tell(new GetPrice("mug", caller.getRef()));
 
@@ -74,10 +76,11 @@ class MeshStubsTest {
     AtomicReference<FailureCode> next = new AtomicReference<>();
     ServiceClient<Prices.Command> prices =
         MeshStubs.client(
-            Prices.CONTRACT,
-            message -> {
-              throw MeshStubs.failure(requireNonNull(next.get()));
-            });
+                Prices.CONTRACT,
+                message -> {
+                  throw MeshStubs.failure(requireNonNull(next.get()));
+                })
+            .asService();
 
     for (FailureCode code : FailureCode.values()) {
       next.set(code);
@@ -93,7 +96,8 @@ class MeshStubsTest {
   void referenceKeepsTheOrderOfMessagesAndRelaysReplies() {
     TestProbe<Prices.Command> probe = KIT.createTestProbe();
     TestProbe<Long> caller = KIT.createTestProbe();
-    ActorRef<Prices.Command> prices = MeshStubs.client(Prices.CONTRACT, probe.ref()).ref();
+    ActorRef<Prices.Command> prices =
+        MeshStubs.client(Prices.CONTRACT, probe.ref()).asService().ref();
 
     List<Refresh> sent = IntStream.range(0, 200).mapToObj(Refresh::new).toList();
     sent.forEach(prices::tell);
@@ -108,7 +112,8 @@ class MeshStubsTest {
   void keyedClientPassesTheKeyAndRequiresAValidOne() throws Exception {
     ServiceClient<Prices.Command> prices =
         MeshStubs.keyedClient(
-            Prices.CONTRACT, (key, message) -> Prices.handle(message, key.length()));
+                Prices.CONTRACT, (key, message) -> Prices.handle(message, key.length()))
+            .asService();
 
     assertThat(Prices.price(prices.forKey("north"))).isEqualTo(5);
     assertThatThrownBy(() -> Prices.price(prices)).hasMessageContaining("MESH-BAD-REQUEST");
@@ -120,7 +125,7 @@ class MeshStubsTest {
   void probeFailsTheCallThroughItsReplyReference() {
     TestProbe<Prices.Command> probe = KIT.createTestProbe();
     CompletableFuture<Long> price =
-        MeshStubs.client(Prices.CONTRACT, probe.ref()).ask(r -> new GetPrice("mug", r));
+        MeshStubs.client(Prices.CONTRACT, probe.ref()).asService().ask(r -> new GetPrice("mug", r));
 
     MeshReplies.fail(
         probe.expectMessageClass(GetPrice.class).replyTo(),

@@ -17,10 +17,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that nested calls exceed only the default concurrency limits before edition 2027.1. */
+/** Tests that nested calls exceed only the default limits if {@code exempt-nested-calls} is off. */
 @MeshTest(
     config =
         """
+        actormesh.node.exempt-nested-calls = off
         actormesh.services {
           default { deadline = 60 s, throttle.shadow = on }
           pooled { execution = blocking, blocking-threads = 1 }

@@ -30,60 +30,42 @@ import org.apache.pekko.actor.typed.javadsl.Routers;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * Runs ordinary actors under load. With the edition, they must behave as in plain Pekko. Without
- * it, they may be copied, but must lose no acknowledged work.
- */
+/** Runs ordinary actors under load, which must behave in the mesh as in plain Pekko. */
 @Tag("extended")
 @Execution(ExecutionMode.CONCURRENT)
 class OrdinaryActorsTest {
 
   enum Platform {
     PEKKO,
-    EDITION,
-    NO_EDITION
+    MESH
   }
 
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private static ActorTestKit pekko;
-  private static MeshCluster edition;
-  private static MeshCluster noEdition;
+  private static MeshCluster mesh;
 
   @BeforeAll
   static void start() {
     pekko = ActorTestKit.create();
-    edition = MeshCluster.builder().nodes(1).start();
-    noEdition = MeshCluster.builder().nodes(1).start();
+    mesh = MeshCluster.builder().nodes(1).start();
   }
 
   @AfterAll
   static void stop() {
-    edition.close();
-    noEdition.close();
+    mesh.close();
     pekko.shutdownTestKit();
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"PEKKO", "EDITION"})
+  @EnumSource
   void jobsFinishAndTheResourceStaysOpen(Platform platform) {
-    assertJobsFinish(platform, Duration.ofSeconds(1));
-  }
-
-  /** The jobs outlast the 30 s for which an extra actor receives no calls. */
-  @Tag("full")
-  @Test
-  void jobsOfExtraActorsFinishLongAfterTheLoad() {
-    assertJobsFinish(Platform.NO_EDITION, Duration.ofSeconds(50));
-  }
-
-  private static void assertJobsFinish(Platform platform, Duration job) {
+    Duration job = Duration.ofSeconds(1);
     AtomicInteger timersFired = new AtomicInteger();
     AtomicInteger childrenFinished = new AtomicInteger();
     AtomicBoolean closed = new AtomicBoolean();
@@ -120,14 +102,12 @@ class OrdinaryActorsTest {
 
     assertThat(target.load()).hasSize(100);
 
-    await()
-        .atMost(TIMEOUT.plus(job))
-        .until(() -> timersFired.get() + childrenFinished.get() == 200);
+    await().atMost(TIMEOUT).until(() -> timersFired.get() + childrenFinished.get() == 200);
     assertThat(closed).isFalse();
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"PEKKO", "EDITION"})
+  @EnumSource
   void readModifyWriteLosesNoUpdate(Platform platform) {
     AtomicInteger balance = new AtomicInteger();
     Target target =
@@ -147,7 +127,7 @@ class OrdinaryActorsTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"PEKKO", "EDITION"})
+  @EnumSource
   void callsDoNotOvertakeASlowMessageOfTheSameSender(Platform platform) {
     Target target =
         host(
@@ -195,7 +175,7 @@ class OrdinaryActorsTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"PEKKO", "EDITION"})
+  @EnumSource
   void setupRunsOnce(Platform platform) {
     record Event(Platform platform) {}
     AtomicInteger setups = new AtomicInteger();
@@ -227,7 +207,7 @@ class OrdinaryActorsTest {
 
   @Tag("full")
   @ParameterizedTest
-  @EnumSource(names = {"PEKKO", "EDITION"})
+  @EnumSource
   void jobsOnExecutorsAreSpreadAcrossThreeReplicas(Platform platform) {
     List<AtomicInteger> jobs = new CopyOnWriteArrayList<>();
     Supplier<Behavior<Command>> replica =
@@ -249,8 +229,8 @@ class OrdinaryActorsTest {
     if (platform == Platform.PEKKO) {
       joinAll(host(platform, () -> Routers.pool(3, replica.get())).send(180, 22));
     } else {
-      try (MeshCluster mesh = MeshCluster.builder().nodes(3).start()) {
-        joinAll(OrdinaryActors.inMesh(mesh, replica).send(180, 22));
+      try (MeshCluster replicas = MeshCluster.builder().nodes(3).start()) {
+        joinAll(OrdinaryActors.inMesh(replicas, replica).send(180, 22));
       }
     }
 
@@ -280,7 +260,7 @@ class OrdinaryActorsTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"PEKKO", "EDITION"})
+  @EnumSource
   void peakThatFitsItsDeadlineWaits(Platform platform) {
     Target target = host(platform, () -> blocking(20).build());
 
@@ -291,7 +271,7 @@ class OrdinaryActorsTest {
   private static Target host(Platform platform, Supplier<Behavior<Command>> factory) {
     return platform == Platform.PEKKO
         ? OrdinaryActors.inPekko(pekko, factory)
-        : OrdinaryActors.inMesh(platform == Platform.EDITION ? edition : noEdition, factory);
+        : OrdinaryActors.inMesh(mesh, factory);
   }
 
   private static BehaviorBuilder<Command> blocking(long millis) {

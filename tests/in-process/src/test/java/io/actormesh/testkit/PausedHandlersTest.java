@@ -31,7 +31,7 @@ class PausedHandlersTest {
   private final AtomicBoolean running = new AtomicBoolean(true);
 
   @ParameterizedTest
-  @ValueSource(strings = {"auto", "dispatcher", "event-loop", "blocking"})
+  @ValueSource(strings = {"auto", "dispatcher", "blocking"})
   void actorThatMessagesItselfStandsStillUntilItsNodeResumes(String execution) {
     try (MeshCluster mesh =
         MeshCluster.builder()

@@ -2,13 +2,12 @@ package io.actormesh.testkit;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.client.ServiceClient;
-import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.Rejected;
 import io.actormesh.runtime.host.MeshReplies;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -71,9 +70,7 @@ final class Prices {
               });
     } else if (command instanceof WhoAmI who) {
       who.replyTo()
-          .tell(
-              String.valueOf(
-                  Optional.ofNullable(WorkScope.currentContext()).orElseThrow().identity()));
+          .tell(String.valueOf(MeshRequest.of(who.replyTo()).context().orElseThrow().identity()));
     }
   }
 
@@ -85,7 +82,8 @@ final class Prices {
             ServiceClient<Command> client = prices.onBehalfOf(get.replyTo());
             MeshReplies.reply(get.replyTo(), client.<Long>ask(r -> new GetPrice(get.sku(), r)));
           } else if (command instanceof WhoAmI who) {
-            MeshReplies.reply(who.replyTo(), prices.<String>ask(WhoAmI::new));
+            MeshReplies.reply(
+                who.replyTo(), prices.onBehalfOf(who.replyTo()).<String>ask(WhoAmI::new));
           }
           return Behaviors.same();
         });

@@ -3,13 +3,12 @@ package io.actormesh.testkit;
 import static java.util.concurrent.TimeUnit.MICROSECONDS;
 
 import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.client.ServiceClient;
-import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.ServiceClients;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -55,7 +54,7 @@ final class ServiceChain {
               if (go.label().equals("trip")) {
                 throw new IllegalStateException("tripped");
               }
-              RUNS.add(new Run(go.label(), position, remainingMicros(), () -> reply(go)));
+              RUNS.add(new Run(go.label(), position, remainingMicros(go), () -> reply(go)));
               if (position < CONTRACTS.size() - 1) {
                 forward(go, clients.client(CONTRACTS.get(position + 1)));
               }
@@ -64,8 +63,8 @@ final class ServiceChain {
         .build();
   }
 
-  private static long remainingMicros() {
-    long deadline = Optional.ofNullable(WorkScope.currentContext()).orElseThrow().deadlineNanos();
+  private static long remainingMicros(Go go) {
+    long deadline = MeshRequest.of(go.replyTo()).context().orElseThrow().deadlineNanos();
     return MICROSECONDS.convert(Duration.ofNanos(deadline - Ticker.system().nowNanos()));
   }
 
@@ -75,7 +74,8 @@ final class ServiceChain {
 
   private static void forward(Go go, ServiceClient<Command> next) {
     var unused =
-        next.<StatusReply<Gone>>ask(replyTo -> new Go(go.label(), replyTo))
+        next.onBehalfOf(go.replyTo())
+            .<StatusReply<Gone>>ask(replyTo -> new Go(go.label(), replyTo))
             .whenComplete(
                 (reply, failure) ->
                     go.replyTo()

@@ -44,7 +44,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests services whose handlers are functions. */
-@MeshTest(nodes = 1, config = "actormesh { services.bounded.throttle.instance-in-flight = 2 }")
+@MeshTest(nodes = 1, config = "actormesh.services.bounded.throttle.instance-in-flight = 2")
 @Tag("extended")
 class ServiceHandlersTest {
 

@@ -182,7 +182,8 @@ class ServiceStubsTest {
     mesh.stub(FAILING, Prices.fixed(1));
 
     assertThat(outcomes(mesh.client(FAILING))).isEqualTo(real);
-    assertThat(outcomes(MeshStubs.client(FAILING, message -> Prices.handle(message, 1))))
+    assertThat(
+            outcomes(MeshStubs.client(FAILING, message -> Prices.handle(message, 1)).asService()))
         .isEqualTo(real);
     assertThat(Prices.outcome(mesh.client(FAILING).<Long>ask(r -> new GetPrice("unhandled", r))))
         .contains("MESH-UNHANDLED");

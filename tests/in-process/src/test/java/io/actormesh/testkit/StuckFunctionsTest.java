@@ -60,8 +60,8 @@ class StuckFunctionsTest {
   }
 
   @Test
-  void stuckFunctionsAreReplacedButNotInterruptedInEdition2027() {
-    try (MeshCluster mesh = start("edition = 2027")) {
+  void stuckFunctionsAreReplacedButNotInterruptedIfInterruptsAreOff() {
+    try (MeshCluster mesh = start("node.interrupt-functions-after = never")) {
       block(mesh, 200, true);
 
       awaitServing(mesh);
@@ -74,7 +74,7 @@ class StuckFunctionsTest {
 
   @Test
   void oneWayFunctionsThatOutlastTheDeadlineKeepCountingTowardTheLimit() {
-    try (MeshCluster mesh = start("edition = 2027")) {
+    try (MeshCluster mesh = start("")) {
       for (int i = 0; i < 200; i++) {
         get(mesh.client(JOBS).tell(new Work()));
       }

@@ -9,16 +9,17 @@ import static org.awaitility.Awaitility.await;
 import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.Priority;
-import io.actormesh.runtime.context.WorkScope;
+import io.actormesh.runtime.client.MeshRequest;
+import io.actormesh.runtime.client.MeshSharding;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.Placement;
+import io.actormesh.runtime.node.ServiceClients;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -117,7 +118,7 @@ class TellOrderTest {
               message -> {
                 if (message instanceof Append append) {
                   LockSupport.parkNanos(MILLISECONDS.toNanos(append.millis()));
-                  append(append.log(), append.number(), context.getSystem().address());
+                  append(append, append.log(), append.number(), context.getSystem().address());
                   CountDownLatch gate = GATES.remove(append.log());
                   if (gate != null) {
                     assertThat(gate.await(TIMEOUT.toSeconds(), SECONDS)).isTrue();
@@ -125,7 +126,7 @@ class TellOrderTest {
                   waiting.forEach(replyTo -> replyTo.tell(append.number()));
                   waiting.clear();
                 } else if (message instanceof Request request) {
-                  append(request.log(), request.number(), context.getSystem().address());
+                  append(request, request.log(), request.number(), context.getSystem().address());
                   request.replyTo().tell(received(request.log()).size());
                 } else if (message instanceof AwaitNext next) {
                   waiting.add(next.replyTo());
@@ -135,9 +136,9 @@ class TellOrderTest {
         });
   }
 
-  private static void append(String log, int number, Address node) {
+  private static void append(Command message, String log, int number, Address node) {
     String identity =
-        Optional.ofNullable(WorkScope.currentContext()).map(CallContext::identity).orElse("");
+        MeshRequest.ofMessage(message).context().map(CallContext::identity).orElse("");
     received(log).add(new Received(number, node, identity));
   }
 
@@ -155,12 +156,15 @@ class TellOrderTest {
   }
 
   private RecipientRef<Command> ref(Target target, int node, String key) {
-    ClusterSharding sharding = ClusterSharding.get(mesh.node(node).system());
-    return switch (target) {
-      case CLUSTER_SHARDING -> sharding.entityRefFor(PEKKO_TYPE, key);
-      case KEYED -> sharding.entityRefFor(MESH_TYPE, key);
-      case SINGLETON -> mesh.node(node).asService().client(SINGLETON).ref();
-    };
+    return target == Target.CLUSTER_SHARDING
+        ? ClusterSharding.get(mesh.node(node).system()).entityRefFor(PEKKO_TYPE, key)
+        : meshRef(target, mesh.node(node).asService(), key);
+  }
+
+  private static RecipientRef<Command> meshRef(Target target, ServiceClients clients, String key) {
+    return target == Target.KEYED
+        ? MeshSharding.entityRefFor(clients.client(KEYED), MESH_TYPE, key)
+        : clients.client(SINGLETON).ref();
   }
 
   private CompletionStage<Integer> request(RecipientRef<Command> ref, String name, int number) {
@@ -345,7 +349,6 @@ class TellOrderTest {
   @ParameterizedTest
   @EnumSource(names = {"KEYED", "SINGLETON"})
   void bufferedMessageKeepsItsSendersIdentityAndOutlivesItsDeadline(Target target) {
-    RecipientRef<Command> ref = ref(target, 0, log);
 
     for (int number = 0; number < 100; number++) {
       var context =
@@ -359,8 +362,8 @@ class TellOrderTest {
               null,
               "user" + number % 7,
               Baggage.EMPTY);
-      int sent = number;
-      WorkScope.continuing(() -> context).run(() -> ref.tell(new Append(log, sent, 1)));
+      ServiceClients bound = mesh.node(0).forRequest(MeshRequest.ofContext(context));
+      meshRef(target, bound, log).tell(new Append(log, number, 1));
     }
 
     assertInOrder(log, 100);

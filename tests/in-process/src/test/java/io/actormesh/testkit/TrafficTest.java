@@ -107,6 +107,7 @@ class TrafficTest {
           Buy buy = (Buy) message;
           var unused =
               clients
+                  .onBehalfOf(buy.replyTo())
                   .client(PRICES)
                   .<Quote>ask(replyTo -> new Price(buy.item(), replyTo))
                   .thenAccept(buy.replyTo()::tell);

@@ -14,14 +14,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the streams of a service that runs on the links' event loop and uses the Kryo codec. */
+/** Tests the streams of a service that uses the Kryo codec. */
 @SharesMesh
 @Tag("extended")
-class StreamsOnEventLoopTest {
+class KryoStreamsTest {
 
   @BeforeAll
   static void host() throws Exception {
-    SharedMesh.host(Feed.CONTRACT, Feed::create, "codec = kryo, execution = event-loop");
+    SharedMesh.host(Feed.CONTRACT, Feed::create, "codec = kryo");
   }
 
   @ParameterizedTest

@@ -39,13 +39,11 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.BehaviorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestInbox;
-import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.http.javadsl.server.Directives;
 import org.apache.pekko.http.javadsl.server.Route;
@@ -56,46 +54,38 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.MDC;
 
-/** Runs the same code with interleaved users in both modes, with and without bindings. */
+/** Runs the same code for interleaved users, with and without bindings. */
 @MeshTest(
     nodes = 1,
     config =
         """
-    actormesh.context = explicit
-    actormesh.node.hosted { ambient.context = ambient, ambient-bound.context = ambient }
-    actormesh.services.default.instances = 1
     actormesh.services.backend.access.rules = [{ deny = ["identity:mallory"] }]
     actormesh.services.entity.access.rules = [{ deny = ["identity:mallory"], operations = ["entities.*"] }]
-    actormesh.services.counter.instances = auto
-    actormesh-testkit.alternate-actors = on
     # The hash is that of the key "secret".
     actormesh.ingress.auth.api-keys.keys.ci.sha256 = 2bb80d537b1da3e38bd30361aa855686bde0eacd7162fef6a25fe97bf527a25b
     """)
-class ExplicitContextTest {
+class RequestBindingTest {
   record Note(String text) {}
 
   private static final ServiceContract<Note> NOTES = ServiceContract.of("notes", Note.class);
-  private static final ServiceContract<Whoami> COUNTER =
-      ServiceContract.of("counter", Whoami.class);
   private static volatile BiConsumer<Note, ServiceClients> noteHandler = (note, clients) -> {};
 
   @AutoClose private static final AsyncClients OTHERS = new AsyncClients();
 
   private final MeshCluster mesh;
 
-  ExplicitContextTest(MeshCluster mesh) {
+  RequestBindingTest(MeshCluster mesh) {
     this.mesh = mesh;
   }
 
   @EachNode
   static void node(MeshNodeBuilder node) {
-    for (String name : List.of("ambient", "ambient-bound", "explicit", "explicit-bound")) {
+    for (String name : List.of("unbound", "bound")) {
       node.hostWith(
           front(name),
-          clients -> ContextStyles.front(clients.client(BACKEND), OTHERS, name.endsWith("-bound")));
+          clients -> ContextStyles.front(clients.client(BACKEND), OTHERS, name.equals("bound")));
     }
     node.host(BACKEND, ContextStyles::backend)
-        .host(COUNTER, ExplicitContextTest::counter)
         .hostWith(
             front("entity"),
             Placement.keyed(),
@@ -108,16 +98,7 @@ class ExplicitContextTest {
                       noteHandler.accept(note, clients);
                       return Behaviors.same();
                     }))
-        .routes(ExplicitContextTest::route);
-  }
-
-  private static Behavior<Whoami> counter() {
-    AtomicInteger count = new AtomicInteger();
-    return Behaviors.receiveMessage(
-        call -> {
-          call.replyTo().tell(String.valueOf(count.incrementAndGet()));
-          return Behaviors.same();
-        });
+        .routes(RequestBindingTest::route);
   }
 
   private static Route route(RouteContext context) {
@@ -174,7 +155,7 @@ class ExplicitContextTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"explicit-bound", "ambient-bound", "entity"})
+  @ValueSource(strings = {"bound", "entity"})
   void boundCallsAlwaysHaveTheirOwnUser(String service) {
     Random random = new Random(1);
     List<Style> styles = new ArrayList<>(List.of(Style.values()));
@@ -187,40 +168,10 @@ class ExplicitContextTest {
   }
 
   @ParameterizedTest
-  @EnumSource(
-      mode = EnumSource.Mode.EXCLUDE,
-      names = {"JDK_HTTP", "REACTOR_NETTY", "LETTUCE", "SUPPLY_ASYNC"})
-  void unboundAmbientCallsInheritAsTheManualSays(Style style) {
-    List<String> expected =
-        switch (style) {
-          case DIRECT, CHAIN, CAFFEINE, SHARED_FUTURE, BOUND_FIRST_CALL, ACTOR_REF ->
-              List.of("own");
-          case LIST,
-              QUEUE,
-              REACTOR_CACHE,
-              RXJAVA_CACHE,
-              GUAVA_FUTURE,
-              GUAVA_SEQUENCER,
-              KOTLIN_MUTEX ->
-              List.of("own", "other");
-          default -> List.of("none");
-        };
-
-    assertThat(outcomes("ambient", style, new Random(2))).hasSameElementsAs(expected);
-  }
-
-  /** The call keeps its user only if the other library's stage has already completed. */
-  @ParameterizedTest
-  @EnumSource(names = {"JDK_HTTP", "REACTOR_NETTY", "LETTUCE", "SUPPLY_ASYNC"})
-  void unboundAmbientCallAfterAnotherClientNeverHasAnotherUser(Style style) {
-    assertThat(outcomes("ambient", style, new Random(2))).doesNotContain("other");
-  }
-
-  @ParameterizedTest
   @EnumSource(names = {"DIRECT", "SHARED_FUTURE", "PEKKO_RETRY", "ACTOR_REF"})
-  void unboundExplicitCallFailsWithTheLineToWrite(Style style) {
-    assertThatThrownBy(run("explicit", "ann", style)::join)
-        .hasMessageContainingAll("from explicit to backend", "client.onBehalfOf(replyTo)");
+  void unboundCallFailsWithTheLineToWrite(Style style) {
+    assertThatThrownBy(run("unbound", "ann", style)::join)
+        .hasMessageContainingAll("from unbound to backend", "client.onBehalfOf(replyTo)");
   }
 
   @Test
@@ -334,34 +285,9 @@ class ExplicitContextTest {
   }
 
   @Test
-  void checkNamesOnlyTheAmbientServices() throws Exception {
-    var unused = outcomes("ambient", Style.LIST, new Random(3));
-    var unusedExplicit = outcomes("explicit-bound", Style.LIST, new Random(3));
-    URI admin = URI.create("http://127.0.0.1:" + mesh.node(0).adminPort());
-
-    await()
-        .atMost(Duration.ofSeconds(30))
-        .untilAsserted(
-            () ->
-                assertThat(get(admin.resolve("/mesh/v1/check")).body())
-                    .contains(
-                        "CHECK-CONTEXT",
-                        "identity rules of backend",
-                        "as none: ambient, ambient-bound.",
-                        "Service ambient has answered")
-                    .doesNotContain("Service explicit-bound has answered", "cannot recognize"));
-  }
-
-  @Test
-  void alternatingActorsExposeState() {
-    assertThat(Stream.generate(() -> mesh.client(COUNTER).<String>ask(Whoami::new).join()).limit(4))
-        .containsExactly("1", "1", "2", "2");
-  }
-
-  @Test
   void stubsAndUnitTestsUseBindings() {
     mesh.stub(BACKEND, ContextStyles.backend());
-    assertThat(run("explicit-bound", "ann", Style.CHAIN).join()).isEqualTo("ann");
+    assertThat(run("bound", "ann", Style.CHAIN).join()).isEqualTo("ann");
 
     TestInbox<String> inbox = TestInbox.create();
     ServiceClient<Whoami> backend = MeshStubs.client(BACKEND, call -> call.replyTo().tell("stub"));

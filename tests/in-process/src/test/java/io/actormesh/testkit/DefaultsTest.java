@@ -5,27 +5,37 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import ch.qos.logback.classic.Level;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.ConfigFactory;
+import io.actormesh.runtime.call.Baggage;
+import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.call.Priority;
+import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.host.MeshReplies;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.Placement;
-import io.actormesh.test.CapturedLogs;
+import io.actormesh.testkit.ContextStyles.Whoami;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -35,9 +45,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Runs a mesh in which the nodes have the latest edition, edition 2027 and no edition. */
+/**
+ * Tests the protections that an application gets without configuring them. Node 0 also has the
+ * removed setting {@code edition = 2027.1}, which must have no effect.
+ */
 @Tag("extended")
-class EditionTest {
+class DefaultsTest {
 
   record Where(ActorRef<Integer> replyTo) {}
 
@@ -56,32 +69,39 @@ class EditionTest {
       ServiceContract.of("function", Where.class);
   private static final ServiceContract<Where> SLOW = ServiceContract.of("slow", Where.class);
   private static final ServiceContract<Where> KEYED = ServiceContract.of("keyed", Where.class);
+  private static final ServiceContract<Where> COUNTER = ServiceContract.of("counter", Where.class);
   private static final ServiceContract<Fetch> FILES = ServiceContract.of("files", Fetch.class);
   private static final ServiceContract<Echo> DRAFTS = ServiceContract.of("drafts", Echo.class);
+  private static final ServiceContract<Whoami> FRONT = ServiceContract.of("front", Whoami.class);
+  private static final ServiceContract<Whoami> STUBBED =
+      ServiceContract.of("stubbed", Whoami.class);
+  private static final ServiceContract<Whoami> BACKEND =
+      ServiceContract.of("backend", Whoami.class);
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
+  /** The identities of the calls that the backend has received. */
+  private static final Queue<String> BACKEND_USERS = new ConcurrentLinkedQueue<>();
+
+  /** The request that waits for the next one. */
+  private static final AtomicReference<Whoami> DEFERRED = new AtomicReference<>();
+
   private static MeshCluster mesh;
-  private static List<String> startLog;
 
   @BeforeAll
   static void start() {
-    try (CapturedLogs logs =
-        CapturedLogs.of("io.actormesh.runtime.node.NodeStart").withLevel(Level.INFO).start()) {
-      mesh =
-          MeshCluster.builder()
-              .nodes(3)
-              .config(
-                  """
-                  actormesh.services {
-                    local.balance.locality.mode = even
-                    slow.deadline = 1 s
-                    keyed.access.default = deny
-                  }
-                  """)
-              .each(EditionTest::node)
-              .start();
-      startLog = logs.messages();
-    }
+    mesh =
+        MeshCluster.builder()
+            .nodes(3)
+            .config(
+                """
+            actormesh.services {
+              local.balance.locality.mode = even
+              slow.deadline = 1 s
+              keyed.access.default = deny
+            }
+            """)
+            .each(DefaultsTest::node)
+            .start();
   }
 
   @AfterAll
@@ -90,11 +110,6 @@ class EditionTest {
   }
 
   private static void node(MeshNodeBuilder node, int index) {
-    if (index < 2) {
-      node.config(
-          ConfigFactory.parseString(
-              index == 0 ? "actormesh.edition = 2027.1" : "actormesh.edition = 2027"));
-    }
     node.host(ACTOR, () -> actor((Where where) -> where.replyTo().tell(index)))
         .host(LOCAL, () -> actor((Where where) -> where.replyTo().tell(index)))
         .hostWith(
@@ -105,7 +120,11 @@ class EditionTest {
                     .on(Where.class, Where::replyTo, (where, bound) -> index)
                     .build());
     if (index == 0) {
-      node.host(
+      node.config(ConfigFactory.parseString("actormesh.edition = 2027.1"))
+          .hostWith(FRONT, clients -> actor(deferring(clients.client(BACKEND))))
+          .host(COUNTER, DefaultsTest::counter)
+          .host(BACKEND, () -> actor(DefaultsTest::recordUser))
+          .host(
               SLOW,
               () ->
                   actor(
@@ -121,51 +140,124 @@ class EditionTest {
   }
 
   @Test
-  void callsToAnActorAreSpreadAcrossAllEditions() {
+  void callsToAnActorAreSpreadAcrossAllNodes() {
     // The shares are not asserted, because they follow the latencies, which a busy machine skews.
     await().atMost(TIMEOUT).untilAsserted(() -> assertThat(calls(0, ACTOR)).contains(0, 1, 2));
   }
 
   @Test
-  void callsStayInTheirJvmIfThatIsDeclaredOrTheNodeHasNoEdition() {
+  void callsToAnActorStayInTheirJvmIfThatIsDeclared() {
     awaitLocalCalls(0, LOCAL);
-    awaitLocalCalls(2, ACTOR);
   }
 
   @Test
-  void callsToAFunctionStayInTheirJvmInAnyEdition() {
+  void callsToAFunctionStayInTheirJvm() {
     awaitLocalCalls(0, FUNCTION);
     awaitLocalCalls(2, FUNCTION);
   }
 
   @Test
-  void onlyTheEditionRequiresABinding() {
-    assertThatThrownBy(() -> mesh.node(0).client(ACTOR).ask(Where::new).join())
-        .hasMessageContaining("context = explicit");
-    assertThat(mesh.node(2).client(ACTOR).ask(Where::new).join()).isBetween(0, 2);
+  void deferredUnboundCallFailsInsteadOfRunningAsAnotherUser() {
+    assertBobsDeferredCallIsNotSent(user -> mesh.as(user).client(FRONT));
   }
 
   @Test
-  void nodeWithoutAnEditionLogsOneLineAndTheCheckListsTheChanges() throws IOException {
+  void deferredUnboundCallFailsInAStubOfTheMesh() {
+    mesh.stub(STUBBED, actor(deferring(mesh.node(0).client(BACKEND))));
+
+    assertBobsDeferredCallIsNotSent(user -> mesh.as(user).client(STUBBED));
+  }
+
+  @Test
+  void deferredUnboundCallFailsInAStubWithoutAMesh() {
+    ServiceClient<Whoami> backend = MeshStubs.client(BACKEND, DefaultsTest::recordUser);
+    ServiceClient<Whoami> front = MeshStubs.client(FRONT, deferring(backend));
+
+    assertBobsDeferredCallIsNotSent(user -> front.forRequest(requestOf(user)));
+  }
+
+  private static void assertBobsDeferredCallIsNotSent(
+      Function<String, ServiceClient<Whoami>> frontFor) {
+    BACKEND_USERS.clear();
+    DEFERRED.set(null);
+    CompletableFuture<String> ofBob = frontFor.apply("bob").ask(Whoami::new);
+    await().atMost(TIMEOUT).until(() -> DEFERRED.get() != null);
+
+    CompletableFuture<String> ofAnn = frontFor.apply("ann").ask(Whoami::new);
+
+    assertThatThrownBy(ofBob::join)
+        .hasMessageContainingAll("to backend was not sent", "not bound to a request");
+    assertThat(ofAnn.join()).isEqualTo("ann");
+    assertThat(BACKEND_USERS).containsExactly("ann");
+  }
+
+  /**
+   * Returns a handler that defers a request, and continues it with an unbound call in the handler
+   * of the next request. The call for that next request is bound.
+   */
+  private static Consumer<Whoami> deferring(ServiceClient<Whoami> backend) {
+    return request -> {
+      Whoami earlier = DEFERRED.getAndSet(request);
+      if (earlier != null) {
+        MeshReplies.reply(
+            earlier.replyTo(),
+            CompletableFuture.completedFuture(backend)
+                .thenCompose(unbound -> unbound.<String>ask(Whoami::new)));
+        MeshReplies.reply(
+            request.replyTo(), backend.onBehalfOf(request.replyTo()).<String>ask(Whoami::new));
+      }
+    };
+  }
+
+  private static void recordUser(Whoami call) {
+    String user = MeshRequest.of(call.replyTo()).context().map(CallContext::identity).orElse("");
+    BACKEND_USERS.add(user);
+    call.replyTo().tell(user);
+  }
+
+  private static MeshRequest requestOf(String user) {
+    long deadline = System.nanoTime() + TIMEOUT.toNanos();
+    return MeshRequest.ofContext(
+        new CallContext(
+            "shop", "order", "test", Priority.NORMAL, deadline, 1, null, user, Baggage.EMPTY));
+  }
+
+  @Test
+  void blockingActorCountsConcurrentCallsWithoutDuplicates() {
+    ServiceClient<Where> counter = client(1, COUNTER);
+
+    var calls = Stream.generate(() -> counter.<Integer>ask(Where::new)).limit(200).toList();
+
+    assertThat(calls)
+        .map(CompletableFuture::join)
+        .containsExactlyInAnyOrderElementsOf(IntStream.rangeClosed(1, 200).boxed().toList());
+  }
+
+  private static Behavior<Where> counter() {
+    AtomicInteger count = new AtomicInteger();
+    return actor(
+        where -> {
+          block(20);
+          where.replyTo().tell(count.incrementAndGet());
+        });
+  }
+
+  @Test
+  void acceptedEditionIsNoDifferenceBetweenNodes() throws IOException {
     JsonNode check = check(mesh.node(0));
 
-    assertThat(startLog).filteredOn(line -> line.contains("edition")).hasSize(1);
-    assertThat(check.path("editions").findValues("nodes"))
-        .noneMatch(nodes -> nodes.toString().contains('"' + mesh.node(0).name() + '"'));
-    assertThat(check.path("editions"))
-        .filteredOn(edition -> edition.path("changes").toString().contains("default.instances"))
-        .singleElement()
-        .satisfies(
-            edition -> {
-              assertThat(edition.path("edition").asText()).isEqualTo("2027.1");
-              assertThat(edition.path("nodes"))
-                  .extracting(JsonNode::asText)
-                  .containsExactly(mesh.node(2).name());
-              assertThat(edition.path("changes"))
-                  .extracting(JsonNode::asText)
-                  .contains("actormesh.services.default.instances from auto to 1");
-            });
     assertThat(check.findValuesAsText("code")).doesNotContain("CHECK-CONFIGURATION");
+    assertThat(check.toString()).doesNotContain("edition");
+  }
+
+  @Test
+  void nodeWithAnotherEditionDoesNotStartAndNamesTheUpgradeStep() {
+    assertThatThrownBy(
+            () -> MeshCluster.builder().nodes(1).config("actormesh.edition = 2027").start())
+        .hasMessageContainingAll(
+            "actormesh.edition",
+            "has been removed",
+            "Select edition 2027.1 on the running release");
   }
 
   @Tag("full")
@@ -212,6 +304,14 @@ class EditionTest {
     assertThatThrownBy(
             mesh.node(1).asService().entities("keyed").passivate("k").toCompletableFuture()::join)
         .hasMessageContainingAll("MESH-FORBIDDEN", "operations = [\"entities.manage\"]");
+  }
+
+  @Test
+  void erasingAnEntityWithoutARuleIsRefusedIfTheDefaultIsDeny() {
+    for (MeshNode node : mesh.nodes()) {
+      assertThatThrownBy(node.asService().entities("keyed").erase("k").toCompletableFuture()::join)
+          .hasMessageContainingAll("MESH-FORBIDDEN", "operations = [\"entities.manage\"]");
+    }
   }
 
   @Test
