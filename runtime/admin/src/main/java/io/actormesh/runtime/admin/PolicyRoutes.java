@@ -176,7 +176,7 @@ final class PolicyRoutes {
 
   private String currentSettings(String name) {
     return Optional.ofNullable(policies.state().policies().get(name))
-        .map(policy -> policy.current().text())
+        .map(policy -> MeshPolicies.restoring(name, policy.current()))
         .orElse("");
   }
 

@@ -36,7 +36,8 @@ public interface MeshPolicies {
   }
 
   /**
-   * Returns the text of a change that restores a revision, without values that have been removed.
+   * Returns the settings of a revision as the basis of a rollback or a patch. Removed values are
+   * replaced, because a new revision must not contain them.
    *
    * @hidden
    */

@@ -152,7 +152,10 @@ final class PolicyWriter {
     String text =
         change.patches()
             ? MeshPolicies.patched(
-                change.text(), read.policy().map(policy -> policy.current().text()).orElse(""))
+                change.text(),
+                read.policy()
+                    .map(old -> MeshPolicies.restoring(old.name(), old.current()))
+                    .orElse(""))
             : change.text();
     PolicyRevision next = new PolicyRevision(revision + 1, text, change.author(), now);
     StoredPolicy policy =
