@@ -64,11 +64,9 @@ final class DatabaseCheck {
 
   private final Evidence evidence;
 
-  @GuardedBy("this")
-  private final Map<String, Finding> members = new TreeMap<>();
+  @GuardedBy("this") private final Map<String, Finding> members = new TreeMap<>();
 
-  @GuardedBy("this")
-  private final Set<NodeId> proven = new HashSet<>();
+  @GuardedBy("this") private final Set<NodeId> proven = new HashSet<>();
 
   DatabaseCheck(Evidence evidence) {
     this.evidence = evidence;
@@ -116,8 +114,7 @@ final class DatabaseCheck {
     return proven.contains(process);
   }
 
-  @GuardedBy("this")
-  private Optional<Obstacle> first(Outcome outcome) {
+  @GuardedBy("this") private Optional<Obstacle> first(Outcome outcome) {
     return members.values().stream()
         .filter(finding -> finding.outcome() == outcome)
         .map(Finding::obstacle)

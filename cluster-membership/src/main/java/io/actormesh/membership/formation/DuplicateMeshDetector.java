@@ -47,14 +47,11 @@ public final class DuplicateMeshDetector {
   private final Address self;
   private final Supplier<CompletionStage<Collection<String>>> listed;
 
-  @GuardedBy("this")
-  private final Set<String> formerMembers = new LinkedHashSet<>();
+  @GuardedBy("this") private final Set<String> formerMembers = new LinkedHashSet<>();
 
-  @GuardedBy("this")
-  private Set<String> members = Set.of();
+  @GuardedBy("this") private Set<String> members = Set.of();
 
-  @GuardedBy("this")
-  private int consecutiveDetections;
+  @GuardedBy("this") private int consecutiveDetections;
 
   private volatile Collection<String> lastListed = List.of();
   private volatile List<String> warnings = List.of();

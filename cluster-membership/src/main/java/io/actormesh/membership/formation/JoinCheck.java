@@ -56,45 +56,32 @@ final class JoinCheck {
   private final Timers timers;
 
   /** The nodes that have replied as members, in the order in which they refresh the list. */
-  @GuardedBy("this")
-  private final Set<String> sources = new LinkedHashSet<>();
+  @GuardedBy("this") private final Set<String> sources = new LinkedHashSet<>();
 
-  @GuardedBy("this")
-  private final Set<String> reached = new HashSet<>();
+  @GuardedBy("this") private final Set<String> reached = new HashSet<>();
 
   /** The members that have replied, but could not connect to this node's link port. */
-  @GuardedBy("this")
-  private final Set<String> withoutLink = new TreeSet<>();
+  @GuardedBy("this") private final Set<String> withoutLink = new TreeSet<>();
 
-  @GuardedBy("this")
-  private final Map<String, Long> nextProbeMillis = new HashMap<>();
+  @GuardedBy("this") private final Map<String, Long> nextProbeMillis = new HashMap<>();
 
-  @GuardedBy("this")
-  private List<String> required = List.of();
+  @GuardedBy("this") private List<String> required = List.of();
 
-  @GuardedBy("this")
-  private Map<String, String> names = Map.of();
+  @GuardedBy("this") private Map<String, String> names = Map.of();
 
-  @GuardedBy("this")
-  private CompletableFuture<Void> found = new CompletableFuture<>();
+  @GuardedBy("this") private CompletableFuture<Void> found = new CompletableFuture<>();
 
-  @GuardedBy("this")
-  private CompletableFuture<Boolean> passed = new CompletableFuture<>();
+  @GuardedBy("this") private CompletableFuture<Boolean> passed = new CompletableFuture<>();
 
-  @GuardedBy("this")
-  private @Nullable String link;
+  @GuardedBy("this") private @Nullable String link;
 
-  @GuardedBy("this")
-  private boolean replacesMember;
+  @GuardedBy("this") private boolean replacesMember;
 
-  @GuardedBy("this")
-  private long nextRefreshMillis;
+  @GuardedBy("this") private long nextRefreshMillis;
 
-  @GuardedBy("this")
-  private long progressMillis;
+  @GuardedBy("this") private long progressMillis;
 
-  @GuardedBy("this")
-  private String loggedProblem = "";
+  @GuardedBy("this") private String loggedProblem = "";
 
   JoinCheck(String self, Prober prober, Timers timers) {
     this.self = self;
@@ -146,8 +133,7 @@ final class JoinCheck {
     completeIfPassed();
   }
 
-  @GuardedBy("this")
-  private void onMember(String node, ProbeResult result) {
+  @GuardedBy("this") private void onMember(String node, ProbeResult result) {
     if (nextProbeMillis.isEmpty()) {
       progressMillis = timers.nowMillis();
     }
@@ -182,8 +168,7 @@ final class JoinCheck {
     return timers.completeOnTimeout(passed, false, MAX_WAIT).thenApply(ignored -> contacts());
   }
 
-  @GuardedBy("this")
-  private void probeUnreached() {
+  @GuardedBy("this") private void probeUnreached() {
     long now = timers.nowMillis();
     for (String node : closedLinkPort().isPresent() ? required : unreached()) {
       if (now >= nextProbeMillis.getOrDefault(node, now)) {
@@ -219,15 +204,13 @@ final class JoinCheck {
     return sources.contains(node) || !Collections.disjoint(result.members(), sources);
   }
 
-  @GuardedBy("this")
-  private void completeIfPassed() {
+  @GuardedBy("this") private void completeIfPassed() {
     if (!contacts().isEmpty()) {
       passed.complete(true);
     }
   }
 
-  @GuardedBy("this")
-  private List<String> unreached() {
+  @GuardedBy("this") private List<String> unreached() {
     List<String> unreached = new ArrayList<>(hasFoundMesh() ? required : List.of());
     unreached.removeAll(reached);
     return unreached;
@@ -260,8 +243,7 @@ final class JoinCheck {
     return (names.getOrDefault(node, "") + " (" + node + ")").strip();
   }
 
-  @GuardedBy("this")
-  private void logProblem() {
+  @GuardedBy("this") private void logProblem() {
     if (sinceProgress().toMillis() >= WARN_AFTER_MILLIS) {
       String problem =
           unreached().isEmpty()

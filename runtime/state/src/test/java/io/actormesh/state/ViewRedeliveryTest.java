@@ -147,7 +147,7 @@ class ViewRedeliveryTest {
                 task -> new Thread(task).start(),
                 consumer,
                 ConsumerFixture.acknowledgement(events).get(0),
-                DeliveryAttempt.UNKNOWN,
+                new DeliveryAttempt(1, 0, "", false, false),
                 () -> false));
   }
 

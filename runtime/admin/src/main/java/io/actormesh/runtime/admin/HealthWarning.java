@@ -1,7 +1,6 @@
 package io.actormesh.runtime.admin;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.actormesh.runtime.check.LegacyWarnings;
 import io.actormesh.runtime.check.ReportedWarning;
 import io.actormesh.runtime.telemetry.NodeWarning;
 import io.actormesh.runtime.telemetry.NodeWarning.Kind;
@@ -15,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param check the name of the check that raised the warning, such as {@code front-door}
  * @param reason a sentence that describes the problem, with its private details
- * @param facts the other parts of the warning, or null if it comes from an earlier release or is
+ * @param facts the other parts of the warning, or null if it has only a text, as it does once it is
  *     published
  */
 public record HealthWarning(
@@ -51,7 +50,7 @@ public record HealthWarning(
 
   ReportedWarning toReported() {
     if (facts == null) {
-      return LegacyWarnings.parse(check, reason);
+      return new ReportedWarning(check, NodeWarning.of(reason));
     }
     Kind kind =
         Stream.of(Kind.values())

@@ -15,8 +15,6 @@ import java.util.Map;
  * @param refusedPolicies the reasons why the node rejected a policy, keyed by policy name
  * @param requests the number of requests received by the node's ingress
  * @param refusedRequests the number of requests rejected by an ingress limit, by failure code
- * @param failedCalls the number of outgoing calls that failed after all attempts, by service and
- *     failure code
  * @param diagnostics the data from which a mesh check finds causes
  */
 public record NodeCondition(
@@ -26,10 +24,9 @@ public record NodeCondition(
     Map<String, List<String>> refusedPolicies,
     long requests,
     Map<String, Long> refusedRequests,
-    Map<String, Map<String, Long>> failedCalls,
     NodeDiagnostics diagnostics) {
 
-  /** The placeholder for a node that does not report its status. */
+  /** The placeholder in statistics that carry no status. */
   static final NodeCondition NONE =
       new NodeCondition(
           0,
@@ -38,16 +35,12 @@ public record NodeCondition(
           Map.of(),
           0,
           Map.of(),
-          Map.of(),
-          NodeDiagnostics.ofEarlierRelease(Map.of()));
+          new NodeDiagnostics(List.of(), "", Map.of()));
 
   public NodeCondition {
     certificates = Map.copyOf(certificates);
     policies = Map.copyOf(policies);
     refusedPolicies = Map.copyOf(refusedPolicies);
-    // Reports from nodes that run an older version omit these fields, so they may be null.
-    refusedRequests = refusedRequests == null ? Map.of() : Map.copyOf(refusedRequests);
-    failedCalls = failedCalls == null ? Map.of() : Map.copyOf(failedCalls);
-    diagnostics = diagnostics == null ? NodeDiagnostics.ofEarlierRelease(failedCalls) : diagnostics;
+    refusedRequests = Map.copyOf(refusedRequests);
   }
 }

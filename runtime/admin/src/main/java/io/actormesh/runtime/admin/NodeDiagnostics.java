@@ -2,14 +2,11 @@ package io.actormesh.runtime.admin;
 
 import io.actormesh.runtime.check.ConfiguredValue;
 import io.actormesh.runtime.telemetry.FailedCalls;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /**
- * The data from which a mesh check finds the cause of failed calls. Preview 4 and earlier do not
- * report it.
+ * The data from which a mesh check finds the cause of failed calls.
  *
  * @param failedCalls the node's calls that have failed after all attempts
  * @param databaseProblem the reason why the database is unavailable, or an empty string
@@ -27,24 +24,5 @@ public record NodeDiagnostics(
   public NodeDiagnostics {
     failedCalls = List.copyOf(failedCalls);
     settings = Map.copyOf(settings);
-  }
-
-  /** Returns the failed calls by service and failure code, as Preview 4 and earlier expect them. */
-  public Map<String, Map<String, Long>> failedCallsByService() {
-    return failedCalls.stream()
-        .collect(
-            Collectors.groupingBy(
-                FailedCalls.Count::service,
-                Collectors.toMap(FailedCalls.Count::code, FailedCalls.Count::count, Long::sum)));
-  }
-
-  /** Converts the failure counts of Preview 4 and earlier, which name no callers. */
-  static NodeDiagnostics ofEarlierRelease(Map<String, Map<String, Long>> failedCalls) {
-    List<FailedCalls.Count> counts = new ArrayList<>();
-    failedCalls.forEach(
-        (service, codes) ->
-            codes.forEach(
-                (code, count) -> counts.add(new FailedCalls.Count("", service, code, count, 0))));
-    return new NodeDiagnostics(counts, "", Map.of());
   }
 }

@@ -75,7 +75,8 @@ final class NodeWarnings {
               "If the fold has changed, increase foldVersion and deploy. Otherwise, run 'meshctl entities verify "
                   + reported.warning().service()
                   + "', which discards the wrong snapshots. If they return, make the fold depend only on its arguments.");
-      // The former release ignores the new fields of events until the update has replaced it.
+      // The application's former version ignores the new fields of events until the update has
+      // replaced it.
       case UNSAVED_SNAPSHOTS ->
           ofService(
               FindingCode.SNAPSHOTS,

@@ -11,6 +11,7 @@ import io.actormesh.runtime.check.ServiceSnapshot;
 import io.actormesh.runtime.telemetry.FailedCalls;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -172,7 +173,7 @@ class MeshSnapshotsTest {
         List.of(), condition(0, Map.of(), Map.of(), Map.of(), requests, rejected, Map.of()));
   }
 
-  /** Returns the condition of a Preview 4 node, which reports no callers. */
+  /** Returns a condition whose failed calls name no callers. */
   private static NodeCondition condition(
       long clockMillis,
       Map<String, Long> certificates,
@@ -181,6 +182,11 @@ class MeshSnapshotsTest {
       long requests,
       Map<String, Long> rejected,
       Map<String, Map<String, Long>> failed) {
+    List<FailedCalls.Count> counts = new ArrayList<>();
+    failed.forEach(
+        (service, codes) ->
+            codes.forEach(
+                (code, count) -> counts.add(new FailedCalls.Count("", service, code, count, 0))));
     return new NodeCondition(
         clockMillis,
         certificates,
@@ -188,8 +194,7 @@ class MeshSnapshotsTest {
         refused,
         requests,
         rejected,
-        failed,
-        NodeDiagnostics.ofEarlierRelease(failed));
+        new NodeDiagnostics(counts, "", Map.of()));
   }
 
   private static MeshStats failures(FailedCalls.Count... counts) {
@@ -202,7 +207,6 @@ class MeshSnapshotsTest {
                 Map.of(),
                 Map.of(),
                 0,
-                Map.of(),
                 Map.of(),
                 new NodeDiagnostics(List.of(counts), "", Map.of()))));
   }

@@ -119,7 +119,8 @@ record StoredStep<C>(
   }
 
   /**
-   * Returns whether a step without a record has run on a release that stored no failed attempts.
+   * Returns whether a step without a record has run. Stored data can lack the records of failed
+   * attempts.
    */
   private boolean ranWithoutRecord() {
     return replies.isUnsafeRequest() && failedLastDelivery();
@@ -177,13 +178,10 @@ record StoredStep<C>(
         delivery().scope().parent() == null
             ? ""
             : DeclaredErrors.messageOf(stored.payload().utf8String());
-    // A topic host of an earlier release does not report why a delivery has failed.
     return revocable
         && !isExhausted(stored)
-        && (attempt.failures() < 0
-            ? step.limit() == null
-            : stored.failures() < attempt.failures()
-                && attempt.failedBecauseOf(stored.call(), text));
+        && stored.failures() < attempt.failures()
+        && attempt.failedBecauseOf(stored.call(), text);
   }
 
   private CompletionStage<Call<C>> send() {

@@ -7,16 +7,13 @@ import java.util.HexFormat;
  * it, so that the next attempt evaluates that call's rejection again.
  *
  * @param token a random number that distinguishes this attempt from all others
- * @param failures the number of recorded failures, or -1 if it is unknown
+ * @param failures the number of recorded failures
  * @param lastError the error of the last recorded failure, or an empty string
  * @param forced whether an operator has requested that the last call be evaluated again
  * @param legacy whether the event is stored without an origin
  */
 public record DeliveryAttempt(
     long token, int failures, String lastError, boolean forced, boolean legacy) {
-
-  /** An attempt by a topic host of an earlier release. */
-  public static final DeliveryAttempt UNKNOWN = new DeliveryAttempt(0, -1, "", false, true);
 
   private static final int MAX_COMPARED_CHARS = 100;
 

@@ -58,7 +58,6 @@ final class NodeConditions {
         state.refused(),
         metrics.ingressRequests(),
         metrics.ingressLimited(),
-        diagnostics.failedCallsByService(),
         diagnostics);
   }
 }

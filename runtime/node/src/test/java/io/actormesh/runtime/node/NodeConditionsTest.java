@@ -53,7 +53,6 @@ class NodeConditionsTest {
                 Map.of("greeter", List.of("no")),
                 2,
                 Map.of("MESH-INGRESS-LIMIT", 1L),
-                Map.of("stock", Map.of("MESH-DEADLINE", 1L)),
                 new NodeDiagnostics(
                     List.of(new FailedCalls.Count("cart", "stock", "MESH-DEADLINE", 1, 0)),
                     "",

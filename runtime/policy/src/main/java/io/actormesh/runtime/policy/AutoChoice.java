@@ -7,7 +7,7 @@ import java.util.function.Function;
 
 /**
  * A setting that is one of several values or {@code auto}. A policy's public accessor returns only
- * the value, so {@code auto} has the value that earlier releases had by default.
+ * the value, so {@code auto} also has a fixed value.
  */
 record AutoChoice<T>(T value, boolean auto) {
 

@@ -34,8 +34,7 @@ final class OverdueHandOffs {
   private final Supplier<String> nodeName;
   private final Timers timers;
 
-  @GuardedBy("this")
-  private final Map<Integer, Retention> byPartition = new TreeMap<>();
+  @GuardedBy("this") private final Map<Integer, Retention> byPartition = new TreeMap<>();
 
   OverdueHandOffs(String service, Supplier<String> nodeName, Timers timers) {
     this.service = service;

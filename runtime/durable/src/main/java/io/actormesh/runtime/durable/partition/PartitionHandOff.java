@@ -104,21 +104,17 @@ final class PartitionHandOff {
   private final Holder holder;
   private final Timers timers;
 
-  @GuardedBy("this")
-  private final PeerMoves peers;
+  @GuardedBy("this") private final PeerMoves peers;
 
-  @GuardedBy("this")
-  private final Map<Integer, Offer> offers = new HashMap<>();
+  @GuardedBy("this") private final Map<Integer, Offer> offers = new HashMap<>();
 
-  @GuardedBy("this")
-  private final BitSet incoming = new BitSet();
+  @GuardedBy("this") private final BitSet incoming = new BitSet();
 
   /**
    * The available partitions that wait for former members to stop. The value identifies the wait,
    * because an abandoned one does not cover the members that were removed after it began.
    */
-  @GuardedBy("this")
-  private final Map<Integer, Object> waits = new HashMap<>();
+  @GuardedBy("this") private final Map<Integer, Object> waits = new HashMap<>();
 
   PartitionHandOff(String service, Holder holder, Timers timers) {
     this.holder = holder;
@@ -149,8 +145,7 @@ final class PartitionHandOff {
     return labels;
   }
 
-  @GuardedBy("this")
-  private Map<Integer, Set<String>> retained() {
+  @GuardedBy("this") private Map<Integer, Set<String>> retained() {
     return offers.entrySet().stream()
         .filter(entry -> !entry.getValue().retained.isEmpty())
         .collect(toMap(Map.Entry::getKey, entry -> entry.getValue().retained));
@@ -186,8 +181,7 @@ final class PartitionHandOff {
     holder.onChanged();
   }
 
-  @GuardedBy("this")
-  private void acquireAvailable() {
+  @GuardedBy("this") private void acquireAvailable() {
     waits.keySet().removeIf(partition -> !isAvailable(partition));
     for (int partition : incoming.stream().filter(this::isAvailable).toArray()) {
       Object wait = new Object();
@@ -264,8 +258,7 @@ final class PartitionHandOff {
     return offer.released;
   }
 
-  @GuardedBy("this")
-  private void release(int partition, Offer offer) {
+  @GuardedBy("this") private void release(int partition, Offer offer) {
     if (!offer.releasing) {
       offer.releasing = true;
       var unused =

@@ -1,5 +1,7 @@
 package io.actormesh.runtime.events.topic;
 
+import static java.util.Objects.requireNonNull;
+
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.codec.CodecException;
 import io.actormesh.runtime.context.WorkScope;
@@ -9,7 +11,6 @@ import io.actormesh.runtime.events.Subscription;
 import io.actormesh.runtime.events.topic.RelayProtocol.Command;
 import io.actormesh.runtime.events.topic.RelayProtocol.Deliver;
 import io.actormesh.runtime.host.instance.ReplyRef;
-import io.actormesh.runtime.replay.DeliveryAttempt;
 import io.actormesh.runtime.replay.DeliveryScope;
 import io.actormesh.runtime.replay.HandlerOutcome;
 import java.util.Optional;
@@ -60,10 +61,11 @@ public final class Relay<T, C> {
 
   private CompletionStage<Done> handle(Deliver delivery, T value) {
     CallContext call = ReplyRef.contextOf(delivery.replyTo()).orElseThrow();
-    DeliveryScope topic = DeliveryScope.forCallFrom(call);
+    DeliveryScope topic =
+        requireNonNull(DeliveryScope.forCallFrom(call), "Only a topic may call a relay");
     DeliveryScope scope =
         DeliveryScope.of(
-                topic == null ? DeliveryAttempt.UNKNOWN : topic.attempt(),
+                topic.attempt(),
                 subscription.name(),
                 delivery.key(),
                 Long.toString(delivery.sequenceNumber()),

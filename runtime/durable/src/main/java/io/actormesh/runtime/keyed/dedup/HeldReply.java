@@ -1,13 +1,11 @@
 package io.actormesh.runtime.keyed.dedup;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.actormesh.runtime.call.IdempotencyKeys;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.replay.DeliveryTag;
 import io.actormesh.runtime.state.IdempotencyStore;
 import io.actormesh.runtime.state.IdempotencyStore.Found;
 import io.actormesh.runtime.state.IdempotencyStore.KeyEntry;
-import io.actormesh.runtime.state.IdempotencyStore.Status;
 import io.actormesh.throttle.Limiter;
 import java.util.List;
 import java.util.Optional;
@@ -109,7 +107,7 @@ final class HeldReply {
           ? CompletableFuture.completedFuture(Optional.empty())
           : store.update(entry).thenApply(updated -> Optional.empty());
     }
-    if (entry == null || (entry.status() == Status.REJECTED && wouldParkForever())) {
+    if (entry == null) {
       return CompletableFuture.completedFuture(Optional.empty());
     }
     DeliveryTag tag = request.call().delivery();
@@ -127,14 +125,6 @@ final class HeldReply {
                     .map(Found::entry)
                     .filter(first -> first.owner() != replied.owner())
                     .findAny());
-  }
-
-  /** Returns whether an earlier release delivers the event, which never discards a rejection. */
-  private boolean wouldParkForever() {
-    DeliveryTag tag = request.call().delivery();
-    return tag == null
-        ? IdempotencyKeys.isForDelivery(request.key())
-        : tag.attempt().failures() < 0;
   }
 
   /** Returns the entry with the encoded reply, or null if the reply cannot be encoded. */
