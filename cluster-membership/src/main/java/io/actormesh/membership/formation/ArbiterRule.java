@@ -53,7 +53,6 @@ final class ArbiterRule {
     this.onlyMethod = settings.method() instanceof ArbiterFormation;
     this.outsider = settings.outsider();
     this.formsNew = settings.formsNew();
-
     this.unreached = unreached;
     this.lost = lost;
     this.otherMeshes = otherMeshes;

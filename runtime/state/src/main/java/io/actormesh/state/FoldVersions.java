@@ -46,7 +46,6 @@ final class FoldVersions implements Extension {
   private FoldVersions(Config config, InstantSource clock) {
     this.clock = clock;
     replayCheck = ReplayCheck.of(config);
-
     Config journal = plugin(config, "journal");
     Config snapshots = plugin(config, "snapshot-store");
     // An event adapter is selected by the class of the event, and must see it before its encoding.

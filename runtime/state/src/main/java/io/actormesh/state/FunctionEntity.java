@@ -89,7 +89,6 @@ final class FunctionEntity<S> extends EventSourcedBehavior<Object, Object, S> {
     FoldVersions folds = FoldVersions.of(system);
     this.clock = folds.clock();
     this.checksReplay = folds.replayCheck() == ReplayCheck.ALWAYS;
-
     this.snapshots =
         folds.versionsSnapshots()
             ? new SnapshotRule(functions, key, preparer, SnapshotObstacles.of(system))

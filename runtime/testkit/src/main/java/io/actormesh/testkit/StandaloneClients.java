@@ -55,7 +55,6 @@ final class StandaloneClients {
   static <C> ServiceClient<C> create(
       ServiceContract<C> contract, Consumer<StubDelivery<C>> receiver) {
     Consumer<StubbedCall<?>> stub = StubDelivery.to(contract, receiver);
-
     return CallLayers.clients(environment(), Optional.of(new CallStubs(service -> stub)), null)
         .client(contract, null, new RequestBinding(new BindingRules(NAME), null))
         .inline();

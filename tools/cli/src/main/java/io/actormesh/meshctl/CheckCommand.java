@@ -45,7 +45,6 @@ final class CheckCommand implements Callable<Integer> {
       context.println("  → " + finding.path("fix").asText());
       context.println("");
     }
-
     int findings = response.path("findings").size();
     context.println(
         "Checked "

@@ -95,7 +95,6 @@ final class NodeWarnings {
       case "access" ->
           finding(
               FindingCode.ACCESS, Severity.INFO, "Add the rule, unless the exemption is intended.");
-
       case "heap" ->
           finding(
               FindingCode.HEAP,

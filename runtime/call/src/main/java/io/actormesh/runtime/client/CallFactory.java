@@ -119,7 +119,6 @@ final class CallFactory<C> {
       given = given.withUpload(CallSettingsResolver.upload(stream, settings, source, options));
     }
     CallContext parent = settings.parentContext();
-
     InheritedValues inherited = parent == null ? InheritedValues.NONE : parent.inherited();
     if (parent != null && !Objects.equals(parent.identity(), settings.identity())) {
       // The authorities belong to the parent's user.

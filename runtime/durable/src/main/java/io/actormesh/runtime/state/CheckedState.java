@@ -25,7 +25,6 @@ public final class CheckedState<S> {
   public static final int MAX_VALUES = 2_000_000;
 
   private final EntityFunctions<S> functions;
-
   private final int valuesPerCommand;
   private S state;
   private StateWatch watch;
@@ -35,7 +34,6 @@ public final class CheckedState<S> {
 
   public CheckedState(EntityFunctions<S> functions, S state, int valuesPerCommand) {
     this.functions = functions;
-
     this.state = state;
     this.valuesPerCommand = valuesPerCommand;
     this.watch = new StateWatch(valuesPerCommand);

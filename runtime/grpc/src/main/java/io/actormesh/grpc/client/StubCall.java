@@ -111,7 +111,6 @@ final class StubCall<Q, R> extends ClientCall<Q, R> {
     if (target.closed.isDone()) {
       return;
     }
-
     try {
       var request =
           new StubTransport.Request(

@@ -85,7 +85,6 @@ public final class ExposedService<C> {
           .filter(Operation::hasDefaultRoute)
           .forEach(operation -> routes.add(defaultRoute(contract, operation)));
     }
-
     routes.addAll(builder.routes());
     Map<Class<?>, ErrorCase> errors = builder.errors();
     Map<Operation<C>, InputLimits> limits = inputLimits(builder.routes());

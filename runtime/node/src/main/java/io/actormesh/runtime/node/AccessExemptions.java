@@ -74,7 +74,6 @@ final class AccessExemptions {
   }
 
   private void checkStoredData() {
-
     List<String> keyed =
         plan.hostings().stream()
             .filter(hosting -> hosting.keyed().isPresent())

@@ -35,7 +35,6 @@ record HostingFeature(
   @Override
   public void install(FeatureHooks hooks) {
     AccessExemptions.of(plan).forEach(exemption -> LOG.warn("{}", exemption));
-
     hooks.onStart(Phase.HOSTING, "start the hosted services", hosting::hostPlanned);
     // A started node must report the actual health of its services.
     hooks.onStart(Phase.OPENING, "run the health checks", health::whenChecked);

@@ -29,7 +29,6 @@ final class NodeConditions {
       Supplier<Optional<String>> databaseProblem,
       Supplier<Map<String, Map<String, ConfiguredValue>>> settings,
       InstantSource clock) {
-
     this.databaseProblem = databaseProblem;
     this.settings = settings;
 

@@ -68,7 +68,6 @@ final class NodeStart {
   static CompletionStage<MeshNode> start(NodePlan plan, StartedParts parts) {
     // Log the warnings first, because an ignored setting may explain why a port cannot be bound.
     plan.warnings().forEach(warning -> LOG.warn("{}", warning));
-
     checkStartupCache(plan);
     NodeStart start = new NodeStart(assemble(plan, parts), parts);
     CompletableFuture<Done> run = start.run();

@@ -39,7 +39,6 @@ public record HttpOptions(
    * @hidden
    */
   public enum UnknownOutcomeScope {
-
     /** Status 520 is used for all services. */
     ALL,
     /** Status 520 is used only in place of 503 and 429, which ask the client to retry. */

@@ -19,7 +19,6 @@ public record AutoLimits(Set<Setting> settings) {
     QUEUE_BYTES,
     INSTANCE_STREAMS,
     MOVING_CALLS,
-
     CODEC,
     EXECUTION,
     LOCALITY,

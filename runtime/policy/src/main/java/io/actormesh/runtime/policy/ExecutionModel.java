@@ -7,7 +7,6 @@ public enum ExecutionModel {
    * are CPU-intensive or block occasionally.
    */
   DISPATCHER,
-
   /**
    * A thread pool for this service alone, with at most {@link ServicePolicy#blockingThreads}
    * threads. Use this for handlers that block, for example on JDBC or file I/O.

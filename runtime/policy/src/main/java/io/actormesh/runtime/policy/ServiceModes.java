@@ -33,12 +33,10 @@ public record ServiceModes(Encoding encoding, Threads threads) {
   /** Resolves the modes of a policy. */
   public static ServiceModes of(ServicePolicy policy) {
     AutoLimits auto = policy.throttle().auto();
-
     return new ServiceModes(
         auto.has(Setting.CODEC) ? Encoding.COMPACT_IF_POSSIBLE : Encoding.CONFIGURED,
         switch (policy.execution()) {
           case BLOCKING -> Threads.OWN_POOL;
-
           case DISPATCHER ->
               auto.has(Setting.EXECUTION) ? Threads.INLINE_OR_SHARED_POOL : Threads.SHARED_POOL;
         });

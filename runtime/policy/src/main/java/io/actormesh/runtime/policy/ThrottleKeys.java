@@ -162,7 +162,6 @@ final class ThrottleKeys {
                   case QUEUE_BYTES -> layer.get(QUEUE_BYTES).auto();
                   case INSTANCE_STREAMS -> layer.get(INSTANCE_STREAMS).auto();
                   case MOVING_CALLS -> layer.get(MOVING_CALLS).auto();
-
                   case CODEC -> layer.get(PolicyKeys.CODEC).auto();
                   case EXECUTION -> layer.get(PolicyKeys.EXECUTION).auto();
                   case LOCALITY -> layer.get(BalanceKeys.LOCALITY).auto();

@@ -57,7 +57,6 @@ public final class CallInterceptor<C> extends ServiceInterceptor<C> {
 
       InstanceActor self = new InstanceActor(context.asJava().getSelf().narrow());
       actor = self;
-
       if (extra) {
         instance.actors().onExtraStarted(self);
       } else {
@@ -158,7 +157,6 @@ public final class CallInterceptor<C> extends ServiceInterceptor<C> {
 
   private Behavior<C> apply(
       HostedCall<C> call, C message, TypedActorContext<?> context, ReceiveTarget<C> target) {
-
     Behavior<C> next = run(call, message, context, target);
     if (!Behavior.isAlive(next) && extra) {
       instance.actors().remove(actor().ref());

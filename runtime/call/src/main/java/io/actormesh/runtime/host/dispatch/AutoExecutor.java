@@ -6,8 +6,8 @@ import java.util.Objects;
 import java.util.concurrent.ThreadFactory;
 
 /**
- * The executor of a service with {@code execution = auto} . It runs short tasks on the thread of
- * the event loop that has caused them, and all others on the shared pool.
+ * The executor of a service with {@code execution = auto}. It runs short tasks on the thread of the
+ * event loop that has caused them, and all others on the shared pool.
  */
 final class AutoExecutor extends BorrowedExecutor {
 

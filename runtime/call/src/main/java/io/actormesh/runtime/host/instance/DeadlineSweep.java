@@ -81,7 +81,6 @@ final class DeadlineSweep<C> implements Consumer<HostedCall<C>> {
       return;
     }
     callsRemain = true;
-
     if (call.state() == CallState.STARTED && !call.inbound.local()) {
       announceTimeout(call);
     }

@@ -70,7 +70,6 @@ public final class InstanceActors {
     this.load = load;
     this.tokens = tokens;
     this.stuck = RefusalMessages.unhealthy(service.name(), "instance " + id + " is stuck");
-
     this.notBeforeNanos = service.host().ticker().nowNanos();
     this.sampledNanos = notBeforeNanos;
   }

@@ -176,7 +176,6 @@ public final class ReplyRef extends InternalActorRef implements MinimalActorRef 
       throw InvalidMessageException.apply("Message is null");
     }
     call.answered = true;
-
     if (message instanceof Status.Failure failure) {
       // MeshReplies sends this, and so does a client's ActorRef if a delegated call has failed.
       FailureReplies.send(call, failure.cause());

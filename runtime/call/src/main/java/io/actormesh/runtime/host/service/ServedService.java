@@ -44,7 +44,6 @@ public final class ServedService<C> {
   public ServedService(ServiceContract<C> contract, ServiceContext context, int size) {
     this.contract = contract;
     this.context = context;
-
     this.execution = context.policy().execution();
     List<Instance<C>> created = new ArrayList<>(size);
     for (int id = 0; id < size; id++) {

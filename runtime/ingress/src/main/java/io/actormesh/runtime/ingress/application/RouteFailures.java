@@ -62,7 +62,6 @@ final class RouteFailures {
     } else if (!expected) {
       reported = new InvalidRequestException(logAndHide(request.exchange, cause));
     }
-
     return request.fail(
         reported,
         problem -> withRetrySafety(request, problem, scope == UnknownOutcomeScope.ALL),
