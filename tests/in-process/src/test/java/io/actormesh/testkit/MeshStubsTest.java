@@ -37,10 +37,9 @@ class MeshStubsTest {
   @Test
   void probeReceivesRequestAndReplies() throws Exception {
     TestProbe<Prices.Command> probe = KIT.createTestProbe();
-    ServiceClient<Prices.Command> prices =
-        MeshStubs.client(Prices.CONTRACT, probe.ref()).asService();
+    ServiceClient<Prices.Command> prices = MeshStubs.client(Prices.CONTRACT, probe.ref());
 
-    CompletableFuture<Long> price = prices.ask(r -> new GetPrice("mug", r));
+    CompletableFuture<Long> price = prices.asService().ask(r -> new GetPrice("mug", r));
     probe.expectMessageClass(GetPrice.class).replyTo().tell(900L);
 
     assertThat(price.get(30, SECONDS)).isEqualTo(900);
