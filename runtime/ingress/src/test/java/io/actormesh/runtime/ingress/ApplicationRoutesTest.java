@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the application's Pekko HTTP routes over HTTP/1.1 and HTTP/2. The body limit is 100 kB. */
 class ApplicationRoutesTest {
@@ -188,14 +189,23 @@ class ApplicationRoutesTest {
     }
   }
 
-  @Test
-  void otherExceptionsGive500WithoutDetails() throws Exception {
-    for (String path : List.of("/bug", "/error")) {
-      HttpResponse<String> response = send(post(path, "text/plain", "x"));
-      assertThat(response.statusCode()).isEqualTo(500);
-      assertThat(response.body()).isEqualTo("There was an internal server error.");
-      assertThat(header(response, "X-Request-Id")).isEqualTo("r1");
-    }
+  @ParameterizedTest
+  @ValueSource(strings = {"/bug", "/error"})
+  void otherExceptionsGive500WithoutDetails(String path) throws Exception {
+    HttpResponse<String> response = send(get(path));
+
+    assertThat(response.statusCode()).isEqualTo(500);
+    assertThat(response.body()).isEqualTo("There was an internal server error.");
+    assertThat(header(response, "X-Request-Id")).isEqualTo("r1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/bug", "/error"})
+  void exceptionOfAWriteGives520WithoutDetails(String path) throws Exception {
+    HttpResponse<String> response = send(post(path, "text/plain", "x"));
+
+    assertThat(response.statusCode()).isEqualTo(520);
+    assertThat(response.body()).contains("request ID r1").doesNotContain("hunter2");
   }
 
   @ParameterizedTest

@@ -238,12 +238,12 @@ class FormBindingTest {
 
   @Test
   void otherClientsMaySendUnknownFieldsUnlessTheSettingIsStrict() throws Exception {
-    assertThat(ingress.send(request(ingress, "/profiles/7", FORM, "save=1")).statusCode())
-        .isEqualTo(204);
     try (IngressFixture strict =
         new IngressFixture(IngressFixture.withConfig("unknown-input = reject"), EXPOSED)) {
       assertRejected(strict.send(request(strict, "/profiles/7", FORM, "save=1")), "'save'");
     }
+    assertThat(ingress.send(request(ingress, "/profiles/7", FORM, "save=1")).statusCode())
+        .isEqualTo(204);
   }
 
   @Test

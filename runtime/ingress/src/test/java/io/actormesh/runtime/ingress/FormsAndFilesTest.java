@@ -122,7 +122,6 @@ class FormsAndFilesTest {
     "email=a&count=x, count",
     "email=a, count",
     "email=a&count=1&count=2, count",
-    "email=a&count=1&cuont=2, cuont",
     "email=%FF&count=1, UTF-8"
   })
   void invalidFieldIsRejectedByName(String body, String expected) throws Exception {

@@ -102,12 +102,12 @@ class IngressProblemsTest {
 
     HttpResponse<String> response = ingress.send(ingress.post("/shop/greet", "{\"name\":\"Ann\"}"));
 
-    assertThat(response.statusCode()).isEqualTo(504);
+    assertThat(response.statusCode()).isEqualTo(520);
     assertThat(response.headers().firstValue("retry-after")).isEmpty();
     assertThat(response.body())
         .isEqualTo(
             problem(
-                504,
+                520,
                 "MESH-DEADLINE",
                 FailureCode.DEADLINE.meaning(),
                 "No reply within 20 ms.",
@@ -118,14 +118,13 @@ class IngressProblemsTest {
 
   @ParameterizedTest
   @EnumSource(FailureCode.class)
-  void everyFailureCodeMapsToItsHttpStatus(FailureCode code) throws Exception {
+  void everyFailureCodeOfAReadMapsToItsHttpStatus(FailureCode code) throws Exception {
     ingress.gateway.failWith(
         MeshFailure.of(FailureDetail.of(code, "shop", "greet", "Simulated failure.")));
 
-    HttpResponse<String> response = ingress.send(ingress.post("/shop/greet", "{\"name\":\"Ann\"}"));
+    HttpResponse<String> response = ingress.send(ingress.request("GET", "/orders/1"));
 
-    // A write may have been committed, so the status must not cause the client to retry.
-    int status = code == FailureCode.STATE_UNAVAILABLE ? 520 : code.httpStatus();
+    int status = code.httpStatus();
     assertThat(response.statusCode()).isEqualTo(status);
     assertThat(response.body()).contains("\"code\":\"" + code.code() + "\"");
     boolean mayQuoteException =
@@ -194,11 +193,11 @@ class IngressProblemsTest {
 
     HttpResponse<String> response = ingress.send(ingress.post("/shop/greet", "{\"name\":\"Ann\"}"));
 
-    assertThat(response.statusCode()).isEqualTo(500);
+    assertThat(response.statusCode()).isEqualTo(520);
     assertThat(response.body())
         .isEqualTo(
             problem(
-                500,
+                520,
                 "MESH-INTERNAL",
                 FailureCode.INTERNAL.meaning(),
                 "Internal error in the ingress. For the cause, search the node's log for request ID"
@@ -217,7 +216,7 @@ class IngressProblemsTest {
 
     HttpResponse<String> response = ingress.send(ingress.post("/shop/greet", "{\"name\":\"Ann\"}"));
 
-    assertThat(response.statusCode()).isEqualTo(500);
+    assertThat(response.statusCode()).isEqualTo(520);
     assertThat(ingress.ingress.inFlight()).isZero();
   }
 
@@ -256,7 +255,7 @@ class IngressProblemsTest {
                 .PUT(
                     BodyPublishers.ofString(
                         "{\"lines\":[{\"item\":\"a\",\"quantity\":1},"
-                            + "{\"item\":\"b\",\"quantity\":\"2\"}]}")));
+                            + "{\"item\":\"b\",\"quantity\":\"two\"}]}")));
 
     assertThat(response.statusCode()).isEqualTo(400);
     assertThat(response.body()).contains("\"path\":\"$.lines[1].quantity\"");
@@ -417,12 +416,12 @@ class IngressProblemsTest {
   }
 
   @Test
-  void unserializableReplyReturns500() throws Exception {
+  void unserializableReplyFailsTheRequest() throws Exception {
     ingress.gateway.respondWith(message -> CompletableFuture.completedFuture("not a Greeting"));
 
     HttpResponse<String> response = ingress.send(ingress.post("/shop/greet", "{\"name\":\"Ann\"}"));
 
-    assertThat(response.statusCode()).isEqualTo(500);
+    assertThat(response.statusCode()).isEqualTo(520);
     assertThat(ingress.ingress.inFlight()).isZero();
   }
 

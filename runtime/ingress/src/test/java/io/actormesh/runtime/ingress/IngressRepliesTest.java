@@ -39,7 +39,7 @@ class IngressRepliesTest {
   }
 
   @Test
-  void oversizedReplyReturns502AndKeepsConnectionOpen() throws Exception {
+  void oversizedReplyFailsAndKeepsConnectionOpen() throws Exception {
     String post =
         "POST /shop/greet HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\n"
             + "Content-Length: 14\r\n\r\n{\"name\":\"Ann\"}";
@@ -49,7 +49,7 @@ class IngressRepliesTest {
       // The first JSON reply exceeds the limit by one byte; the second is exactly at the limit.
       small.gateway.replyWith(new Shop.Greeting("x".repeat(1014)));
       assertThat(connection.send(post).response())
-          .startsWith("HTTP/1.1 502 ")
+          .startsWith("HTTP/1.1 520 ")
           .containsIgnoringCase("Content-Type: application/problem+json")
           .doesNotContainIgnoringCase("Connection: close")
           .contains("MESH-REPLY-TOO-LARGE")

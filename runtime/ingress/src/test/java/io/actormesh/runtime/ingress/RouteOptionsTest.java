@@ -139,7 +139,7 @@ class RouteOptionsTest {
     assertThat(ingress.send(get("/changes")).statusCode()).isEqualTo(403);
     assertThat(ingress.send(ingress.post("/remove/Bob", "")).statusCode()).isEqualTo(422);
     failWith(FailureCode.SERVICE_FAILED);
-    assertThat(ingress.send(ingress.request("DELETE", "/users/Bob")).statusCode()).isEqualTo(500);
+    assertThat(ingress.send(ingress.request("DELETE", "/users/Bob")).statusCode()).isEqualTo(520);
     assertThat(header(ingress.send(create(ANN)), "Location")).isEmpty();
   }
 
