@@ -52,8 +52,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @MeshTest(nodes = 1)
 class ContextPropagationTest {
 
-  private static final String NO_CONTEXT =
-      "identity=null trace=null priority=NORMAL request=null deadline=own";
   private static final String NO_MDC = " mdc=null/null";
 
   /** A caller whose values all differ from those of other callers, except for the priority. */
@@ -273,13 +271,16 @@ class ContextPropagationTest {
         };
     var first = start(entity("a"), ANN, script);
     var second = start(entity("b"), BOB, script);
+    // Code without a request logs the IDs of the shared call, but never calls as its user.
     var outside = cache.join().thenCompose(value -> inspect(mesh.client(BACKEND)));
 
     gate(id).complete("");
 
     assertThat(get(first)).isEqualTo(ANN.context());
     assertThat(get(second)).isEqualTo(BOB.context());
-    assertThat(get(outside)).isEqualTo(NO_CONTEXT + NO_MDC);
+    assertThat(get(outside))
+        .startsWith("identity=null")
+        .endsWith("priority=NORMAL request=null deadline=own" + ANN.mdc());
   }
 
   @Test

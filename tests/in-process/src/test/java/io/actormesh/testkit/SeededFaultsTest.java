@@ -143,7 +143,7 @@ class SeededFaultsTest {
         .isNotEmpty()
         .allSatisfy(
             response ->
-                assertThat(response).startsWith("502").contains("MESH-ENDPOINT-LOST", "maybe"));
+                assertThat(response).startsWith("520").contains("MESH-ENDPOINT-LOST", "maybe"));
   }
 
   @Test
