@@ -58,8 +58,14 @@ public final class FaultyAttempt<C> extends CallAttempt<C> {
       return new CallAttempt<>(call, endpoint, link, ticker);
     }
     // Both points are counted, so that excluding one kind does not move the faults of the other.
-    Optional<Fault> refusal = faults.next(Point.ATTEMPT, service, call.operation(), key);
-    Optional<Fault> loss = faults.next(Point.REPLY, service, call.operation(), key);
+    Optional<Fault> refusal;
+    Optional<Fault> loss;
+    // A loss takes precedence over a refusal, so concurrent calls must not exchange only one of
+    // them.
+    synchronized (faults) {
+      refusal = faults.next(Point.ATTEMPT, service, call.operation(), key);
+      loss = faults.next(Point.REPLY, service, call.operation(), key);
+    }
     if (loss.isPresent() && hasSingleReply(call)) {
       return new FaultyAttempt<>(call, endpoint, link, ticker, Point.REPLY, loss.get());
     }
