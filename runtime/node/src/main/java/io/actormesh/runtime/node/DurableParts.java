@@ -2,7 +2,6 @@ package io.actormesh.runtime.node;
 
 import io.actormesh.runtime.access.StoredDataAccess;
 import io.actormesh.runtime.client.Clients;
-import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.durable.DerivedState;
 import io.actormesh.runtime.durable.DurableNode;
 import io.actormesh.runtime.durable.NodeDeduplication;
@@ -53,12 +52,6 @@ final class DurableParts {
             .filter(hosting -> hosting.keyed().isPresent())
             .<KeyedDefinition<?>>map(hosting -> define(hosting, clientsOf, actors))
             .toList();
-    system.keyedClients =
-        () ->
-            services.stream()
-                .<ServiceClient<?>>map(
-                    service -> clients.client(service.contract(), system.name, system.unbound))
-                .toList();
     node =
         new DurableNode(
             actors,

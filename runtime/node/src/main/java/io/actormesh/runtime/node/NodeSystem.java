@@ -7,8 +7,6 @@ import io.actormesh.membership.tls.PeerIdentity;
 import io.actormesh.runtime.SuppressForbidden;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.RequestBinding;
-import io.actormesh.runtime.client.ServiceClient;
-import io.actormesh.runtime.client.ShardingSetup;
 import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.context.BindingRules;
 import io.actormesh.runtime.file.FileTransfers;
@@ -27,10 +25,8 @@ import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.ExtendedActorSystem;
@@ -47,9 +43,6 @@ final class NodeSystem {
 
   /** The grace period for the event loops to finish their tasks after the links have closed. */
   private static final Duration LOOP_SHUTDOWN_TIMEOUT = Duration.ofSeconds(1);
-
-  /** The clients of this node's keyed services. The field is set before any service starts. */
-  volatile Supplier<List<ServiceClient<?>>> keyedClients = List::of;
 
   final NodeSettings settings;
   final NodeConfig config;
@@ -136,9 +129,7 @@ final class NodeSystem {
     return ActorSystem.create(
         plan.system().guardian().isPresent() ? Guardian.waiting() : Behaviors.empty(),
         plan.system().name(),
-        ShardingSetup.addTo(
-            config.addSettingsTo(SystemSerializers.setup(plan, config.system())),
-            () -> keyedClients.get()));
+        config.addSettingsTo(SystemSerializers.setup(plan, config.system())));
   }
 
   /** Terminates the actor system without running the coordinated shutdown. */
