@@ -53,7 +53,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Streams through a node of edition 2027.1 that hosts one service and proxies another. */
+/** Streams through a node that hosts one service and proxies another. */
 @Tag("full")
 class StreamRevocationTest {
   public sealed interface Command {}
