@@ -21,11 +21,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ArbiterSimulationTest {
 
   private static List<Outcome> run(int size, UnaryOperator<Schedule> steps) {
+    return run(size, ArbiterProtocol::bounded, steps);
+  }
+
+  private static List<Outcome> run(
+      int size, Protocol.Factory protocol, UnaryOperator<Schedule> steps) {
     return Arrays.stream(Simulation.seeds(Tier.seeds(10)))
         .mapToObj(
             seed ->
-                Simulation.run(
-                        steps.apply(new Schedule("arbiter", seed, size)), ArbiterProtocol::bounded)
+                Simulation.run(steps.apply(new Schedule("arbiter", seed, size)), protocol)
                     .assertNoViolation())
         .toList();
   }
@@ -49,9 +53,11 @@ class ArbiterSimulationTest {
   @Test
   void newNodesTakeOverAfterAllHaveDied() {
     run(4, s -> s.absent(3).absent(4).kill(1).kill(2).start(3).start(4).expectWhole(18));
+    // Silent nodes may still be running, so the new ones wait for their bound.
     run(
         4,
-        s -> s.absent(3).absent(4).isolate(1, 2).kill(1).kill(2).start(3).start(4).expectWhole(45));
+        s ->
+            s.absent(3).absent(4).isolate(1, 2).kill(1).kill(2).start(3).start(4).expectWhole(150));
   }
 
   @Test
@@ -117,22 +123,20 @@ class ArbiterSimulationTest {
 
   @Test
   void outsiderDoesNotTakeOverFromMembersThatHaveLostTheDatabase() {
-    assertThat(run(3, s -> withOutsider(s).withoutDatabase(1, 2).waitSeconds(120)))
-        .allMatch(outcome -> outcome.longestOutageMillis() == 0);
+    assertMembersOutlastAnOutage(ArbiterSimulationTest::withOutsider);
   }
 
   @Test
   void renewalWithdrawsTheDeclarationThatAMemberIsLost() {
-    assertThat(
-            run(
-                3,
-                s ->
-                    withOutsider(s)
-                        .configureLost(3, 1)
-                        .configureLost(3, 2)
-                        .waitSeconds(10)
-                        .withoutDatabase(1, 2)
-                        .waitSeconds(120)))
+    assertMembersOutlastAnOutage(
+        s -> withOutsider(s).configureLost(3, 1).configureLost(3, 2).waitSeconds(10));
+  }
+
+  /** Machines 1 and 2 resume their work after their bound, and never stop it if they have none. */
+  private static void assertMembersOutlastAnOutage(UnaryOperator<Schedule> before) {
+    UnaryOperator<Schedule> outage = s -> before.apply(s).withoutDatabase(1, 2).waitSeconds(200);
+    run(3, s -> outage.apply(s.mayRestartWork(1, 2)).withoutDatabase().expectServing(15, 1, 2));
+    assertThat(run(3, ArbiterProtocol::unbounded, outage))
         .allMatch(outcome -> outcome.longestOutageMillis() == 0);
   }
 

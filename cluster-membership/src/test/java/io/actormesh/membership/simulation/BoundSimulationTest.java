@@ -266,7 +266,8 @@ class BoundSimulationTest {
   @ValueSource(ints = {2, 3, 4})
   void noFaultOrStrangerRunsWorkTwice(int size) {
     for (long seed : Simulation.seeds(Tier.seeds(100))) {
-      Simulation.run(RandomSchedules.withDatabase(seed, size, false), BOUNDED).assertNoViolation();
+      Simulation.run(RandomSchedules.withDatabase(seed, size, false), UNBOUNDED)
+          .assertNoViolation();
       Simulation.run(RandomSchedules.withStrangers(seed, size), ArbiterProtocol::successor)
           .assertNoViolation();
       Simulation.run(RandomSchedules.withStrangers(seed, size).updated(1), UNBOUNDED, BOUNDED)
