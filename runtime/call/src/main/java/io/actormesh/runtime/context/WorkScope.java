@@ -72,6 +72,17 @@ public final class WorkScope {
     return new WorkScope(origin, null, Kind.CONTINUATION, true, null);
   }
 
+  /** Returns the scope of a delivery's handler, which keeps the span of the current scope. */
+  public static WorkScope delivering(CallContext context) {
+    WorkScope outer = current();
+    return delivering(context, outer == null || outer.origin == null ? null : outer.origin.span());
+  }
+
+  /** Returns the scope of a delivery's handler. The context must have a delivery. */
+  public static WorkScope delivering(CallContext context, @Nullable MeshSpan span) {
+    return continuing(new DeliveryOrigin(context, span));
+  }
+
   /** Returns the scope of a message to a service's actor whose request is unknown. */
   public static WorkScope unknown(String service) {
     return new WorkScope(null, service, Kind.HANDLER, true, null);

@@ -85,7 +85,7 @@ final class HandlerProcessor<E> implements EventProcessor {
             .from(batch.persistenceId())
             .abandonIf(batch.abandoned())
             .bind(batch.context(), service);
-    return WorkScope.continuing(() -> context)
+    return WorkScope.delivering(context)
         .call(
             () ->
                 HandlerOutcome.of(

@@ -192,7 +192,7 @@ final class TaskRun {
     StepContext run =
         new StepContext(clients, id, task.step(), event.id(), instance.position().reason());
     CompletionStage<@Nullable Object> result =
-        WorkScope.continuing(() -> context)
+        WorkScope.delivering(context, span)
             .call(() -> StepResults.of(() -> action.apply(state(), run)));
     return result
         .handle(

@@ -89,7 +89,7 @@ public final class Relay<T, C> {
             id,
             Optional.ofNullable(call.identity()));
     CallContext context = scope.bind(call, call.service());
-    return WorkScope.continuing(() -> context)
+    return WorkScope.delivering(context)
         .call(
             () ->
                 HandlerOutcome.of(
