@@ -47,7 +47,6 @@ abstract class RedeliveryContract extends ScriptedConsumer {
       case "step" -> clients.client(WALLETS).step(name);
       case "key" -> clients.client(WALLETS).withIdempotencyKey(name);
       case "teller" -> clients.client(TELLER);
-      case "captured" -> mesh.client(WALLETS);
       default -> clients.client(WALLETS);
     };
   }
@@ -103,7 +102,7 @@ abstract class RedeliveryContract extends ScriptedConsumer {
 
   @Tag("full")
   @ParameterizedTest
-  @ValueSource(strings = {"unnamed", "step", "key", "teller", "captured"})
+  @ValueSource(strings = {"unnamed", "step", "key", "teller"})
   void reorderedCallsTakeEffectOnce(String style) {
     deliver(failingAfter(books(style, 1, 10, 100)), books(style, 100, 1, 10));
 
@@ -160,7 +159,7 @@ abstract class RedeliveryContract extends ScriptedConsumer {
 
   @Tag("full")
   @ParameterizedTest
-  @ValueSource(strings = {"unnamed", "step", "key", "teller", "captured"})
+  @ValueSource(strings = {"unnamed", "step", "key", "teller"})
   void rejectionFromWhichTheHandlerRecoveredIsReplayed(String style) {
     Attempt pay =
         clients ->
@@ -179,7 +178,7 @@ abstract class RedeliveryContract extends ScriptedConsumer {
 
   @Tag("full")
   @ParameterizedTest
-  @ValueSource(strings = {"unnamed", "step", "key", "teller", "captured"})
+  @ValueSource(strings = {"unnamed", "step", "key", "teller"})
   void errorReplyParksTheKeyAndIsEvaluatedAgain(String style) {
     deliver(
         clients ->

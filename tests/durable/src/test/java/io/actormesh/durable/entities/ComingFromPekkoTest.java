@@ -119,7 +119,7 @@ class ComingFromPekkoTest {
 
     assertThat(
             Pattern.compile("```(?:java|hocon)\n(.*?)```", Pattern.DOTALL).matcher(page).results())
-        .hasSize(7)
+        .hasSize(6)
         .allSatisfy(block -> assertThat(sources).containsIgnoringWhitespaces(block.group(1)));
   }
 }

@@ -49,20 +49,21 @@ class GuestViewTest {
   void guestAnswersQueriesAndMaintainsTheViewOnceAMajorityIsBack() throws Exception {
     try (PostgresDatabase database = PostgresDatabase.create()) {
       try (MeshNode node = start(0, database)) {
-        Item.persist(node, "lamp", Item.put("new"));
+        Item.persist(node.asService(), "lamp", Item.put("new"));
         await().ignoreExceptions().untilAsserted(() -> assertGroup(node, "new"));
       }
       saveCrashedMesh(1);
 
       try (MeshNode guest = start(1, database)) {
-        assertThat(Stages.failure(Item.send(guest, "lamp", Item.put("lost"))))
+        assertThat(Stages.failure(Item.send(guest.asService(), "lamp", Item.put("lost"))))
             .hasMessageContaining("MESH-NO-MAJORITY");
         assertGroup(guest, "new");
 
         try (MeshNode second = start(2, database)) {
           await()
               .atMost(Duration.ofMinutes(1))
-              .until(() -> Stages.succeeds(Item.send(second, "lamp", Item.put("sold"))));
+              .until(
+                  () -> Stages.succeeds(Item.send(second.asService(), "lamp", Item.put("sold"))));
           assertGroup(guest, "sold");
         }
       }

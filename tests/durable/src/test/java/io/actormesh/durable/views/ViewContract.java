@@ -52,7 +52,7 @@ abstract class ViewContract extends ViewListContract {
   void nodeWithoutTheSourceReadsItsOwnWrites() {
     ViewClient<Row> remote = mesh().node(2).asService().view(Item.VIEW);
     for (int i = 1; i <= 20; i++) {
-      Item.persist(mesh().node(2), "own", Item.put("own"));
+      Item.persist(mesh().node(2).asService(), "own", Item.put("own"));
       assertThat(
               get(remote.awaiting("own", Duration.ofSeconds(30)).where("group", "own").page(5))
                   .rows())

@@ -111,7 +111,7 @@ class ViewVersionsTest {
 
       MeshNode updated = deploy(mesh, V2_REPLACING_V1);
       mesh.drain(mesh.node(0));
-      putAll(updated);
+      putAll(updated.asService());
       ViewClient<Summary> view = updated.asService().view(V2_REPLACING_V1);
       assertAllRows(view, 2, 1);
       assertThat(KEYS)
@@ -129,7 +129,7 @@ class ViewVersionsTest {
 
       MeshNode second = deploy(mesh, V2_REPLACING_V1);
       mesh.drain(mesh.node(1));
-      putAll(updated);
+      putAll(updated.asService());
       awaitStatus(view, ViewStatus.READY);
       assertAllRows(view, 3, 2);
       assertThat(
@@ -143,7 +143,7 @@ class ViewVersionsTest {
       mesh.drain(updated);
       mesh.drain(second);
       await().atMost(30, SECONDS).until(() -> ViewAdmin.retire(last, Item.VIEW) == 200);
-      putAll(last);
+      putAll(last.asService());
       assertAllRows(last.asService().view(V2), 4, 2);
       assertThat(ViewAdmin.select(mesh, "SELECT consumer FROM actormesh_view"))
           .containsExactly("view:items:2");
