@@ -309,11 +309,11 @@ class SecurityTest {
     MeshRequest request = requestOf("bob");
     Authentication own = logIn("alice");
 
-    assertThat(request.runAs(Vault::currentUser))
+    assertThat(request.runAs(Vault::currentUser).orElseThrow())
         .extracting(Authentication::getPrincipal)
         .isInstanceOfSatisfying(
             User.class, user -> assertThat(user.getUsername()).isEqualTo("bob"));
-    assertThat(Vault.currentUser()).isSameAs(own);
+    assertThat(Vault.currentUser()).containsSame(own);
   }
 
   @Test
@@ -326,7 +326,7 @@ class SecurityTest {
                 vault
                     .forRequest(request)
                     .<Vault.Seen>ask(Vault.Whoami::new)
-                    .thenApply(seen -> Vault.currentUser() != null));
+                    .thenApply(seen -> Vault.currentUser().isPresent()));
 
     assertThat(hasUser.join()).isFalse();
   }

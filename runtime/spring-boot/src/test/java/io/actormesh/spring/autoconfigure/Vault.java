@@ -22,7 +22,6 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.pattern.StatusReply;
-import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.security.core.Authentication;
@@ -65,7 +64,7 @@ final class Vault {
     static Seen of(ActorRef<?> replyTo) {
       MeshRequest request = MeshRequest.of(replyTo);
       Optional<CallContext> call = request.context();
-      Authentication user = request.runAs(Vault::currentUser);
+      Authentication user = request.runAs(Vault::currentUser).orElse(null);
       return new Seen(
           call.map(CallContext::identity).orElse(""),
           user == null ? "" : user.getName(),
@@ -118,8 +117,8 @@ final class Vault {
 
   private Vault() {}
 
-  static @Nullable Authentication currentUser() {
-    return SecurityContextHolder.getContext().getAuthentication();
+  static Optional<Authentication> currentUser() {
+    return Optional.ofNullable(SecurityContextHolder.getContext().getAuthentication());
   }
 
   static Behavior<Command> create(Door door) {
@@ -148,7 +147,7 @@ final class Vault {
                                 });
                     open.replyTo().tell(times);
                   } else if (command instanceof HasThreadUser query) {
-                    query.replyTo().tell(currentUser() != null);
+                    query.replyTo().tell(currentUser().isPresent());
                   } else if (command instanceof Rent rent) {
                     rent.replyTo().tell(StatusReply.error(new PaymentRequired("Pay first")));
                   } else if (command instanceof Release release) {
