@@ -5,7 +5,6 @@ import java.time.Duration;
 /** Reads the tracing and access log settings. */
 final class ObservabilityKeys {
 
-  private static final long MIB = 1024 * 1024;
   private static final int MAX_QUEUE_SIZE = 1_000_000;
 
   private static final TextRule URL =
