@@ -69,9 +69,7 @@ class EntryPointAccessTest {
         Arguments.of(
             "Service default",
             forEachService("default = deny, rules = [{ allow = [\"identity:bob\"] }]"),
-            List.of(
-                "without an allow rule: accounts, billing, cart, lab, news",
-                "the data of these services: accounts")));
+            List.of("without an allow rule: accounts, billing, cart, lab, news")));
   }
 
   private static String forEachService(String access) {
