@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests how consumers are added to existing databases, starting with those of Preview 2. */
+/** Tests how consumers are added to existing databases that lack some of their tables. */
 class ConsumerMigrationTest {
 
   private static final EventSource CARTS = new EventSource("cart", "cart|", 64);

@@ -72,7 +72,7 @@ class PekkoInternalsTest {
     assertThat(Files.readAllLines(PAGE))
         .filteredOn(line -> line.startsWith("| `"))
         .as("Remove one use of Pekko's internals before you add another")
-        .hasSizeLessThanOrEqualTo(27);
+        .hasSizeLessThanOrEqualTo(25);
   }
 
   @ParameterizedTest

@@ -83,7 +83,7 @@ final class MeshCheckRun {
                     .thenCompose(this::addExternalFailures)
                     .thenCombine(consumers.list(), MeshSnapshot::withConsumers)
                     .thenCompose(this::addStuckInstances)
-                    .thenApplyAsync(snapshot -> result(snapshot, before, detailed), executor));
+                    .thenApplyAsync(snapshot -> result(snapshot, detailed), executor));
   }
 
   /**
@@ -126,7 +126,7 @@ final class MeshCheckRun {
             executor);
   }
 
-  private Result result(MeshSnapshot snapshot, MeshStats stats, boolean detailed) {
+  private Result result(MeshSnapshot snapshot, boolean detailed) {
     List<MeshFinding> findings = MeshCheck.of(snapshot.withLost(history.lostNodes()), detailed);
     return new Result(snapshot.nodes().size(), snapshot.services().size(), findings);
   }

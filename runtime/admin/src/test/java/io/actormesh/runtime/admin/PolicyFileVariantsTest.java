@@ -161,7 +161,7 @@ class PolicyFileVariantsTest {
   private static String problem(String format, byte[] content) {
     Findings findings = new Findings();
     try {
-      policy(format, content, findings);
+      var unused = policy(format, content, findings);
     } catch (RuntimeException unreadable) {
       return String.valueOf(unreadable.getMessage());
     }

@@ -175,14 +175,14 @@ final class ContractMethod<C> implements Consumer<GrpcCall> {
         method.checkKey(request, key);
       }
       routes.authorize(call.request, request, key);
-      checkLimits(call, request);
+      checkLimits(request);
       return request;
     } catch (CodecException invalid) {
       throw Problems.badRequest(String.valueOf(invalid.getMessage()));
     }
   }
 
-  private void checkLimits(GrpcCall call, C request) {
+  private void checkLimits(C request) {
     try {
       routes.limits().check(operation, request);
     } catch (InvalidRequestException invalid) {
