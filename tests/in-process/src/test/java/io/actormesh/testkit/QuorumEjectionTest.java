@@ -142,14 +142,15 @@ class QuorumEjectionTest {
     MeshNode idle = mesh.start();
     startCallers(mesh, 1, 2);
     MeshNode lost = mesh.node(0);
-    String quorumReason = "ejected by " + mesh.node(1).name() + ", " + mesh.node(2).name();
+    // Node 3 reports the loss too if it has a link from an earlier test, and may be the first.
+    String quorumReason = "ejected by node-[123], node-[123].*";
     CompletableFuture<Void> killed = CompletableFuture.runAsync(() -> mesh.kill(lost));
     // Poll frequently, because the quorum is reported as the exclusion reason only until the
     // cluster marks the node unreachable.
     await()
         .pollInterval(10, MILLISECONDS)
         .atMost(20, SECONDS)
-        .until(() -> seenBy(idle).exclusion().startsWith(quorumReason));
+        .until(() -> seenBy(idle).exclusion().matches(quorumReason));
     assertThat(killed).succeedsWithin(20, SECONDS);
   }
 
