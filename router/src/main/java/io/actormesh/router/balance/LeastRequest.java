@@ -1,6 +1,5 @@
 package io.actormesh.router.balance;
 
-
 /**
  * A least-request balancer, which samples a few endpoints and prefers the lowest score {@code
  * outstandingCalls / weight + utilization}. The outstanding calls include both this node's calls in

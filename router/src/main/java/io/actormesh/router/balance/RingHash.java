@@ -1,6 +1,5 @@
 package io.actormesh.router.balance;
 
-
 /**
  * A ring hash balancer. Adding or removing an endpoint remaps only the keys of that endpoint.
  *

@@ -1,6 +1,5 @@
 package io.actormesh.router.resilience;
 
-
 /** The reason why an endpoint was ejected. */
 public enum EjectionCause {
   /** The endpoint reached the threshold of consecutive failures. */

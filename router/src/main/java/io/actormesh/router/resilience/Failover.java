@@ -1,6 +1,5 @@
 package io.actormesh.router.resilience;
 
-
 /**
  * The rules that decide whether a call is sent again after a failed attempt. A call that may have
  * started is sent again only if its operation is idempotent or deduplicated. If the failed attempt

@@ -243,11 +243,9 @@ final class ProcessorCalls {
     private final @Nullable MeshSpan span;
     private final CompletableFuture<?> outcome;
 
-    @GuardedBy("this")
-    private int threads;
+    @GuardedBy("this") private int threads;
 
-    @GuardedBy("this")
-    private boolean blocked;
+    @GuardedBy("this") private boolean blocked;
 
     Scope(String key, CallContext context, @Nullable MeshSpan span, CompletableFuture<?> outcome) {
       this.key = key;
