@@ -40,6 +40,14 @@ class TracedMeshTest {
               node(mesh, collector, "ingress", "none"),
               node(mesh, collector, "middle", "relay"),
               node(mesh, collector, "far", "probe"));
+      // An unsampled request opens the links, because a retried connection would add a span.
+      await()
+          .atMost(Duration.ofSeconds(30))
+          .until(
+              () ->
+                  Http.post(nodes.get(0).uri("/relay/pass"), "{\"millis\":1}")
+                      .body()
+                      .contains("\"by\":\"far\""));
       HttpRequest request =
           HttpRequest.newBuilder(nodes.get(0).uri("/relay/pass"))
               .timeout(Duration.ofSeconds(30))
@@ -49,7 +57,9 @@ class TracedMeshTest {
               .build();
       String body = HttpClient.newHttpClient().send(request, BodyHandlers.ofString()).body();
       assertThat(body).isEqualTo("{\"by\":\"far\",\"failure\":\"\"}");
-      await().atMost(Duration.ofSeconds(30)).until(() -> collector.spansOfTrace(TRACE).size() == 7);
+      await()
+          .atMost(Duration.ofSeconds(30))
+          .untilAsserted(() -> assertThat(collector.spansOfTrace(TRACE)).hasSize(7));
       assertSpanTree(collector.spansOfTrace(TRACE));
       assertThat(collector.tokens()).containsOnly("secret");
     }
