@@ -30,7 +30,7 @@ final class MeshTime {
   synchronized void advance(Duration duration, BooleanSupplier outage) {
     new ClockSteps(clock, this::pollTasks, waiter, outage).advance(duration);
     for (MeshNode node : nodes.get()) {
-      node.schedule().expireTopics(topic -> passivateAll(node.entities(topic)));
+      node.schedule().expireTopics(this::passivateAll);
     }
   }
 

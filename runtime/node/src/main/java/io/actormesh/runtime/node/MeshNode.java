@@ -190,7 +190,7 @@ public final class MeshNode implements ServiceClients, AutoCloseable {
    */
   @ApiStatus.Internal
   public NodeSchedule schedule() {
-    return new NodeSchedule(parts.durable(), parts.plan().topics());
+    return new NodeSchedule(parts.durable(), parts.plan().topics(), parts.nodeClients());
   }
 
   /** Returns the directory of the mesh's services and their endpoints. */

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.runtime.entity.Entities;
 import io.actormesh.runtime.state.ScheduledTask;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,10 +18,12 @@ public final class NodeSchedule {
 
   private final DurableParts durable;
   private final NodeTopics topics;
+  private final NodeClients clients;
 
-  NodeSchedule(DurableParts durable, NodeTopics topics) {
+  NodeSchedule(DurableParts durable, NodeTopics topics, NodeClients clients) {
     this.durable = durable;
     this.topics = topics;
+    this.clients = clients;
   }
 
   /** Returns the next deliveries of reminders and events, and starts the due ones. Blocks. */
@@ -44,9 +47,11 @@ public final class NodeSchedule {
   /**
    * Deletes the expired messages of the topics whose retention this node enforces. Blocks.
    *
-   * @param passivateAll stops all entities of the topic with the given name
+   * @param passivateAll stops all entities of a topic
    */
-  public void expireTopics(Consumer<String> passivateAll) {
-    topics.expireNow(passivateAll);
+  public void expireTopics(Consumer<Entities> passivateAll) {
+    // The topic is the caller, so that its access rules do not apply.
+    topics.expireNow(
+        topic -> passivateAll.accept(clients.forService(topic).asService().entities(topic)));
   }
 }

@@ -47,6 +47,14 @@ abstract class AdvanceTimeContract {
   private static final Topic<Notice> NOTICES =
       Topic.of("notices", Notice.class).withRetention(ofDays(3));
 
+  /** A rule that must not keep the test kit from expiring the messages. */
+  private static final String ACCESS =
+      """
+      actormesh.services.notices.access.rules = [
+        { deny = [anyone], operations = ["entities.manage"] }
+      ]
+      """;
+
   /** The timestamp of the last handled event, by key. */
   private final Map<String, Instant> handled = new ConcurrentHashMap<>();
 
@@ -65,7 +73,7 @@ abstract class AdvanceTimeContract {
     mesh =
         MeshCluster.builder()
             .nodes(2)
-            .config(startDatabase())
+            .config(ACCESS + startDatabase())
             .each(
                 (node, index) ->
                     node.hostWith(
