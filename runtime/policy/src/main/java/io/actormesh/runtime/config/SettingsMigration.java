@@ -153,9 +153,11 @@ public final class SettingsMigration {
           Finding.error(
               path,
               origin,
-              "the setting has been removed, so the value %s is not supported (expected: %s, which has no effect)"
-                  .formatted(
-                      ParseResult.render(value), ConfigUtil.quoteString(removed.onlyValue())),
+              "the setting has been removed, so the value "
+                  + ParseResult.render(value)
+                  + " is not supported (expected: "
+                  + ConfigUtil.quoteString(removed.onlyValue())
+                  + ", which has no effect)",
               removed.step() + ". Then remove the setting." + SEE));
     }
     return config.withoutPath(path);
