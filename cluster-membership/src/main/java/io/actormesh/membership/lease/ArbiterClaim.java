@@ -36,9 +36,6 @@ final class ArbiterClaim {
    */
   private static final long EVIDENCE_MILLIS = 2_000;
 
-  /** A member probes no addresses. */
-  private static final ProbedAddresses AS_MEMBER = new ProbedAddresses(Map.of());
-
   private final Voters voters;
   private final LeaseTerms terms;
   private final ArbiterRows rows;
@@ -180,15 +177,14 @@ final class ArbiterClaim {
   }
 
   private Finding finding(ArbiterRow row) {
-    return round().findings().getOrDefault(row.id().address(), Finding.UNKNOWN);
+    // A member probes no addresses.
+    return voters.hasJoined()
+        ? Finding.UNKNOWN
+        : probed.findings().getOrDefault(row.id().address(), Finding.UNKNOWN);
   }
 
   private boolean isProbed(ArbiterRow row) {
     return probed.findings().containsKey(row.id().address());
-  }
-
-  private ProbedAddresses round() {
-    return voters.hasJoined() ? AS_MEMBER : probed;
   }
 
   private List<ArbiterRow> formerMembers() {

@@ -27,7 +27,7 @@ public record BalanceSettings(
     LocalitySettings locality,
     int subsetSize) {
 
-  private static final int DEFAULT_SUBSET_SIZE = 12;
+  public static final int DEFAULT_SUBSET_SIZE = 12;
 
   /** The default settings. */
   public static final BalanceSettings DEFAULTS =
@@ -37,18 +37,8 @@ public record BalanceSettings(
           Optional.empty(),
           150,
           SlowStartSettings.DEFAULTS,
-          LocalitySettings.DEFAULTS);
-
-  /** Creates settings with the default subset size. */
-  public BalanceSettings(
-      String algorithm,
-      int choices,
-      Optional<CallAttribute> key,
-      int hashBalanceFactor,
-      SlowStartSettings slowStart,
-      LocalitySettings locality) {
-    this(algorithm, choices, key, hashBalanceFactor, slowStart, locality, DEFAULT_SUBSET_SIZE);
-  }
+          LocalitySettings.DEFAULTS,
+          DEFAULT_SUBSET_SIZE);
 
   /** Returns a copy of these settings with the given subset size. */
   public BalanceSettings withSubsetSize(int size) {

@@ -32,21 +32,16 @@ public record RouteSettings(
   /** The default settings. */
   public static final RouteSettings DEFAULTS =
       new RouteSettings(
-          BalanceSettings.DEFAULTS, EjectionSettings.DEFAULTS, List.of(), List.of(), Groups.NONE);
+          BalanceSettings.DEFAULTS,
+          EjectionSettings.DEFAULTS,
+          List.of(),
+          List.of(),
+          Groups.NONE,
+          List.of());
 
   public RouteSettings {
     rules = List.copyOf(rules);
     copies = List.copyOf(copies);
     failoverClusters = List.copyOf(failoverClusters);
-  }
-
-  /** Creates settings without failover to other clusters. */
-  public RouteSettings(
-      BalanceSettings balance,
-      EjectionSettings ejection,
-      List<TrafficRule> rules,
-      List<TrafficRule> copies,
-      Groups groups) {
-    this(balance, ejection, rules, copies, groups, List.of());
   }
 }

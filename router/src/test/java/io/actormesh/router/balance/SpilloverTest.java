@@ -81,6 +81,7 @@ class SpilloverTest {
         defaults.key(),
         defaults.hashBalanceFactor(),
         defaults.slowStart(),
-        new LocalitySettings(Mode.NEAREST, defaults.locality().order(), 6));
+        new LocalitySettings(Mode.NEAREST, defaults.locality().order(), 6),
+        BalanceSettings.DEFAULT_SUBSET_SIZE);
   }
 }

@@ -97,7 +97,8 @@ class ServiceRouteTest {
             rule(new CallMatch(Map.of(operation, Set.of(SPECIAL_OPERATION))), "version:2"),
             rule(CallMatch.ALL, "version:1")),
         List.of(),
-        Groups.NONE);
+        Groups.NONE,
+        List.of());
   }
 
   private static TrafficRule rule(CallMatch when, String to) {

@@ -97,7 +97,8 @@ class SubsetRouteTest {
             Optional.empty(),
             150,
             defaults.slowStart(),
-            new LocalitySettings(LocalitySettings.Mode.NEAREST, List.of("same:rack"), 6)));
+            new LocalitySettings(LocalitySettings.Mode.NEAREST, List.of("same:rack"), 6),
+            BalanceSettings.DEFAULT_SUBSET_SIZE));
     Map<String, Integer> callers = new HashMap<>();
     for (int caller = 0; caller < 60; caller += 2) {
       directory(60, caller).route("greeter").explain(call).candidates().stream()
@@ -144,7 +145,8 @@ class SubsetRouteTest {
             EjectionSettings.DEFAULTS,
             List.of(split),
             List.of(),
-            Groups.NONE);
+            Groups.NONE,
+            List.of());
     for (int caller = 0; caller < 40; caller += 5) {
       List<Endpoint> picks = picks(directory(40, caller).route("greeter"), 2_000, MILLI, 5 * MILLI);
 
@@ -300,7 +302,8 @@ class SubsetRouteTest {
 
   private void use(BalanceSettings balance) {
     settings =
-        new RouteSettings(balance, EjectionSettings.DEFAULTS, List.of(), List.of(), Groups.NONE);
+        new RouteSettings(
+            balance, EjectionSettings.DEFAULTS, List.of(), List.of(), Groups.NONE, List.of());
   }
 
   private EndpointDirectory directory(int nodes, int self) {

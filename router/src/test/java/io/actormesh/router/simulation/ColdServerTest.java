@@ -47,7 +47,8 @@ class ColdServerTest {
             defaults.key(),
             defaults.hashBalanceFactor(),
             slowStart,
-            defaults.locality());
+            defaults.locality(),
+            BalanceSettings.DEFAULT_SUBSET_SIZE);
     VirtualMesh mesh = new VirtualMesh(settings, 1, 1, 1, 1);
     mesh.joinAt(3, 5 * SECOND).withColdStart(50, 300);
     mesh.addOpenLoopCallers(4, 1_000).time().runUntil(5 * SECOND);

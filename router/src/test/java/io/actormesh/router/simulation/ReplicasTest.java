@@ -28,7 +28,8 @@ class ReplicasTest {
           DEFAULTS.key(),
           DEFAULTS.hashBalanceFactor(),
           DEFAULTS.slowStart(),
-          new LocalitySettings(Mode.OFF, List.of(), 1));
+          new LocalitySettings(Mode.OFF, List.of(), 1),
+          BalanceSettings.DEFAULT_SUBSET_SIZE);
 
   /** A kind of service, with the number of calls that an instance serves concurrently. */
   enum Work {

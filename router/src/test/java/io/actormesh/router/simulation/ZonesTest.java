@@ -107,6 +107,7 @@ class ZonesTest {
         defaults.key(),
         defaults.hashBalanceFactor(),
         defaults.slowStart(),
-        new LocalitySettings(mode, defaults.locality().order(), 6));
+        new LocalitySettings(mode, defaults.locality().order(), 6),
+        BalanceSettings.DEFAULT_SUBSET_SIZE);
   }
 }

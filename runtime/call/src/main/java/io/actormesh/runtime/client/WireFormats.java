@@ -35,7 +35,7 @@ final class WireFormats<C> {
       Function<String, PayloadCodec> codecs) {
     this.general = format(service, operation, codecs.apply(policy.codec()));
     this.preferred =
-        ServiceModes.of(policy).encoding() == ServiceModes.Encoding.COMPACT_IF_POSSIBLE
+        ServiceModes.prefersCompactCodec(policy)
             ? format(service, operation, codecs.apply(CompactCodec.NAME))
             : general;
     this.schemaHash = KeyHash.of(operation.schema());

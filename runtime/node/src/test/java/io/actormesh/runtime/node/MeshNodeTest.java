@@ -173,7 +173,8 @@ class MeshNodeTest {
             before.defaults().priority(),
             false,
             1,
-            before.defaults().retry());
+            before.defaults().retry(),
+            0);
     node.policies()
         .publish(
             "greeter",

@@ -26,16 +26,6 @@ public record OperationDefaults(
     boolean idempotent,
     boolean unary) {
 
-  /** Creates the defaults for an operation that has exactly one reply and no streams. */
-  public OperationDefaults(
-      String service,
-      String operation,
-      Optional<Duration> deadline,
-      Optional<Priority> priority,
-      boolean idempotent) {
-    this(service, operation, deadline, priority, idempotent, true);
-  }
-
   /** Returns the defaults of each operation of a contract. */
   public static List<OperationDefaults> of(ServiceContract<?> contract) {
     return contract.operations().stream()
@@ -63,6 +53,7 @@ public record OperationDefaults(
 
   /** Creates the defaults for an operation whose contract sets no values. */
   public static OperationDefaults of(String service, String operation) {
-    return new OperationDefaults(service, operation, Optional.empty(), Optional.empty(), false);
+    return new OperationDefaults(
+        service, operation, Optional.empty(), Optional.empty(), false, true);
   }
 }

@@ -23,15 +23,4 @@ public record OperationPolicy(
     boolean idempotent,
     int maxAttempts,
     RetrySettings retry,
-    double hedgePercentile) {
-
-  /** Creates a policy without hedging. */
-  public OperationPolicy(
-      Duration deadline,
-      Priority priority,
-      boolean idempotent,
-      int maxAttempts,
-      RetrySettings retry) {
-    this(deadline, priority, idempotent, maxAttempts, retry, 0);
-  }
-}
+    double hedgePercentile) {}

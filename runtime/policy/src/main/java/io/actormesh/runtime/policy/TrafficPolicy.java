@@ -33,7 +33,7 @@ public record TrafficPolicy(
 
   /** A policy without rules or session affinity. */
   public static final TrafficPolicy NONE =
-      new TrafficPolicy(List.of(), List.of(), List.of(), List.of(), SessionPolicy.NONE);
+      new TrafficPolicy(List.of(), List.of(), List.of(), List.of(), SessionPolicy.NONE, List.of());
 
   public TrafficPolicy {
     routes = List.copyOf(routes);
@@ -41,16 +41,6 @@ public record TrafficPolicy(
     mirrors = List.copyOf(mirrors);
     priorities = List.copyOf(priorities);
     failoverClusters = List.copyOf(failoverClusters);
-  }
-
-  /** Creates a policy without failover to other clusters. */
-  public TrafficPolicy(
-      List<TrafficRule> routes,
-      List<FaultRule> faults,
-      List<MirrorRule> mirrors,
-      List<PriorityRule> priorities,
-      SessionPolicy session) {
-    this(routes, faults, mirrors, priorities, session, List.of());
   }
 
   /**

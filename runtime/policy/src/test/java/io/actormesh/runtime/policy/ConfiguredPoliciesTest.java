@@ -30,7 +30,12 @@ class ConfiguredPoliciesTest {
 
   private static final OperationDefaults GREET =
       new OperationDefaults(
-          "greeter", "greet", Optional.of(Duration.ofSeconds(3)), Optional.of(Priority.HIGH), true);
+          "greeter",
+          "greet",
+          Optional.of(Duration.ofSeconds(3)),
+          Optional.of(Priority.HIGH),
+          true,
+          true);
   private static final OperationDefaults WAVE = OperationDefaults.of("greeter", "wave");
 
   @Test
@@ -83,7 +88,7 @@ class ConfiguredPoliciesTest {
                 new ServicePolicy.Restart(Duration.ofMillis(200), Duration.ofSeconds(10)),
                 new ServicePolicy.Health(Duration.ofSeconds(5), Duration.ofSeconds(1), 3, 2),
                 new OperationPolicy(
-                    Duration.ofSeconds(15), Priority.NORMAL, false, 3, RetrySettings.DEFAULTS),
+                    Duration.ofSeconds(15), Priority.NORMAL, false, 3, RetrySettings.DEFAULTS, 0),
                 Map.of(),
                 ServicePolicy.DEFAULT_BLOCKING_THREADS));
   }
@@ -153,11 +158,11 @@ class ConfiguredPoliciesTest {
     assertThat(greeter.operation("greet"))
         .isEqualTo(
             new OperationPolicy(
-                Duration.ofSeconds(3), Priority.HIGH, true, 3, RetrySettings.DEFAULTS));
+                Duration.ofSeconds(3), Priority.HIGH, true, 3, RetrySettings.DEFAULTS, 0));
     assertThat(greeter.operation("wave"))
         .isEqualTo(
             new OperationPolicy(
-                Duration.ofSeconds(1), Priority.NORMAL, false, 3, RetrySettings.DEFAULTS));
+                Duration.ofSeconds(1), Priority.NORMAL, false, 3, RetrySettings.DEFAULTS, 0));
   }
 
   @Test
@@ -172,7 +177,7 @@ class ConfiguredPoliciesTest {
     assertThat(greeter.operation("greet"))
         .isEqualTo(
             new OperationPolicy(
-                Duration.ofSeconds(3), Priority.CRITICAL, false, 3, RetrySettings.DEFAULTS));
+                Duration.ofSeconds(3), Priority.CRITICAL, false, 3, RetrySettings.DEFAULTS, 0));
     assertThat(greeter.operation("wave").deadline()).isEqualTo(Duration.ofSeconds(9));
   }
 

@@ -16,7 +16,7 @@ class EffectivePolicyTest {
 
   private static final OperationDefaults GREET =
       new OperationDefaults(
-          "greeter", "greet", Optional.of(Duration.ofMillis(2500)), Optional.empty(), true);
+          "greeter", "greet", Optional.of(Duration.ofMillis(2500)), Optional.empty(), true, true);
 
   @Test
   void everyValueReportsItsOrigin() {

@@ -173,7 +173,7 @@ class TrafficRulesTest {
                 + "{ when { operation = greet }, to = canary }, { to = canary }]");
     OperationDefaults greet = OperationDefaults.of("greeter", "greet");
     OperationDefaults idempotent =
-        new OperationDefaults("greeter", "look", Optional.empty(), Optional.empty(), true);
+        new OperationDefaults("greeter", "look", Optional.empty(), Optional.empty(), true, true);
     Findings findings = new Findings();
     policies.register("greeter", List.of(greet, idempotent), findings);
     assertThat(findings.list())
@@ -279,7 +279,7 @@ class TrafficRulesTest {
         policy.maxPayload(),
         policy.balance(),
         policy.ejection(),
-        new TrafficPolicy(routes, List.of(), List.of(), List.of(), SessionPolicy.NONE),
+        new TrafficPolicy(routes, List.of(), List.of(), List.of(), SessionPolicy.NONE, List.of()),
         policy.access(),
         policy.throttle(),
         policy.retryBudget(),

@@ -164,7 +164,7 @@ final class MirroredCalls {
         0,
         null,
         call.service,
-        new OperationPolicy(policy.deadline(), Priority.SHEDDABLE, false, 1, policy.retry()));
+        new OperationPolicy(policy.deadline(), Priority.SHEDDABLE, false, 1, policy.retry(), 0));
   }
 
   private void compare(

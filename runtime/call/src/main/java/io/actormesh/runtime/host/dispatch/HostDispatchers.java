@@ -100,8 +100,7 @@ public final class HostDispatchers implements AutoCloseable {
   private BorrowedExecutor newSharedExecutor(String service, ServicePolicy policy) {
     // An application that has replaced the pool's executor expects its handlers to run there.
     ExecutorService threads = pool instanceof GatedPool gate ? gate.delegate() : pool;
-    return ServiceModes.of(policy).threads() == ServiceModes.Threads.INLINE_OR_SHARED_POOL
-            && threads instanceof ServicePool
+    return ServiceModes.runsInline(policy) && threads instanceof ServicePool
         ? gated(new AutoExecutor(newLane(service), dispatchers.prerequisites().threadFactory()))
         : newLane(service);
   }
