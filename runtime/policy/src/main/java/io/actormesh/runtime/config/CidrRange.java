@@ -5,6 +5,7 @@ import io.netty.handler.ipfilter.IpSubnetFilterRule;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.util.Optional;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -45,7 +46,18 @@ public final class CidrRange {
    * lookup.
    */
   public static Optional<InetAddress> parseAddress(String text) {
-    return Optional.ofNullable(NetUtil.createInetAddressFromIpAddressString(text));
+    if (text.indexOf(':') < 0) {
+      return Optional.ofNullable(NetUtil.createInetAddressFromIpAddressString(text));
+    }
+    // Netty misreads IPv6 addresses that end in dotted decimal. In brackets, the JDK accepts only a
+    // literal. A zone has no meaning on another machine.
+    try {
+      return text.contains("%")
+          ? Optional.empty()
+          : Optional.of(InetAddress.getByName('[' + text + ']'));
+    } catch (UnknownHostException invalid) {
+      return Optional.empty();
+    }
   }
 
   /** Returns whether this range contains the given address. */

@@ -109,4 +109,12 @@ class ClientAddressesTest {
                 "10.0.0.0/33", "a/8", "10.0.0.0/", "/8", "host", "1.2.3/8", "999.0.0.1", "::/129"))
         .allMatch(text -> CidrRange.parse(text).isEmpty());
   }
+
+  @Test
+  void ipv6AddressMayEndInDottedDecimal() {
+    assertThat(CidrRange.parseAddress("64:ff9b::192.0.2.1")).contains(ip("64:ff9b::c000:201"));
+    assertThat(CidrRange.parseAddress("::192.0.2.1")).contains(ip("::c000:201"));
+    assertThat(List.of("fe80::1%1", "host:80", "10.0.0.1:80", ":", "[::1]"))
+        .allMatch(text -> CidrRange.parseAddress(text).isEmpty());
+  }
 }
