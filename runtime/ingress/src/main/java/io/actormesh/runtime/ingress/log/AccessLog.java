@@ -19,6 +19,7 @@ public final class AccessLog {
   /** The name of the logger that receives the access log entries. */
   public static final String LOGGER = "actormesh.access";
 
+  private static final Logger LOG = LoggerFactory.getLogger(AccessLog.class);
   private static final Logger LINES = LoggerFactory.getLogger(LOGGER);
   private static final int BATCH = 256;
   private static final Duration DELAY = Duration.ofMillis(200);
@@ -48,6 +49,11 @@ public final class AccessLog {
    */
   public static AccessLog start(
       NodeSettings.AccessLog settings, RandomGenerator random, OutputStats stats) {
+    if (!LINES.isInfoEnabled()) {
+      LOG.warn(
+          "The access log is enabled, but its entries are discarded. Set the level of the logger {} to INFO.",
+          LOGGER);
+    }
     return new AccessLog(settings, random, stats);
   }
 
@@ -80,6 +86,10 @@ public final class AccessLog {
   }
 
   private void write(List<AccessLogRecord> records) {
+    if (!LINES.isInfoEnabled()) {
+      stats.failed(records.size());
+      return;
+    }
     records.forEach(record -> LINES.info(AccessLogFormat.of(record)));
     stats.written(records.size());
   }

@@ -1,7 +1,9 @@
 package io.actormesh.runtime.ingress.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Level;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.actormesh.runtime.call.Ticker;
@@ -130,6 +132,25 @@ class AccessLogTest {
     }
     assertThat(log.close(Duration.ofSeconds(10)).toCompletableFuture().get(10, TimeUnit.SECONDS))
         .isNull();
+  }
+
+  @Test
+  void entriesThatTheLoggerDiscardsAreReported() throws Exception {
+    try (CapturedLogs discarded = CapturedLogs.of(AccessLog.LOGGER).withLevel(Level.WARN).start();
+        CapturedLogs warnings = CapturedLogs.of(AccessLog.class).start()) {
+      AccessLog log = AccessLog.start(settings(1), new Random(1), stats);
+      RequestRecords records =
+          RequestRecords.of(log, null, InstantSource.fixed(NOW), Ticker.system());
+      try (IngressFixture ingress =
+          new IngressFixture(IngressFixture.settings(), Shop.EXPOSED, records)) {
+        var unused = ingress.send(ingress.request("GET", "/nowhere"));
+        await().until(() -> stats.failures() == 1);
+      }
+
+      assertThat(stats.written()).isZero();
+      assertThat(discarded.messages()).isEmpty();
+      warnings.awaitMessage("actormesh.access", "INFO");
+    }
   }
 
   private static String requestLine(JsonNode line) {
