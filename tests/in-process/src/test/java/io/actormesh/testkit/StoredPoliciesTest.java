@@ -69,10 +69,11 @@ class StoredPoliciesTest {
   }
 
   @Test
-  void policyLoadsWithItsOtherSettingsAndWithoutAWarning() {
+  void policyLoadsWithItsOtherSettingsAndLogsTheReplacedValues() {
     assertPolicy(22, 72);
     assertThat(startWarnings)
-        .noneMatch(warning -> warning.matches("(?is).*(policy|instances|event-loop).*"));
+        .anyMatch(
+            warning -> warning.matches("A stored policy uses the default.*has been removed.*"));
     assertThat(mesh.client(Greeter.CONTRACT).ask(Greet::new, "Ann"))
         .succeedsWithin(Duration.ofSeconds(30));
   }
@@ -106,7 +107,7 @@ class StoredPoliciesTest {
   @Test
   void newChangeWithARemovedValueIsRejectedWithItsUpgradeStep() throws Exception {
     assertRejected("instances = auto", "Rewrite handlers that block as functions");
-    assertRejected("execution = event-loop", "Use auto");
+    assertRejected("execution = event-loop", "set it to auto");
 
     assertPolicy(22, 72);
     assertThat(accepted("GET", "/history", "").path("revisions")).hasSize(2);

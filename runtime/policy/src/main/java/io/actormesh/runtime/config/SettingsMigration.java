@@ -6,7 +6,6 @@ import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
-import com.typesafe.config.ConfigValueType;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -77,7 +76,10 @@ public final class SettingsMigration {
               "strict",
               "Modify the state of a DurableEntity only in its fold"),
           new RemovedValue(
-              "discovery.outsider", "serve", "wait", "Open the cluster ports between all nodes"),
+              "discovery.outsider",
+              "serve",
+              "wait",
+              "Open the cluster ports between all nodes, or use successor for a blue-green deployment"),
           new RemovedValue(
               "ingress.unknown-outcome-status",
               "stateful",
@@ -92,7 +94,7 @@ public final class SettingsMigration {
               "services.*.execution",
               "event-loop",
               "auto",
-              "Use auto, which has the same threads"));
+              "No other step is needed, because auto has the same threads"));
 
   private static final String ROOT = "actormesh";
   private static final String SEE = " See CHANGELOG.md";
@@ -132,6 +134,9 @@ public final class SettingsMigration {
   }
 
   private static Config apply(Row row, String path, Config config, Findings findings) {
+    if (config.getIsNull(path)) {
+      return row instanceof RemovedKey ? config.withoutPath(path) : config;
+    }
     ConfigValue value = config.getValue(path);
     String origin = ValueOrigin.describeFirst(value, path);
     if (row instanceof RemovedValue removed) {
@@ -143,7 +148,11 @@ public final class SettingsMigration {
               path,
               origin,
               "the value " + removed.value() + " has been removed",
-              removed.step() + ". Then replace the value or remove the setting." + SEE));
+              removed.step()
+                  + ". Then set it to "
+                  + removed.replacement()
+                  + ", the default."
+                  + SEE));
       return config.withValue(
           path, ConfigValueFactory.fromAnyRef(removed.replacement()).withOrigin(value.origin()));
     }
@@ -158,20 +167,28 @@ public final class SettingsMigration {
                   + " is not supported (expected: "
                   + ConfigUtil.quoteString(removed.onlyValue())
                   + ", which has no effect)",
-              removed.step() + ". Then remove the setting." + SEE));
+              // Without its edition, a node of the previous release would have unsafe defaults.
+              removed.step()
+                  + ". Then use the expected value until no node of the previous release can start."
+                  + SEE));
     }
     return config.withoutPath(path);
   }
 
-  /** Compares a value like a setting's reader, for which {@code true} is the same as {@code on}. */
+  /**
+   * Compares a value like a setting's reader, for which {@code true} is {@code on}, and 1024 B is 1
+   * KiB.
+   */
   private static boolean is(ConfigValue value, String expected) {
-    return ParseResult.choice(value, Map.of(expected, true)).isValid();
+    return expected.endsWith("iB")
+        ? UnitFormat.bytes(value).equals(UnitFormat.bytes(ConfigValueFactory.fromAnyRef(expected)))
+        : ParseResult.choice(value, Map.of(expected, true)).isValid();
   }
 
   /** Returns the paths that match a pattern, whose first {@code depth} names lead to the value. */
   private static Stream<List<String>> matches(ConfigValue value, List<String> pattern, int depth) {
     if (depth == pattern.size()) {
-      return value.valueType() == ConfigValueType.NULL ? Stream.empty() : Stream.of(pattern);
+      return Stream.of(pattern);
     }
     if (!(value instanceof ConfigObject section)) {
       return Stream.empty();

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.runtime.config.Finding;
+import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.policy.ConfiguredPolicies;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -41,7 +42,11 @@ final class AppliedPolicies {
   void apply(StoredPolicy policy) {
     String name = policy.name();
     String label = "Policy " + name + ", revision " + policy.current().revision();
-    ReadablePart part = read(policy);
+    Findings replaced = new Findings();
+    ReadablePart part = read(policy, replaced);
+    replaced
+        .list()
+        .forEach(finding -> LOG.warn("A stored policy uses the default instead of {}", finding));
     sections.put(name, part.settings());
     policies.adopt(sections);
     unreadable.remove(name);
@@ -85,13 +90,13 @@ final class AppliedPolicies {
         .collect(Collectors.joining(", "));
   }
 
-  private ReadablePart read(StoredPolicy policy) {
+  private ReadablePart read(StoredPolicy policy, Findings replaced) {
     String name = policy.name();
     Config before = sections.getOrDefault(name, ConfigFactory.empty());
     try {
       return ReadablePart.of(
           name,
-          PolicyText.of(name, policy.current()),
+          PolicyText.of(name, policy.current(), replaced),
           before,
           settings -> policies.judge(sectionsWith(name, settings)));
     } catch (IllegalArgumentException failure) {

@@ -43,10 +43,15 @@ final class PolicyText {
    * origin. A stored policy must always load, so removed values are replaced.
    */
   static Config of(String name, PolicyRevision revision) {
+    return of(name, revision, new Findings());
+  }
+
+  /** Parses the settings of a revision, and adds a finding for each value that it replaces. */
+  static Config of(String name, PolicyRevision revision, Findings replaced) {
     return SettingsMigration.applyToPolicy(
         name,
         parse(revision.text(), "policy " + name + ", revision " + revision.revision()),
-        new Findings());
+        replaced);
   }
 
   /** Renders settings in the format that the mesh stores. Equal settings produce equal text. */

@@ -30,6 +30,10 @@ class SettingsMigrationTest {
       strings = {
         "edition = 2027.1",
         "edition = \"2027.1\"",
+        "edition = null",
+        "ingress.access-log.file = null",
+        "ingress.access-log.max-file-size = 64MiB",
+        "ingress.access-log.max-files = 5",
         "context = explicit",
         "node.exempt-stored-data = off",
         "node.exempt-stored-data = false",
@@ -74,7 +78,7 @@ class SettingsMigrationTest {
     "ingress.unknown-outcome-status, stateful, status 520",
     "services.default.instances, auto, as functions",
     "services.cart.instances, auto, as functions",
-    "services.cart.execution, event-loop, Use auto"
+    "services.cart.execution, event-loop, set it to auto"
   })
   void removedBehaviorIsOneErrorWithItsUpgradeStep(String key, String value, String step) {
     var unused = load(key + " = " + value);
@@ -83,6 +87,18 @@ class SettingsMigrationTest {
         .singleElement()
         .asString()
         .contains("actormesh." + key, value, "has been removed", step);
+  }
+
+  @Test
+  void errorDoesNotAdviseToRemoveTheEditionOnWhichOldNodesDepend() {
+    var unused = load("edition = 2027");
+
+    assertThat(findings.errors())
+        .singleElement()
+        .extracting(Finding::fix)
+        .asString()
+        .contains("use the expected value until")
+        .doesNotContain("remove");
   }
 
   @Test
