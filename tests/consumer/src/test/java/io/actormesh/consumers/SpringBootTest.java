@@ -76,7 +76,7 @@ class SpringBootTest {
     assertThat(PAGE.blocks())
         .filteredOn(block -> !block.contains(NEWER_LIBRARIES) && !block.contains(GRACEFUL))
         .filteredOn(block -> !block.startsWith("meshctl") && !block.contains(TRAINING))
-        .hasSize(11)
+        .hasSize(10)
         .allSatisfy(block -> assertThat(text).contains(block));
   }
 
