@@ -126,7 +126,7 @@ class CallParityTest {
   @Test
   void strictLocalCallHasTheOutcomeOfRemoteCall() throws Exception {
     SoftAssertions softly = new SoftAssertions();
-    try (MeshCluster mesh = start(2, "actormesh-testkit.serialize-local-calls = strict")) {
+    try (MeshCluster mesh = start(2, "")) {
       for (ServiceContract<Command> contract : CONTRACTS) {
         for (Sample sample : Sample.values()) {
           for (Part part : Part.values()) {
@@ -172,10 +172,10 @@ class CallParityTest {
 
   @Tag("full")
   @Test
-  void testKitSerializesLocalCallsAndOnlyWarnsOfValuesThatNeedOneNode() throws Exception {
+  void warnModeOnlyLogsValuesThatNeedOneNode() throws Exception {
     CapturedLogs log = CapturedLogs.of(LocalRoundTrips.class).start();
     try (log;
-        MeshCluster mesh = start(1, "")) {
+        MeshCluster mesh = start(1, "actormesh-testkit.serialize-local-calls = warn")) {
       MeshNode node = mesh.node(0);
       for (Part part : Part.values()) {
         assertThat(outcome(node, CONTRACTS.get(0), part, Sample.ENTITY_PROXY)).contains("Ann");

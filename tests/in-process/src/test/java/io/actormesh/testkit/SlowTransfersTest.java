@@ -224,12 +224,14 @@ class SlowTransfersTest {
 
   @Test
   void stalledCallerIsBlamed() {
-    String[] timedOut = {" 408 ", "MESH-BODY-TIMEOUT", "The client paused"};
-    expect("raw body", node -> stall(node, "/raw", RAW), timedOut);
-    expect("form", node -> stall(node, "/form", "multipart/form-data; boundary=b"), timedOut);
-    expect("buffered body", node -> stall(node, "/length", "text/plain"), timedOut);
-    expect("spooled file", node -> stall(node, "/spool", RAW), timedOut);
-    expect("NDJSON", node -> stall(node, "/sum", NDJSON), timedOut);
+    String[] unstarted = {" 408 ", "MESH-BODY-TIMEOUT", "The client paused"};
+    // A call with a streamed argument has started, so its client must not retry it.
+    String[] started = {" 520 ", "MESH-BODY-TIMEOUT", "The client paused"};
+    expect("raw body", node -> stall(node, "/raw", RAW), started);
+    expect("form", node -> stall(node, "/form", "multipart/form-data; boundary=b"), started);
+    expect("buffered body", node -> stall(node, "/length", "text/plain"), unstarted);
+    expect("spooled file", node -> stall(node, "/spool", RAW), unstarted);
+    expect("NDJSON", node -> stall(node, "/sum", NDJSON), started);
     expect("WebSocket", node -> sumOverWebSocket(node, 1, false), AWAITING_CALLER);
     expect("Java caller", node -> sum(locker(node), Source.never()), AWAITING_CALLER);
     expect(
@@ -249,7 +251,7 @@ class SlowTransfersTest {
             }
           }
         },
-        timedOut);
+        started);
     verify();
   }
 
