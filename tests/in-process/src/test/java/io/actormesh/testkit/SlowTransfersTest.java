@@ -228,7 +228,7 @@ class SlowTransfersTest {
     // A call with a streamed argument has started, so its client must not retry it.
     String[] started = {" 520 ", "MESH-BODY-TIMEOUT", "The client paused"};
     expect("raw body", node -> stall(node, "/raw", RAW), started);
-    expect("form", node -> stall(node, "/form", "multipart/form-data; boundary=b"), started);
+    expect("form", node -> stall(node, "/form", "multipart/form-data; boundary=b"), unstarted);
     expect("buffered body", node -> stall(node, "/length", "text/plain"), unstarted);
     expect("spooled file", node -> stall(node, "/spool", RAW), unstarted);
     expect("NDJSON", node -> stall(node, "/sum", NDJSON), started);
