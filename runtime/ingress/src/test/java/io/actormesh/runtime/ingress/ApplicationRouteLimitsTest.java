@@ -74,6 +74,8 @@ class ApplicationRouteLimitsTest {
 
   @Test
   void requestTimeoutAppliesUnlessRouteRemovesIt() throws Exception {
+    // A request of the previous test can keep its permit for a moment after its response.
+    await().until(() -> ingress.ingress.inFlight() == 0);
     routes.gate = new CompletableFuture<>();
     var patient =
         ingress.client.sendAsync(
