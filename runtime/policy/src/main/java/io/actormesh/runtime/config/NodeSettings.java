@@ -24,11 +24,14 @@ import org.jetbrains.annotations.ApiStatus;
  * The validated, immutable settings of a node, read from {@code actormesh { … }} and the {@code
  * MESH_*} environment variables. {@code docs/reference/configuration.md} describes every key.
  *
+ * @param secured whether the node applies the protections of production, because the mesh extends
+ *     beyond loopback or the profile is {@code prod}
  * @hidden
  */
 @ApiStatus.Internal
 public record NodeSettings(
     Profile profile,
+    boolean secured,
     Duration warmUp,
     Node node,
     Cluster cluster,

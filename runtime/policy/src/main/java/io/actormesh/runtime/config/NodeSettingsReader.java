@@ -76,17 +76,21 @@ final class NodeSettingsReader {
     StrictConfig cluster = root.section("cluster");
 
     NodeSettings.Profile profile = root.choice("profile", NodeSettings.Profile.class);
-    NodeSettings.Node node = node(root.section("node"), cluster, profile);
+    String host = cluster.string("host", TextRule.HOST);
+    boolean secured = profile == NodeSettings.Profile.PROD || !HostNames.isLoopback(host);
+    NodeSettings.Node node = node(root.section("node"), cluster, host, secured);
     NodeSettings.Cluster clusterSettings =
         MembershipReader.read(cluster, root.section("discovery"), node.host());
+
     CertificateKeys certificates = CertificateKeys.of(root.section("ingress").section("tls"));
     return new NodeSettings(
         profile,
+        secured,
         warmUp(profile),
         node,
         clusterSettings,
         link(root.section("link")),
-        ingress(root.section("ingress"), node.bindHost(), profile, certificates),
+        ingress(root.section("ingress"), node.bindHost(), secured, certificates),
         AdminKeys.read(root.section("admin"), node.bindHost(), profile, certificates),
         policies(root.section("policies"), clusterSettings, node, profile),
         drain(root.section("drain")),
@@ -137,11 +141,10 @@ final class NodeSettingsReader {
   }
 
   private static NodeSettings.Node node(
-      StrictConfig node, StrictConfig cluster, NodeSettings.Profile profile) {
+      StrictConfig node, StrictConfig cluster, String host, boolean secured) {
     // LabelsFile has already merged the file's labels into the configuration, so the key is only
     // validated here.
     node.optionalString("labels-file", TextRule.PATH);
-    String host = cluster.string("host", TextRule.HOST);
     return new NodeSettings.Node(
         node.optionalString("name", TextRule.LINE),
         host,
@@ -154,7 +157,7 @@ final class NodeSettingsReader {
         node.choice(
             "faults",
             Map.of(
-                "auto", profile == NodeSettings.Profile.DEV,
+                "auto", !secured,
                 "on", true,
                 "off", false,
                 "true", true,
@@ -218,13 +221,9 @@ final class NodeSettingsReader {
   }
 
   private NodeSettings.Ingress ingress(
-      StrictConfig ingress,
-      String nodeBindHost,
-      NodeSettings.Profile profile,
-      CertificateKeys certificates) {
+      StrictConfig ingress, String nodeBindHost, boolean secured, CertificateKeys certificates) {
     IngressSecurity security =
-        IngressSecurityReader.read(
-            ingress, environment, profile == NodeSettings.Profile.PROD, hasAuthenticator);
+        IngressSecurityReader.read(ingress, environment, secured, hasAuthenticator);
     return new NodeSettings.Ingress(
         optionalPort(ingress),
         ingress.optionalString("bind-host", TextRule.HOST).orElse(nodeBindHost),
@@ -247,7 +246,7 @@ final class NodeSettingsReader {
         security,
         ingressApi(ingress.section("openapi"), ingress.section("docs")),
         certificates.ingress(),
-        HttpOptions.read(ingress, profile == NodeSettings.Profile.PROD),
+        HttpOptions.read(ingress, secured),
         ProxyRouteReader.read(ingress, root.section("external").names(), security.cors()),
         certificates.additional(ingress.section("tls")),
         certificates.redirectPort(ingress.section("tls")));

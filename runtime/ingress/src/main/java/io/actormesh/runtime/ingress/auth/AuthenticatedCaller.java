@@ -10,12 +10,23 @@ import java.util.stream.Stream;
  * @param identity the caller's identity, or an empty string if the request has no credentials
  * @param roles the roles granted by the API key's configuration or by the token
  * @param scopes the scopes granted by the token
+ * @param admitted whether the caller may use the routes that no rule names
  */
-public record AuthenticatedCaller(String identity, Set<String> roles, Set<String> scopes) {
+public record AuthenticatedCaller(
+    String identity, Set<String> roles, Set<String> scopes, boolean admitted) {
 
-  /** A caller without credentials. */
+  /** A caller without credentials, who needs a rule that allows anonymous callers. */
   public static final AuthenticatedCaller ANONYMOUS =
       new AuthenticatedCaller("", Set.of(), Set.of());
+
+  /** A caller without credentials, for whom authentication is optional. */
+  public static final AuthenticatedCaller ADMITTED_ANONYMOUS =
+      new AuthenticatedCaller("", Set.of(), Set.of(), true);
+
+  /** Creates a caller that is admitted if it has an identity. */
+  public AuthenticatedCaller(String identity, Set<String> roles, Set<String> scopes) {
+    this(identity, roles, scopes, !identity.isEmpty());
+  }
 
   public AuthenticatedCaller {
     roles = Set.copyOf(roles);

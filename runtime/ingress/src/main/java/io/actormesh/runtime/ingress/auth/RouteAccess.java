@@ -42,6 +42,6 @@ public final class RouteAccess {
         return rule.allow();
       }
     }
-    return allowByDefault && (caller.authenticated() || !authenticationRequired);
+    return allowByDefault && (caller.admitted() || !authenticationRequired);
   }
 }
