@@ -187,7 +187,7 @@ final class NodeNetwork {
     CallingNode unproven = node.asCaller(PeerIdentity.UNPROVEN);
     return new AccessGate(
         node.tls.map(clusterTls -> clusterTls.self(node::asCaller)).orElse(() -> unproven),
-        plan.settings().profile() == NodeSettings.Profile.PROD,
+        plan.settings().secured(),
         new CallerGroupLookup(membership, plan.policies()::groups),
         node.metrics.access()::denialCounter);
   }
