@@ -27,12 +27,12 @@ public final class BoundSchema<C> implements ServiceSchema<C> {
       String name = WireNames.kebab(method.getName());
       List<Route<C>> routes =
           exposed.routes().stream().filter(route -> route.operation().name().equals(name)).toList();
-      if (routes.isEmpty()) {
+      if (routes.isEmpty() || !exposed.hasGrpcMethod(routes.get(0).operation())) {
         warnings.add(
             method.getFullName()
                 + " returns UNIMPLEMENTED, because no operation named "
                 + name
-                + " is exposed");
+                + " is exposed over gRPC. A service that declares routes needs withGrpcMethods() or withDefaultRoutes()");
       } else {
         methods.add(new BoundMethod<>(method, routes.get(0).operation(), routes));
       }

@@ -3,11 +3,8 @@ package io.actormesh.grpc.schema;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.ingress.ExposedService;
-import io.actormesh.runtime.ingress.route.Route;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,10 +25,8 @@ final class ContractSchema<C> implements ServiceSchema<C> {
   ContractSchema(ExposedService<C> service) {
     this.contract = service.contract();
     this.fullName = ProtoFile.fullName(contract);
-    Set<Operation<C>> routed =
-        service.routes().stream().map(Route::operation).collect(Collectors.toSet());
     List<Operation<C>> operations =
-        contract.operations().stream().filter(routed::contains).toList();
+        contract.operations().stream().filter(service::hasGrpcMethod).toList();
     TypeMapper types = new TypeMapper(operations);
     List<OperationSchema<C>> mapped =
         operations.stream()

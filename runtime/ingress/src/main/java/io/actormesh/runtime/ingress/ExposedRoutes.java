@@ -38,6 +38,9 @@ public final class ExposedRoutes {
    */
   public static final String ALL_METHODS = "GET, HEAD, POST, PUT, PATCH, DELETE, OPTIONS";
 
+  private static final String DEFAULT_ROUTES_HINT =
+      "A service that declares routes has the default route of an operation only if it calls withDefaultRoutes().";
+
   /**
    * The routes without path parameters, keyed by path. This lets most requests be matched with a
    * single lookup, without splitting the path.
@@ -201,43 +204,51 @@ public final class ExposedRoutes {
     return names;
   }
 
+  /**
+   * Returns the problem for a path without a route. It is the same for an operation that is not
+   * exposed and for one that does not exist.
+   */
   public ProblemDetails notFound(HttpMethod method, String path) {
     List<String> segments =
         PathText.segments(path).stream().filter(segment -> !segment.isEmpty()).toList();
     ExposedService<?> service = segments.isEmpty() ? null : services.get(segments.get(0));
-    if (service != null && !service.hasDefaultRoutes) {
-      return ProblemDetails.of(
-          FailureCode.NOT_FOUND,
-          "No route matches "
-              + method.name()
-              + " "
-              + path
-              + ". Available routes: "
-              + String.join(", ", service.describe())
-              + ".");
-    }
-    if (service != null && segments.size() == 1) {
-      return ProblemDetails.of(
-          FailureCode.NOT_FOUND,
-          "The path specifies a service but no operation. Available operations: "
-              + service.contract().operations().stream()
-                  .filter(Operation::hasDefaultRoute)
-                  .map(operation -> "POST /" + segments.get(0) + "/" + operation.name())
-                  .collect(Collectors.joining(", "))
-              + ".");
-    }
-    if (service == null || segments.size() != 2) {
-      return ProblemDetails.of(
-          FailureCode.NOT_FOUND, "No route matches " + method.name() + " " + path + ".");
+    String noRoute = "No route matches " + method.name() + " " + path + ".";
+    if (service == null) {
+      return ProblemDetails.of(FailureCode.NOT_FOUND, noRoute);
     }
     List<String> operations =
         service.contract().operations().stream()
-            .filter(Operation::hasDefaultRoute)
-            .map(o -> o.name())
+            .filter(service::hasDefaultRoute)
+            .map(Operation::name)
             .toList();
+    String hint = service.declaresRoutes() ? " " + DEFAULT_ROUTES_HINT : "";
+    if (operations.isEmpty()) {
+      return ProblemDetails.of(
+          FailureCode.NOT_FOUND,
+          noRoute
+              + " Available routes: "
+              + String.join(", ", service.describe())
+              + "."
+              + (segments.size() == 2 && method == HttpMethods.POST ? hint : ""));
+    }
+    if (segments.size() == 1) {
+      return ProblemDetails.of(
+          FailureCode.NOT_FOUND,
+          "The path specifies a service but no operation. Available operations: "
+              + operations.stream()
+                  .map(operation -> "POST /" + segments.get(0) + "/" + operation)
+                  .collect(Collectors.joining(", "))
+              + ".");
+    }
+    if (segments.size() != 2) {
+      return ProblemDetails.of(FailureCode.NOT_FOUND, noRoute);
+    }
     return ProblemDetails.of(
             FailureCode.UNKNOWN_OPERATION,
-            "Unknown operation. Available operations: " + String.join(", ", operations) + ".")
+            "Unknown operation. Available operations: "
+                + String.join(", ", operations)
+                + "."
+                + hint)
         .target(service.contract().name(), segments.get(1));
   }
 }

@@ -31,9 +31,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A service that is exposed over HTTP. Each operation has a default route, {@code POST
- * /{service}/{operation}}, in addition to any declared routes. A service whose routes pass an
- * entity key has no default routes. Immutable.
+ * A service that is exposed over HTTP. It has its declared routes or, if it declares none, the
+ * default route {@code POST /{service}/{operation}} of each operation. Immutable.
  *
  * @param <C> the service's protocol
  * @hidden
@@ -47,15 +46,15 @@ public final class ExposedService<C> {
   private final List<Route<C>> routes;
   private final Map<Operation<C>, SseComponents> events;
   private final Map<Operation<C>, InputLimits> limits;
-  final boolean hasDefaultRoutes;
+  private final ImplicitEntrances<C> implicit;
 
   private ExposedService(
       ServiceContract<C> contract,
       List<Route<C>> routes,
       Map<Operation<C>, SseComponents> events,
       Map<Operation<C>, InputLimits> limits,
-      boolean hasDefaultRoutes) {
-    this.hasDefaultRoutes = hasDefaultRoutes;
+      ImplicitEntrances<C> implicit) {
+    this.implicit = implicit;
     this.contract = contract;
     this.routes = routes;
     this.events = events;
@@ -68,7 +67,7 @@ public final class ExposedService<C> {
   }
 
   /**
-   * Exposes a service with the default routes and the declared routes.
+   * Exposes a service with the declared routes.
    *
    * @throws RouteException if any route is invalid, or if the Jackson annotations of a type
    *     conflict or cannot hide its data; the exception lists all problems
@@ -80,11 +79,11 @@ public final class ExposedService<C> {
     List<Route<C>> routes = new ArrayList<>();
     if (passEntityKey(builder.routes())) {
       requireEntityKey(builder.routes(), findings);
-    } else if (builder.hasDefaultRoutes()) {
-      contract.operations().stream()
-          .filter(Operation::hasDefaultRoute)
-          .forEach(operation -> routes.add(defaultRoute(contract, operation)));
     }
+    ImplicitEntrances<C> implicit = builder.implicitEntrances();
+    contract.operations().stream()
+        .filter(implicit.defaultRoutes()::contains)
+        .forEach(operation -> routes.add(defaultRoute(contract, operation)));
     routes.addAll(builder.routes());
     Map<Class<?>, ErrorCase> errors = builder.errors();
     Map<Operation<C>, InputLimits> limits = inputLimits(builder.routes());
@@ -95,12 +94,7 @@ public final class ExposedService<C> {
     new RouteConflicts(findings).check(routes);
     checkJsonMapping(contract, routes, findings);
     RouteException.throwIfAny(subject, findings);
-    return new ExposedService<>(
-        contract,
-        List.copyOf(routes),
-        builder.events(),
-        limits,
-        builder.hasDefaultRoutes() && !passEntityKey(routes));
+    return new ExposedService<>(contract, List.copyOf(routes), builder.events(), limits, implicit);
   }
 
   private static <C> Map<Operation<C>, InputLimits> inputLimits(List<Route<C>> routes) {
@@ -149,6 +143,21 @@ public final class ExposedService<C> {
   /** Returns whether the routes pass an entity key outside the message. */
   public boolean passesEntityKey() {
     return passEntityKey(routes);
+  }
+
+  /** Returns whether the operation has the route {@code POST /{service}/{operation}}. */
+  public boolean hasDefaultRoute(Operation<?> operation) {
+    return implicit.defaultRoutes().contains(operation);
+  }
+
+  /** Returns whether any route is not a default route. */
+  boolean declaresRoutes() {
+    return routes.size() > implicit.defaultRoutes().size();
+  }
+
+  /** Returns whether the operation is served over gRPC. Such an operation has a route. */
+  public boolean hasGrpcMethod(Operation<?> operation) {
+    return implicit.grpcMethods().contains(operation);
   }
 
   /** Returns the contract of the exposed service. */

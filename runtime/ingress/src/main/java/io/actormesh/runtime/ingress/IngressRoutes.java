@@ -1,8 +1,8 @@
 package io.actormesh.runtime.ingress;
 
 /**
- * Declares the HTTP routes that a service has in addition to its default routes. Pass an instance
- * when you expose the service:
+ * Declares the HTTP routes of a service. Only the operations with a route are exposed. Pass an
+ * instance when you expose the service:
  *
  * <pre>{@code
  * .expose(Orders.CONTRACT, http -> http
@@ -19,8 +19,8 @@ public interface IngressRoutes<C> {
   void declare(RouteBuilder<C> http);
 
   /**
-   * Returns an instance that declares no additional routes, so that the service has only the
-   * default routes, {@code POST /{service}/{operation}}.
+   * Returns an instance that declares no routes, so that the service has the default routes, {@code
+   * POST /{service}/{operation}}.
    */
   static <C> IngressRoutes<C> byConvention() {
     return http -> {};

@@ -28,6 +28,10 @@ import org.jetbrains.annotations.ApiStatus;
  * components to headers, cookies or the whole body, passes a path parameter as the entity key, and
  * sets the statuses and headers of responses.
  *
+ * <p>A service that declares a route has only its declared routes, unless you call {@link
+ * #withDefaultRoutes()} or {@link #withGrpcMethods()}. A service that declares none has the default
+ * routes.
+ *
  * <p>Routes are validated when the service is exposed, and all problems are reported in a single
  * {@link RouteException}. Not thread-safe.
  *
@@ -40,7 +44,9 @@ public final class RouteBuilder<C> {
   private final List<Route<C>> routes = new ArrayList<>();
   private final Map<Operation<C>, SseComponents> events = new HashMap<>();
   private final List<ReplyStatus> errorStatuses = new ArrayList<>();
-  private boolean defaultRoutes = true;
+  private final ImplicitEntrances.Selection<C> defaultRoutes = new ImplicitEntrances.Selection<>();
+  private final ImplicitEntrances.Selection<C> grpcMethods = new ImplicitEntrances.Selection<>();
+  private boolean withoutDefaultRoutes;
 
   RouteBuilder(ServiceContract<C> contract, ContractFindings findings) {
     this.contract = contract;
@@ -117,7 +123,7 @@ public final class RouteBuilder<C> {
 
   /**
    * Configures how the elements of a streaming reply are mapped to server-sent events. The mapping
-   * applies to all routes of the operation, including its default route:
+   * applies to all routes of the operation, and does not declare one:
    *
    * <pre>{@code
    * http.get("/orders/{id}/status", Watch.class)
@@ -147,12 +153,67 @@ public final class RouteBuilder<C> {
   }
 
   /**
-   * Removes the routes {@code POST /{service}/{operation}}. An operation without a route is not
-   * served over gRPC either.
+   * Adds the default route {@code POST /{service}/{operation}} and the gRPC method of every
+   * operation, including those without a declared route. {@code MeshClient} calls default routes.
+   *
+   * <p>A default route takes the whole message from the body and returns the whole reply. It is
+   * therefore rejected if a declared route of its operation binds a header or a cookie, omits a
+   * part of the reply, or passes an entity key.
+   */
+  @CanIgnoreReturnValue
+  public RouteBuilder<C> withDefaultRoutes() {
+    defaultRoutes.addAll();
+    return this;
+  }
+
+  /**
+   * Adds the {@linkplain #withDefaultRoutes() default routes} and gRPC methods of the given
+   * operations only.
+   */
+  @CanIgnoreReturnValue
+  @SafeVarargs
+  public final RouteBuilder<C> withDefaultRoutes(
+      Class<? extends C> message, Class<? extends C>... more) {
+    select("withDefaultRoutes", message, defaultRoutes);
+    for (Class<? extends C> each : more) {
+      select("withDefaultRoutes", each, defaultRoutes);
+    }
+    return this;
+  }
+
+  /**
+   * Serves the operations of the declared routes over gRPC too, without adding default routes. The
+   * entity key and the components that a route binds to a header or a cookie are read only from the
+   * metadata. A method is rejected if a route of its operation omits a part of the reply.
+   */
+  @CanIgnoreReturnValue
+  public RouteBuilder<C> withGrpcMethods() {
+    grpcMethods.addAll();
+    return this;
+  }
+
+  /**
+   * Adds the {@linkplain #withGrpcMethods() gRPC methods} of the given operations only. Each needs
+   * a declared route.
+   */
+  @CanIgnoreReturnValue
+  @SafeVarargs
+  public final RouteBuilder<C> withGrpcMethods(
+      Class<? extends C> message, Class<? extends C>... more) {
+    select("withGrpcMethods", message, grpcMethods);
+    for (Class<? extends C> each : more) {
+      select("withGrpcMethods", each, grpcMethods);
+    }
+    return this;
+  }
+
+  /**
+   * Omits the default routes even if no route is declared. This is useful if all routes are
+   * declared conditionally.
    */
   @CanIgnoreReturnValue
   public RouteBuilder<C> withoutDefaultRoutes() {
-    defaultRoutes = false;
+    withoutDefaultRoutes = true;
     return this;
   }
 
@@ -172,8 +233,27 @@ public final class RouteBuilder<C> {
         .ifPresent(routes::add);
   }
 
-  boolean hasDefaultRoutes() {
-    return defaultRoutes;
+  /** Validates and returns the operations that have a default route or a gRPC method. */
+  ImplicitEntrances<C> implicitEntrances() {
+    findings.setLocation("withDefaultRoutes");
+    if (defaultRoutes.isEmpty()) {
+      if (routes.isEmpty() && !withoutDefaultRoutes) {
+        defaultRoutes.addAll();
+      }
+    } else if (withoutDefaultRoutes) {
+      findings.add("withoutDefaultRoutes() is also called", "Keep only one of the calls");
+    } else if (routes.stream().anyMatch(route -> route.request().entityKey().isPresent())) {
+      findings.add(
+          "the routes pass an entity key, but the path of a default route contains none",
+          "Remove withDefaultRoutes(). For gRPC, use withGrpcMethods()");
+    }
+    return ImplicitEntrances.of(contract, routes, defaultRoutes, grpcMethods, findings);
+  }
+
+  private void select(
+      String option, Class<? extends C> message, ImplicitEntrances.Selection<C> selection) {
+    findings.setLocation(option);
+    new RouteBinding<>(contract, findings).findOperation(message).ifPresent(selection::add);
   }
 
   /** Validates and returns the statuses of errors that all routes share. */

@@ -26,7 +26,7 @@ record WorkflowRoutes(Workflow<?> workflow) implements IngressRoutes<Command> {
   @Override
   public void declare(RouteBuilder<Command> http) {
     String instance = "/" + workflow.plan().name() + "/{id}";
-    http.withoutDefaultRoutes()
+    http.withGrpcMethods()
         .put(instance, Start.class, route -> route.body("state").status(202).errorStatus(409))
         .get(instance, GetStatus.class, RouteOptions::notFoundIfEmpty)
         .get(instance + "/result", AwaitResult.class, route -> route.errorStatus(404))

@@ -117,6 +117,10 @@ public final class ResponseContent {
     return kind;
   }
 
+  ValuePath path() {
+    return path;
+  }
+
   public Shape shape() {
     return path.shape();
   }

@@ -65,6 +65,11 @@ public final class ResponseMapping {
     return Optional.ofNullable(body);
   }
 
+  /** Returns the path from the reply to the body, or empty if no option selects a part. */
+  Optional<ValuePath> bodyPath() {
+    return body().map(ResponseContent::path).or(() -> Optional.ofNullable(content));
+  }
+
   /** Returns whether a response header is computed from the reply. */
   public boolean readsReply() {
     return templates().anyMatch(HeaderTemplate::readsReply);

@@ -80,7 +80,8 @@ public final class RouteBinding<C> {
         method, template, contract, operation, query, request, response, declared.operationId());
   }
 
-  Optional<Operation<C>> findOperation(Class<? extends C> message) {
+  /** Returns the operation of a message, and adds a finding if it cannot have a route. */
+  public Optional<Operation<C>> findOperation(Class<? extends C> message) {
     Optional<Operation<C>> operation =
         contract.operations().stream().filter(o -> o.messageType() == message).findFirst();
     if (operation.isEmpty()) {

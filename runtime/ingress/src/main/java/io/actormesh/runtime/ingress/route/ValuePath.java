@@ -83,6 +83,20 @@ final class ValuePath {
     return shape;
   }
 
+  /** Returns the paths of the reply's fields that branch off this path, such as {@code user.id}. */
+  List<String> siblings() {
+    List<String> siblings = new ArrayList<>();
+    StringBuilder prefix = new StringBuilder();
+    for (Step step : steps) {
+      String selected = step.field().javaName();
+      names(step.owner()).stream()
+          .filter(name -> !name.equals(selected))
+          .forEach(name -> siblings.add(prefix + name));
+      prefix.append(selected).append('.');
+    }
+    return siblings;
+  }
+
   /** Returns the value, or null if the path contains a null or an empty {@code Optional}. */
   @Nullable Object get(@Nullable Object root) {
     Object value = unwrap(root);
