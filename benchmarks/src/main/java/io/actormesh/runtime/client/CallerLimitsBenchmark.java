@@ -1,5 +1,6 @@
 package io.actormesh.runtime.client;
 
+import java.util.List;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.Priority;
@@ -91,9 +92,7 @@ public class CallerLimitsBenchmark {
             null,
             group -> false,
             new OperationKey("till", operation.name(), "cbor", operation.schema(), false),
-            null,
-            null,
-            limits,
+            null, null, List.of(), limits,
             limits.newOverloadTracker(),
             null,
             null,

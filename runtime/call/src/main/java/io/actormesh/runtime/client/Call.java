@@ -1,5 +1,6 @@
 package io.actormesh.runtime.client;
 
+import java.util.List;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.actormesh.router.CallAttribute;
 import io.actormesh.router.Endpoint;
@@ -296,6 +297,11 @@ public final class Call<C> implements LimitedCall, Work, Claimant {
   @Override
   public @Nullable String route() {
     return route;
+  }
+
+  @Override
+  public List<String> operationRoutes() {
+    return target.ingressRoutes();
   }
 
   @Override

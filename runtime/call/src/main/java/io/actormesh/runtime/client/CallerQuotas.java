@@ -66,7 +66,7 @@ final class CallerQuotas {
     List<Limit> limits = limits(rules);
     for (int i = 0; i < limits.size(); i++) {
       Limit limit = limits.get(i);
-      if (limit.rule.matches(call, call.route())
+      if (limit.rule.matches(call, call.route(), call.operationRoutes())
           && limit.quota.tryAcquire(limit.key(call), Work.ONE, call.admittedNanos())
               instanceof Refused rejection
           && CallerLimits.recordRejection(limit.stats, call, settings)) {
@@ -79,7 +79,7 @@ final class CallerQuotas {
 
   private static void refund(LimitedCall call, List<Limit> acquired) {
     for (Limit limit : acquired) {
-      if (limit.rule.matches(call, call.route())) {
+      if (limit.rule.matches(call, call.route(), call.operationRoutes())) {
         limit.quota.refund(limit.key(call), Work.ONE, call.admittedNanos());
       }
     }

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.client;
 
+import java.util.List;
 import io.actormesh.router.resilience.RetryBudget;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.client.diagnostics.CallStats;
@@ -219,8 +220,7 @@ public abstract class DestinationCalls<M, R> {
         environment.node().groups(),
         new OperationKey(service(), operation, "", "", false),
         null,
-        destination.route(),
-        bulkhead.limits(),
+        destination.route(), List.of(), bulkhead.limits(),
         overload,
         bulkhead.retries(),
         bulkhead.waiting(),

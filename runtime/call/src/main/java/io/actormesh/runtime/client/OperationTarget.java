@@ -1,5 +1,6 @@
 package io.actormesh.runtime.client;
 
+import java.util.List;
 import static java.util.Objects.requireNonNull;
 
 import io.actormesh.router.cluster.ServiceRoute;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param fields the accessor for the message fields that policies refer to
  * @param groups tests whether this node belongs to a group that a policy names
  * @param key the identifier of the operation on a link, with the codec that every endpoint reads
+ * @param ingressRoutes the operation's routes on this node's ingress, which limits can name
  * @param limits the limits that this node applies to its calls to the service
  * @param overload the overload level reported in the operation's replies
  * @param retries this node's retry budget for the service
@@ -37,8 +39,7 @@ public record OperationTarget<C>(
     Predicate<String> groups,
     OperationKey key,
     @Nullable WireFormats<C> wireFormats,
-    ServiceRoute route,
-    CallerLimits limits,
+    ServiceRoute route, List<String> ingressRoutes, CallerLimits limits,
     RemoteAdmissionLevel overload,
     RetryBudget retries,
     WaitingCalls waiting,
@@ -55,8 +56,7 @@ public record OperationTarget<C>(
       Predicate<String> groups,
       OperationKey key,
       WireFormats<C> formats,
-      ServiceRoute route,
-      CallerLimits limits,
+      ServiceRoute route, List<String> ingressRoutes, CallerLimits limits,
       RemoteAdmissionLevel overload,
       RetryBudget retries,
       WaitingCalls waiting,
@@ -69,8 +69,7 @@ public record OperationTarget<C>(
         groups,
         key,
         formats,
-        route,
-        limits,
+        route, ingressRoutes, limits,
         overload,
         retries,
         waiting,

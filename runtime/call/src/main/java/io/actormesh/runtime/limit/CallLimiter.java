@@ -66,7 +66,7 @@ public final class CallLimiter {
   }
 
   private boolean appliesTo(CallLimit limit, LimitedCall call) {
-    return limit.at() == at && limit.matches(call, call.route());
+    return limit.at() == at && limit.matches(call, call.route(), call.operationRoutes());
   }
 
   /**

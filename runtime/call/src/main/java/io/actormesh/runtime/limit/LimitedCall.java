@@ -1,5 +1,6 @@
 package io.actormesh.runtime.limit;
 
+import java.util.List;
 import io.actormesh.router.RoutedCall;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.throttle.Work;
@@ -21,6 +22,11 @@ public interface LimitedCall extends RoutedCall, Work {
    */
   default @Nullable String route() {
     return null;
+  }
+
+  /** Returns all routes that the call's operation has on this node's ingress. */
+  default List<String> operationRoutes() {
+    return List.of();
   }
 
   /** Returns the time at which the call was admitted, in nanoseconds. */

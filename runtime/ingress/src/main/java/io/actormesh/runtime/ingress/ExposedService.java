@@ -170,6 +170,15 @@ public final class ExposedService<C> {
     return routes.stream().map(Route::label).toList();
   }
 
+  /** Returns the routes in the form of {@link #describe}, by the name of their operation. */
+  public Map<String, List<String>> routesByOperation() {
+    return routes.stream()
+        .collect(
+            Collectors.groupingBy(
+                route -> route.operation().name(),
+                Collectors.mapping(Route::label, Collectors.toUnmodifiableList())));
+  }
+
   public List<Route<C>> routes() {
     return routes;
   }

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.node;
 
+import java.util.Map;
 import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.SuppressForbidden;
@@ -50,7 +51,7 @@ record DeclaredHandlers(List<Entry> entries) {
   /** Checks the routes, and the rules of the policy that limits them. */
   void check(List<ExposedService<?>> exposed, ConfiguredPolicies policies, Findings findings) {
     HandlerDeclarations.checkConflicts(entries.stream().map(Entry::route).toList(), exposed);
-    policies.exposes(HandlerAdmission.POLICY, labels());
+    policies.exposes(HandlerAdmission.POLICY, Map.of(), labels());
     policies.register(HandlerAdmission.POLICY, List.of(), field -> false, findings);
   }
 

@@ -110,10 +110,10 @@ record NodePlan(
     for (ExposedService<?> exposedService : exposed) {
       contracts.put(exposedService.contract().name(), exposedService.contract());
       if (settings.ingress().port().isPresent()) {
-        List<String> routes = new ArrayList<>(exposedService.describe());
-        // Any handler can call the service.
-        routes.addAll(applicationConfig.http.handlerLabels());
-        policies.exposes(exposedService.contract().name(), routes);
+        policies.exposes(
+            exposedService.contract().name(),
+            exposedService.routesByOperation(),
+            applicationConfig.http.handlerLabels());
       }
     }
     contracts.values().forEach(contract -> register(contract, policies, findings));

@@ -77,14 +77,26 @@ final class CallMatches {
   }
 
   /**
-   * Returns whether a call's ingress route matches {@code routes}. The route is {@code null} if the
-   * call did not arrive through an ingress.
+   * Returns whether a call matches a condition on the route. A route stands for its operation, so
+   * that a client cannot evade a limit through another entrance of the ingress.
+   *
+   * @param route the route that received the call, or null if it did not arrive through an ingress
+   * @param operationRoutes the routes of the call's operation
    */
-  static boolean matchesRoute(@Nullable String route, Set<String> routes) {
-    return routes.isEmpty()
-        || (route == null
-            ? routes.contains("")
-            : routes.contains(route) || routes.contains(CallMatch.PRESENT));
+  static boolean matchesRoute(
+      @Nullable String route, List<String> operationRoutes, Set<String> routes) {
+    if (routes.isEmpty()) {
+      return true;
+    }
+    if (route == null) {
+      return routes.contains("");
+    }
+    for (int i = 0; i < operationRoutes.size(); i++) {
+      if (routes.contains(operationRoutes.get(i))) {
+        return true;
+      }
+    }
+    return routes.contains(route) || routes.contains(CallMatch.PRESENT);
   }
 
   /**

@@ -166,10 +166,17 @@ public final class ConfiguredPolicies implements Policies {
    * Declares the routes through which this node's ingress exposes a service. Must be called before
    * {@link #register}, which reports rules that refer to other routes.
    *
-   * @param routes the routes, such as {@code GET /orders/{id}}
+   * @param operations the routes of each operation, such as {@code GET /orders/{id}}
+   * @param handlers the routes of the plain handlers, which can call any operation
    */
-  public synchronized void exposes(String service, Collection<String> routes) {
-    entry(service).setRoutes(Set.copyOf(routes));
+  public synchronized void exposes(
+      String service, Map<String, List<String>> operations, Collection<String> handlers) {
+    entry(service).setRoutes(operations, handlers);
+  }
+
+  @Override
+  public List<String> routesOf(String service, String operation) {
+    return entry(service).routesOf(operation);
   }
 
   /**

@@ -1,5 +1,7 @@
 package io.actormesh.runtime.policy;
 
+import java.util.Collection;
+import java.util.HashSet;
 import io.actormesh.runtime.config.Finding;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +29,7 @@ final class KnownService {
 
   private Predicate<String> fields = path -> true;
   private Set<String> routes = Set.of();
+  private volatile Map<String, List<String>> operationRoutes = Map.of();
 
   /** Resolves the policy of an external service, or null for a mesh service. */
   private @Nullable Function<PolicyConfig, ResolvedPolicy> externalResolver;
@@ -59,8 +62,15 @@ final class KnownService {
     return externalResolver != null;
   }
 
-  void setRoutes(Set<String> exposed) {
-    routes = exposed;
+  List<String> routesOf(String operation) {
+    return operationRoutes.getOrDefault(operation, List.of());
+  }
+
+  void setRoutes(Map<String, List<String>> operations, Collection<String> handlers) {
+    Set<String> all = new HashSet<>(handlers);
+    operations.values().forEach(all::addAll);
+    routes = Set.copyOf(all);
+    operationRoutes = Map.copyOf(operations);
   }
 
   void register(

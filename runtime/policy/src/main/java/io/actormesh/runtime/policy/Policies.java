@@ -1,5 +1,6 @@
 package io.actormesh.runtime.policy;
 
+import java.util.List;
 import io.actormesh.runtime.contract.ServiceContract;
 
 /** Provides the published policies to the call path. Thread-safe. */
@@ -10,6 +11,14 @@ public interface Policies {
    * {@link PublishedPolicy#current()} is a single volatile read.
    */
   PublishedPolicy of(String service);
+
+  /**
+   * Returns the routes of an operation on this node's ingress, such as {@code GET /orders/{id}}.
+   * They do not change after the node has started.
+   */
+  default List<String> routesOf(String service, String operation) {
+    return List.of();
+  }
 
   /** Applies the defaults of a contract for which this node has created a client. */
   default void registerClient(ServiceContract<?> contract) {}

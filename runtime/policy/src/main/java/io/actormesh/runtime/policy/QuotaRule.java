@@ -1,5 +1,6 @@
 package io.actormesh.runtime.policy;
 
+import java.util.List;
 import io.actormesh.router.CallAttribute;
 import io.actormesh.router.RoutedCall;
 import io.actormesh.router.traffic.CallMatch;
@@ -14,8 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the name of the quota in error messages and metrics, unique within its service
  * @param when the conditions that a call must match
- * @param routes the ingress routes that a call must have arrived through, such as {@code GET
- *     /orders/{id}}; an empty set matches all calls
+ * @param routes the ingress routes, such as {@code GET /orders/{id}}, whose operations are limited on every entrance of the ingress; an empty set matches all calls
  * @param key the attribute that groups calls, with the quota applying to each group separately; if
  *     empty, all calls share the quota
  * @param rate the number of calls per second and the burst size
@@ -31,8 +31,8 @@ public record QuotaRule(
    * Returns whether this quota applies to the given call. The route is {@code null} if the call did
    * not arrive through an ingress.
    */
-  public boolean matches(RoutedCall call, @Nullable String route) {
-    return CallMatches.matchesRoute(route, routes) && when.matches(call);
+  public boolean matches(RoutedCall call, @Nullable String route, List<String> operationRoutes) {
+ return CallMatches.matchesRoute(route, operationRoutes, routes) && when.matches(call);
   }
 
   /** Returns the call attributes that this quota reads. */

@@ -47,7 +47,7 @@ class CallLimitsTest {
     ConfiguredPolicies read =
         ConfiguredPolicies.load(
             policies.withFallback(ConfigFactory.parseResources("reference.conf")).resolve());
-    read.exposes("shop", Set.of("GET /search", "POST /shop/export"));
+    read.exposes("shop", Map.of(), Set.of("GET /search", "POST /shop/export"));
     read.register(
         "shop",
         List.of(OperationDefaults.of("shop", "export"), OperationDefaults.of("shop", "search")));
