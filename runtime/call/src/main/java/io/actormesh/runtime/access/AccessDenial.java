@@ -16,12 +16,20 @@ final class AccessDenial {
   private static final Logger LOG = LoggerFactory.getLogger(AccessDenial.class);
 
   private final Refusal refusal;
+  private final String explanation;
   private final boolean dryRun;
   private final Runnable counter;
   private final AtomicBoolean logged = new AtomicBoolean();
 
-  AccessDenial(String reason, boolean dryRun, Runnable counter) {
-    this.refusal = Refusal.of(RefusalReason.FORBIDDEN, reason);
+  /**
+   * Creates a denial.
+   *
+   * @param message the text that the caller receives
+   * @param explanation the text that is logged
+   */
+  AccessDenial(String message, String explanation, boolean dryRun, Runnable counter) {
+    this.refusal = Refusal.of(RefusalReason.FORBIDDEN, message);
+    this.explanation = explanation;
     this.dryRun = dryRun;
     this.counter = counter;
   }
@@ -34,7 +42,7 @@ final class AccessDenial {
       LOG.warn(
           "{}{}",
           dryRun ? "Dry run (access.dry-run), the call would be denied: " : "",
-          refusal.detail());
+          explanation);
     }
     return dryRun ? null : refusal;
   }

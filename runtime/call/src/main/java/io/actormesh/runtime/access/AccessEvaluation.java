@@ -5,28 +5,28 @@ import io.actormesh.runtime.access.CallerDecision.Step;
 import io.actormesh.runtime.call.MeshCaller;
 import io.actormesh.runtime.link.CallingNode;
 import io.actormesh.runtime.policy.AccessPolicy;
-import io.actormesh.runtime.policy.AccessRule;
 import io.actormesh.runtime.policy.CallerPattern;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /** Evaluates the access rules of a policy for a caller. */
 final class AccessEvaluation {
 
   private final AccessGate gate;
-  private final AccessTarget target;
+
   private final String service;
   private final String operation;
   private final AccessPolicy policy;
+  private final OperationRules rules;
 
   AccessEvaluation(AccessGate gate, AccessTarget target, AccessPolicy policy) {
     this.gate = gate;
-    this.target = target;
+
     this.service = target.service();
     this.operation = target.operation();
     this.policy = policy;
+    this.rules = new OperationRules(target, policy, gate.secured());
   }
 
   /**
@@ -45,11 +45,7 @@ final class AccessEvaluation {
       return new CallerDecision(List.of(new Step(List.of(), denial)));
     }
     List<Step> steps = new ArrayList<>();
-    for (int i = 0; i < policy.rules().size(); i++) {
-      AccessRule rule = policy.rules().get(i);
-      if (!target.isSelectedBy(rule)) {
-        continue;
-      }
+    for (OperationRules.Rule rule : rules.rules()) {
       boolean matched =
           rule.callers().stream()
               .filter(pattern -> !rule.allow() || isNodeNameAuthorized(pattern, node))
@@ -60,7 +56,8 @@ final class AccessEvaluation {
               ? List.of()
               : rule.callers().stream().filter(AccessEvaluation::isIdentityPattern).toList();
       if (matched || !identities.isEmpty()) {
-        String reason = "denied by rule " + (i + 1) + " of access.rules in the service's policy.";
+        String reason =
+            "denied by rule " + rule.number() + " of access.rules in the service's policy.";
         steps.add(
             new Step(identities, rule.allow() ? null : denial(messagePrefix + reason, caller)));
       }
@@ -68,10 +65,26 @@ final class AccessEvaluation {
         return new CallerDecision(steps);
       }
     }
-    steps.add(
-        new Step(
-            List.of(), defaultDenial(messagePrefix, caller, callerIsNode ? "node:" : "service:")));
+    AccessDenial unmatched =
+        rules
+            .unmatchedDenial(caller)
+            .map(reason -> unmatchedDenial(messagePrefix, reason, caller, callerIsNode))
+            .orElse(null);
+    steps.add(new Step(List.of(), unmatched));
     return new CallerDecision(steps);
+  }
+
+  /**
+   * Returns whether a service on a node can make an anonymous call, assuming that the node has any
+   * certificate that a rule requires.
+   */
+  boolean mayAllowService(CallingNode node, String caller, Predicate<String> groups) {
+    return rules.mayAllow(
+        caller,
+        pattern ->
+            pattern.kind() == CallerPattern.Kind.ANONYMOUS
+                || matches(pattern, node, caller, groups),
+        pattern -> pattern.kind() == CallerPattern.Kind.CERTIFICATE);
   }
 
   /** Returns whether the node's certificate authorizes it to call as {@code caller}. */
@@ -106,37 +119,46 @@ final class AccessEvaluation {
   }
 
   /**
-   * Returns the denial that applies when no rule matches, or {@code null} if the call is allowed.
-   * Three kinds of callers are exempt from {@code access.default}: ingresses, which have separate
-   * access rules; mirrored calls, whose originals were already admitted; and a service that calls
-   * itself, for example to deliver reminders.
+   * Returns the denial of a caller that matches no rule, with the rule that would allow it. An HTTP
+   * client sees the failure of an ingress's call, so only the log explains the policy in that case.
    */
-  private @Nullable AccessDenial defaultDenial(String messagePrefix, String caller, String kind) {
-    if (!policy.otherwise().denies(gate.prod())
-        || MeshCaller.isBuiltIn(caller)
-        || caller.equals(service)) {
-      return null;
-    }
-    String setting =
-        policy.otherwise() == AccessPolicy.Otherwise.DENY
-            ? "deny"
-            : "auto, which denies calls in the prod profile";
-    String reason =
-        "no rule in the service's access.rules allows the call, and access.default is "
-            + setting
-            + ". To allow the call, add { allow = [\""
-            + (MeshCaller.isRemote(caller)
-                ? "cluster:" + MeshCaller.remotePath(caller)
-                : kind + caller)
-            + "\"], operations = ["
-            + (target.kind() == AccessTarget.Kind.STORED_DATA ? '"' + operation + '"' : operation)
-            + "] } to access.rules.";
-    return denial(messagePrefix + reason, caller);
+  private AccessDenial unmatchedDenial(
+      String messagePrefix, String reason, String caller, boolean callerIsNode) {
+    String explanation =
+        messagePrefix
+            + reason
+            + ". To allow the call, add { allow = ["
+            + patternOf(caller, callerIsNode)
+            + "], operations = ["
+            + (operation.contains(".") ? '"' + operation + '"' : operation)
+            + "] } to access.rules."
+            + (rules.isExclusive()
+                ? ""
+                : " That rule excludes all other callers, also the ingress.");
+    String message =
+        MeshCaller.isIngress(caller)
+            ? messagePrefix + "denied by the service's policy. See the serving node's log."
+            : explanation;
+    return denial(message, explanation, caller);
   }
 
-  private AccessDenial denial(String reason, String caller) {
-    return new AccessDenial(
-        reason, policy.dryRun(), gate.denials().of(service, operation, caller, policy.dryRun()));
+  private static String patternOf(String caller, boolean callerIsNode) {
+    if (MeshCaller.isIngress(caller)) {
+      return "ingress";
+    }
+    if (MeshCaller.isRemote(caller)) {
+      return "\"cluster:" + MeshCaller.remotePath(caller) + '"';
+    }
+    return (callerIsNode ? "\"node:" : "\"service:") + caller + '"';
+  }
+
+  private AccessDenial denial(String message, String caller) {
+    return denial(message, message, caller);
+  }
+
+  private AccessDenial denial(String message, String explanation, String caller) {
+    Runnable counter = gate.denials().of(service, operation, caller, policy.dryRun());
+    return new AccessDenial(message, explanation, policy.dryRun(), counter);
   }
 
   private static boolean isIdentityPattern(CallerPattern pattern) {

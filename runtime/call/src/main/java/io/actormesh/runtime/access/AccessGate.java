@@ -11,24 +11,25 @@ import java.util.function.Supplier;
  * Immutable.
  *
  * @param selfSupplier supplies the identity of this node, which changes when its certificate does
- * @param prod whether the node runs with the {@code prod} profile
+ * @param secured whether the node runs with the {@code prod} profile or its mesh extends beyond
+ *     loopback
  * @param groups returns a predicate for the groups that a node belongs to, or empty if they are not
  *     yet known
  * @param denials the counters of denied calls
  */
 public record AccessGate(
     Supplier<CallingNode> selfSupplier,
-    boolean prod,
+    boolean secured,
     Function<CallingNode, Optional<Predicate<String>>> groups,
     Denials denials) {
 
   /** Creates a gate for a node whose certificate never changes. */
   public AccessGate(
       CallingNode self,
-      boolean prod,
+      boolean secured,
       Function<CallingNode, Optional<Predicate<String>>> groups,
       Denials denials) {
-    this(() -> self, prod, groups, denials);
+    this(() -> self, secured, groups, denials);
   }
 
   /** Returns this node as a caller, with the identity from its current certificate. */
@@ -48,7 +49,7 @@ public record AccessGate(
     Runnable of(String service, String operation, String caller, boolean dryRun);
   }
 
-  /** A gate for nodes that have no groups or metrics and do not use the {@code prod} profile. */
+  /** A gate for nodes that have no groups or metrics and are not secured. */
   public static final AccessGate OPEN =
       new AccessGate(
           new CallingNode("", "", 0),

@@ -1,9 +1,11 @@
 package io.actormesh.runtime.access;
 
+import io.actormesh.runtime.call.MeshCaller;
 import io.actormesh.runtime.link.CallingNode;
 import io.actormesh.runtime.link.InboundCall;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.policy.AccessPolicy;
+import io.actormesh.runtime.policy.CallerPattern.Kind;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -49,7 +51,10 @@ public final class OperationAccess {
   @Nullable Refusal refusal(
       AccessPolicy policy, @Nullable CallingNode node, String caller, @Nullable String identity) {
     boolean trusted = node == null || !node.identity().limited();
-    if (trusted && policy.rules().isEmpty() && !policy.otherwise().denies(gate.prod())) {
+    if (trusted
+        && policy.rules().isEmpty()
+        && !policy.otherwise().denies(gate.secured())
+        && target.kind() != AccessTarget.Kind.STORED_DATA) {
       return null;
     }
     return decisionFor(policy, node, caller).check(identity);
@@ -58,7 +63,7 @@ public final class OperationAccess {
   /**
    * Returns the rejection for a call from this node to an external service or another cluster, or
    * {@code null} if the call is allowed. Unlike a hosted service, such a target without rules is
-   * open in the {@code prod} profile, because it authorizes its callers itself.
+   * open on a secured node, because it authorizes its callers itself.
    */
   public @Nullable Refusal externalRefusal(
       AccessPolicy policy, String caller, @Nullable String identity) {
@@ -66,6 +71,25 @@ public final class OperationAccess {
       return null;
     }
     return decisionFor(policy, null, caller).check(identity);
+  }
+
+  /**
+   * Returns whether the policy allows an anonymous call from a service on another node, without
+   * counting a denial. That node's certificate is unknown, so {@code certificate:} patterns are
+   * assumed to allow it. The result is not cached.
+   */
+  public boolean mayAllowService(AccessPolicy policy, CallingNode node, String service) {
+    return new AccessEvaluation(gate, target, policy)
+        .mayAllowService(node, service, gate.groups().apply(node).orElse(group -> false));
+  }
+
+  /** Returns whether the policy can allow a call from an ingress, for some user and node. */
+  public boolean mayAllowIngress(AccessPolicy policy) {
+    return new OperationRules(target, policy, gate.secured())
+        .mayAllow(
+            MeshCaller.ingress(""),
+            pattern -> pattern.kind() == Kind.ANYONE || pattern.kind() == Kind.INGRESS,
+            pattern -> pattern.kind() != Kind.SERVICE && pattern.kind() != Kind.CLUSTER);
   }
 
   // Policies are compared by identity, so a newly published policy invalidates the cache.

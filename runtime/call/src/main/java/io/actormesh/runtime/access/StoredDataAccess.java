@@ -4,7 +4,6 @@ import io.actormesh.membership.tls.PeerIdentity;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.link.CallingNode;
 import io.actormesh.runtime.link.Refusal;
-import io.actormesh.runtime.policy.AccessPolicy;
 import io.actormesh.runtime.policy.Policies;
 import java.util.Map;
 import java.util.Set;
@@ -39,9 +38,7 @@ public final class StoredDataAccess {
    * Returns the reason why a request is denied, or null. A service can always access its own data.
    */
   public @Nullable String denial(String service, String operation, CallOrigin origin) {
-    AccessPolicy policy = policies.of(service).current().access();
-    boolean deniesByDefault = policy.otherwise().denies(gate.prod());
-    if ((policy.rules().isEmpty() && !deniesByDefault) || origin.caller().equals(service)) {
+    if (origin.caller().equals(service)) {
       return null;
     }
     if (identities.size() > MAX_CERTIFICATES) {
@@ -58,7 +55,8 @@ public final class StoredDataAccess {
             .computeIfAbsent(
                 new AccessTarget(service, operation, AccessTarget.Kind.STORED_DATA),
                 target -> new OperationAccess(gate, target))
-            .refusal(policy, node, origin.caller(), origin.identity());
+            .refusal(
+                policies.of(service).current().access(), node, origin.caller(), origin.identity());
     return refusal == null ? null : refusal.detail();
   }
 }

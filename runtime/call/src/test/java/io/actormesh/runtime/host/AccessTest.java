@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.membership.tls.PeerIdentity;
 import io.actormesh.runtime.access.AccessGate;
+import io.actormesh.runtime.access.StoredDataAccess;
 import io.actormesh.runtime.config.ConfigurationException;
 import io.actormesh.runtime.link.CallingNode;
 import io.actormesh.runtime.link.Refusal;
@@ -17,6 +18,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -49,15 +53,18 @@ class AccessTest {
           checkout,       inner-1, ann, say,   allowed
           checkout,       inner-1, eve, say,   rule 1
           checkout,       inner-1, ann, check, allowed
-          checkout,       inner-1,    , check, access.default
+          checkout,       inner-1,    , check, only to other callers
           checkout,       inner-1,    , note,  allowed
           checkout,       edge-1,     , check, allowed
           reports,        edge-1,  ann, check, rule 3
           reports,        edge-1,  eve, check, rule 1
-          other,          inner-1, ann, say,   access.default
+          other,          inner-1, ann, say,   only to other callers
+          other,          inner-1, ann, ping,  access.default is deny
           probe,          inner-1,    , say,   allowed
           inner-1,        inner-1, ann, say,   'allow = ["node:inner-1"], operations = [say]'
-          ingress@edge-1, edge-1,     , say,   allowed
+          ingress@edge-1, edge-1,     , say,   denied by the service
+          ingress@edge-1, edge-1,     , ping,  denied by the service
+          mirror@edge-1,  edge-1,     , say,   allowed
           ingress@edge-1, edge-1,  eve, say,   rule 1
           """)
   void firstMatchingRuleDecides(
@@ -74,7 +81,7 @@ class AccessTest {
   }
 
   @Test
-  void unmatchedCallIsDeniedByDefaultOnlyInProd() {
+  void unmatchedCallIsDeniedByDefaultOnlyOnSecuredNode() {
     AccessPolicy policy = access("");
     FakeCall call = call("checkout", INNER, null);
     assertThat(gate(false).of("probe", "say").refusal(policy, call)).isNull();
@@ -87,6 +94,68 @@ class AccessTest {
             "prod profile",
             "{ allow = [\"service:checkout\"], operations = [say] }");
     assertThat(gate(true).of("probe", "say").refusal(access("default = allow"), call)).isNull();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {allow=["service:a"]}                                                    | a
+          {allow=["service:a"]}, {allow=[ingress]}                                 | a ingress@n
+          {allow=["service:a"], operations=[note]}                                 | a b ingress@n
+          {deny=["service:a"]}                                                     | b ingress@n
+          {allow=[anyone]}, {allow=["service:a"], operations=[say]}                | a
+          {allow=["service:a"], operations=["s*"]}, {allow=[authenticated]}        | a
+          {allow=["identity:*"], operations=["s*"]}, {allow=[ingress], operations=[say]} | ingress@n
+          {allow=["service:b"]}, {allow=["service:a"], operations=[say]}           | a b
+          {allow=["service:a"]}, {allow=[anyone], operations=[say]}                | a b ingress@n
+          """)
+  void allowRuleExcludesOtherCallersWhateverTheDefault(String rules, String allowed) {
+    AccessPolicy policy = access("default = allow, rules = [" + rules + "]");
+    var say = gate(false).of("probe", "say");
+    assertThat(List.of("a", "b", "ingress@n"))
+        .filteredOn(caller -> say.refusal(policy, call(caller, INNER, "ann")) == null)
+        .containsExactly(allowed.split(" "));
+    assertThat(say.mayAllowIngress(policy)).isEqualTo(allowed.contains("ingress"));
+    assertThat(say.mayAllowService(policy, INNER, "b")).isEqualTo(allowed.contains("b"));
+    assertThat(say.refusal(policy, call("probe", INNER, null))).isNull();
+  }
+
+  @Test
+  void onlyExplicitDefaultDeniesIngress() {
+    FakeCall call = call("ingress@edge-1", EDGE, null);
+    assertThat(gate(true).of("probe", "say").refusal(access(""), call)).isNull();
+    assertThat(gate(false).of("probe", "say").refusal(access("default = deny"), call))
+        .extracting(Refusal::detail)
+        .asString()
+        .contains("is not allowed to call probe/say")
+        .doesNotContain("access.default", "allow =");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          false | rules = []                                                      | a ingress@n
+          true  | rules = []                                                      | ''
+          true  | default = allow                                                 | ''
+          false | default = deny                                                  | ''
+          false | rules = [{allow=[ingress, "service:a"]}]                        | ''
+          false | rules = [{allow=[anyone], operations=["*", "entities*"]}]       | ''
+          false | rules = [{deny=["service:a"]}]                                  | ingress@n
+          true  | rules = [{allow=["service:a"], operations=["entities.*"]}]      | a
+          true  | rules = [{allow=["service:a"], operations=["entities.manage"]}] | ''
+          true  | rules = [{deny=[ingress]}, {allow=[anyone], operations=["entities.read"]}] | a
+          """)
+  void storedDataIsGrantedOnlyByName(boolean secured, String access, String allowed) {
+    StoredDataAccess data = new StoredDataAccess(gate(secured), policies(access));
+    Predicate<String> mayRead =
+        caller -> data.denial("probe", "entities.read", data.origin(caller, null)) == null;
+    assertThat(Stream.of("a", "ingress@n").filter(mayRead).collect(Collectors.joining(" ")))
+        .isEqualTo(allowed);
+    assertThat(mayRead).accepts("probe");
   }
 
   @Test
@@ -121,12 +190,12 @@ class AccessTest {
     AccessPolicy byCertificate =
         access("default = deny, rules = [{ allow = [\"certificate:spiffe://shop/*\"] }]");
     assertThat(refusal(byCertificate, "desk-1", desk)).isEmpty();
-    assertThat(refusal(byCertificate, "desk-1", INNER)).contains("access.default");
+    assertThat(refusal(byCertificate, "desk-1", INNER)).contains("only to other callers");
 
     AccessPolicy byNode = access("default = deny, rules = [{ allow = [\"node:inner-*\"] }]");
     assertThat(refusal(byNode, "checkout", INNER)).isEmpty();
     assertThat(refusal(byNode, "checkout", certifiedNode("inner-1", List.of("checkout"), false)))
-        .contains("access.default");
+        .contains("only to other callers");
   }
 
   private String refusal(AccessPolicy policy, String caller, CallingNode node) {
@@ -189,10 +258,10 @@ class AccessTest {
     assertThat(exception.getMessage()).contains(text);
   }
 
-  private AccessGate gate(boolean prod) {
+  private AccessGate gate(boolean secured) {
     return new AccessGate(
         new CallingNode("self", "10.0.0.3:7355", 1),
-        prod,
+        secured,
         node -> Optional.of(group -> group.equals("edge") && node.equals(EDGE)),
         (service, operation, caller, dryRun) ->
             () -> denied.add(service + "/" + operation + " by " + caller + " " + dryRun));
@@ -207,12 +276,13 @@ class AccessTest {
   }
 
   private static AccessPolicy access(String access) {
+    return policies(access).of("probe").current().access();
+  }
+
+  private static ConfiguredPolicies policies(String access) {
     String text = "groups.edge { zone = edge }, services.probe.access {\n" + access + "\n}";
     return ConfiguredPolicies.load(
-            ConfigFactory.parseString("actormesh {\n" + text + "\n}")
-                .withFallback(ConfigFactory.load()))
-        .of("probe")
-        .current()
-        .access();
+        ConfigFactory.parseString("actormesh {\n" + text + "\n}")
+            .withFallback(ConfigFactory.load()));
   }
 }

@@ -36,10 +36,19 @@ class ExternalAccessTest {
   }
 
   @Test
-  void serviceWithoutOwnRulesIsOpen() {
+  void serviceWithoutRulesIsOpen() {
     assertThat(allows("", "shop")).isTrue();
-    assertThat(allows("default.access { default = deny, rules = [{ deny = [anyone] }] }", "shop"))
-        .isTrue();
+    assertThat(allows("", "ingress@n1")).isTrue();
+  }
+
+  @Test
+  void accessSettingsOfDefaultPolicyApply() {
+    assertThat(allows("default.access.default = deny", "shop")).isFalse();
+    assertThat(allows("default.access.default = deny", "ingress@n1")).isFalse();
+    String rules = "default.access.rules = [{ deny = [\"service:shop\"] }]";
+    assertThat(allows(rules, "shop")).isFalse();
+    assertThat(allows(rules, "ingress@n1")).isTrue();
+    assertThat(allows(rules + ", billing.access.rules = []", "shop")).isTrue();
   }
 
   @Test

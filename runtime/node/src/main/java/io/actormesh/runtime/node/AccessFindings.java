@@ -1,44 +1,119 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.runtime.access.AccessGate;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.Findings;
-import io.actormesh.runtime.config.NodeSettings;
+import io.actormesh.runtime.ingress.ExposedService;
+import io.actormesh.runtime.ingress.route.Route;
 import io.actormesh.runtime.policy.AccessPolicy;
 import io.actormesh.runtime.policy.AccessPolicy.Otherwise;
+import io.actormesh.runtime.policy.AccessRule;
 import io.actormesh.runtime.policy.ConfiguredPolicies;
 import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
 
-/**
- * A startup check that warns if the access policy blocks all calls to a service from other
- * services.
- */
+/** The startup checks of the services' configured access policies. */
 final class AccessFindings {
 
   private AccessFindings() {}
 
+  static void check(NodePlan plan, Findings findings) {
+    checkHosted(plan.settings().secured(), plan.declaredNames(), plan.policies(), findings);
+    if (plan.settings().ingress().port().isPresent()) {
+      checkExposed(plan, findings);
+      checkProxied(plan, findings);
+    }
+  }
+
   /**
-   * Adds a warning for each service that has no access rules in the {@code prod} profile, which
-   * denies calls by default. Setting {@code access.default = deny} explicitly suppresses the
-   * warning.
+   * Rejects deny rules that never apply. On a secured node, also warns about each service that no
+   * other service can call, unless it sets {@code access.default = deny} explicitly.
    */
-  static void check(
-      NodeSettings.Profile profile,
+  static void checkHosted(
+      boolean secured,
       Collection<String> services,
       ConfiguredPolicies policies,
       Findings findings) {
     for (String service : services) {
       AccessPolicy access = policies.of(service).current().access();
+      checkShadowedDenials(service, access, findings);
       boolean unconfigured = access.otherwise() == Otherwise.AUTO && access.rules().isEmpty();
-      if (profile == NodeSettings.Profile.PROD && unconfigured && !access.dryRun()) {
+      if (secured && unconfigured && !access.dryRun()) {
         findings.add(
             Finding.warning(
-                "actormesh.services." + service + ".access.rules",
+                rulesOf(service),
                 "",
-                "no other service can call this service, because the prod profile denies calls that"
-                    + " no rule allows",
-                "List the allowed callers, such as [{ allow = [\"service:checkout\"] }], or set"
-                    + " access.default"));
+                "no other service can call this service, because the prod profile and a mesh beyond"
+                    + " loopback deny calls that no rule allows",
+                "List the allowed callers, such as [{ allow = [ingress, \"service:checkout\"] }],"
+                    + " or set access.default"));
       }
     }
+  }
+
+  private static void checkShadowedDenials(String service, AccessPolicy access, Findings findings) {
+    List<AccessRule> rules = access.rules();
+    for (int i = 0; i < rules.size(); i++) {
+      AccessRule later = rules.get(i);
+      if (!later.allow()
+          && rules.subList(0, i).stream()
+              .filter(earlier -> access.shadows(earlier, later))
+              .limit(1)
+              .anyMatch(AccessRule::allow)) {
+        findings.add(
+            Finding.error(
+                rulesOf(service) + "[" + i + "]",
+                "",
+                "this deny rule never applies, because an earlier allow rule matches all of its"
+                    + " calls",
+                "Move it before the allow rule, or remove it"));
+      }
+    }
+  }
+
+  private static void checkExposed(NodePlan plan, Findings findings) {
+    // A lambda here would load the ingress classes, which may not be on the class path.
+    for (ExposedService<?> exposed : plan.exposed()) {
+      String service = exposed.contract().name();
+      AccessPolicy access = plan.policies().current(service).access();
+      boolean denied = !exposed.routes().isEmpty();
+      for (Route<?> route : exposed.routes()) {
+        denied &= !AccessGate.OPEN.of(service, route.operation().name()).mayAllowIngress(access);
+      }
+      if (denied) {
+        findings.add(ingressDenied(service));
+      }
+    }
+  }
+
+  /** The operations of an external service are unknown, so those in its rules stand for all. */
+  private static void checkProxied(NodePlan plan, Findings findings) {
+    List<String> services =
+        plan.settings().ingress().proxy().stream()
+            .flatMap(route -> route.services().stream())
+            .distinct()
+            .toList();
+    for (String service : services) {
+      AccessPolicy access = plan.policies().current(service).access();
+      Stream<String> named = access.rules().stream().flatMap(rule -> rule.operations().stream());
+      if (Stream.concat(named, Stream.of(""))
+          .noneMatch(name -> AccessGate.OPEN.ofExternal(service, name).mayAllowIngress(access))) {
+        findings.add(ingressDenied(service));
+      }
+    }
+  }
+
+  private static Finding ingressDenied(String service) {
+    return Finding.warning(
+        rulesOf(service),
+        "",
+        "this node's ingress has routes to the service, but the access policy denies the ingress all"
+            + " of their operations, so every request fails with 403",
+        "Add { allow = [ingress] } before any deny rule, or remove the routes");
+  }
+
+  private static String rulesOf(String service) {
+    return "actormesh.services." + service + ".access.rules";
   }
 }

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.runtime.access.AccessGate;
 import io.actormesh.runtime.access.StoredDataAccess;
 import io.actormesh.runtime.client.Clients;
 import io.actormesh.runtime.durable.DerivedState;
@@ -27,6 +28,7 @@ final class DurableParts {
   private static final int CONNECTIONS_PER_QUERY_THREAD = 3;
 
   final DurableNode node;
+  final AccessGate accessGate;
   final Optional<StoreVerifier> verifier;
   final NodePersistence persistence;
   final NodeConsumers consumers;
@@ -47,6 +49,7 @@ final class DurableParts {
       Function<String, ServiceClients> clientsOf,
       BooleanSupplier leaving) {
     ActorSystem<Void> actors = system.actors;
+    accessGate = network.accessGate;
     List<KeyedDefinition<?>> services =
         plan.hostings().stream()
             .filter(hosting -> hosting.keyed().isPresent())

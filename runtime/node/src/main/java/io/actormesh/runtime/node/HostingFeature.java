@@ -27,8 +27,7 @@ record HostingFeature(
   private static final Logger LOG = LoggerFactory.getLogger(HostingFeature.class);
 
   static void validate(NodePlan plan, Findings findings) {
-    AccessFindings.check(
-        plan.settings().profile(), plan.declaredNames(), plan.policies(), findings);
+    AccessFindings.check(plan, findings);
     findings.addAll(SettingsCheck.checkHostedServices(plan.settings(), plan.declaredNames()));
   }
 

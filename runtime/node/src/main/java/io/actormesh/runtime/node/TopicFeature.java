@@ -23,6 +23,8 @@ record TopicFeature(
     topics.bind(
         new TopicEnvironment(
             clients,
+            durable.accessGate,
+            plan.policies(),
             durable.consumers,
             durable.persistence.health()::database,
             registry::snapshot,

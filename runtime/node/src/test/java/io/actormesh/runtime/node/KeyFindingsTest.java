@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.Findings;
-import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.policy.ConfiguredPolicies;
 import java.util.List;
 import java.util.Map;
@@ -39,22 +38,43 @@ class KeyFindingsTest {
       delimiter = '|',
       textBlock =
           """
-          PROD | dry-run = off                            | greeter
-          PROD | dry-run = on                             | ''
-          PROD | default = deny                           | ''
-          PROD | rules = [{ allow = ["service:shop"] }]   | ''
-          DEV  | dry-run = off                            | ''
+          true | dry-run = off                            | greeter
+          true | dry-run = on                             | ''
+          true | default = deny                           | ''
+          true | rules = [{ allow = ["service:shop"] }]   | ''
+          false| dry-run = off                            | ''
           """)
-  void warnsIfProdProfileImplicitlyDeniesAllCallers(
-      NodeSettings.Profile profile, String access, String warnedService) {
+  void warnsIfSecuredNodeImplicitlyDeniesAllCallers(
+      boolean secured, String access, String warnedService) {
     var config =
         ConfigFactory.parseString("actormesh.services.greeter.access { " + access + " }")
             .withFallback(ConfigFactory.defaultReference())
             .resolve();
     Findings findings = new Findings();
-    AccessFindings.check(
-        profile, List.of("greeter"), ConfiguredPolicies.load(config, findings), findings);
+    AccessFindings.checkHosted(
+        secured, List.of("greeter"), ConfiguredPolicies.load(config, findings), findings);
     assertThat(findings.warnings()).hasSize(warnedService.isEmpty() ? 0 : 1);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          { allow = [anyone] }, { deny = [ingress], operations = [greet] }        | true
+          { deny = [ingress], operations = [greet] }, { allow = [anyone] }        | false
+          { allow = [ingress] }, { deny = [anyone] }                              | false
+          { allow = [anyone] }, { deny = [anyone], operations = ["entities.*"] }  | false
+          """)
+  void rejectsDenyRuleThatAnAllowRuleShadows(String rules, boolean rejected) {
+    var config =
+        ConfigFactory.parseString("actormesh.services.greeter.access.rules = [" + rules + "]")
+            .withFallback(ConfigFactory.defaultReference())
+            .resolve();
+    Findings findings = new Findings();
+    AccessFindings.checkHosted(
+        false, List.of("greeter"), ConfiguredPolicies.load(config, findings), findings);
+    assertThat(findings.errors()).hasSize(rejected ? 1 : 0);
   }
 
   private static List<Finding> findings(String key) {

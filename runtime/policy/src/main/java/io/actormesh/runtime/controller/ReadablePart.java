@@ -27,8 +27,8 @@ final class ReadablePart {
 
   /**
    * The access section that denies all calls. It sets every key so that no value is inherited from
-   * a configuration file. The explicit deny rule is needed because {@code access.default} does not
-   * apply to HTTP clients.
+   * a configuration file. The explicit deny rule also covers mirrored calls and the calls of the
+   * service to itself, which are exempt from {@code access.default}.
    */
   private static final Config DENY_ALL =
       ConfigFactory.parseString(

@@ -4,8 +4,6 @@ import io.actormesh.router.traffic.CallMatch;
 import io.actormesh.router.traffic.FaultRule;
 import io.actormesh.router.traffic.MirrorRule;
 import io.actormesh.router.traffic.TrafficRule;
-import io.actormesh.runtime.policy.AccessRule;
-import io.actormesh.runtime.policy.CallerPattern;
 import io.actormesh.runtime.policy.PriorityRule;
 import io.actormesh.runtime.policy.ServicePolicy;
 import io.actormesh.runtime.policy.TrafficPolicy;
@@ -26,7 +24,7 @@ final class UnreachableRuleWarnings {
             shadowed("faults", traffic.faults().stream().map(FaultRule::when)),
             shadowed("mirror", traffic.mirrors().stream().map(MirrorRule::when)),
             shadowed("priorities", traffic.priorities().stream().map(PriorityRule::when)),
-            shadowed("access.rules", policy.access().rules(), UnreachableRuleWarnings::covers))
+            shadowed("access.rules", policy.access().rules(), policy.access()::shadows))
         .flatMap(each -> each);
   }
 
@@ -53,16 +51,5 @@ final class UnreachableRuleWarnings {
       }
     }
     return warnings.stream();
-  }
-
-  private static boolean covers(AccessRule earlier, AccessRule later) {
-    boolean callers =
-        earlier.callers().stream().anyMatch(pattern -> pattern.kind() == CallerPattern.Kind.ANYONE)
-            || earlier.callers().containsAll(later.callers());
-    boolean operations =
-        earlier.operations().isEmpty()
-            || (!later.operations().isEmpty()
-                && later.operations().stream().allMatch(earlier::concerns));
-    return callers && operations;
   }
 }

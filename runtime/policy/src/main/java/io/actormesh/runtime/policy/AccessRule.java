@@ -8,7 +8,7 @@ import java.util.List;
  * @param allow whether matching calls are allowed rather than denied
  * @param callers the caller patterns, at least one of which must match
  * @param operations the operation names, in which a trailing {@code *} matches any suffix; an empty
- *     list matches all operations
+ *     list matches all operations of the contract
  */
 public record AccessRule(boolean allow, List<CallerPattern> callers, List<String> operations) {
 
@@ -17,7 +17,7 @@ public record AccessRule(boolean allow, List<CallerPattern> callers, List<String
     operations = List.copyOf(operations);
   }
 
-  /** Returns whether this rule applies to the given operation. */
+  /** Returns whether this rule applies to the given operation of a contract. */
   public boolean concerns(String operation) {
     return operations.isEmpty()
         || operations.stream().anyMatch(pattern -> CallerPattern.covers(pattern, operation));

@@ -79,10 +79,20 @@ public record CallerPattern(Kind kind, String value) {
     return covers(value, name);
   }
 
-  static boolean covers(String pattern, String name) {
+  /** Returns whether a name matches a pattern, in which a trailing {@code *} matches any suffix. */
+  public static boolean covers(String pattern, String name) {
     return pattern.endsWith(WILDCARD)
         ? name.startsWith(pattern.substring(0, pattern.length() - 1))
         : pattern.equals(name);
+  }
+
+  /** Returns whether the pattern matches callers without naming any of them. */
+  public boolean isGeneric() {
+    return switch (kind) {
+      case ANYONE, ANONYMOUS, AUTHENTICATED -> true;
+      case IDENTITY -> value.equals(WILDCARD);
+      default -> false;
+    };
   }
 
   /** Returns the pattern as it is written in the configuration. */

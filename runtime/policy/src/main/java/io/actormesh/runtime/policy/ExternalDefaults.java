@@ -17,8 +17,8 @@ public record ExternalDefaults(
 
   /**
    * The keys that an external service does not inherit from {@code services.default}. Rules there
-   * are written for the mesh's own services, and would block, redirect or repeat calls to a service
-   * that knows nothing about them.
+   * are written for the mesh's own services, and would throttle, redirect or repeat calls to a
+   * service that knows nothing about them.
    */
   private static final String NOT_INHERITED =
       """
@@ -26,7 +26,6 @@ public record ExternalDefaults(
       retry.failures = off
       hedge-after = off
       routes = [], faults = [], mirror = []
-      access { default = auto, rules = [] }
       throttle { quota = [], limits = [], rate = 0, burst = 0, byte-rate = 0 }
       """;
 

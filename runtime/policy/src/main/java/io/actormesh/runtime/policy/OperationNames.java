@@ -31,25 +31,23 @@ public final class OperationNames {
     return operation.equals("HEAD") ? List.of("head", "get") : List.of(fold(operation));
   }
 
-  /** Returns whether a rule applies to an operation of an external service, in any spelling. */
-  public static boolean concernsExternal(AccessRule rule, String operation) {
-    return rule.concerns(operation)
+  /** Returns whether a pattern matches an operation of an external service, in any spelling. */
+  public static boolean coversExternal(String pattern, String operation) {
+    return CallerPattern.covers(pattern, operation)
         || ofExternal(operation).stream()
-            .anyMatch(
-                name ->
-                    rule.operations().stream()
-                        .anyMatch(pattern -> CallerPattern.covers(fold(pattern), name)));
+            .anyMatch(name -> CallerPattern.covers(fold(pattern), name));
   }
 
-  /** Returns whether a rule applies to one of the {@link #STORED_DATA} operations. */
-  public static boolean concernsStoredData(AccessRule rule, String operation) {
-    return rule.operations().isEmpty()
-        || rule.operations().stream().anyMatch(pattern -> coversStoredData(pattern, operation));
+  /** Returns whether a rule names one of the {@link #STORED_DATA} operations. */
+  static boolean namesStoredData(AccessRule rule, String operation) {
+    return rule.operations().stream().anyMatch(pattern -> namesStoredData(pattern, operation));
   }
 
-  /** Matches a pattern. A prefix without a dot, such as {@code view*}, is meant for a contract. */
-  static boolean coversStoredData(String pattern, String operation) {
-    return (pattern.equals("*") || pattern.contains("."))
-        && CallerPattern.covers(pattern, operation);
+  /**
+   * Returns whether a pattern names one of the {@link #STORED_DATA} operations. A prefix without a
+   * dot, such as {@code view*} or {@code *}, is meant for a contract.
+   */
+  public static boolean namesStoredData(String pattern, String operation) {
+    return pattern.contains(".") && CallerPattern.covers(pattern, operation);
   }
 }

@@ -107,7 +107,7 @@ final class RuleTargetCheck {
       for (String pattern : rules.get(i).operations()) {
         if (operations.stream().noneMatch(name -> CallerPattern.covers(pattern, name))
             && OperationNames.STORED_DATA.stream()
-                .noneMatch(name -> OperationNames.coversStoredData(pattern, name))) {
+                .noneMatch(name -> OperationNames.namesStoredData(pattern, name))) {
           addError(
               key + "[" + i + "].operations",
               "the contract has no operation " + pattern,

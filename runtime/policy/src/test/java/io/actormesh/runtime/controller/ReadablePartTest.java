@@ -67,7 +67,7 @@ class ReadablePartTest {
       ServicePolicy policy = adopt(part);
       assertThat(policy.access().otherwise()).isEqualTo(Otherwise.DENY);
       assertThat(policy.access().rules())
-          .as("access.default does not apply to ingress clients, so a deny rule is required")
+          .as("some callers are exempt from access.default, so a deny rule is required")
           .singleElement()
           .satisfies(rule -> assertThat(rule.callers()).hasToString("[anyone]"));
       assertThat(policy.throttle().rate()).isEqualTo(60);

@@ -68,7 +68,8 @@ public final class HostedTopic {
 
   /** Starts the background tasks, which run until the node shuts down. */
   public void start() {
-    TopicDeliveries deliveries = new TopicDeliveries(topic.name(), node);
+    TopicDeliveries deliveries =
+        new TopicDeliveries(topic.name(), node, new SubscriberAccess(topic.name(), node));
     repeat(
         "start the subscriptions",
         DELIVERY_INTERVAL,

@@ -65,6 +65,11 @@ public final class RelayProtocol {
     return name;
   }
 
+  /** Returns the name of the service that a subscription to the given topic belongs to. */
+  static String subscriberOf(String subscription, String topic) {
+    return subscription.substring(0, subscription.length() - SEPARATOR.length() - topic.length());
+  }
+
   /** Returns whether a service has the name of a subscription to the given topic. */
   public static boolean isSubscriptionName(String service, String topic) {
     return service.endsWith(SEPARATOR + topic);

@@ -4,6 +4,7 @@ import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.membership.ServiceInstance;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.events.ConsumerSettings;
+import io.actormesh.runtime.events.EventProcessor;
 import io.actormesh.runtime.state.ConsumerStore;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import java.util.HashMap;
@@ -14,14 +15,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
- * Runs a consumer for each registered subscription of a topic whose relay is in the registry. While
- * a subscriber is down, its messages therefore accumulate without failed attempts, delivery resumes
- * without a backoff, and an operator can remove the subscription. Not thread-safe.
+ * Runs a consumer for each registered subscription of a topic whose relay is in the registry and
+ * that the access rules allow. While a subscriber is down or denied, its messages therefore
+ * accumulate without failed attempts, delivery resumes without a backoff, and an operator can
+ * remove the subscription. Not thread-safe.
  */
 final class TopicDeliveries {
 
   private final String topic;
   private final TopicEnvironment node;
+  private final SubscriberAccess access;
   private final Map<String, CompletableFuture<?>> running = new HashMap<>();
   private final Map<String, CompletableFuture<?>> stopping = new HashMap<>();
 
@@ -30,8 +33,9 @@ final class TopicDeliveries {
 
   private final Map<String, ConsumerSettings> applied = new HashMap<>();
 
-  TopicDeliveries(String topic, TopicEnvironment node) {
+  TopicDeliveries(String topic, TopicEnvironment node, SubscriberAccess access) {
     this.topic = topic;
+    this.access = access;
     this.node = node;
   }
 
@@ -40,6 +44,7 @@ final class TopicDeliveries {
     Set<String> relays =
         registry.services().stream()
             .filter(service -> RelayProtocol.isSubscriptionName(service, topic))
+            .filter(access::allows)
             .collect(Collectors.toSet());
     for (String name : List.copyOf(running.keySet())) {
       if (!relays.contains(name) || !settings(registry, name).equals(applied.get(name))) {
@@ -79,7 +84,14 @@ final class TopicDeliveries {
             node.clients(),
             contracts.computeIfAbsent(name, RelayProtocol::contract),
             settings.timeout());
-    CompletableFuture<?> added = node.consumers().add(settings, processor).toCompletableFuture();
+    // The consumer stops only at the next update, but a denial applies to the next message.
+    EventProcessor guarded =
+        batch ->
+            access.allows(name)
+                ? processor.process(batch)
+                : CompletableFuture.failedStage(
+                    new IllegalStateException(access.describeDenial(name)));
+    CompletableFuture<?> added = node.consumers().add(settings, guarded).toCompletableFuture();
     running.put(name, added);
   }
 }

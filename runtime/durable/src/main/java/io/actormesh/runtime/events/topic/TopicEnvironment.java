@@ -1,8 +1,10 @@
 package io.actormesh.runtime.events.topic;
 
 import io.actormesh.membership.RegistrySnapshot;
+import io.actormesh.runtime.access.AccessGate;
 import io.actormesh.runtime.client.Clients;
 import io.actormesh.runtime.events.Consumers;
+import io.actormesh.runtime.policy.Policies;
 import io.actormesh.runtime.state.ApplicationClock;
 import io.actormesh.runtime.state.StateDatabase;
 import io.actormesh.runtime.time.Timers;
@@ -23,6 +25,8 @@ import java.util.function.Supplier;
  */
 public record TopicEnvironment(
     Clients clients,
+    AccessGate access,
+    Policies policies,
     Consumers consumers,
     Supplier<Optional<StateDatabase>> database,
     Supplier<RegistrySnapshot> registry,

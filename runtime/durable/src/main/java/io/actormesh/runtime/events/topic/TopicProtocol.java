@@ -38,6 +38,9 @@ public final class TopicProtocol {
    */
   public static final Duration IDLE_AFTER = Duration.ofSeconds(3);
 
+  /** The name of the operation {@link Subscribe} in access rules. */
+  static final String SUBSCRIBE = "subscribe";
+
   private static final Duration IDEMPOTENCY_KEY_RETENTION = Duration.ofDays(1);
 
   /** The registration of a subscription may have to enqueue all retained messages. */
