@@ -5,6 +5,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
+import io.actormesh.runtime.access.TestCallerSetup;
 import io.actormesh.runtime.fault.FaultSetup;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
@@ -114,6 +115,7 @@ public final class MeshClusterBuilder {
       NodeThreads.remove(threadsName(index));
       node.setup(new FaultSetup(faults))
           .setup(clock)
+          .setup(new TestCallerSetup())
           .setup(stubs.setup())
           .config(config.withValue(PausableDispatcher.NODE, threads(index)));
     }

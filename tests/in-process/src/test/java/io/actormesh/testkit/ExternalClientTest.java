@@ -77,9 +77,8 @@ class ExternalClientTest {
           empty.endpoints = []
           listed.endpoints = [{ host = "127.0.0.1", port = LISTED }]
         }
-        # These rules are meant for the mesh's own services.
-        actormesh.services.default { idempotent = on, access.default = deny }
-        actormesh.services.greeter.access.default = allow
+        # This setting is meant for the mesh's own services.
+        actormesh.services.default.idempotent = on
         """
             .replace("ONE", ONE.endpoint())
             .replace("TWO", TWO.endpoint())

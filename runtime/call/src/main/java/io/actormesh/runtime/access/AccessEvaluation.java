@@ -68,6 +68,7 @@ final class AccessEvaluation {
     AccessDenial unmatched =
         rules
             .unmatchedDenial(caller)
+            .filter(reason -> !(callerIsNode && admitsTest()))
             .map(reason -> unmatchedDenial(messagePrefix, reason, caller, callerIsNode))
             .orElse(null);
     steps.add(new Step(List.of(), unmatched));
@@ -85,6 +86,11 @@ final class AccessEvaluation {
             pattern.kind() == CallerPattern.Kind.ANONYMOUS
                 || matches(pattern, node, caller, groups),
         pattern -> pattern.kind() == CallerPattern.Kind.CERTIFICATE);
+  }
+
+  /** Returns whether the calls of a test that match no rule are allowed. */
+  private boolean admitsTest() {
+    return gate.testKit() && !gate.secured() && policy.otherwise() != AccessPolicy.Otherwise.DENY;
   }
 
   /** Returns whether the node's certificate authorizes it to call as {@code caller}. */

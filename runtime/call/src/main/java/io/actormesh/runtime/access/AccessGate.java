@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.apache.pekko.actor.ClassicActorSystemProvider;
 
 /**
  * The node-wide inputs to access control, which apply in addition to each service's policy.
@@ -16,20 +17,29 @@ import java.util.function.Supplier;
  * @param groups returns a predicate for the groups that a node belongs to, or empty if they are not
  *     yet known
  * @param denials the counters of denied calls
+ * @param testKit whether the node has a {@link TestCallerSetup}
  */
 public record AccessGate(
     Supplier<CallingNode> selfSupplier,
     boolean secured,
     Function<CallingNode, Optional<Predicate<String>>> groups,
-    Denials denials) {
+    Denials denials,
+    boolean testKit) {
 
-  /** Creates a gate for a node whose certificate never changes. */
+  /** Creates a gate for a node outside the test kit. */
   public AccessGate(
-      CallingNode self,
+      Supplier<CallingNode> self,
       boolean secured,
       Function<CallingNode, Optional<Predicate<String>>> groups,
       Denials denials) {
-    this(() -> self, secured, groups, denials);
+    this(self, secured, groups, denials, false);
+  }
+
+  /** Returns this gate for the node of an actor system, which may belong to the test kit. */
+  public AccessGate in(ClassicActorSystemProvider system) {
+    boolean tested =
+        system.classicSystem().settings().setup().get(TestCallerSetup.class).isPresent();
+    return new AccessGate(selfSupplier, secured, groups, denials, tested);
   }
 
   /** Returns this node as a caller, with the identity from its current certificate. */
@@ -52,7 +62,7 @@ public record AccessGate(
   /** A gate for nodes that have no groups or metrics and are not secured. */
   public static final AccessGate OPEN =
       new AccessGate(
-          new CallingNode("", "", 0),
+          () -> new CallingNode("", "", 0),
           false,
           node -> Optional.of(group -> false),
           (service, operation, caller, dryRun) -> () -> {});

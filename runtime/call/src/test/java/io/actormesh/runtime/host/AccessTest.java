@@ -260,7 +260,7 @@ class AccessTest {
 
   private AccessGate gate(boolean secured) {
     return new AccessGate(
-        new CallingNode("self", "10.0.0.3:7355", 1),
+        () -> new CallingNode("self", "10.0.0.3:7355", 1),
         secured,
         node -> Optional.of(group -> group.equals("edge") && node.equals(EDGE)),
         (service, operation, caller, dryRun) ->

@@ -17,7 +17,7 @@ class ExternalAccessTest {
 
   private final AccessGate prod =
       new AccessGate(
-          new CallingNode("n1", "", 0),
+          () -> new CallingNode("n1", "", 0),
           true,
           node -> Optional.of(group -> false),
           (service, operation, caller, dryRun) -> () -> {});
