@@ -126,7 +126,7 @@ record Replies(String service, Operation<?> operation, JsonMessages json) {
   }
 
   private String routeAdvice() {
-    return "MeshClient needs expose(contract) with the default routes or, only for forKey, the route http.post(\"/"
+    return "MeshClient calls default routes, so a service that declares routes needs withDefaultRoutes() or, only for forKey, the route http.post(\"/"
         + service
         + "/{key}/"
         + operation.name()

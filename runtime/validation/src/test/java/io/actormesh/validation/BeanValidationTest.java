@@ -104,7 +104,8 @@ class BeanValidationTest {
                         .expose(
                             CONTRACT,
                             http ->
-                                http.get("/pages/{size}", Page.class)
+                                http.withDefaultRoutes()
+                                    .get("/pages/{size}", Page.class)
                                     .post("/orders/albums", Album.class, route -> route.form())))
             .start();
   }

@@ -92,8 +92,7 @@ class FrontServiceTest {
         .expose(
             BLOG,
             http ->
-                http.withoutDefaultRoutes()
-                    .status(Missing.class, 404)
+                http.status(Missing.class, 404)
                     .post("/articles", Create.class, route -> route.body("draft"))
                     .get("/articles/{slug}", Find.class)
                     .put("/articles/{slug}", Find.class)

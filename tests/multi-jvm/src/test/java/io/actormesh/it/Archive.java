@@ -82,8 +82,7 @@ final class Archive {
   }
 
   private static void routes(RouteBuilder<Command> http) {
-    http.withoutDefaultRoutes()
-        .put("/skipped", Skip.class, route -> route.rawBody("file", "*/*").maxBody(MAX_BYTES))
+    http.put("/skipped", Skip.class, route -> route.rawBody("file", "*/*").maxBody(MAX_BYTES))
         .put(
             "/files/{name}",
             Put.class,

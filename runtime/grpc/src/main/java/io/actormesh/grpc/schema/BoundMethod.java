@@ -8,7 +8,6 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import io.actormesh.grpc.metadata.GrpcMetadata;
 import io.actormesh.grpc.metadata.GrpcReply;
-import io.actormesh.runtime.codec.ExternalValues;
 import io.actormesh.runtime.codec.FieldProblem;
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.CompositeShape.Component;
@@ -199,17 +198,10 @@ final class BoundMethod<C> implements MethodSchema<C> {
   }
 
   private @Nullable Object fromMetadata(int index, Map<String, List<String>> metadata) {
-    Component component = components.get(index);
-    List<String> values = metadata.get(component.name());
     try {
-      if (values == null && component.required()) {
-        throw FieldProblem.unreadable("the metadata entry is missing");
-      }
-      return values == null
-          ? ExternalValues.missingValue(operation.message(), index)
-          : ExternalValues.headerValue(component.shape(), values, "metadata entry");
+      return MetadataValues.read(operation.message(), index, metadata);
     } catch (FieldProblem problem) {
-      throw problem.inField(component.name()).toCodecException();
+      throw problem.toCodecException();
     }
   }
 

@@ -2,11 +2,13 @@ package io.actormesh.grpc.schema;
 
 import io.actormesh.runtime.codec.FieldProblem;
 import io.actormesh.runtime.contract.Operation;
+import io.actormesh.runtime.ingress.route.HeaderParameter;
 import io.actormesh.runtime.ingress.route.Route;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.pekko.Done;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +42,7 @@ final class OperationSchema<C> implements MethodSchema<C> {
     this.path = "/" + serviceName + "/" + name;
     this.components = new MessageType(label(operation.streamsArgument() ? "Head" : "Request"));
     this.mapper = new RecordMapper(operation.message(), types);
-    mapper.defineRequest(components, boundComponents(own));
+    mapper.defineRequest(components, boundComponents(own), headerComponents(own));
     this.hasHead = operation.streamsArgument() && !components.fields().isEmpty();
     this.request =
         operation
@@ -55,10 +57,7 @@ final class OperationSchema<C> implements MethodSchema<C> {
             .orElseGet(() -> WellKnownTypes.empty(Done.getInstance()));
   }
 
-  /**
-   * Returns the components that the routes set from the path, the query or the whole body. Headers
-   * and cookies are excluded, because a proxy may control them.
-   */
+  /** Returns the components that the routes set from the path, the query or the whole body. */
   private static <C> Set<String> boundComponents(List<Route<C>> routes) {
     Set<String> bound = new HashSet<>();
     for (Route<C> route : routes) {
@@ -67,6 +66,13 @@ final class OperationSchema<C> implements MethodSchema<C> {
       route.request().body().ifPresent(bound::add);
     }
     return bound;
+  }
+
+  private static <C> Set<String> headerComponents(List<Route<C>> routes) {
+    return routes.stream()
+        .flatMap(route -> route.request().headers().stream())
+        .map(HeaderParameter::component)
+        .collect(Collectors.toSet());
   }
 
   private TypeLabel label(String suffix) {

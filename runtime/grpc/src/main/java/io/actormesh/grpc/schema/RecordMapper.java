@@ -15,7 +15,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -42,12 +41,16 @@ final class RecordMapper {
   /** Whether each component gets its Java default if its field is absent. */
   private final boolean[] defaulted;
 
+  /** Whether each component is read from the metadata instead of a field. */
+  private final boolean[] metadataOnly;
+
   RecordMapper(CompositeShape shape, TypeMapper types) {
     this.shape = shape;
     this.types = types;
     this.mapping = ObjectMapping.of(shape);
     this.sources = new int[shape.components().size()];
     this.defaulted = new boolean[sources.length];
+    this.metadataOnly = new boolean[sources.length];
     Arrays.fill(sources, NO_FIELD);
   }
 
@@ -57,10 +60,14 @@ final class RecordMapper {
    *
    * @param bound the components that a route sets from its URL or its whole body. HTTP clients can
    *     set them even if they are not fields of the JSON object
+   * @param inMetadata the components that a route binds to a header or a cookie. They have no
+   *     field, because a proxy may control the header
    */
-  void defineRequest(MessageType message, Set<String> bound) {
+  void defineRequest(MessageType message, Set<String> bound, Set<String> inMetadata) {
     for (JsonField property : mapping.components()) {
-      if (property.inRequests() || bound.contains(property.javaName())) {
+      if (inMetadata.contains(property.javaName())) {
+        metadataOnly[property.component()] = true;
+      } else if (property.inRequests() || bound.contains(property.javaName())) {
         addProperty(property, true, false);
       }
     }
@@ -185,11 +192,8 @@ final class RecordMapper {
     for (int i = 0; i < components.length; i++) {
       int field = sources[i];
       boolean absent = field == NO_FIELD || states[field] == null;
-      List<String> bound =
-          metadata.isEmpty() ? null : metadata.get(shape.components().get(i).name());
-      if (bound != null) {
-        components[i] =
-            bind(shape.components().get(i), bound, absent ? null : message.value(states, field));
+      if (metadataOnly[i]) {
+        components[i] = MetadataValues.read(shape, i, metadata);
       } else {
         components[i] =
             absent && (field == NO_FIELD || defaulted[i])
@@ -201,21 +205,6 @@ final class RecordMapper {
       return constructor.apply(components);
     } catch (RuntimeException rejected) {
       throw FieldProblem.rejectedBy(shape, rejected);
-    }
-  }
-
-  private static Object bind(
-      CompositeShape.Component component, List<String> metadata, @Nullable Object inMessage) {
-    try {
-      Object value = ExternalValues.headerValue(component.shape(), metadata, "metadata entry");
-      // Some clients encode a string field even if it is empty.
-      if (inMessage != null && !inMessage.equals("") && !Objects.deepEquals(inMessage, value)) {
-        throw FieldProblem.unreadable(
-            "differs from the metadata entry that is bound to it; set only one of them");
-      }
-      return value;
-    } catch (FieldProblem problem) {
-      throw problem.inField(Identifiers.snakeCase(component.name()));
     }
   }
 }

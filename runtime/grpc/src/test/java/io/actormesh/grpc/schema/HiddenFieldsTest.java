@@ -120,10 +120,11 @@ class HiddenFieldsTest {
             ExposedService.of(
                 ServiceContract.of("accounts", Accounts.class),
                 http ->
-                    http.get(
-                        "/accounts/{id}",
-                        Load.class,
-                        route -> route.entityKey("id").requestHeader("X-User", "user"))));
+                    http.withGrpcMethods()
+                        .get(
+                            "/accounts/{id}",
+                            Load.class,
+                            route -> route.entityKey("id").requestHeader("X-User", "user"))));
     Accounts load = keyed.request("Load", "id: '7'");
 
     assertThat(keyed.schema.requiresKey()).isTrue();

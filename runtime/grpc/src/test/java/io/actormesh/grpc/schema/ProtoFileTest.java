@@ -52,7 +52,8 @@ class ProtoFileTest {
   void operationWithoutDefaultRouteIsAMethodOnlyIfARouteDeclaresIt() {
     var game = ServiceContract.of("game", Game.class);
     var declared =
-        ServiceSchema.of(ExposedService.of(game, http -> http.post("/pong", Pong.class)));
+        ServiceSchema.of(
+            ExposedService.of(game, http -> http.withDefaultRoutes().post("/pong", Pong.class)));
 
     assertThat(shop.methods()).extracting(MethodSchema::name).doesNotContain("Reset", "Subscribe");
     assertThat(declared.methods())

@@ -92,7 +92,7 @@ class AuthenticatorTest {
                       }
                       return Behaviors.same();
                     }))
-        .expose(WHO, http -> http.get("/watch", Watch.class))
+        .expose(WHO, http -> http.withDefaultRoutes().get("/watch", Watch.class))
         .authenticator(
             (headers, clients) ->
                 session(

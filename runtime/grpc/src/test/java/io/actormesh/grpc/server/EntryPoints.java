@@ -167,7 +167,8 @@ final class EntryPoints implements AutoCloseable {
   }
 
   private static MeshNodeBuilder exposeLab(MeshNodeBuilder node) {
-    return node.expose(Lab.CONTRACT, routes -> routes.get("/echo/{text}", Lab.Echo.class));
+    return node.expose(
+        Lab.CONTRACT, routes -> routes.withDefaultRoutes().get("/echo/{text}", Lab.Echo.class));
   }
 
   private static Route routes(RouteContext context) {

@@ -55,7 +55,8 @@ class GrpcAccessTest {
                         .expose(
                             Lab.CONTRACT,
                             http ->
-                                http.get("/echo/{text}", Lab.Echo.class)
+                                http.withDefaultRoutes()
+                                    .get("/echo/{text}", Lab.Echo.class)
                                     .get("/count", Lab.Count.class)))
             .start();
     client =

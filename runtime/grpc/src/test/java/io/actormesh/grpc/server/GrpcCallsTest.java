@@ -75,7 +75,9 @@ class GrpcCallsTest {
                                     }))
                         .expose(
                             NAMES,
-                            http -> http.get("/names/{id}", Name.class, r -> r.entityKey("id"))))
+                            http ->
+                                http.withGrpcMethods()
+                                    .get("/names/{id}", Name.class, r -> r.entityKey("id"))))
             .start();
     client = new LabClient(mesh.node(0));
   }

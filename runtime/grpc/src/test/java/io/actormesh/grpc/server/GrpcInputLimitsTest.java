@@ -67,7 +67,8 @@ class GrpcInputLimitsTest {
                     .expose(
                         CONTRACT,
                         http ->
-                            http.put(
+                            http.withDefaultRoutes()
+                                .put(
                                     "/small",
                                     Upload.class,
                                     route -> route.rawBody("file", "*/*").maxBody(100))

@@ -37,7 +37,7 @@ class GrpcStatusAndMetadataTest {
 
   public sealed interface Command {}
 
-  /** Has the same request as {@link Lab.Echo}, whose text selects the reply. */
+  /** The text selects the reply. */
   public record Echo(String text, ActorRef<StatusReply<String>> replyTo) implements Command {}
 
   private static final ServiceContract<Command> CONTRACT =
@@ -65,10 +65,12 @@ class GrpcStatusAndMetadataTest {
                     node.expose(
                         CONTRACT,
                         http ->
-                            http.get(
-                                "/echo",
-                                Echo.class,
-                                route -> route.requestHeader("X-Text", "text").errorStatus(404)));
+                            http.withGrpcMethods()
+                                .get(
+                                    "/echo",
+                                    Echo.class,
+                                    route ->
+                                        route.requestHeader("X-Text", "text").errorStatus(404)));
                   } else {
                     node.hostWith(CONTRACT, GrpcStatusAndMetadataTest::desk);
                   }
@@ -121,8 +123,13 @@ class GrpcStatusAndMetadataTest {
         .build();
   }
 
-  private static Call echo(String text, String... metadata) throws Exception {
-    return client.call("desk.v1.Desk/Echo", "text: '" + text + "'", metadata);
+  private static Call echo(String text) throws Exception {
+    return call("", "x-text", text);
+  }
+
+  /** Sends the request of {@link Lab.Echo}, which has a field for the text. */
+  private static Call call(String field, String... metadata) throws Exception {
+    return client.call("desk.v1.Desk/Echo", "text: '" + field + "'", metadata);
   }
 
   @ParameterizedTest
@@ -185,12 +192,9 @@ class GrpcStatusAndMetadataTest {
   }
 
   @Test
-  void metadataIsBoundLikeTheHeader() throws Exception {
-    assertThat(echo("", "x-text", "acme").replies).containsExactly("acme");
-    assertThat(echo("acme", "x-text", "acme").replies).containsExactly("acme");
-    assertThat(echo("acme").replies).containsExactly("acme");
-    assertThat(echo("other", "x-text", "acme").status().toString())
-        .contains("INVALID_ARGUMENT", "text", "differs");
-    assertThat(echo("", "x-text", "a", "x-text", "b").code()).isEqualTo(Code.INVALID_ARGUMENT);
+  void boundComponentComesOnlyFromMetadata() throws Exception {
+    assertThat(call("other", "x-text", "acme").replies).containsExactly("acme");
+    assertThat(call("other").status().toString()).contains("INVALID_ARGUMENT", "text", "missing");
+    assertThat(call("", "x-text", "a", "x-text", "b").code()).isEqualTo(Code.INVALID_ARGUMENT);
   }
 }

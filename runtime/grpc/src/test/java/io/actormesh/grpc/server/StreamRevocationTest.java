@@ -121,7 +121,8 @@ class StreamRevocationTest {
                       ((Watch) command).replyTo().tell(endless("first"));
                       return Behaviors.same();
                     }))
-        .expose(contract, http -> http.get("/" + name + "/events", Watch.class));
+        .expose(
+            contract, http -> http.withDefaultRoutes().get("/" + name + "/events", Watch.class));
   }
 
   private HttpResponse events() {

@@ -8,7 +8,6 @@ import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.ingress.auth.GuardedRoute;
 import io.actormesh.runtime.ingress.route.ErrorCase;
 import io.actormesh.runtime.ingress.route.InputLimits;
-import io.actormesh.runtime.ingress.route.RequestContent;
 import io.actormesh.runtime.ingress.route.RequestMapping;
 import io.actormesh.runtime.ingress.route.ResponseMapping;
 import io.actormesh.runtime.ingress.route.Route;
@@ -102,10 +101,7 @@ public final class ExposedService<C> {
         .collect(
             Collectors.groupingBy(
                 Route::operation,
-                Collectors.flatMapping(
-                    route -> route.request().content().stream(),
-                    Collectors.collectingAndThen(
-                        Collectors.<RequestContent>toList(), InputLimits::of))));
+                Collectors.collectingAndThen(Collectors.<Route<C>>toList(), InputLimits::of)));
   }
 
   /** Returns the limits that the routes of an operation declare for its input. */

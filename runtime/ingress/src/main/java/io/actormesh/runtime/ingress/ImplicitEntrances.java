@@ -98,7 +98,7 @@ record ImplicitEntrances<C>(Set<Operation<C>> defaultRoutes, Set<Operation<C>> g
 
   private static void checkReply(
       Route<?> route, String entrance, String option, ContractFindings findings) {
-    List<String> hidden = RouteRestrictions.hiddenReplyParts(route);
+    List<String> hidden = RouteRestrictions.hiddenReplyParts(route.operation(), route.response());
     if (!hidden.isEmpty()) {
       findings.add(
           "the response body omits "

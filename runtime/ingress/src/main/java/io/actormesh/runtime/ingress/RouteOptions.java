@@ -34,9 +34,10 @@ import java.util.Set;
  * <p>The service has already processed the request when it replies, so statuses and headers that
  * make clients retry, such as 429, 5xx and {@code Retry-After}, cannot be declared. If the reply is
  * a stream, only the statuses of errors can be set, unless the route {@linkplain #produces sends it
- * as a file}. Only the limits of a form or a raw body also apply to the operation's default route
- * and to its other routes. Invalid options are reported in a {@link RouteException}. Not
- * thread-safe.
+ * as a file}. The limits of a form or a raw body apply to all routes of the operation. An operation
+ * cannot have a {@linkplain RouteBuilder#withDefaultRoutes() default route} if a route binds a
+ * header or a cookie, or omits a part of the reply. Invalid options are reported in a {@link
+ * RouteException}. Not thread-safe.
  */
 public final class RouteOptions {
 
@@ -73,8 +74,8 @@ public final class RouteOptions {
    * Placement.keyed()}. The parameter does not have to be a component of the message. If a
    * component has the same name, it also receives the value.
    *
-   * <p>All routes of such a service need this option. The service has no default routes, because
-   * their paths contain no key.
+   * <p>All routes of such a service need this option. The service cannot have default routes,
+   * because their paths contain no key.
    */
   @CanIgnoreReturnValue
   public RouteOptions entityKey(String parameter) {

@@ -49,8 +49,7 @@ final class Documents {
       ExposedService.of(
           CONTRACT,
           http ->
-              http.withoutDefaultRoutes()
-                  .post("/subscriptions", Subscribe.class, RouteOptions::form)
+              http.post("/subscriptions", Subscribe.class, RouteOptions::form)
                   .post(
                       "/attachments",
                       Attach.class,

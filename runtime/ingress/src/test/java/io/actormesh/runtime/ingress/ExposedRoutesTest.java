@@ -20,7 +20,8 @@ class ExposedRoutesTest {
               ExposedService.of(
                   Shop.CONTRACT,
                   http ->
-                      http.get("/", Shop.FindOrders.class)
+                      http.withDefaultRoutes()
+                          .get("/", Shop.FindOrders.class)
                           .get("/orders/{id}", Shop.GetOrder.class)
                           .post("/orders/latest", Shop.Greet.class)
                           .get("/{customer}/orders", Shop.FindOrders.class)

@@ -17,7 +17,8 @@ public final class Feed {
       ExposedService.of(
           CONTRACT,
           http ->
-              http.get("/feeds/{id}", Watch.class)
+              http.withDefaultRoutes()
+                  .get("/feeds/{id}", Watch.class)
                   .sse(Watch.class, event -> event.id("number").event("kind").lastEventId("after"))
                   .post("/talks/{room}", Talk.class)
                   .post("/sums/{name}", Add.class));

@@ -87,8 +87,7 @@ class FormBindingTest {
       ExposedService.of(
           CONTRACT,
           http ->
-              http.withoutDefaultRoutes()
-                  .post("/profiles/{id}", Profile.class, RouteOptions::form)
+              http.post("/profiles/{id}", Profile.class, RouteOptions::form)
                   .post("/tolerant", Tolerant.class, RouteOptions::form)
                   .post("/albums", Album.class, route -> route.form().maxBody(5000))
                   .post("/small", Small.class, route -> route.form().maxBody(5000))

@@ -47,7 +47,8 @@ class InputLimitsTest {
       ExposedService.of(
           ServiceContract.of("files", Command.class),
           http ->
-              http.put("/small", Upload.class, route -> image(route).maxBody(100))
+              http.withDefaultRoutes()
+                  .put("/small", Upload.class, route -> image(route).maxBody(100))
                   .put("/large", Upload.class, route -> image(route).maxBody(300))
                   .put("/undeclared", Upload.class, InputLimitsTest::image)
                   .put(

@@ -39,7 +39,7 @@ class RouteBuilderTest {
   }
 
   @Test
-  void declaredRoutesFollowConventionalRoutes() {
+  void serviceWithDeclaredRoutesHasOnlyThose() {
     ExposedService<Command> exposed =
         ExposedService.of(
             CONTRACT,
@@ -47,7 +47,8 @@ class RouteBuilderTest {
                 http.get("/stock/{item}{?limit}", Find.class)
                     .post("/stock/{item}/reservations", Reserve.class));
 
-    assertThat(exposed.describe()).endsWith("GET /stock/{item}", "POST /stock/{item}/reservations");
+    assertThat(exposed.describe())
+        .containsExactly("GET /stock/{item}", "POST /stock/{item}/reservations");
   }
 
   @Test
@@ -55,7 +56,8 @@ class RouteBuilderTest {
     RouteException exception =
         catchRouteException(
             http ->
-                http.get("stock", Find.class)
+                http.withDefaultRoutes()
+                    .get("stock", Find.class)
                     .get("/a//b", Find.class)
                     .get("/a/x{item}", Find.class)
                     .get("/{item}/{item}", Find.class)

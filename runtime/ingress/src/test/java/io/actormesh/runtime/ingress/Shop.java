@@ -17,7 +17,8 @@ public final class Shop {
       ExposedService.of(
           CONTRACT,
           http ->
-              http.get("/orders/{id}", GetOrder.class)
+              http.withDefaultRoutes()
+                  .get("/orders/{id}", GetOrder.class)
                   .delete("/orders/{id}", CancelOrder.class)
                   .put("/orders/{customer}{?dryRun}", PlaceOrder.class)
                   .get("/orders{?customer,tags}", FindOrders.class)

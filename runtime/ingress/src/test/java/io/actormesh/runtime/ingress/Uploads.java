@@ -53,8 +53,7 @@ final class Uploads {
       ExposedService.of(
           ServiceContract.of("uploads", Command.class),
           http ->
-              http.withoutDefaultRoutes()
-                  .post("/store", Store.class, route -> route.form().maxBody(MAX_BODY))
+              http.post("/store", Store.class, route -> route.form().maxBody(MAX_BODY))
                   .post("/raw", Put.class, route -> route.rawBody("file", "*/*").maxBody(MAX_BODY))
                   .post(
                       "/echo",

@@ -25,8 +25,7 @@ sealed interface Api {
           .build();
 
   static void routes(RouteBuilder<Api> http) {
-    http.withoutDefaultRoutes()
-        .post("/api/users", Register.class, r -> r.status(201))
+    http.post("/api/users", Register.class, r -> r.status(201))
         .post("/api/users/login", Login.class)
         .get("/api/user", CurrentUser.class)
         .put("/api/user", UpdateUser.class)

@@ -30,8 +30,7 @@ public final class GalleryApp {
   }
 
   private static void routes(RouteBuilder<Gallery.Command> http) {
-    http.withoutDefaultRoutes()
-        .get("/upload", Gallery.ShowForm.class, route -> route.produces("text/html"))
+    http.get("/upload", Gallery.ShowForm.class, route -> route.produces("text/html"))
         .post(
             "/images",
             Gallery.Upload.class,

@@ -2,9 +2,11 @@ package io.actormesh.runtime.ingress.contract;
 
 import static java.util.Objects.requireNonNull;
 
+import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.ExposedRoutes;
 import io.actormesh.runtime.ingress.contract.FormRequests.Upload;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
+import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.request.OpenStream;
 import io.actormesh.runtime.ingress.request.OpenStreams;
 import io.actormesh.runtime.ingress.request.Ranges;
@@ -87,6 +89,13 @@ final class StreamRequestHandler {
       Function<C, CompletionStage<Object>> call) {
     RouteStream stream = requireNonNull(streams.get(route));
     if (exchange.head.webSocket() && exchange.request.method() == HttpMethods.GET) {
+      if (!stream.servesWebSockets()) {
+        throw new InvalidRequestException(
+            ProblemDetails.of(
+                FailureCode.BAD_REQUEST,
+                route.label()
+                    + " does not support WebSockets, because it sends only a part of the reply. Use a plain HTTP request."));
+      }
       return sockets.handle(exchange, match, route, stream, call);
     }
     boolean sendsFile = route.operation().streamsReply() && route.response().body().isPresent();

@@ -11,6 +11,7 @@ import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.Shape;
 import io.actormesh.runtime.ingress.route.HeaderParameter;
 import io.actormesh.runtime.ingress.route.InputLimits;
+import io.actormesh.runtime.ingress.route.RouteRestrictions;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -60,7 +61,8 @@ final class OperationWriter {
     replies.addTo(responses, route);
     if (route.isStreaming()
         && route.request().content().isEmpty()
-        && route.response().body().isEmpty()) {
+        && route.response().body().isEmpty()
+        && !RouteRestrictions.hidesReplyData(route.operation(), route.response())) {
       addWebSocket(route, node, responses);
     }
     problems.addTo(responses, route);

@@ -11,24 +11,28 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The limits that the forms and raw bodies of an operation's routes declare. They also apply to the
- * operation's default route and to its gRPC method, and {@linkplain RequestMapping#under
- * optionally} to its other routes. Immutable.
+ * operation's other routes, to its WebSockets and to its gRPC method. Immutable.
  */
 public final class InputLimits {
 
   /** The limits of an operation that takes neither a form nor a raw body. */
-  public static final InputLimits NONE = new InputLimits(List.of(), OptionalLong.empty());
+  public static final InputLimits NONE = new InputLimits(List.of(), Set.of(), OptionalLong.empty());
 
   private final List<RequestContent> declared;
+  private final Set<String> formFields;
   private final OptionalLong maxBytes;
 
-  private InputLimits(List<RequestContent> declared, OptionalLong maxBytes) {
+  private InputLimits(
+      List<RequestContent> declared, Set<String> formFields, OptionalLong maxBytes) {
+    this.formFields = formFields;
     this.declared = declared;
     this.maxBytes = maxBytes;
   }
@@ -37,16 +41,21 @@ public final class InputLimits {
    * Combines the declarations of an operation's routes. The smallest {@code maxBody} applies,
    * because access rules may reserve a route with a larger one for some clients.
    */
-  public static InputLimits of(List<RequestContent> declared) {
+  public static InputLimits of(List<? extends Route<?>> routes) {
+    List<RequestContent> declared =
+        routes.stream().flatMap(route -> route.request().content().stream()).toList();
     return new InputLimits(
-        List.copyOf(declared),
+        declared,
+        routes.stream()
+            .flatMap(route -> route.formFields().stream())
+            .collect(Collectors.toUnmodifiableSet()),
         declared.stream().flatMapToLong(content -> content.maxBytes().stream()).min());
   }
 
   /** Returns the limits of a route, whose own {@code maxBody} takes precedence. */
   InputLimits forRoute(Optional<RequestContent> own) {
     return own.filter(content -> content.maxBytes().isPresent())
-        .map(content -> new InputLimits(declared, content.maxBytes()))
+        .map(content -> new InputLimits(declared, formFields, content.maxBytes()))
         .orElse(this);
   }
 
@@ -79,7 +88,11 @@ public final class InputLimits {
     }
     long size = 0;
     for (int i = 0; i < operation.message().components().size(); i++) {
-      size += sizeOf(operation.value(message, i));
+      Object value = operation.value(message, i);
+      size += sizeOf(value);
+      if (formFields.contains(operation.message().components().get(i).name())) {
+        size += textLength(value);
+      }
     }
     if (size > maxBytes.orElse(Long.MAX_VALUE)) {
       throw tooLarge("maxBody", maxBytes.getAsLong());
@@ -154,6 +167,14 @@ public final class InputLimits {
       return file.size();
     }
     return content instanceof byte[] bytes ? bytes.length : 0;
+  }
+
+  private static long textLength(@Nullable Object value) {
+    Object content = unwrap(value);
+    if (content instanceof Collection<?> texts) {
+      return texts.stream().mapToLong(InputLimits::textLength).sum();
+    }
+    return content instanceof String text ? text.length() : 0;
   }
 
   private static InvalidRequestException tooLarge(String name, long limit) {

@@ -1,6 +1,8 @@
 package io.actormesh.runtime.ingress.route;
 
+import io.actormesh.runtime.codec.mapping.ValueMapping;
 import io.actormesh.runtime.contract.CompositeShape;
+import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.Shape;
 import io.actormesh.runtime.contract.UnionShape;
 import java.util.ArrayList;
@@ -25,17 +27,21 @@ public final class RouteRestrictions {
         .toList();
   }
 
+  /** Returns whether the body of a response lacks a part of the reply. */
+  public static boolean hidesReplyData(Operation<?> operation, ResponseMapping response) {
+    return !hiddenReplyParts(operation, response).isEmpty();
+  }
+
   /** Describes each part of the reply that is missing from the body of a response. */
-  public static List<String> hiddenReplyParts(Route<?> route) {
-    ResponseMapping response = route.response();
+  public static List<String> hiddenReplyParts(Operation<?> operation, ResponseMapping response) {
     Set<String> hidden = new LinkedHashSet<>();
     response.bodyPath().ifPresent(path -> path.siblings().forEach(n -> hidden.add("'" + n + "'")));
     Optional<Shape> sent =
         response
             .bodyPath()
             .map(ValuePath::shape)
-            .or(route.operation()::replyElement)
-            .or(ResponseCase.of(route.operation())::body);
+            .or(operation::replyElement)
+            .or(ResponseCase.of(operation)::body);
     for (ResponseCase each : response.cases()) {
       if (each.body().isEmpty() && each.type() != ResponseCase.EMPTY) {
         sent.ifPresent(shape -> hidden.addAll(contentOf(shape, each.type())));
@@ -56,7 +62,8 @@ public final class RouteRestrictions {
       return content;
     }
     List<String> names = ValuePath.names(reply);
-    boolean empty = reply instanceof CompositeShape composite && composite.components().isEmpty();
+    boolean empty =
+        reply instanceof CompositeShape composite && !ValueMapping.of(composite).annotated();
     return names.isEmpty() && !empty
         ? List.of("the value")
         : names.stream().map(name -> "'" + name + "'").toList();

@@ -12,9 +12,14 @@ import org.jspecify.annotations.Nullable;
  *     header
  * @param idText extracts the event ID from a stream element
  * @param eventText extracts the event name from a stream element
+ * @param servesWebSockets whether the route accepts a WebSocket, whose messages contain whole
+ *     replies
  */
 public record RouteStream(
-    Optional<String> lastEventId, Optional<ElementText> idText, Optional<ElementText> eventText) {
+    Optional<String> lastEventId,
+    Optional<ElementText> idText,
+    Optional<ElementText> eventText,
+    boolean servesWebSockets) {
 
   /** The default name of the message component that receives the {@code Last-Event-ID} header. */
   private static final String LAST_EVENT_ID = "lastEventId";
@@ -27,9 +32,13 @@ public record RouteStream(
             .filter(LAST_EVENT_ID::equals)
             .findFirst();
     return new RouteStream(
-        events.flatMap(SseComponents::lastEventId).or(() -> conventional),
+        events
+            .flatMap(SseComponents::lastEventId)
+            .or(() -> conventional)
+            .filter(component -> !route.request().bindsToHeader(component)),
         events.flatMap(SseComponents::id).flatMap(name -> text(operation, name)),
-        events.flatMap(SseComponents::event).flatMap(name -> text(operation, name)));
+        events.flatMap(SseComponents::event).flatMap(name -> text(operation, name)),
+        !RouteRestrictions.hidesReplyData(operation, route.response()));
   }
 
   public @Nullable String id(Object element) {
