@@ -91,8 +91,8 @@ public final class ClusterConfig {
     // Artery repeats the handshake before a message, in case the peer has restarted. At Pekko's
     // default of 1 s, that triples the messages of an idle mesh. A restarted node begins its own.
     put(artery + "advanced.inject-handshake-interval", "30s");
-    put(artery + "transport", settings.tls().isPresent() ? "tls-tcp" : "tcp");
-    if (settings.tls().isPresent()) {
+    put(artery + "transport", settings.tls() ? "tls-tcp" : "tcp");
+    if (settings.tls()) {
       put(artery + "ssl.ssl-engine-provider", ClusterTlsEngines.class.getName());
     }
   }

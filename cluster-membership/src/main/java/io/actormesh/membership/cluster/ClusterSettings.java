@@ -2,7 +2,6 @@ package io.actormesh.membership.cluster;
 
 import io.actormesh.membership.MembershipException;
 import java.time.Duration;
-import java.util.Optional;
 import org.apache.pekko.util.Version;
 
 /**
@@ -19,7 +18,7 @@ import org.apache.pekko.util.Version;
  * @param drainTimeout the maximum duration of this node's drain; the shutdown phases that run the
  *     drain get a slightly longer timeout
  * @param maxFrameBytes the maximum size of a control plane message; 256 KiB by default
- * @param tls the files for mutual TLS, or empty for plain TCP
+ * @param tls whether the nodes use mutual TLS, which needs a {@link TlsSetup}
  * @param exitJvm whether the JVM exits when the actor system terminates, so that an orchestrator
  *     notices
  * @param profile the timing profile, which sets the gossip intervals
@@ -33,7 +32,7 @@ public record ClusterSettings(
     Duration seedTimeout,
     Duration drainTimeout,
     long maxFrameBytes,
-    Optional<TlsFiles> tls,
+    boolean tls,
     boolean exitJvm,
     ClusterProfile profile) {
 
@@ -67,7 +66,7 @@ public record ClusterSettings(
         Duration.ofSeconds(2),
         Duration.ofSeconds(5),
         256 * 1024,
-        Optional.empty(),
+        false,
         false,
         ClusterProfile.FAST);
   }

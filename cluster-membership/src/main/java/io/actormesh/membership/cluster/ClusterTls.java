@@ -2,12 +2,12 @@ package io.actormesh.membership.cluster;
 
 import io.actormesh.membership.MembershipException;
 import io.actormesh.membership.tls.CertificateNames;
-import io.actormesh.membership.tls.CredentialFiles;
 import io.actormesh.membership.tls.Credentials;
 import io.actormesh.membership.tls.NodeIdentities;
 import io.actormesh.membership.tls.PeerIdentity;
 import io.actormesh.membership.tls.PeerTrust;
 import io.actormesh.membership.tls.ReloadingCredentials;
+import io.actormesh.membership.tls.SecretSource;
 import io.actormesh.membership.tls.TlsFileException;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
@@ -23,27 +23,36 @@ import org.apache.pekko.actor.Extension;
  */
 public final class ClusterTls implements Extension {
 
-  private static final String SECTION = "actormesh.cluster.tls";
+  private static final String OTHER_SECRET =
+      "it does not have the secret of this mesh. Set the same MESH_SECRET on all nodes";
   private static final Id ID = new Id();
 
   private final ReloadingCredentials credentials;
   private final NodeIdentities identities;
+
+  /** Whether the nodes issue their own certificates, whose names therefore prove nothing. */
+  private final boolean sharesSecret;
+
   private final RefusedPeers rejectedPeers = new RefusedPeers(InstantSource.system());
 
   private ClusterTls(ActorSystem system) {
     TlsSetup setup = system.settings().setup().get(TlsSetup.class).orElseThrow();
-    TlsFiles tls = setup.files;
     identities = setup.identities;
-    CredentialFiles files = CredentialFiles.ofNode(tls.certificate(), tls.key(), tls.authority());
+    sharesSecret = setup.source instanceof SecretSource;
     try {
       credentials =
           ReloadingCredentials.load(
-              "cluster and link", files, tls.warnBefore(), InstantSource.system());
+              "cluster and link", setup.source, setup.warnBefore, InstantSource.system());
     } catch (TlsFileException e) {
       throw new MembershipException(
-          SECTION + "." + e.part().key() + ": " + e.problem() + ".", e.fix() + ".");
+          "actormesh.cluster."
+              + (sharesSecret ? "secret-file" : "tls." + e.part().key())
+              + ": "
+              + e.problem()
+              + ".",
+          e.fix() + ".");
     }
-    credentials.watch(system, tls.reloadInterval());
+    credentials.watch(system, setup.reloadInterval);
   }
 
   /**
@@ -67,12 +76,12 @@ public final class ClusterTls implements Extension {
     return PeerTrust.of(
         localCredentials,
         peer -> identities.rejectionReason(localCertificate, peer),
-        rejectedPeers::report);
+        (peer, reason) -> rejectedPeers.report(peer, sharesSecret ? OTHER_SECRET : reason));
   }
 
   /** Returns the identity and permissions of the node that presented the given certificate. */
   public PeerIdentity identify(X509Certificate peer) {
-    return identities.of(peer);
+    return sharesSecret ? PeerIdentity.UNPROVEN : identities.of(peer);
   }
 
   /**
@@ -84,9 +93,11 @@ public final class ClusterTls implements Extension {
     return credentials.derived(
         localCredentials ->
             factory.apply(
-                PeerIdentity.named(
-                    CertificateNames.identifying(
-                        localCredentials.identity().orElseThrow().certificate()))));
+                sharesSecret
+                    ? PeerIdentity.UNPROVEN
+                    : PeerIdentity.named(
+                        CertificateNames.identifying(
+                            localCredentials.identity().orElseThrow().certificate()))));
   }
 
   private static final class Id extends AbstractExtensionId<ClusterTls> {

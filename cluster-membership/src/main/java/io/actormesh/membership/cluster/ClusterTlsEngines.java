@@ -1,6 +1,10 @@
 package io.actormesh.membership.cluster;
 
 import com.typesafe.config.Config;
+import io.actormesh.membership.tls.Credentials;
+import io.actormesh.membership.tls.PeerTrust;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -18,6 +22,10 @@ public final class ClusterTlsEngines implements SSLEngineProvider {
 
   private final String[] protocols;
   private final String[] ciphers;
+  private final OpenEngines open = new OpenEngines();
+
+  /** The authorities of the last reload. Only the thread that reloads uses this field. */
+  private Set<String> authorities;
 
   /**
    * The TLS context. It is recreated whenever the certificates change, because resumed sessions
@@ -33,6 +41,15 @@ public final class ClusterTlsEngines implements SSLEngineProvider {
     ClusterTls tls = ClusterTls.of(system);
     this.context =
         tls.credentials().derived(each -> each.context(new TrustManager[] {tls.trust(each)}));
+    this.authorities = tls.credentials().current().authorityIds();
+    tls.credentials().onChange(this::onReload);
+  }
+
+  private void onReload(Credentials next) {
+    if (!next.authorityIds().containsAll(authorities)) {
+      open.closeUntrusted(PeerTrust.of(next, peer -> Optional.empty(), (peer, reason) -> {}));
+    }
+    authorities = next.authorityIds();
   }
 
   @Override
@@ -54,6 +71,7 @@ public final class ClusterTlsEngines implements SSLEngineProvider {
     SSLEngine engine = context.get().createSSLEngine(host, port);
     engine.setEnabledProtocols(protocols);
     engine.setEnabledCipherSuites(ciphers);
+    open.add(engine);
     return engine;
   }
 

@@ -233,7 +233,7 @@ final class JoinDiagnosis {
         + tried.get(0)
         + ", which forms the cluster because it is the first seed, or correct the seed list. Each"
         + " address must exactly match that node's MESH_HOST and MESH_PORT, the cluster name must"
-        + " be the same on all nodes, actormesh.cluster.tls must be enabled on all nodes or on"
+        + " be the same on all nodes, MESH_SECRET must be the same, TLS must be used on all nodes or on"
         + " none, and the cluster port must be open between the nodes.";
   }
 }

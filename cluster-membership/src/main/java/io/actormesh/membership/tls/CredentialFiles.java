@@ -4,6 +4,7 @@ import io.actormesh.runtime.util.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,7 +20,8 @@ import java.util.stream.Stream;
  *     signed by one of these CAs
  */
 public record CredentialFiles(
-    Optional<Path> certificate, Optional<Path> key, Optional<Path> authorities, boolean mutual) {
+    Optional<Path> certificate, Optional<Path> key, Optional<Path> authorities, boolean mutual)
+    implements CredentialSource {
 
   public CredentialFiles {
     if (certificate.isPresent() != key.isPresent()) {
@@ -43,8 +45,13 @@ public record CredentialFiles(
         Optional.of(certificate), Optional.of(key), Optional.of(authorities), true);
   }
 
-  /** Reads the files and returns a digest that changes whenever their content changes. */
-  String digest() {
+  @Override
+  public Credentials read(Instant now) throws TlsFileException {
+    return Credentials.read(this, now);
+  }
+
+  @Override
+  public String digest() {
     return Stream.of(certificate, key, authorities)
         .flatMap(Optional::stream)
         .map(CredentialFiles::digest)

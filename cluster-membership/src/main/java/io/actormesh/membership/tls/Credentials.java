@@ -1,6 +1,7 @@
 package io.actormesh.membership.tls;
 
 import io.actormesh.membership.tls.TlsFileException.Part;
+import io.actormesh.runtime.util.Sha256;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -10,6 +11,8 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -69,6 +72,13 @@ public record Credentials(Optional<TlsIdentity> identity, List<X509Certificate> 
     return authorities.stream()
         .map(each -> each.getNotAfter().toInstant())
         .max(Comparator.naturalOrder());
+  }
+
+  /** Returns a digest of each trusted CA's public key, which a renewed CA certificate retains. */
+  public Set<String> authorityIds() {
+    return authorities.stream()
+        .map(authority -> Sha256.hex(authority.getPublicKey().getEncoded()).substring(0, 16))
+        .collect(Collectors.toUnmodifiableSet());
   }
 
   /** Creates a TLS context with these credentials. */

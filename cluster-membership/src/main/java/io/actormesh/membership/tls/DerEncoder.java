@@ -5,12 +5,13 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/** Encodes ASN.1 DER, as far as needed to wrap PKCS #1 and SEC 1 keys as PKCS #8. */
+/** Encodes ASN.1 DER, as far as needed for certificates and for keys in PKCS #8 format. */
 final class DerEncoder {
 
-  private static final int INTEGER = 0x02;
-  private static final int OCTETS = 0x04;
-  private static final int SEQUENCE = 0x30;
+  static final int INTEGER = 0x02;
+  static final int BIT_STRING = 0x03;
+  static final int OCTETS = 0x04;
+  static final int SEQUENCE = 0x30;
   private static final int PARAMETERS = 0xa0;
 
   /** The object identifier 1.2.840.113549.1.1.1 (rsaEncryption), followed by NULL parameters. */
@@ -83,7 +84,8 @@ final class DerEncoder {
     return content;
   }
 
-  private static byte[] value(int tag, byte[]... parts) {
+  /** Encodes a value whose content is the concatenation of the parts. */
+  static byte[] value(int tag, byte[]... parts) {
     ByteArrayOutputStream content = new ByteArrayOutputStream();
     for (byte[] part : parts) {
       content.writeBytes(part);

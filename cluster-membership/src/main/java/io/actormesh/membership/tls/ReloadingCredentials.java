@@ -34,7 +34,7 @@ public final class ReloadingCredentials {
   public static final Duration WARN_BEFORE = Duration.ofDays(14);
 
   private final String purpose;
-  private final CredentialFiles files;
+  private final CredentialSource source;
   private final Duration warnBefore;
   private final InstantSource clock;
   private final List<Consumer<Credentials>> listeners = new CopyOnWriteArrayList<>();
@@ -43,6 +43,9 @@ public final class ReloadingCredentials {
 
   /** The reason why the current files are invalid, or null if they are valid. */
   private volatile @Nullable String reloadError;
+
+  /** The problem of a part of the files that the current credentials lack, or null. */
+  private volatile @Nullable String skippedPart;
 
   /** The digest of the files at the last load attempt, whether or not it succeeded. */
   @GuardedBy("this") private String loadedDigest;
@@ -57,13 +60,13 @@ public final class ReloadingCredentials {
 
   private ReloadingCredentials(
       String purpose,
-      CredentialFiles files,
+      CredentialSource source,
       Duration warnBefore,
       InstantSource clock,
       String loadedDigest,
       Credentials current) {
     this.purpose = purpose;
-    this.files = files;
+    this.source = source;
     this.warnBefore = warnBefore;
     this.clock = clock;
     this.loadedDigest = loadedDigest;
@@ -79,12 +82,12 @@ public final class ReloadingCredentials {
    * @throws TlsFileException if a file is invalid
    */
   public static ReloadingCredentials load(
-      String purpose, CredentialFiles files, Duration warnBefore, InstantSource clock)
+      String purpose, CredentialSource source, Duration warnBefore, InstantSource clock)
       throws TlsFileException {
-    String loadedDigest = files.digest();
-    Credentials first = Credentials.read(files, clock.instant());
+    String loadedDigest = source.digest();
+    Credentials first = source.read(clock.instant());
     ReloadingCredentials loaded =
-        new ReloadingCredentials(purpose, files, warnBefore, clock, loadedDigest, first);
+        new ReloadingCredentials(purpose, source, warnBefore, clock, loadedDigest, first);
     loaded.warnOfExpiry();
     return loaded;
   }
@@ -141,13 +144,25 @@ public final class ReloadingCredentials {
                   + ": "
                   + error
                   + ". The previous credentials remain in use"
-                  + current.expiry().map(expiry -> " (valid until " + expiry + ")").orElse("")
+                  + source
+                      .certificate()
+                      .flatMap(file -> current.expiry())
+                      .map(expiry -> " (valid until " + expiry + ")")
+                      .orElse("")
                   + ".",
               null,
               false));
     }
+    String skipped = skippedPart;
+    if (skipped != null) {
+      all.add(new TlsWarning(describeSkipped(skipped), null, false));
+    }
     all.addAll(expiryWarnings());
     return all;
+  }
+
+  private String describeSkipped(String problem) {
+    return "A part of the credentials for " + purpose + " is ignored: " + problem + ".";
   }
 
   /** Polls the files at the given interval until the actor system terminates. */
@@ -167,7 +182,7 @@ public final class ReloadingCredentials {
    * the previous poll. This method performs blocking I/O.
    */
   public synchronized void refresh() {
-    String digest = files.digest();
+    String digest = source.digest();
     boolean stable = digest.equals(polledDigest);
     polledDigest = digest;
     // Retry invalid files even if they are unchanged, because a certificate that is not yet valid
@@ -181,13 +196,20 @@ public final class ReloadingCredentials {
 
   private void reload() {
     try {
-      Credentials next = Credentials.read(files, clock.instant());
+      Credentials next = source.read(clock.instant());
       current = next;
       LOG.info(
           "Reloaded the TLS files for {}; new connections use the new credentials{}",
           purpose,
-          next.expiry().map(expiry -> ", with a certificate that expires at " + expiry).orElse(""));
+          source
+              .certificate()
+              .flatMap(file -> next.expiry())
+              .map(expiry -> ", with a certificate that expires at " + expiry)
+              .orElse(""));
       listeners.forEach(listener -> notifyListener(listener, next));
+      Optional<String> skipped = source.skippedPart();
+      skipped.ifPresent(problem -> LOG.warn("{}", describeSkipped(problem)));
+      skippedPart = skipped.orElse(null);
       // Update these fields last, so that a reload is counted only after it has taken effect.
       reloadError = null;
       reloads.incrementAndGet();
@@ -236,7 +258,7 @@ public final class ReloadingCredentials {
                 all.add(
                     new TlsWarning(
                         "The certificate "
-                            + files.certificate().get()
+                            + source.certificate().get()
                             + " expires at "
                             + expiry
                             + ".",
@@ -250,7 +272,7 @@ public final class ReloadingCredentials {
                 all.add(
                     new TlsWarning(
                         "The longest-lived CA certificate in "
-                            + files.authorities().get()
+                            + source.authorities().get()
                             + " expires at "
                             + expiry
                             + ".",

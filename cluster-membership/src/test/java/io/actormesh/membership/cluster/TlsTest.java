@@ -17,7 +17,6 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import javax.net.ssl.SSLSocket;
 import org.apache.pekko.actor.setup.ActorSystemSetup;
 import org.junit.jupiter.api.BeforeAll;
@@ -123,13 +122,11 @@ class TlsTest {
 
   private static TestNode tlsNode(String node, String name) {
     ClusterSettings defaults = ClusterSettings.forTests();
-    TlsFiles files =
-        new TlsFiles(
-            openssl.file(name + ".key"),
+    var files =
+        CredentialFiles.ofNode(
             openssl.file(name + ".pem"),
-            openssl.file("authorities.pem"),
-            Duration.ofMillis(100),
-            Duration.ofDays(1));
+            openssl.file(name + ".key"),
+            openssl.file("authorities.pem"));
     var settings =
         new ClusterSettings(
             defaults.address(),
@@ -140,12 +137,14 @@ class TlsTest {
             defaults.seedTimeout(),
             defaults.drainTimeout(),
             defaults.maxFrameBytes(),
-            Optional.of(files),
+            true,
             defaults.exitJvm(),
             defaults.profile());
     return TestNode.create(
         node,
         ClusterConfig.of(settings).root().render(),
-        ActorSystemSetup.create(new TlsSetup(files, new NodeIdentities(List.of()))));
+        ActorSystemSetup.create(
+            new TlsSetup(
+                files, Duration.ofMillis(100), Duration.ofDays(1), new NodeIdentities(List.of()))));
   }
 }

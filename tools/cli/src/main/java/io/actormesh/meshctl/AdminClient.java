@@ -13,12 +13,16 @@ import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.Certificate;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSession;
 
 /** A client for the admin API of a node. */
 final class AdminClient {
@@ -50,7 +54,7 @@ final class AdminClient {
     if (connection.nodes().stream().noneMatch(node -> node.getScheme().equals("https"))) {
       builder.sslContext(ServerTrust.trustNone()).sslParameters(new SSLParameters());
     } else {
-      connection.ca().map(ServerTrust::fromPemFile).ifPresent(builder::sslContext);
+      builder.sslContext(ServerTrust.of(connection));
     }
     this.http = builder.build();
   }
@@ -97,6 +101,18 @@ final class AdminClient {
     return JSON.readTree(line);
   }
 
+  /**
+   * Returns the verified certificate chain of the first node that responds, or none without TLS.
+   */
+  X509Certificate[] certificates() throws IOException {
+    HttpResponse<InputStream> response = send(AdminRequest.get("nodes"));
+    response.body().close();
+    Optional<SSLSession> session = response.sslSession();
+    Certificate[] chain =
+        session.isEmpty() ? new Certificate[0] : session.get().getPeerCertificates();
+    return Arrays.copyOf(chain, chain.length, X509Certificate[].class);
+  }
+
   private HttpResponse<InputStream> send(AdminRequest request) {
     List<String> unreachable = new ArrayList<>();
     Optional<URI> possiblyHttps = Optional.empty();
@@ -129,8 +145,9 @@ final class AdminClient {
             .method(request.method(), HttpRequest.BodyPublishers.ofString(request.body()))
             .timeout(RESPONSE_TIMEOUT);
     request.headers().forEach(builder::setHeader);
-    if (!connection.token().isEmpty()) {
-      builder.setHeader("Authorization", "Bearer " + connection.token());
+    String token = connection.tokenFor(node);
+    if (!token.isEmpty()) {
+      builder.setHeader("Authorization", "Bearer " + token);
     }
     return http.send(builder.build(), HttpResponse.BodyHandlers.ofInputStream());
   }

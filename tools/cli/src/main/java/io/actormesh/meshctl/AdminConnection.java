@@ -23,12 +23,15 @@ import java.util.regex.Pattern;
  * @param token the bearer token, or an empty string for none
  * @param ca the file with the trusted CA certificates, or empty to use the JDK's default trust
  *     store
+ * @param secrets the secrets of the mesh, if the environment has them
  */
-record AdminConnection(List<URI> nodes, String token, Optional<Path> ca) {
+record AdminConnection(
+    List<URI> nodes, String token, Optional<Path> ca, Optional<MeshSecrets> secrets) {
 
   private static final Pattern HOST_WITH_UNDERSCORE =
       Pattern.compile("https?://[^/]*_[^/]*:[0-9]+/?");
 
+  private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d+){3}|\\[::1]");
   private static final String DEFAULT_ADDRESS = "localhost:7626";
   private static final Set<String> KEYS = Set.of("address", "token", "ca");
 
@@ -43,7 +46,20 @@ record AdminConnection(List<URI> nodes, String token, Optional<Path> ca) {
     return new AdminConnection(
         parseAddresses(address.isEmpty() ? DEFAULT_ADDRESS : address),
         resolveSetting(options.token, environment, "token", file).strip(),
-        ca.isEmpty() ? Optional.empty() : Optional.of(Path.of(ca)));
+        ca.isEmpty() ? Optional.empty() : Optional.of(Path.of(ca)),
+        MeshSecrets.of(environment));
+  }
+
+  /**
+   * Returns the token for a node, or an empty string. The secret's token has all permissions, and
+   * the user has not chosen it, so it never crosses a network in cleartext.
+   */
+  String tokenFor(URI node) {
+    boolean confidential =
+        node.getScheme().equals("https") || LOOPBACK.matcher(node.getHost()).matches();
+    return token.isEmpty() && confidential
+        ? secrets.map(MeshSecrets::adminToken).orElse("")
+        : token;
   }
 
   private static String resolveSetting(

@@ -69,8 +69,8 @@ final class AdminErrors {
             + ": "
             + cause.getMessage()
             + "\n"
-            + "Specify the CA certificate of the node with --ca, or use http:// if the admin port"
-            + " does not use TLS.");
+            + "Set MESH_SECRET to the secret of the mesh, specify the CA certificate of the node with --ca,"
+            + " or use http:// if the admin port does not use TLS.");
   }
 
   /** Returns the failure for a server that responds but is not the admin port of a node. */
@@ -93,7 +93,7 @@ final class AdminErrors {
           case 404 -> detail.startsWith("Path not found") ? OLDER_NODE_HINT : notFoundHint(code);
           case 405 -> OLDER_NODE_HINT;
           case 401, 403 ->
-              "\nProvide a token with --token, $MESHCTL_TOKEN or 'token' in the config file.";
+              "\nProvide a token with --token, $MESHCTL_TOKEN or 'token' in the config file, or set MESH_SECRET.";
           case 412 -> "\nRun 'meshctl policies history' to see what has changed, then try again.";
           default -> "";
         };

@@ -42,6 +42,16 @@ final class CommandContext {
     return new AdminClient(AdminConnection.of(options, shell.environment()));
   }
 
+  /** Returns the secrets of the mesh, and fails if the environment has none. */
+  MeshSecrets requireSecrets() {
+    return MeshSecrets.of(shell.environment())
+        .orElseThrow(
+            () ->
+                new CommandFailure(
+                    ExitStatus.USAGE,
+                    "This command needs the secret of the mesh. Set MESH_SECRET or MESH_SECRET_FILE."));
+  }
+
   boolean isJsonOutput() {
     return options.output == CommonOptions.Format.json;
   }

@@ -26,6 +26,8 @@ final class Commands {
         .addSubcommand(new DrainCommand(context))
         .addSubcommand(new LostCommand(context))
         .addSubcommand(new WeightCommand(context))
+        .addSubcommand(new TokenCommand(context))
+        .addSubcommand(new AuthorityCommand(context))
         .addSubcommand(new TablesCommand(context))
         .addSubcommand(new CompletionCommand(context));
   }

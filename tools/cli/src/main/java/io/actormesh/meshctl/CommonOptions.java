@@ -37,7 +37,7 @@ final class CommonOptions {
       description = {
         "The bearer token for the admin API. Other users of this machine can see this option in"
             + " the process list.",
-        "Default: $MESHCTL_TOKEN, then 'token' in the config file."
+        "Default: $MESHCTL_TOKEN, then 'token' in the config file, then the token of $MESH_SECRET or $MESH_SECRET_FILE."
       })
   String token = "";
 

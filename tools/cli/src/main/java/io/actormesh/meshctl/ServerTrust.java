@@ -12,6 +12,7 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509ExtendedTrustManager;
 
 /** Factory methods for the TLS contexts that determine which server certificates are trusted. */
 final class ServerTrust {
@@ -32,8 +33,30 @@ final class ServerTrust {
     }
   }
 
-  /** Returns a context that trusts only the CA certificates in the given PEM file. */
-  static SSLContext fromPemFile(Path pem) {
+  /**
+   * Returns a context that trusts the holders of the mesh's secret, and the CA certificates in the
+   * connection's PEM file or else in the JDK's default trust store.
+   */
+  static SSLContext of(AdminConnection connection) {
+    try {
+      TrustManagerFactory managers =
+          TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+      managers.init(connection.ca().map(ServerTrust::read).orElse(null));
+      var usual = (X509ExtendedTrustManager) managers.getTrustManagers()[0];
+      TrustManager trust =
+          connection
+              .secrets()
+              .<TrustManager>map(secrets -> new SecretTrust(secrets, usual))
+              .orElse(usual);
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(null, new TrustManager[] {trust}, null);
+      return context;
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  private static KeyStore read(Path pem) {
     try (InputStream in = Files.newInputStream(pem)) {
       KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
       store.load(null, null);
@@ -44,12 +67,7 @@ final class ServerTrust {
       if (count == 0) {
         throw new CommandFailure(ExitStatus.USAGE, "No certificates found in the CA file " + pem);
       }
-      TrustManagerFactory managers =
-          TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-      managers.init(store);
-      SSLContext context = SSLContext.getInstance("TLS");
-      context.init(null, managers.getTrustManagers(), null);
-      return context;
+      return store;
     } catch (IOException | GeneralSecurityException e) {
       throw new CommandFailure(ExitStatus.USAGE, "Failed to read the CA file " + pem + ": " + e);
     }

@@ -3,11 +3,13 @@ package io.actormesh.runtime.admin;
 import io.actormesh.membership.secrets.CredentialFile;
 import io.actormesh.membership.secrets.CredentialFileException;
 import io.actormesh.membership.secrets.ReloadingFile;
+import io.actormesh.membership.tls.SecretSource;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.failure.FailureCode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
@@ -31,13 +33,19 @@ public final class AdminAccess {
 
   private final Optional<String> token;
   private final Optional<ReloadingFile<List<AdminToken>>> tokenFile;
+  private final Optional<SecretSource> secrets;
   private final boolean open;
   private final boolean openToReaders;
 
   private AdminAccess(
-      Optional<String> token, Optional<Path> tokenFile, boolean open, boolean readRequiresToken) {
-    boolean noTokens = token.isEmpty() && tokenFile.isEmpty();
+      Optional<String> token,
+      Optional<Path> tokenFile,
+      Optional<SecretSource> secrets,
+      boolean open,
+      boolean readRequiresToken) {
+    boolean noTokens = token.isEmpty() && tokenFile.isEmpty() && secrets.isEmpty();
     this.token = token;
+    this.secrets = secrets;
     this.tokenFile =
         tokenFile.map(file -> new ReloadingFile<>(TOKEN_FILE, file, AdminToken::parseAll));
     this.open = open && noTokens;
@@ -50,14 +58,19 @@ public final class AdminAccess {
    * @param token a token with full access
    * @param tokenFile a file with one token per line. The file is read for every request, so tokens
    *     can be rotated without a restart.
-   * @param open whether to allow unauthenticated changes when neither a token nor a token file is
-   *     configured. Pass true only if the port is bound to a loopback address.
+   * @param secrets the secrets of the mesh, each of which yields a token with full access
+   * @param open whether to allow unauthenticated changes when there is no token. Pass true only if
+   *     the port is bound to a loopback address.
    * @param readRequiresToken whether read-only requests require a token, as changes do. Ignored if
    *     no token is configured.
    */
   public static AdminAccess of(
-      Optional<String> token, Optional<Path> tokenFile, boolean open, boolean readRequiresToken) {
-    return new AdminAccess(token, tokenFile, open, readRequiresToken);
+      Optional<String> token,
+      Optional<Path> tokenFile,
+      Optional<SecretSource> secrets,
+      boolean open,
+      boolean readRequiresToken) {
+    return new AdminAccess(token, tokenFile, secrets, open, readRequiresToken);
   }
 
   /** Returns an error if the token file is malformed, or if it leaves the port without a token. */
@@ -130,7 +143,8 @@ public final class AdminAccess {
     String authorization = header(request, "Authorization").orElse("");
     if (!authorization.regionMatches(true, 0, SCHEME, 0, SCHEME.length())) {
       String detail =
-          "An admin token is required. Send it in the header Authorization: Bearer <token>.";
+          "An admin token is required. Send it in the header Authorization: Bearer <token>."
+              + (secrets.isPresent() ? " With MESH_SECRET set, meshctl token prints one." : "");
       return denied(unauthorized(request, FailureCode.UNAUTHENTICATED, detail));
     }
     return checkToken(
@@ -199,9 +213,13 @@ public final class AdminAccess {
   }
 
   private List<AdminToken> tokens() {
-    return Stream.concat(
+    return Stream.of(
             token.map(AdminToken::withFullAccess).stream(),
-            tokenFile.stream().flatMap(AdminAccess::tokensOf))
+            tokenFile.stream().flatMap(AdminAccess::tokensOf),
+            secrets.stream()
+                .flatMap(source -> source.secrets().stream())
+                .map(secret -> new AdminToken("mesh-secret", AdminRole.WRITE, secret.adminToken())))
+        .flatMap(Function.identity())
         .toList();
   }
 

@@ -24,7 +24,7 @@ class AdminAccessTest {
   @TempDir Path folder;
 
   private static AdminAccess withToken(String token) {
-    return AdminAccess.of(Optional.of(token), Optional.empty(), true, true);
+    return AdminAccess.of(Optional.of(token), Optional.empty(), Optional.empty(), true, true);
   }
 
   private static Optional<HttpResponse> rejection(AdminAccess access, HttpRequest request) {
@@ -45,7 +45,8 @@ class AdminAccessTest {
 
   @Test
   void openAccessAllowsAllButCrossOriginRequests() {
-    AdminAccess open = AdminAccess.of(Optional.empty(), Optional.empty(), true, true);
+    AdminAccess open =
+        AdminAccess.of(Optional.empty(), Optional.empty(), Optional.empty(), true, true);
     assertThat(rejection(open, REQUEST_WITHOUT_TOKEN)).isEmpty();
     assertThat(rejection(open, requestWithHeader("Origin", "http://localhost:7626"))).isEmpty();
     assertThat(rejection(open, requestWithHeader("Origin", "http://127.0.0.1:3000"))).isEmpty();
@@ -56,7 +57,8 @@ class AdminAccessTest {
 
   @Test
   void hiddenOriginIsAllowedOnlyForAPageOfTheLoopbackPort() {
-    AdminAccess open = AdminAccess.of(Optional.empty(), Optional.empty(), true, true);
+    AdminAccess open =
+        AdminAccess.of(Optional.empty(), Optional.empty(), Optional.empty(), true, true);
     assertThat(rejection(open, withHiddenOrigin("localhost:7626", "same-origin"))).isEmpty();
     assertRejected(open, withHiddenOrigin("localhost:7626", "cross-site"), 403, "null");
     assertRejected(open, withHiddenOrigin("rebound.example:7626", "same-origin"), 403, "null");
@@ -70,7 +72,8 @@ class AdminAccessTest {
 
   @Test
   void rejectionNamesTheSettingsIfNoTokenIsConfigured() {
-    AdminAccess closed = AdminAccess.of(Optional.empty(), Optional.empty(), false, true);
+    AdminAccess closed =
+        AdminAccess.of(Optional.empty(), Optional.empty(), Optional.empty(), false, true);
     assertRejected(
         closed, REQUEST_WITHOUT_TOKEN, 403, "actormesh.admin.token-file", "MESH_ADMIN_TOKEN");
     assertRejected(closed, requestWithHeader("Authorization", "Bearer "), 403, "MESH-FORBIDDEN");
@@ -105,7 +108,8 @@ class AdminAccessTest {
   @Test
   void tokenFileSupportsMultipleTokensAndIsReloaded() throws IOException {
     Path file = folder.resolve("tokens");
-    AdminAccess access = AdminAccess.of(Optional.empty(), Optional.of(file), true, true);
+    AdminAccess access =
+        AdminAccess.of(Optional.empty(), Optional.of(file), Optional.empty(), true, true);
     HttpRequest request = requestWithHeader("Authorization", "Bearer " + TOKEN);
     assertRejected(access, request, 403, "tokens", "token-file");
     Files.writeString(file, "short\n");
@@ -122,7 +126,8 @@ class AdminAccessTest {
   void commentIsNotAToken(String comment) throws IOException {
     Path file =
         Files.writeString(folder.resolve("tokens"), comment + "\nops write " + TOKEN + " # Ann");
-    AdminAccess access = AdminAccess.of(Optional.empty(), Optional.of(file), false, true);
+    AdminAccess access =
+        AdminAccess.of(Optional.empty(), Optional.of(file), Optional.empty(), false, true);
     String lastWord = comment.substring(comment.lastIndexOf(' ') + 1);
 
     assertRejected(access, requestWithHeader("Authorization", "Bearer " + lastWord), 401, "MESH-");
@@ -141,7 +146,8 @@ class AdminAccessTest {
       })
   void malformedLineIsReportedByNumberAndKeepsTheLastValidTokens(String line) throws IOException {
     Path file = Files.writeString(folder.resolve("tokens"), TOKEN);
-    AdminAccess access = AdminAccess.of(Optional.empty(), Optional.of(file), false, true);
+    AdminAccess access =
+        AdminAccess.of(Optional.empty(), Optional.of(file), Optional.empty(), false, true);
     access.refresh();
     Files.writeString(file, "# The tokens\n" + line);
 
@@ -166,7 +172,8 @@ class AdminAccessTest {
   void tokenHasNameAndRole() throws IOException {
     String lines = "grafana read r123456789abcdef\nann operate o123456789abcdef";
     Path file = Files.writeString(folder.resolve("roles"), lines);
-    AdminAccess access = AdminAccess.of(Optional.empty(), Optional.of(file), false, true);
+    AdminAccess access =
+        AdminAccess.of(Optional.empty(), Optional.of(file), Optional.empty(), false, true);
     HttpRequest reader = requestWithHeader("Authorization", "Bearer r123456789abcdef");
     HttpRequest operator = requestWithHeader("Authorization", "Bearer o123456789abcdef");
 
@@ -180,8 +187,10 @@ class AdminAccessTest {
 
   @Test
   void anonymousReadsAreAllowedIfReadingIsOpenOrNoTokenExists() {
-    AdminAccess none = AdminAccess.of(Optional.empty(), Optional.empty(), false, true);
-    AdminAccess open = AdminAccess.of(Optional.of(TOKEN), Optional.empty(), false, false);
+    AdminAccess none =
+        AdminAccess.of(Optional.empty(), Optional.empty(), Optional.empty(), false, true);
+    AdminAccess open =
+        AdminAccess.of(Optional.of(TOKEN), Optional.empty(), Optional.empty(), false, false);
     assertThat(none.allowsAnonymous(AdminRole.READ)).isTrue();
     assertThat(open.allowsAnonymous(AdminRole.READ)).isTrue();
     assertThat(withToken(TOKEN).allowsAnonymous(AdminRole.READ)).isFalse();
@@ -190,14 +199,16 @@ class AdminAccessTest {
   @Test
   void hasReadTokenRequiresValidTokenEvenIfReadingIsOpen() throws IOException {
     Path file = Files.writeString(folder.resolve("readers"), "grafana read r123456789abcdef");
-    AdminAccess access = AdminAccess.of(Optional.of(TOKEN), Optional.of(file), true, false);
+    AdminAccess access =
+        AdminAccess.of(Optional.of(TOKEN), Optional.of(file), Optional.empty(), true, false);
     assertThat(access.hasReadToken("Bearer r123456789abcdef")).isTrue();
     assertThat(access.hasReadToken("bearer " + TOKEN)).isTrue();
     assertThat(access.hasReadToken("Bearer r123456789abcdeF")).isFalse();
     assertThat(access.hasReadToken(TOKEN)).isFalse();
     assertThat(access.hasReadToken("1")).isFalse();
 
-    AdminAccess none = AdminAccess.of(Optional.empty(), Optional.empty(), true, false);
+    AdminAccess none =
+        AdminAccess.of(Optional.empty(), Optional.empty(), Optional.empty(), true, false);
     assertThat(none.hasReadToken("Bearer ")).isFalse();
   }
 }

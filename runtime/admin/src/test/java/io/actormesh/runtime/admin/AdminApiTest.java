@@ -80,7 +80,8 @@ class AdminApiTest {
                     EXPORTER,
                     new FakeMesh(),
                     timeout -> CompletableFuture.completedFuture(stats),
-                    AdminAccess.of(Optional.empty(), Optional.empty(), true, true),
+                    AdminAccess.of(
+                        Optional.empty(), Optional.empty(), Optional.empty(), true, true),
                     address -> CompletableFuture.completedFuture(true),
                     (address, service, weight) -> CompletableFuture.completedFuture(""),
                     (nodes, dryRun) -> CompletableFuture.completedFuture(List.copyOf(nodes)),

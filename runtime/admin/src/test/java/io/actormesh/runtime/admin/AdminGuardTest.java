@@ -39,7 +39,8 @@ class AdminGuardTest {
     String tokens =
         "ann write a123456789abcdef\ngrafana read g123456789abcdef\nops operate o123456789abcdef";
     Path file = Files.writeString(folder.resolve("tokens"), tokens);
-    AdminAccess access = AdminAccess.of(Optional.empty(), Optional.of(file), false, true);
+    AdminAccess access =
+        AdminAccess.of(Optional.empty(), Optional.of(file), Optional.empty(), false, true);
     FakeMesh mesh = new FakeMesh();
     List<AdminRoute> routes =
         Stream.of(

@@ -127,7 +127,7 @@ class AdminServerTest {
             exporter,
             new FakeMesh(),
             timeout -> collected,
-            AdminAccess.of(Optional.empty(), Optional.empty(), true, true),
+            AdminAccess.of(Optional.empty(), Optional.empty(), Optional.empty(), true, true),
             address -> Objects.requireNonNull(drains.get(address)),
             (address, service, weight) -> CompletableFuture.completedFuture(service),
             (nodes, dryRun) -> CompletableFuture.completedFuture(List.copyOf(nodes)),

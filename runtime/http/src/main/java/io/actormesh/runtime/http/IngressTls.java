@@ -184,7 +184,12 @@ public final class IngressTls {
 
   /** Creates a server-mode engine for a new connection. */
   public SSLEngine newEngine() {
-    SSLEngine engine = requireNonNull(context).createSSLEngine();
+    return newEngine(requireNonNull(context), requestClientCertificate, applicationProtocols);
+  }
+
+  static SSLEngine newEngine(
+      SSLContext context, boolean requestClientCertificate, String... applicationProtocols) {
+    SSLEngine engine = context.createSSLEngine();
     engine.setUseClientMode(false);
     SSLParameters parameters = engine.getSSLParameters();
     parameters.setProtocols(PROTOCOLS);

@@ -1,11 +1,15 @@
 package io.actormesh.runtime.http;
 
+import io.actormesh.membership.tls.ReloadingCredentials;
 import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.telemetry.NodeWarning;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.TrustManager;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
@@ -31,6 +35,12 @@ public final class ServerTls {
     IngressTls tls = IngressTls.load("the admin port", TlsSettings.of(files), false, clock);
     tls.watch(system);
     return new ServerTls(tls);
+  }
+
+  /** Returns a factory of server-mode engines for credentials that another component reloads. */
+  public static Supplier<SSLEngine> enginesOf(ReloadingCredentials credentials) {
+    Supplier<SSLContext> context = credentials.derived(each -> each.context(new TrustManager[0]));
+    return () -> IngressTls.newEngine(context.get(), false, "http/1.1", "http/1.0");
   }
 
   /** Creates a server-mode engine for a new connection. */

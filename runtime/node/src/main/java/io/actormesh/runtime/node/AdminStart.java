@@ -31,8 +31,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLEngine;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.jspecify.annotations.Nullable;
@@ -121,7 +123,8 @@ final class AdminStart implements AdminPort {
             node.system(),
             settings.bindHost(),
             settings.port(),
-            tls.map(serverTls -> serverTls::newEngine),
+            tls.<Supplier<SSLEngine>>map(serverTls -> serverTls::newEngine)
+                .or(this::enginesOfSecret),
             sources)
         .thenCompose(
             started -> {
@@ -155,7 +158,11 @@ final class AdminStart implements AdminPort {
   static AdminAccess access(NodeSettings node) {
     NodeSettings.Admin admin = node.admin();
     return AdminAccess.of(
-        admin.token(), admin.tokenFile(), node.isAdminOpen(), admin.readRequiresToken());
+        admin.token(),
+        admin.tokenFile(),
+        node.tls().secrets(),
+        node.isAdminOpen(),
+        admin.readRequiresToken());
   }
 
   private Stream<EffectivePolicy> hostedPolicies() {
@@ -184,6 +191,13 @@ final class AdminStart implements AdminPort {
                 .map(call -> FailureReport.of(node.name(), call, node.timers().nowNanos()))
                 .toList(),
         this::peers);
+  }
+
+  /** Returns the engines of an HTTPS port without a certificate file, which needs the secret. */
+  private Optional<Supplier<SSLEngine>> enginesOfSecret() {
+    return node.settings().admin().tls()
+        ? Optional.of(ServerTls.enginesOf(node.tls().orElseThrow().credentials()))
+        : Optional.empty();
   }
 
   private Optional<ServerTls> startTls() {

@@ -51,16 +51,17 @@ final class CertificateFindings {
     CertificateFindings check = new CertificateFindings(clock, findings);
     NodeSettings.Tls tls = settings.tls();
     NodeIdentities identities = tls.identities();
-    if (!tls.enabled() && !identities.isEmpty()) {
+    if (!tls.certificates() && !identities.isEmpty()) {
       findings.add(
           Finding.error(
               CLUSTER + "identities",
               "",
-              "node identities are not verified, because TLS is disabled and nodes present no"
-                  + " certificates",
-              "Set " + CLUSTER + "enabled = on for all nodes, or remove this setting"));
+              "node identities are not verified, because the nodes have no certificates of their own",
+              "Set "
+                  + CLUSTER
+                  + "enabled = on for all nodes, instead of a shared secret, or remove this setting"));
     }
-    if (tls.enabled()
+    if (tls.certificates()
         && Stream.of(tls.key(), tls.certificate(), tls.authorities())
             .allMatch(CertificateFindings::isReadable)) {
       check.checkCluster(

@@ -6,7 +6,6 @@ import io.actormesh.membership.arbiter.ArbiterStore;
 import io.actormesh.membership.cluster.ClusterConfig;
 import io.actormesh.membership.cluster.ClusterTls;
 import io.actormesh.membership.cluster.MembershipSettings;
-import io.actormesh.membership.cluster.TlsSetup;
 import io.actormesh.membership.consul.ConsulSetup;
 import io.actormesh.membership.database.DatabaseUse;
 import io.actormesh.membership.formation.BootstrapConfig;
@@ -30,6 +29,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.setup.ActorSystemSetup;
+import org.jspecify.annotations.Nullable;
 
 /** Derives the configuration of the actor system, membership and links from the node settings. */
 final class NodeConfig {
@@ -132,10 +132,7 @@ final class NodeConfig {
   /** Adds the settings of the classes that Pekko instantiates. */
   ActorSystemSetup addSettingsTo(ActorSystemSetup setup) {
     ActorSystemSetup withConsul = setup.and(new ConsulSetup(settings.consul()));
-    NodeSettings.Tls tls = settings.tls();
-    return tls.files()
-        .map(files -> withConsul.and(new TlsSetup(files, tls.identities())))
-        .orElse(withConsul);
+    return settings.tls().setup().map(withConsul::and).orElse(withConsul);
   }
 
   LinkSettings link(Supplier<LinkPeer> self, Optional<ClusterTls> tls) {
@@ -162,12 +159,12 @@ final class NodeConfig {
                 link.writeBufferHigh(),
                 link.maxUnsentReplies()))
         .withStreams(streamLimits(link.stream()))
-        .withTls(
-            tls.map(
-                    clusterTls ->
-                        LinkTls.reloading(
-                            clusterTls.credentials(), clusterTls::trust, clusterTls::identify))
-                .orElse(null));
+        .withTls(linkTls(tls));
+  }
+
+  static @Nullable LinkTls linkTls(Optional<ClusterTls> tls) {
+    return tls.map(each -> LinkTls.reloading(each.credentials(), each::trust, each::identify))
+        .orElse(null);
   }
 
   private static StreamLimits streamLimits(NodeSettings.LinkStream stream) {

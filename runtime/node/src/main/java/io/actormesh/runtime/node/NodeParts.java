@@ -398,6 +398,7 @@ final class NodeParts {
         node.dispatchers,
         node.streams,
         environment,
+        NodeConfig.linkTls(node.tls),
         plan().hostings().stream().anyMatch(hosting -> hosting.keyed().isPresent()),
         durable().persistence::canRecover,
         WarmUpEntity::create);

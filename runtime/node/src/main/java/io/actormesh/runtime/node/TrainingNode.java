@@ -12,6 +12,8 @@ import io.actormesh.runtime.warmup.EchoService.Echoed;
 import io.actormesh.runtime.warmup.EchoService.Item;
 import io.actormesh.runtime.warmup.WarmUp;
 import java.io.IOException;
+import java.security.SecureRandom;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
@@ -39,10 +41,10 @@ final class TrainingNode {
         warm-up = 0 s
         node { name = training, services = all, labels-file = "" }
         cluster { host = "127.0.0.1", port = 0, bind-host = "", bind-port = "", arbiter = none }
-        cluster.tls.enabled = off
+        cluster { secret-file = none, encrypted-network = off, tls.enabled = off }
         link { port = 0, bind-port = "" }
         ingress { bind-host = "127.0.0.1", auth.jwt { jwks = none, issuer = none } }
-        admin { port = 0, bind-host = "127.0.0.1" }
+        admin { port = 0, bind-host = "127.0.0.1", tls = on }
         discovery { method = self, seeds = [] }
         consul.publish = off
         tracing.enabled = off
@@ -58,11 +60,10 @@ final class TrainingNode {
   /** Starts the node, sends a fixed number of requests through it, and drains it. */
   static void run() throws Exception {
     hideApplicationConfig();
-    try (TrainingCertificate tls = TrainingCertificate.create();
-        TrainingHttp http = new TrainingHttp();
-        MeshNode node = start(config(tls, http.upstreamAddress()))) {
+    try (TrainingHttp http = new TrainingHttp();
+        MeshNode node = start(config(http.upstreamAddress()))) {
       callService(node);
-      sendHttpRequests(node, tls);
+      sendHttpRequests(node);
       NodeParts parts = node.parts();
       WarmUp.train(parts.warmUp(), HAS_INGRESS ? () -> IngressStart.settings(parts.plan()) : null);
     }
@@ -95,10 +96,12 @@ final class TrainingNode {
     }
   }
 
-  private static void sendHttpRequests(MeshNode node, TrainingCertificate tls) throws IOException {
+  private static void sendHttpRequests(MeshNode node) throws IOException {
+    SocketFactory tls =
+        node.parts().tls().orElseThrow().credentials().current().context().getSocketFactory();
     for (int i = 0; i < PROBES && OptionalModule.ADMIN.isPresent(); i++) {
       for (String path : List.of("/health/startup", "/health/live", "/metrics")) {
-        TrainingHttp.get(tls.clients(), node.adminPort(), path);
+        TrainingHttp.get(tls, node.adminPort(), path);
       }
     }
     for (int i = 0; i < PROXIED_REQUESTS && HAS_INGRESS; i++) {
@@ -115,7 +118,7 @@ final class TrainingNode {
     ConfigFactory.invalidateCaches();
   }
 
-  private static Config config(TrainingCertificate tls, String upstream) {
+  private static Config config(String upstream) {
     Config config =
         ConfigFactory.parseString(ISOLATION)
             .withValue(
@@ -127,11 +130,12 @@ final class TrainingNode {
       String path = "actormesh." + section;
       config = config.withValue(path, config.getObject(path).withOnlyKey("default"));
     }
+    byte[] secret = new byte[32];
+    new SecureRandom().nextBytes(secret);
     Map<String, Object> route = Map.of("prefix", "/proxy", "service", "upstream");
     return ConfigFactory.parseMap(
             Map.of(
-                "actormesh.admin.certificate-file", tls.certificate().toString(),
-                "actormesh.admin.key-file", tls.key().toString(),
+                "actormesh.cluster.secret", HexFormat.of().formatHex(secret),
                 "actormesh.external.upstream.endpoints", List.of(Map.of("address", upstream)),
                 "actormesh.ingress.proxy", HAS_INGRESS ? List.of(route) : List.of()))
         .withFallback(config);

@@ -101,7 +101,7 @@ final class LoopbackMesh {
             null);
     this.transport =
         NettyLinkTransport.start(
-            LinkSettings.of("warm-up", () -> peer(0), HOST),
+            LinkSettings.of("warm-up", () -> peer(0), HOST).withTls(node.tls()),
             new LinkEnvironment(
                 node.loops(),
                 environment.node().timers(),

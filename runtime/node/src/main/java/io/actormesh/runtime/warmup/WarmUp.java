@@ -6,6 +6,7 @@ import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.host.dispatch.HostDispatchers;
 import io.actormesh.runtime.ingress.request.IngressSettings;
 import io.actormesh.runtime.link.LinkLoops;
+import io.actormesh.runtime.link.LinkTls;
 import io.actormesh.runtime.stream.StreamRunner;
 import io.actormesh.runtime.warmup.EchoService.Echo;
 import io.actormesh.runtime.warmup.EchoService.Echoed;
@@ -92,6 +93,7 @@ public final class WarmUp {
    * The node components that the warm-up requests pass through.
    *
    * @param clients the environment in which the node creates its clients
+   * @param tls the TLS configuration of the node's links, or null
    * @param keyed whether the node hosts a keyed service
    * @param canRecover returns whether durable entities can recover from the node's database
    * @param durableEcho creates the durable entity of a key
@@ -102,6 +104,7 @@ public final class WarmUp {
       HostDispatchers dispatchers,
       StreamRunner streams,
       ClientEnvironment clients,
+      @Nullable LinkTls tls,
       boolean keyed,
       BooleanSupplier canRecover,
       Function<String, Behavior<EchoService.Command>> durableEcho) {}

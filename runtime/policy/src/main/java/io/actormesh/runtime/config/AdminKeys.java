@@ -17,6 +17,7 @@ final class AdminKeys {
       StrictConfig admin,
       String nodeBindHost,
       NodeSettings.Profile profile,
+      boolean secured,
       CertificateKeys certificates) {
     boolean prod = profile == NodeSettings.Profile.PROD;
     String host =
@@ -24,13 +25,14 @@ final class AdminKeys {
             .optionalString("bind-host", TextRule.HOST)
             .orElse(defaultBindHost(prod, nodeBindHost));
     Optional<NodeSettings.IngressTls> adminCertificate = certificates.readFiles(admin);
-    boolean remotelyReachable = prod && !HostNames.isLoopback(host);
+    boolean remotelyReachable = !HostNames.isLoopback(host);
     return new NodeSettings.Admin(
         admin.integer("port", 0, 65_535),
         host,
         token(admin),
         Protection.file(admin, "token-file", "token"),
-        admin.choice("read", Map.of("open", false, "token", true, "auto", prod)),
+        admin.choice(
+            "read", Map.of("open", false, "token", true, "auto", secured || remotelyReachable)),
         admin.flag("tap-bodies"),
         admin.choice(
             "tls",
@@ -45,7 +47,7 @@ final class AdminKeys {
 
   /**
    * Returns the default bind host of the admin port. In the {@code dev} profile it is a loopback
-   * address, because reading the admin API requires no token there by default.
+   * address, where the port needs neither a certificate nor a token.
    */
   private static String defaultBindHost(boolean prod, String nodeBindHost) {
     return prod || HostNames.isLoopback(nodeBindHost) ? nodeBindHost : LOOPBACK;

@@ -21,7 +21,7 @@ final class AdminRules {
     rules.checkReachableForDiscovery();
     rules.checkContactPortConfigured();
     rules.checkTlsCertificate();
-    rules.checkTokenRequiredInProd();
+    rules.checkTokenOnReachablePort();
     rules.checkTokenForReads();
   }
 
@@ -63,23 +63,28 @@ final class AdminRules {
   private void checkTlsCertificate() {
     if (settings.admin().tls()
         && settings.admin().certificate().isEmpty()
-        && root.isValid("admin.certificate-file", "admin.key-file")) {
+        && settings.tls().secrets().isEmpty()
+        && root.isValid(
+            "admin.certificate-file", "admin.key-file", "cluster.secret", "cluster.secret-file")) {
       root.reject(
           "admin.tls",
-          "HTTPS is enabled on the admin port, but no certificate is configured. In the prod"
-              + " profile, HTTPS is enabled by default if other machines can reach the port",
-          "Set actormesh.admin.certificate-file and actormesh.admin.key-file, or set the same keys"
+          "HTTPS is enabled on the admin port, but no certificate is configured. HTTPS is"
+              + " enabled by default if other machines can reach the port",
+          "Set MESH_SECRET, from which the node derives a certificate. Otherwise, set actormesh.admin.certificate-file and actormesh.admin.key-file, or set the same keys"
               + " under actormesh.ingress.tls to use one certificate for both ports. Set"
               + " actormesh.admin.tls = off only if a proxy in front of the port terminates TLS");
     }
   }
 
+  private boolean lacksToken() {
+    return settings.admin().token().isEmpty()
+        && settings.admin().tokenFile().isEmpty()
+        && settings.tls().secrets().isEmpty()
+        && root.isValid("admin.token", "admin.token-file", "cluster.secret", "cluster.secret-file");
+  }
+
   private void checkTokenForReads() {
-    NodeSettings.Admin admin = settings.admin();
-    if (root.text("admin.read").equals(Optional.of("token"))
-        && admin.token().isEmpty()
-        && admin.tokenFile().isEmpty()
-        && root.isValid("admin.token", "admin.token-file")) {
+    if (root.text("admin.read").equals(Optional.of("token")) && lacksToken()) {
       root.reject(
           "admin.read",
           "reads require a token, but no admin token is configured",
@@ -87,20 +92,15 @@ final class AdminRules {
     }
   }
 
-  private void checkTokenRequiredInProd() {
+  private void checkTokenOnReachablePort() {
     NodeSettings.Admin admin = settings.admin();
-    boolean noToken = admin.token().isEmpty() && admin.tokenFile().isEmpty();
-    if (settings.profile() == NodeSettings.Profile.PROD
-        && !HostNames.isLoopback(admin.bindHost())
-        && admin.readRequiresToken()
-        && noToken
-        && root.isValid("admin.token", "admin.token-file")) {
+    if (!HostNames.isLoopback(admin.bindHost()) && admin.readRequiresToken() && lacksToken()) {
       root.reject(
           "admin.token-file",
           "no admin token is configured, so any client that can reach the admin port ("
               + admin.bindHost()
               + ") could read the whole admin API, including live calls",
-          "Set it to a file with one line <name> <role> <token> per client (roles: read, operate,"
+          "Set MESH_SECRET, from which the node derives a token. Otherwise, set it to a file with one line <name> <role> <token> per client (roles: read, operate,"
               + " write), or set actormesh.admin.token (MESH_ADMIN_TOKEN). Set actormesh.admin.read"
               + " = open only if all clients that can reach the port are trusted");
     }

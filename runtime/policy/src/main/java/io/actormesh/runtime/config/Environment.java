@@ -16,7 +16,8 @@ final class Environment {
   private static final String PREFIX = "MESH_";
   private static final String HTTP_PORT = "MESH_HTTP_PORT";
   private static final String LABELS = "MESH_LABELS";
-  private static final Set<String> PROTECTIVE = Set.of("MESH_ADMIN_TOKEN", "MESH_PROFILE");
+  private static final Set<String> PROTECTIVE =
+      Set.of("MESH_ADMIN_TOKEN", "MESH_PROFILE", "MESH_SECRET");
 
   /** The configuration key for each supported variable. */
   static final Map<String, String> KEYS =
@@ -28,6 +29,9 @@ final class Environment {
           Map.entry(HTTP_PORT, "actormesh.ingress.port"),
           Map.entry("MESH_ADMIN_PORT", "actormesh.admin.port"),
           Map.entry("MESH_ADMIN_TOKEN", "actormesh.admin.token"),
+          Map.entry("MESH_SECRET", "actormesh.cluster.secret"),
+          Map.entry("MESH_SECRET_FILE", "actormesh.cluster.secret-file"),
+          Map.entry("MESH_ENCRYPTED_NETWORK", "actormesh.cluster.encrypted-network"),
           Map.entry("MESH_SEEDS", "actormesh.discovery.seeds"),
           Map.entry("MESH_ARBITER", "actormesh.cluster.arbiter"),
           Map.entry("MESH_ZONE", "actormesh.node.zone"),
@@ -68,8 +72,7 @@ final class Environment {
       return ConfigFactory.empty();
     }
     // Many tools pass an unset variable as an empty one, so an empty value is ignored unless it has
-    // a
-    // meaning, or would leave the node unprotected. The reader of the key reports the latter.
+    // a meaning, or would leave the node unprotected. The reader of the key reports the latter.
     boolean unprotected =
         PROTECTIVE.contains(name)
             && config.hasPath(key)

@@ -5,12 +5,15 @@ import io.actormesh.membership.cluster.ClusterAddress;
 import io.actormesh.membership.cluster.ClusterProfile;
 import io.actormesh.membership.cluster.ClusterSettings;
 import io.actormesh.membership.cluster.SplitBrain;
-import io.actormesh.membership.cluster.TlsFiles;
+import io.actormesh.membership.cluster.TlsSetup;
 import io.actormesh.membership.consul.ConsulSettings;
 import io.actormesh.membership.formation.DiscoverySettings;
 import io.actormesh.membership.formation.HostPort;
 import io.actormesh.membership.registry.RegistrySettings;
+import io.actormesh.membership.tls.CredentialFiles;
+import io.actormesh.membership.tls.CredentialSource;
 import io.actormesh.membership.tls.NodeIdentities;
+import io.actormesh.membership.tls.SecretSource;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -84,10 +87,10 @@ public record NodeSettings(
 
   /**
    * Returns whether the admin API accepts unauthenticated changes when no token is configured. This
-   * is the case only in {@link Profile#DEV}, with the admin port bound to a loopback address.
+   * is the case only if neither the port nor the mesh is reachable from other machines.
    */
   public boolean isAdminOpen() {
-    return profile == Profile.DEV && HostNames.isLoopback(admin.bindHost());
+    return !secured && HostNames.isLoopback(admin.bindHost());
   }
 
   /**
@@ -110,7 +113,7 @@ public record NodeSettings(
         cluster.discovery().seedTimeout(),
         drain.timeout(),
         cluster.maxFrameBytes(),
-        tls.files(),
+        tls.enabled(),
         profile == Profile.PROD,
         cluster.profile());
   }
@@ -544,9 +547,10 @@ public record NodeSettings(
   }
 
   /**
-   * The mutual TLS settings of the cluster and link ports, from {@code actormesh.cluster.tls}.
+   * The mutual TLS settings of the cluster and link ports.
    *
-   * @param enabled whether TLS is enabled; if not, the paths are empty
+   * @param secrets the mesh's secrets, if the credentials are derived from them
+   * @param certificates whether the credentials come from files; if not, the paths are empty
    * @param key a PEM file with the node's private key
    * @param certificate a PEM file with the node's certificate chain
    * @param authorities a PEM file with the CA certificates that are trusted to sign peer
@@ -557,7 +561,8 @@ public record NodeSettings(
    * @hidden
    */
   public record Tls(
-      boolean enabled,
+      Optional<SecretSource> secrets,
+      boolean certificates,
       Optional<Path> key,
       Optional<Path> certificate,
       Optional<Path> authorities,
@@ -565,17 +570,20 @@ public record NodeSettings(
       Duration warnBefore,
       NodeIdentities identities) {
 
-    /** Returns the files, or empty if TLS is disabled. */
-    public Optional<TlsFiles> files() {
-      return enabled
-          ? Optional.of(
-              new TlsFiles(
-                  key.orElseThrow(),
-                  certificate.orElseThrow(),
-                  authorities.orElseThrow(),
-                  reloadInterval,
-                  warnBefore))
-          : Optional.empty();
+    /** Returns whether the nodes use mutual TLS. */
+    public boolean enabled() {
+      return certificates || secrets.isPresent();
+    }
+
+    /** Returns the settings for the actor system, or empty if TLS is disabled. */
+    public Optional<TlsSetup> setup() {
+      Optional<? extends CredentialSource> source =
+          certificates
+              ? Optional.of(
+                  CredentialFiles.ofNode(
+                      certificate.orElseThrow(), key.orElseThrow(), authorities.orElseThrow()))
+              : secrets;
+      return source.map(from -> new TlsSetup(from, reloadInterval, warnBefore, identities));
     }
   }
 }

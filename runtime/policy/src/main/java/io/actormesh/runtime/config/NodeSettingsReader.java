@@ -2,6 +2,7 @@ package io.actormesh.runtime.config;
 
 import com.typesafe.config.Config;
 import io.actormesh.membership.cluster.ClusterProfile;
+import io.actormesh.membership.formation.HostPort;
 import io.actormesh.runtime.memory.DefaultLimits;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,6 +14,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads {@link NodeSettings} from the configuration. {@code reference.conf} documents each key. */
 final class NodeSettingsReader {
@@ -78,7 +80,8 @@ final class NodeSettingsReader {
     NodeSettings.Profile profile = root.choice("profile", NodeSettings.Profile.class);
     String host = cluster.string("host", TextRule.HOST);
     boolean secured = profile == NodeSettings.Profile.PROD || !HostNames.isLoopback(host);
-    NodeSettings.Node node = node(root.section("node"), cluster, host, secured);
+    String bindHost = cluster.optionalString("bind-host", TextRule.HOST).orElse(host);
+    NodeSettings.Node node = node(root.section("node"), host, bindHost, secured);
     NodeSettings.Cluster clusterSettings =
         MembershipReader.read(cluster, root.section("discovery"), node.host());
 
@@ -90,13 +93,13 @@ final class NodeSettingsReader {
         node,
         clusterSettings,
         link(root.section("link")),
-        ingress(root.section("ingress"), node.bindHost(), secured, certificates),
-        AdminKeys.read(root.section("admin"), node.bindHost(), profile, certificates),
+        ingress(root.section("ingress"), bindHost, secured, certificates),
+        AdminKeys.read(root.section("admin"), node.bindHost(), profile, secured, certificates),
         policies(root.section("policies"), clusterSettings, node, profile),
         drain(root.section("drain")),
         telemetry(root.section("telemetry")),
         ObservabilityKeys.tracing(root.section("tracing")),
-        tls(cluster.section("tls")),
+        ClusterTlsKeys.read(cluster, host, remoteAddress(host, clusterSettings)),
         StateKeys.read(root.section("state"), profile, node, clusterSettings),
         ConsulReader.read(root.section("consul")));
   }
@@ -141,14 +144,15 @@ final class NodeSettingsReader {
   }
 
   private static NodeSettings.Node node(
-      StrictConfig node, StrictConfig cluster, String host, boolean secured) {
+      StrictConfig node, String host, String bindHost, boolean secured) {
     // LabelsFile has already merged the file's labels into the configuration, so the key is only
     // validated here.
     node.optionalString("labels-file", TextRule.PATH);
     return new NodeSettings.Node(
         node.optionalString("name", TextRule.LINE),
         host,
-        cluster.optionalString("bind-host", TextRule.HOST).orElse(host),
+        // No other machine can use a loopback address, so only an intruder would need these ports.
+        HostNames.isLoopback(host) && !HostNames.isLoopback(bindHost) ? host : bindHost,
         node.optionalString("zone", TextRule.NAME).orElse(""),
         node.string("version", TextRule.VERSION),
         node.stringMap("labels", TextRule.LABEL, TextRule.LABEL_VALUE),
@@ -282,15 +286,11 @@ final class NodeSettingsReader {
     return new NodeSettings.Telemetry(telemetry.integer("max-edges", 1, 1_000_000));
   }
 
-  private static NodeSettings.Tls tls(StrictConfig tls) {
-    return new NodeSettings.Tls(
-        tls.flag("enabled"),
-        Protection.file(tls, "key-file"),
-        Protection.file(tls, "certificate-file"),
-        Protection.file(tls, "authority-file"),
-        CertificateKeys.reloadInterval(tls),
-        CertificateKeys.warnBefore(tls),
-        CertificateKeys.identities(tls));
+  /** Returns the first address of this node or of a seed node that is not a loopback address. */
+  private static Optional<String> remoteAddress(String host, NodeSettings.Cluster cluster) {
+    return Stream.concat(Stream.of(host), cluster.seeds().stream().map(HostPort::host))
+        .filter(address -> !HostNames.isLoopback(address))
+        .findFirst();
   }
 
   private static OptionalInt optionalPort(StrictConfig ingress) {

@@ -28,7 +28,7 @@ public record PekkoOverrides(Config config, List<Finding> warnings) {
   private static final String CLASSIC_TRANSPORTS = "pekko.remote.classic.enabled-transports";
 
   private static final String ENABLE_TLS =
-      "Set actormesh.cluster.tls.enabled = on with key-file, certificate-file and authority-file,"
+      "Set MESH_SECRET, or actormesh.cluster.tls.enabled = on with key-file, certificate-file and authority-file,"
           + " which protects both cluster traffic and calls. See docs/how-to/secure-the-mesh.md";
 
   /** Merges the settings that the mesh needs into the application's configuration. */

@@ -229,22 +229,6 @@ public final class SettingsCheck {
           "the application version is not set",
           "Set actormesh.node.version (MESH_VERSION)");
     }
-    if (settings.ingress().port().isPresent()
-        && !settings.ingress().security().hasAccessControl()) {
-      warn(
-          "actormesh.ingress.auth",
-          "no authentication or access rules are configured, so any client that can reach the"
-              + " ingress can call every exposed operation",
-          "Configure auth.api-keys, auth.jwt or access.rules. If a proxy enforces access control"
-              + " instead, add a rule to access.rules that explicitly allows anyone");
-    }
-    if (!settings.tls().enabled()) {
-      warn(
-          "actormesh.cluster.tls.enabled",
-          "TLS is disabled, so any process that can reach the cluster and link ports can join the"
-              + " cluster",
-          "Enable TLS, or expose both ports only to a trusted network");
-    }
   }
 
   /**

@@ -24,7 +24,7 @@ final class SettingsRules {
     rules.checkNoUnderscoreInHosts();
     rules.checkPortConflicts();
     rules.checkLinkSettings();
-    rules.checkTlsFiles();
+
     rules.checkArbiter();
     AdminRules.check(settings, root);
     rules.checkDocsRequireOpenApi();
@@ -183,31 +183,6 @@ final class SettingsRules {
           "tracing.queue",
           "tracing.batch must not be larger than tracing.queue",
           "Set tracing.queue to at least " + tracing.batch());
-    }
-  }
-
-  private void checkTlsFiles() {
-    if (!root.isValid("cluster.tls.enabled")) {
-      return;
-    }
-    NodeSettings.Tls tls = settings.tls();
-    checkTlsFile("cluster.tls.key-file", tls.key().isPresent());
-    checkTlsFile("cluster.tls.certificate-file", tls.certificate().isPresent());
-    checkTlsFile("cluster.tls.authority-file", tls.authorities().isPresent());
-  }
-
-  private void checkTlsFile(String key, boolean present) {
-    boolean enabled = settings.tls().enabled();
-    if (enabled && !present && root.isValid(key)) {
-      root.reject(
-          key,
-          "this file is required when cluster TLS is enabled",
-          "Set it to the path of a PEM file");
-    } else if (!enabled && present) {
-      root.reject(
-          key,
-          "this file is set, but cluster TLS is disabled",
-          "Set actormesh.cluster.tls.enabled = on, or remove this setting");
     }
   }
 

@@ -1,0 +1,61 @@
+package io.actormesh.membership.cluster;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.WeakHashMap;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.X509TrustManager;
+
+/**
+ * The TLS engines of Artery's connections. Artery cannot be told to reconnect, so a node whose
+ * authority is no longer trusted would otherwise stay a member. This class is thread-safe.
+ */
+final class OpenEngines {
+
+  @GuardedBy("this") private final Set<SSLEngine> engines = Collections.newSetFromMap(new WeakHashMap<>());
+
+  synchronized void add(SSLEngine engine) {
+    engines.add(engine);
+  }
+
+  /**
+   * Closes the connections whose peers the trust manager rejects. Artery opens them again, which
+   * succeeds if the peer has a new certificate by now.
+   */
+  void closeUntrusted(X509TrustManager trust) {
+    for (SSLEngine engine : snapshot()) {
+      if (!isTrusted(engine, trust)) {
+        engine.closeOutbound();
+        try {
+          engine.closeInbound();
+        } catch (SSLException expected) {
+          // The engine is closed, and reports that the peer has not sent close_notify.
+        }
+      }
+    }
+  }
+
+  private synchronized List<SSLEngine> snapshot() {
+    return List.copyOf(engines);
+  }
+
+  private static boolean isTrusted(SSLEngine engine, X509TrustManager trust) {
+    try {
+      var peer = engine.getSession().getPeerCertificates();
+      trust.checkClientTrusted(
+          Arrays.copyOf(peer, peer.length, X509Certificate[].class),
+          peer[0].getPublicKey().getAlgorithm());
+      return true;
+    } catch (SSLPeerUnverifiedException | CertificateException e) {
+      // An unfinished handshake still uses the former authorities.
+      return false;
+    }
+  }
+}
