@@ -9,9 +9,16 @@ import java.util.Set;
  * @param arbiter whether the process uses the database as its arbiter
  * @param services the singleton and keyed services that the process hosts
  * @param renewal a number that grows with each write of the row
+ * @param protection the condition for continuing the mesh
  */
 public record Announcement(
-    NodeId process, String mesh, Stage stage, boolean arbiter, Set<String> services, long renewal) {
+    NodeId process,
+    String mesh,
+    Stage stage,
+    boolean arbiter,
+    Set<String> services,
+    long renewal,
+    MeshProtection protection) {
 
   /** The stages of a process. The names are part of the stored format. */
   public enum Stage {

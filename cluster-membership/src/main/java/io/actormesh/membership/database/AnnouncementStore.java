@@ -18,8 +18,9 @@ public interface AnnouncementStore extends AutoCloseable {
    * A stored announcement.
    *
    * @param expired whether a running process would have renewed it by now
+   * @param renewedAt the database's time of its last renewal, in epoch milliseconds
    */
-  record Entry(Announcement announcement, boolean expired) {}
+  record Entry(Announcement announcement, boolean expired, long renewedAt) {}
 
   /** The interval at which a process renews its announcement. */
   long RENEWAL_INTERVAL_MILLIS = 1_000;
@@ -32,6 +33,9 @@ public interface AnnouncementStore extends AutoCloseable {
    * @throws RuntimeException if the database is unavailable
    */
   Reply exchange(@Nullable Announcement own, boolean reads);
+
+  /** Returns the SQL with which an operator deletes the announcements of stopped processes. */
+  String releaseStatement(boolean arbiter);
 
   /** Closes the connection. A later exchange opens another one. */
   @Override

@@ -59,6 +59,9 @@ public final class DatabaseClient {
   private boolean verified;
   private boolean retired;
 
+  /** Whether the {@link OwnershipRule} has admitted this node, which it must before any write. */
+  private boolean admitted;
+
   /** Whether this node may have formed a mesh, and has yet to finish the check that follows. */
   private boolean unchecked;
 
@@ -169,12 +172,12 @@ public final class DatabaseClient {
     Stage stage = stage(joined);
     // Only a founder writes to a database that may be the wrong one.
     Announcement own =
-        use.isRequired() && (stage != Stage.STOPPED || acknowledged > 0)
+        admitted && use.isRequired() && (stage != Stage.STOPPED || acknowledged > 0)
             ? announcement(stage)
             : null;
     AnnouncementStore.Reply reply;
     try {
-      reply = use.store().exchange(own, !joined || unchecked);
+      reply = use.store().exchange(own, !joined || unchecked || !admitted);
     } catch (RuntimeException | LinkageError e) {
       // The arbiter and the services report the outage.
       LOG.debug("Failed to exchange announcements with the database", e);
@@ -189,6 +192,19 @@ public final class DatabaseClient {
         reply.entries().stream()
             .filter(entry -> !TOLERANT.contains(entry.announcement().process()))
             .toList();
+    if (!admitted || !joined) {
+      Optional<Decision.Refuse> refusal =
+          OwnershipRule.evaluate(use, use.protection(instance), binding);
+      refusal.ifPresent(this::decide);
+      if (refusal.isPresent()) {
+        return;
+      }
+      if (!admitted) {
+        admitted = true;
+        exchange();
+        return;
+      }
+    }
     if (joined && unchecked) {
       checkAfterFormation(binding, reply.written() && stage == Stage.RUNNING);
     } else if (!joined && candidacy > 0) {
@@ -244,7 +260,8 @@ public final class DatabaseClient {
   }
 
   private Announcement announcement(Stage stage) {
-    return new Announcement(self, use.mesh(), stage, use.arbiter(), use.hosted(), ++renewal);
+    return new Announcement(
+        self, use.mesh(), stage, use.arbiter(), use.hosted(), ++renewal, use.protection(instance));
   }
 
   private void publish(boolean connected) {

@@ -127,8 +127,13 @@ final class ProbeRounds {
     CompletableFuture<ProbeResult> result =
         probe.probe(decider.address(node), candidate).toCompletableFuture();
     var unused = result.thenAccept(reply -> onResult(node, reply, candidates));
-    return timers.completeOnTimeout(
-        result.copy(), ProbeResult.of(NodeStatus.UNRESPONSIVE), ROUND_TIMEOUT);
+    return timers
+        .completeOnTimeout(result.copy(), ProbeResult.of(NodeStatus.UNRESPONSIVE), ROUND_TIMEOUT)
+        .thenApply(
+            reply -> {
+              decider.state().unreached.onFailure(node, reply.status());
+              return reply;
+            });
   }
 
   private void onResult(String node, ProbeResult result, FormationCandidates candidates) {

@@ -3,10 +3,11 @@ package io.actormesh.membership.formation;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.membership.arbiter.ArbiterRow;
 import io.actormesh.membership.arbiter.ArbiterStatus;
-import java.util.HashMap;
+import io.actormesh.membership.formation.ProbeResult.NodeStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -20,11 +21,37 @@ final class UnreachedVoters {
   /** The time after an unanswered probe from which a renewal makes this node not ready. */
   private static final long EXCLUDED_AFTER_MILLIS = 500;
 
-  private final long outsiderAfterMillis;
+  /** The evidence about an address since its first unanswered probe. */
+  private static final class Unanswered {
+    final long sinceMillis;
 
-  @GuardedBy("this") private final Map<String, Long> unansweredSince = new HashMap<>();
+    /** The first renewal that was seen after the probe, and that may have preceded it. */
+    @Nullable Long firstRenewal;
 
-  @GuardedBy("this") private final Set<String> seenAlive = new TreeSet<>();
+    /** Whether a voter has renewed again, so that it was certainly alive after the probe. */
+    boolean alive;
+
+    /** Whether the voter was still alive after the time in which any running node replies. */
+    boolean overdue;
+
+    /** Whether the port has accepted a probe's connection, and whether it has refused the last. */
+    boolean accepted;
+
+    boolean refused;
+
+    Unanswered(long sinceMillis) {
+      this.sinceMillis = sinceMillis;
+    }
+
+    /** Returns false for a voter that this node could reach, but that died before it replied. */
+    boolean isSeenAlive() {
+      return overdue || (alive && !(accepted && refused));
+    }
+  }
+
+  private final long replyMillis;
+
+  @GuardedBy("this") private final Map<String, Unanswered> unanswered = new TreeMap<>();
 
   @GuardedBy("this") private List<String> running = List.of();
 
@@ -33,21 +60,28 @@ final class UnreachedVoters {
   /**
    * Creates an empty set.
    *
-   * @param outsiderAfterMillis the time after an unanswered probe from which a renewal is
-   *     remembered
+   * @param replyMillis the time in which a running node replies to a probe
    */
-  UnreachedVoters(long outsiderAfterMillis) {
-    this.outsiderAfterMillis = outsiderAfterMillis;
+  UnreachedVoters(long replyMillis) {
+    this.replyMillis = replyMillis;
   }
 
   synchronized void onProbe(String address, long now) {
-    unansweredSince.putIfAbsent(address, now);
+    unanswered.computeIfAbsent(address, any -> new Unanswered(now));
+  }
+
+  /** Records the result of a probe that has not been answered. */
+  synchronized void onFailure(String address, NodeStatus status) {
+    Unanswered probes = unanswered.get(address);
+    if (probes != null) {
+      probes.accepted |= status == NodeStatus.UNRESPONSIVE;
+      probes.refused = status == NodeStatus.ABSENT;
+    }
   }
 
   /** Records a reply, which proves that the path works even if another process has sent it. */
   synchronized void onReply(String address) {
-    unansweredSince.remove(address);
-    seenAlive.remove(address);
+    unanswered.remove(address);
   }
 
   /** Applies the arbiter's latest reply. Call this method about as often as the rows are read. */
@@ -59,16 +93,18 @@ final class UnreachedVoters {
     lastStatus = status;
     Set<String> unreached = new TreeSet<>();
     for (ArbiterRow row : status.listed()) {
-      String address = row.id().address();
+      Unanswered probes = unanswered.get(row.id().address());
       Long idle = status.renewing().get(row.id());
-      if (row.state() == ArbiterRow.State.VOTER && idle != null) {
-        long aliveFor = now - idle - unansweredSince.getOrDefault(address, now);
+      if (row.state() == ArbiterRow.State.VOTER && idle != null && probes != null) {
+        long aliveFor = now - idle - probes.sinceMillis;
         if (aliveFor >= EXCLUDED_AFTER_MILLIS) {
-          unreached.add(address);
+          unreached.add(row.id().address());
         }
-        if (aliveFor >= outsiderAfterMillis) {
-          seenAlive.add(address);
+        if (probes.firstRenewal == null && aliveFor >= 0) {
+          probes.firstRenewal = row.renewal();
         }
+        probes.alive |= probes.firstRenewal != null && probes.firstRenewal != row.renewal();
+        probes.overdue |= aliveFor >= replyMillis;
       }
     }
     running = List.copyOf(unreached);
@@ -81,6 +117,9 @@ final class UnreachedVoters {
 
   /** Returns the addresses at which a voter has been alive, and that have never replied since. */
   synchronized List<String> seenAlive() {
-    return List.copyOf(seenAlive);
+    return unanswered.entrySet().stream()
+        .filter(address -> address.getValue().isSeenAlive())
+        .map(Map.Entry::getKey)
+        .toList();
   }
 }

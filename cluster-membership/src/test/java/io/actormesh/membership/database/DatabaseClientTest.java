@@ -50,6 +50,11 @@ class DatabaseClientTest {
     }
 
     @Override
+    public String releaseStatement(boolean arbiter) {
+      return "DELETE";
+    }
+
+    @Override
     public void close() {
       connected = false;
     }
@@ -68,7 +73,9 @@ class DatabaseClientTest {
             time.schedule(Duration.ZERO, task);
           }
         };
-    DatabaseUse use = new DatabaseUse(store, "db", "shop", arbiter, Set.of("cart"), Set.of("cart"));
+    DatabaseUse use =
+        new DatabaseUse(
+            store, "db", "shop", arbiter, Set.of("cart"), Set.of("cart"), false, Set::of);
     DatabaseClient client =
         new DatabaseClient(SELF, use, () -> false, () -> false, () -> view, thread);
     time.scheduleWithFixedDelay(Duration.ZERO, INTERVAL, client::onTimer);
@@ -131,6 +138,24 @@ class DatabaseClientTest {
     assertThat(store.written).endsWith(RUNNING);
   }
 
+  @Test
+  void processWithoutTheSecretWritesNothingAndFormsNoMesh() {
+    var protection = new MeshProtection(true, Set.of("a1"), "", "");
+    var stopped =
+        new Announcement(
+            new NodeId("10.0.0.2:7355", 2), "shop", STOPPED, true, Set.of("cart"), 9, protection);
+    store.others = List.of(new AnnouncementStore.Entry(stopped, true, 0));
+    view = MembershipView.empty(SELF);
+    DatabaseClient client = start(true);
+
+    var unused = client.mayForm();
+    time.advance(INTERVAL.multipliedBy(3));
+
+    assertThat(client.mayForm()).isInstanceOf(FoundingRule.Decision.Refuse.class);
+    assertThat(client.whenRejected()).isCompleted();
+    assertThat(store.written).isEmpty();
+  }
+
   private DatabaseClient formMesh() {
     view = MembershipView.empty(SELF);
     DatabaseClient client = start(false);
@@ -143,7 +168,9 @@ class DatabaseClientTest {
 
   private void announceOtherMesh(long renewal) {
     NodeId process = new NodeId("10.0.0.2:7355", 2);
-    var announcement = new Announcement(process, "laptop", RUNNING, false, Set.of("cart"), renewal);
-    store.others = List.of(new AnnouncementStore.Entry(announcement, false));
+    var announcement =
+        new Announcement(
+            process, "laptop", RUNNING, false, Set.of("cart"), renewal, MeshProtection.NONE);
+    store.others = List.of(new AnnouncementStore.Entry(announcement, false, 0));
   }
 }

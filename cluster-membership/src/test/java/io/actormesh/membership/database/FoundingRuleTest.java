@@ -24,6 +24,11 @@ class FoundingRuleTest {
 
   private static final class NoStore implements AnnouncementStore {
     @Override
+    public String releaseStatement(boolean arbiter) {
+      return "DELETE";
+    }
+
+    @Override
     public Reply exchange(@Nullable Announcement own, boolean reads) {
       throw new UnsupportedOperationException();
     }
@@ -35,7 +40,8 @@ class FoundingRuleTest {
   private static FoundingRule rule(int number, boolean arbiter) {
     return new FoundingRule(
         id(number),
-        new DatabaseUse(new NoStore(), "db", "shop", arbiter, Set.of("cart"), Set.of("cart")));
+        new DatabaseUse(
+            new NoStore(), "db", "shop", arbiter, Set.of("cart"), Set.of("cart"), false, Set::of));
   }
 
   private static NodeId id(int number) {
@@ -45,8 +51,16 @@ class FoundingRuleTest {
   private static List<Entry> running(long renewal, boolean expired) {
     return List.of(
         new Entry(
-            new Announcement(OTHER, "prod", Stage.RUNNING, true, Set.of("cart", "audit"), renewal),
-            expired));
+            new Announcement(
+                OTHER,
+                "prod",
+                Stage.RUNNING,
+                true,
+                Set.of("cart", "audit"),
+                renewal,
+                MeshProtection.NONE),
+            expired,
+            0));
   }
 
   @Test
@@ -97,7 +111,10 @@ class FoundingRuleTest {
       String service,
       boolean rival) {
     Entry entry =
-        new Entry(new Announcement(OTHER, mesh, stage, arbiter, Set.of(service), 1), false);
+        new Entry(
+            new Announcement(OTHER, mesh, stage, arbiter, Set.of(service), 1, MeshProtection.NONE),
+            false,
+            0);
 
     assertThat(rule(1, ownArbiter).evaluate(List.of(entry), true) instanceof Decision.Wait)
         .isEqualTo(rival);
@@ -123,7 +140,10 @@ class FoundingRuleTest {
           rows.put(
               number,
               new Entry(
-                  new Announcement(id(number), "shop", stage, false, Set.of("cart"), step), false));
+                  new Announcement(
+                      id(number), "shop", stage, false, Set.of("cart"), step, MeshProtection.NONE),
+                  false,
+                  0));
         } else if (rule.evaluate(List.copyOf(rows.values()), announced)
             .equals(FoundingRule.PROCEED)) {
           founders.add(number);

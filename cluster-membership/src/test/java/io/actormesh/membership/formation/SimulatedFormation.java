@@ -196,6 +196,7 @@ public final class SimulatedFormation {
                 unreached.onReply(address);
               }
               NodeStatus failure = contact.refused() ? NodeStatus.ABSENT : NodeStatus.UNREACHABLE;
+              unreached.onFailure(address, failure);
               nodes.put(
                   address,
                   other == null

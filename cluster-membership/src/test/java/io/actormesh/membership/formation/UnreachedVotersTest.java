@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.actormesh.membership.NodeId;
 import io.actormesh.membership.arbiter.ArbiterRow;
 import io.actormesh.membership.arbiter.ArbiterStatus;
+import io.actormesh.membership.formation.ProbeResult.NodeStatus;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class UnreachedVotersTest {
 
@@ -16,7 +19,11 @@ class UnreachedVotersTest {
   private final UnreachedVoters voters = new UnreachedVoters(5_000);
 
   private static ArbiterStatus status(Map<NodeId, Long> renewing) {
-    ArbiterRow row = new ArbiterRow(VOTER, ArbiterRow.State.VOTER, 1, 1, 1);
+    return status(renewing, 1);
+  }
+
+  private static ArbiterStatus status(Map<NodeId, Long> renewing, long renewal) {
+    ArbiterRow row = new ArbiterRow(VOTER, ArbiterRow.State.VOTER, renewal, 1, 1);
     return new ArbiterStatus(
         ArbiterRow.State.STARTING, List.of(row), List.of(), renewing, List.of(), null);
   }
@@ -36,6 +43,33 @@ class UnreachedVotersTest {
 
     voters.onReply("a:1");
     assertThat(voters.seenAlive()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"UNREACHABLE", "UNRESPONSIVE", "ABSENT"})
+  void voterThatRenewsTwiceAfterAProbeIsRememberedEvenIfItThenLosesTheDatabase(NodeStatus result) {
+    renewTwiceAfter(result);
+
+    voters.onStatus(status(Map.of(), 2), 45_000);
+    voters.onFailure("a:1", result);
+
+    assertThat(voters.seenAlive()).containsExactly("a:1");
+  }
+
+  @Test
+  void voterThatAcceptsAConnectionAndDiesBeforeItsReplyIsForgotten() {
+    renewTwiceAfter(NodeStatus.UNRESPONSIVE);
+
+    voters.onFailure("a:1", NodeStatus.ABSENT);
+
+    assertThat(voters.seenAlive()).isEmpty();
+  }
+
+  private void renewTwiceAfter(NodeStatus result) {
+    voters.onProbe("a:1", 0);
+    voters.onFailure("a:1", result);
+    voters.onStatus(status(Map.of(VOTER, 0L), 1), 560);
+    voters.onStatus(status(Map.of(VOTER, 0L), 2), 1_120);
   }
 
   @Test

@@ -91,10 +91,15 @@ final class AnnouncementRows {
   static void cleanUp(Connection connection, boolean arbiter, long now) throws SQLException {
     Jdbc.update(
         connection,
-        arbiter
-            ? "DELETE FROM actormesh_member" + IN_MEMBERS + " AND renewal < ?"
-            : "DELETE FROM actormesh_reminder" + IN_REMINDERS + " AND due < ?",
+        deletion(arbiter) + (arbiter ? " AND renewal < ?" : " AND due < ?"),
         now - RETENTION_MILLIS);
+  }
+
+  /** Returns the statement that deletes all rows. Running processes write theirs again. */
+  static String deletion(boolean arbiter) {
+    return arbiter
+        ? "DELETE FROM actormesh_member" + IN_MEMBERS
+        : "DELETE FROM actormesh_reminder" + IN_REMINDERS;
   }
 
   static List<Entry> read(Connection connection, Status tables) throws SQLException {
@@ -121,6 +126,7 @@ final class AnnouncementRows {
 
   private static Optional<Entry> entry(Row row, boolean arbiter, Status tables) {
     boolean expired = tables.now() - Math.max(row.renewedAt(), tables.startedAt()) > EXPIRY_MILLIS;
-    return AnnouncementFormat.parse(row.text(), arbiter).map(parsed -> new Entry(parsed, expired));
+    return AnnouncementFormat.parse(row.text(), arbiter)
+        .map(parsed -> new Entry(parsed, expired, row.renewedAt()));
   }
 }

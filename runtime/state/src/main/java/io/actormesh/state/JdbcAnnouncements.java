@@ -262,6 +262,11 @@ final class JdbcAnnouncements implements AnnouncementStore {
   }
 
   @Override
+  public String releaseStatement(boolean arbiter) {
+    return AnnouncementRows.deletion(arbiter);
+  }
+
+  @Override
   public void close() {
     connection.disconnect();
   }

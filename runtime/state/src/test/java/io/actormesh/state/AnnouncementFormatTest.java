@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.membership.NodeId;
 import io.actormesh.membership.database.Announcement;
+import io.actormesh.membership.database.MeshProtection;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,10 +22,30 @@ class AnnouncementFormatTest {
             Announcement.Stage.RUNNING,
             true,
             Set.of("cart", "audit (shop.Audit)"),
-            17);
+            17,
+            MeshProtection.NONE);
 
     assertThat(AnnouncementFormat.format(announcement)).isEqualTo(text);
     assertThat(AnnouncementFormat.parse(text, true)).contains(announcement);
+  }
+
+  @Test
+  void protectionIsAnAdditionalLineWithItsOwnVersion() {
+    String text =
+        "1\na:1#1\nshop\nSTOPPED\n3\ncart\n$protection 1 remote=true authorities=0a,1b system= schema=my shop";
+    var protection = new MeshProtection(true, Set.of("1b", "0a"), "", "my shop");
+    var announcement =
+        new Announcement(
+            new NodeId("a:1", 1),
+            "shop",
+            Announcement.Stage.STOPPED,
+            false,
+            Set.of("cart"),
+            3,
+            protection);
+
+    assertThat(AnnouncementFormat.format(announcement)).isEqualTo(text);
+    assertThat(AnnouncementFormat.parse(text, false)).contains(announcement);
   }
 
   @ParameterizedTest

@@ -8,6 +8,7 @@ import io.actormesh.membership.arbiter.ArbiterRequest;
 import io.actormesh.membership.arbiter.ArbiterRow;
 import io.actormesh.membership.arbiter.ArbiterStore;
 import io.actormesh.membership.database.Announcement;
+import io.actormesh.membership.database.MeshProtection;
 import io.actormesh.runtime.config.StateSettings;
 import io.actormesh.runtime.state.HistoryGate;
 import io.actormesh.runtime.state.ReminderStore.StoredReminder;
@@ -35,7 +36,14 @@ class SignalsTest {
   @Test
   void announcementContinuesWithoutSignalsWhileTheReminderTableIsLocked() throws Exception {
     Announcement own =
-        new Announcement(NODE, "shop", Announcement.Stage.RUNNING, true, Set.of("lease"), 1);
+        new Announcement(
+            NODE,
+            "shop",
+            Announcement.Stage.RUNNING,
+            true,
+            Set.of("lease"),
+            1,
+            MeshProtection.NONE);
     try (PostgresDatabase database = PostgresDatabase.create();
         ReminderTable reminders = reminders(database);
         ArbiterStore arbiter = new JdbcStateStore().arbiter(settings(database), "shop");

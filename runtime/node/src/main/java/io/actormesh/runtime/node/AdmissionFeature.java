@@ -1,8 +1,10 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.membership.cluster.ClusterTls;
 import io.actormesh.membership.cluster.Membership;
 import io.actormesh.membership.database.DatabaseUse;
 import io.actormesh.membership.formation.LinkPortCheck.Fault;
+import io.actormesh.membership.tls.Credentials;
 import io.actormesh.runtime.config.StateSettings;
 import io.actormesh.runtime.state.StateStore;
 import java.util.Optional;
@@ -23,7 +25,8 @@ record AdmissionFeature(NodePlan plan, Membership membership) implements Feature
    *
    * @param arbiter the store that provides the arbiter, if the node has one
    */
-  static Optional<DatabaseUse> databaseUse(NodePlan plan, Optional<StateStore> arbiter) {
+  static Optional<DatabaseUse> databaseUse(
+      NodePlan plan, Optional<StateStore> arbiter, Optional<ClusterTls> tls) {
     StateSettings database = plan.settings().state();
     if (database.embedded() || StateSettings.isInProcess(database.url())) {
       return Optional.empty();
@@ -42,7 +45,10 @@ record AdmissionFeature(NodePlan plan, Membership membership) implements Feature
                     plan.hostings().stream()
                         .filter(hosting -> !hosting.isStateless())
                         .map(AdmissionFeature::announcedName)
-                        .collect(Collectors.toSet())));
+                        .collect(Collectors.toSet()),
+                    plan.settings().secured(),
+                    tls.map(each -> each.credentials().derived(Credentials::authorityIds))
+                        .orElse(Set::of)));
   }
 
   /**

@@ -109,7 +109,7 @@ final class NodeNetwork {
                 NodeSystem.clock(),
                 node.callbacks.executor(),
                 arbiter.map(store -> store.arbiter(database, mesh)),
-                AdmissionFeature.databaseUse(plan, arbiter),
+                AdmissionFeature.databaseUse(plan, arbiter, node.tls),
                 AdmissionFeature.isStateful(plan)));
     membership
         .database()
