@@ -1,22 +1,15 @@
 package io.actormesh.runtime.ingress;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.actormesh.runtime.config.IngressSecurity;
-import io.actormesh.runtime.ingress.connection.ClientAddresses;
-import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.request.Cors;
-import java.net.InetAddress;
 import java.net.http.HttpClient;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.apache.pekko.http.javadsl.model.AttributeKeys;
-import org.apache.pekko.http.javadsl.model.HttpRequest;
-import org.apache.pekko.http.javadsl.model.RemoteAddress;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -196,27 +189,6 @@ class IngressCorsTest {
     return ingress.send(ingress.post("/shop/greet", "{\"name\":\"Ann\"}").header("Origin", origin));
   }
 
-  @Test
-  void allowsOriginThatMatchesHostForwardedByTrustedProxy() throws Exception {
-    Cors cors = new Cors(settings("https://other.test"));
-    HttpRequest request =
-        HttpRequest.create("/feeds/a")
-            .addHeader(RawHeader.create("Origin", "https://shop.test"))
-            .addHeader(RawHeader.create("Host", "upstream:8080"))
-            .addHeader(RawHeader.create("X-Forwarded-Host", "shop.test"))
-            .addAttribute(
-                AttributeKeys.remoteAddress,
-                RemoteAddress.create(InetAddress.getByAddress(new byte[] {10, 0, 0, 5})));
-
-    cors.requireAllowedOrigin(request, new ClientAddresses(List.of("10.0.0.0/8")));
-    assertThatThrownBy(() -> cors.requireAllowedOrigin(request, new ClientAddresses(List.of())))
-        .isInstanceOfSatisfying(
-            InvalidRequestException.class,
-            e ->
-                assertThat(e.problem().detail())
-                    .contains("https://shop.test", "upstream:8080", "ingress.trusted-proxies"));
-  }
-
   @ParameterizedTest
   @CsvSource({"same-origin, true", "same-site, false", "cross-site, false"})
   void pageWithAHiddenOriginMayUseCookiesOnlyForItsOwnOrigin(String site, boolean allowed) {
@@ -225,9 +197,6 @@ class IngressCorsTest {
         org.apache.pekko.http.javadsl.model.HttpRequest.POST("/")
             .addHeader(RawHeader.create("Origin", "null"))
             .addHeader(RawHeader.create("Sec-Fetch-Site", site));
-    assertThat(
-            new Cors(security.cors())
-                .mayUseCookies(request, new ClientAddresses(security.trustedProxies())))
-        .isEqualTo(allowed);
+    assertThat(new Cors(security.cors()).mayUseCookies(request)).isEqualTo(allowed);
   }
 }

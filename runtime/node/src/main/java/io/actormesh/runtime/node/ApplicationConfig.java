@@ -97,7 +97,7 @@ final class ApplicationConfig {
     try {
       Config loaded = merged();
       requireDefaults(loaded);
-      return http.mark(loaded);
+      return http.mark(UnsetCredentials.mark(loaded, unresolved()));
     } catch (ConfigException e) {
       // Substitutions fail to resolve if a library's reference.conf is missing. Check for that case
       // first, so that the root cause is reported.
@@ -129,6 +129,13 @@ final class ApplicationConfig {
     } catch (ConfigException reportedByLoad) {
       return LoadedSettings.requestsTraining(ConfigFactory.empty(), environment);
     }
+  }
+
+  private Config unresolved() {
+    Config base = complete;
+    // Nearly always, a resolved complete configuration is the result of ConfigFactory.load().
+    return settings.withFallback(
+        base == null || base.isResolved() ? ConfigFactory.defaultApplication() : base);
   }
 
   private Config merged() {

@@ -28,12 +28,13 @@ record IngressFeature(
       if (plan.http().handlers() != null) {
         plan.http().handlers().check(plan.exposed(), plan.policies(), findings);
       }
+      boolean serves =
+          !plan.exposed().isEmpty() || plan.hasApplicationRoutes() || !ingress.proxy().isEmpty();
+      if (serves) {
+        OpenIngressFindings.check(ingress, findings);
+      }
       // A test or a worker shares the application's configuration, but not all of its routes.
-      boolean partial =
-          plan.application().hasPath("actormesh-testkit")
-              || (plan.exposed().isEmpty()
-                  && !plan.hasApplicationRoutes()
-                  && ingress.proxy().isEmpty());
+      boolean partial = plan.application().hasPath("actormesh-testkit") || !serves;
       for (Finding each :
           Ingress.check(
               ingress.security(),

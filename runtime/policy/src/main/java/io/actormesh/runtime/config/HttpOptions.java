@@ -8,7 +8,8 @@ import org.jetbrains.annotations.ApiStatus;
  * The settings that determine how the ingress interprets requests and writes responses.
  *
  * @param compression whether large responses are compressed for clients that accept compression
- * @param h2cUpgrade whether a cleartext HTTP/1.1 connection may be upgraded to HTTP/2
+ * @param h2cUpgrade whether the cleartext HTTP/1.1 connection of a local client may be upgraded to
+ *     HTTP/2
  * @param ignoredQueryParameters the names of query parameters that routes ignore; a trailing {@code
  *     *} matches any suffix
  * @param unknownOutcome the services for which the ingress responds with status 520, which clients
@@ -70,14 +71,14 @@ public record HttpOptions(
   }
 
   /**
-   * Reads the options from the {@code ingress} section. The {@code prod} profile disables the h2c
-   * upgrade, because an upgraded proxy connection becomes a tunnel that bypasses the proxy's rules,
-   * and the ingress cannot always detect a proxy.
+   * Reads the options from the {@code ingress} section. A secured node disables the h2c upgrade,
+   * because an upgraded proxy connection becomes a tunnel that bypasses the proxy's rules, and the
+   * ingress cannot always detect a proxy.
    */
-  static HttpOptions read(StrictConfig ingress, boolean prod) {
+  static HttpOptions read(StrictConfig ingress, boolean secured) {
     return new HttpOptions(
         ingress.flag("compression"),
-        !prod,
+        !secured,
         ingress.stringList("ignored-query-parameters", PARAMETER),
         ingress.choice("unknown-outcome-status", UnknownOutcomeScope.class),
         ingress.integerOrAuto("max-concurrent-streams", 100_000, DefaultLimits.AUTO),

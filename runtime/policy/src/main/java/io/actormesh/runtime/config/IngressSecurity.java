@@ -20,18 +20,29 @@ import org.jetbrains.annotations.ApiStatus;
  * @param cors the settings for cross-origin requests
  * @param trustedProxies the networks, such as {@code 10.0.0.0/8}, of proxies that are trusted to
  *     report the client's address
+ * @param forwardedHeader the header in which those proxies report it
  * @param limits the limits on requests, responses and connections
+ * @param secured whether the node is {@linkplain NodeSettings#secured secured}, so that no client
+ *     counts as local
  * @hidden
  */
 @ApiStatus.Internal
 public record IngressSecurity(
-    Auth auth, Access access, Cors cors, List<String> trustedProxies, Limits limits) {
+    Auth auth,
+    Access access,
+    Cors cors,
+    List<String> trustedProxies,
+    ForwardedHeader forwardedHeader,
+    Limits limits,
+    boolean secured) {
 
   /** The settings without authentication or access rules, under which every client is allowed. */
   public static final IngressSecurity OFF =
       new IngressSecurity(
           new Auth(
+              Anonymous.EVERYBODY,
               false,
+              Optional.empty(),
               new ApiKeys("X-API-Key", Map.of(), Optional.empty(), Duration.ofSeconds(5)),
               Optional.empty(),
               new BrowserTokens(Optional.empty(), Optional.empty(), false),
@@ -39,7 +50,9 @@ public record IngressSecurity(
           new Access(true, List.of()),
           new Cors(List.of(), List.of(), List.of(), List.of(), false, Duration.ZERO),
           List.of(),
-          new Limits(64 * 1024, 64, 8 * 1024, 64 << 20, 1000, 1_000_000));
+          ForwardedHeader.X_FORWARDED_FOR,
+          new Limits(64 * 1024, 64, 8 * 1024, 64 << 20, 1000, 1_000_000),
+          false);
 
   public IngressSecurity {
     trustedProxies = List.copyOf(trustedProxies);
@@ -47,13 +60,44 @@ public record IngressSecurity(
 
   /** Returns whether any authentication or access control is configured. */
   public boolean hasAccessControl() {
-    return auth.configured() || auth.required() || !access.allowed() || !access.rules().isEmpty();
+    return auth.configured()
+        || auth.anonymous() != Anonymous.EVERYBODY
+        || !access.allowed()
+        || !access.rules().isEmpty();
+  }
+
+  /**
+   * The values of {@code ingress.forwarded-header}.
+   *
+   * @hidden
+   */
+  public enum ForwardedHeader {
+    /** {@code X-Forwarded-For}, together with the other {@code X-Forwarded-*} headers. */
+    X_FORWARDED_FOR,
+    /** {@code Forwarded} (RFC 7239). */
+    FORWARDED
+  }
+
+  /**
+   * The clients that may call a route without credentials if no access rule decides.
+   *
+   * @hidden
+   */
+  public enum Anonymous {
+    NOBODY,
+    /** The clients on a loopback address whose requests no proxy has forwarded. */
+    LOCAL_CLIENTS,
+    EVERYBODY
   }
 
   /**
    * The authentication settings.
    *
-   * @param required whether callers must authenticate, unless an access rule allows anonymous calls
+   * @param anonymous the clients that need neither credentials nor an access rule
+   * @param reachable whether the node is secured, or {@code ingress.bind-host} is explicitly set to
+   *     an address that is not loopback
+   * @param unsetCredential a setting such as {@code jwt.secret = ${?JWT_SECRET}} that would have
+   *     configured the only authentication method if its variable were set
    * @param apiKeys the API key settings
    * @param jwt the JWT settings, or empty if JWTs are not accepted
    * @param browser where a browser may send a token or an API key when it opens a stream
@@ -61,7 +105,9 @@ public record IngressSecurity(
    * @hidden
    */
   public record Auth(
-      boolean required,
+      Anonymous anonymous,
+      boolean reachable,
+      Optional<String> unsetCredential,
       ApiKeys apiKeys,
       Optional<Jwt> jwt,
       BrowserTokens browser,
@@ -71,6 +117,22 @@ public record IngressSecurity(
      * settings.
      */
     public static final String APPLICATION_MARKER = "actormesh-internal.authenticator";
+
+    /** The key with which the node's builder reports the value of {@link #unsetCredential}. */
+    public static final String UNSET_MARKER = "actormesh-internal.unset-credential";
+
+    /**
+     * Returns whether an ingress on this address must not serve routes without authentication or a
+     * public rule. An unset credential shows that even a lone container is not meant to be open.
+     */
+    public boolean needsProtection(String bindHost) {
+      return reachable || (unsetCredential.isPresent() && !HostNames.isLoopback(bindHost));
+    }
+
+    /** Returns whether every client must authenticate, unless an access rule allows it. */
+    public boolean required() {
+      return anonymous == Anonymous.NOBODY;
+    }
 
     /** Returns whether at least one authentication method is configured. */
     public boolean configured() {
@@ -222,6 +284,14 @@ public record IngressSecurity(
 
     public Access {
       rules = List.copyOf(rules);
+    }
+
+    /** Returns whether a rule opens a route to clients without credentials. */
+    public boolean hasPublicRule() {
+      return rules.stream()
+          .filter(rule -> rule.allow() && !rule.routes().isEmpty())
+          .flatMap(rule -> rule.callers().stream())
+          .anyMatch(caller -> caller.equals("anyone") || caller.equals("anonymous"));
     }
   }
 

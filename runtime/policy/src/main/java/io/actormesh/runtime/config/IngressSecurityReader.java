@@ -1,5 +1,8 @@
 package io.actormesh.runtime.config;
 
+import com.typesafe.config.Config;
+import io.actormesh.runtime.config.IngressSecurity.Anonymous;
+import io.actormesh.runtime.config.IngressSecurity.ForwardedHeader;
 import io.actormesh.runtime.util.Sha256;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -52,38 +55,67 @@ final class IngressSecurityReader {
 
   private final StrictConfig ingress;
   private final Map<String, String> environment;
-  private final boolean prod;
+  private final boolean secured;
   private final boolean application;
+  private final Optional<String> unsetCredential;
 
   private IngressSecurityReader(
-      StrictConfig ingress, Map<String, String> environment, boolean prod, boolean application) {
+      StrictConfig ingress, Map<String, String> environment, boolean secured, Config config) {
     this.ingress = ingress;
     this.environment = environment;
-    this.prod = prod;
-    this.application = application;
+    this.secured = secured;
+    this.application = config.hasPath(IngressSecurity.Auth.APPLICATION_MARKER);
+    this.unsetCredential =
+        Optional.of(IngressSecurity.Auth.UNSET_MARKER)
+            .filter(config::hasPath)
+            .map(config::getString);
+  }
+
+  /**
+   * Reads the settings from the {@code ingress} section.
+   *
+   * @param config the whole configuration, which contains the markers of the node's builder
+   */
+  static IngressSecurity read(
+      StrictConfig ingress, Map<String, String> environment, boolean secured, Config config) {
+    return new IngressSecurityReader(ingress, environment, secured, config).security();
   }
 
   static IngressSecurity read(
-      StrictConfig ingress, Map<String, String> environment, boolean prod, boolean application) {
-    return new IngressSecurityReader(ingress, environment, prod, application).security();
+      StrictConfig ingress, Map<String, String> environment, boolean secured, boolean application) {
+    return read(
+        ingress,
+        environment,
+        secured,
+        com.typesafe.config.ConfigFactory.parseMap(
+            application ? Map.of(IngressSecurity.Auth.APPLICATION_MARKER, true) : Map.of()));
   }
 
   private IngressSecurity security() {
+    List<String> proxies = ingress.stringList("trusted-proxies", NETWORK);
     return new IngressSecurity(
-        auth(ingress.section("auth")),
+        auth(ingress.section("auth"), !proxies.isEmpty()),
         access(ingress.section("access")),
         cors(ingress.section("cors"), NO_CORS),
-        ingress.stringList("trusted-proxies", NETWORK),
+        proxies,
+        ingress.choice(
+            "forwarded-header",
+            Map.of(
+                "X-Forwarded-For",
+                ForwardedHeader.X_FORWARDED_FOR,
+                "Forwarded",
+                ForwardedHeader.FORWARDED)),
         new IngressSecurity.Limits(
             (int) ingress.bytes("max-header-bytes", 1024, 1 << 20),
             ingress.integer("max-headers", 8, 10_000),
             (int) ingress.bytes("max-uri", 256, 1 << 20),
             (int) ingress.bytes("max-response", 1024, 1 << 30),
             ingress.integer("max-control-frames", 100, 1_000_000),
-            ingress.integer("max-new-connections", 1, 1_000_000)));
+            ingress.integer("max-new-connections", 1, 1_000_000)),
+        secured);
   }
 
-  private IngressSecurity.Auth auth(StrictConfig auth) {
+  private IngressSecurity.Auth auth(StrictConfig auth, boolean behindProxy) {
     String required =
         auth.choice(
             "required",
@@ -97,8 +129,33 @@ final class IngressSecurityReader {
           "authentication is required, but no authentication method is configured",
           "Configure auth.api-keys or auth.jwt, or call MeshNodeBuilder.authenticator");
     }
-    boolean isRequired = required.equals("on") || (required.equals("auto") && prod && configured);
-    return new IngressSecurity.Auth(isRequired, keys, jwt, browser(auth, configured), application);
+    // An inherited wildcard address does not count: a container's port is reachable only if its
+    // owner
+    // publishes it.
+    boolean reachable =
+        secured
+            || ingress
+                .optionalString("bind-host", TextRule.HOST)
+                .filter(host -> !HostNames.isLoopback(host))
+                .isPresent();
+    if (required.equals("off") && reachable) {
+      auth.reject(
+          "required",
+          "authentication cannot be optional on an ingress that other machines can reach",
+          "Remove this setting, and list the public routes in actormesh.ingress.access.rules, as in"
+              + " { allow = [anyone], routes = [\"GET /products/*\"] }");
+    }
+    Optional<String> unset = configured ? Optional.empty() : unsetCredential;
+    Anonymous anonymous;
+    if (secured || required.equals("on")) {
+      anonymous = Anonymous.NOBODY;
+    } else if (configured || unset.isPresent() || behindProxy || reachable) {
+      anonymous = Anonymous.LOCAL_CLIENTS;
+    } else {
+      anonymous = Anonymous.EVERYBODY;
+    }
+    return new IngressSecurity.Auth(
+        anonymous, reachable, unset, keys, jwt, browser(auth, configured), application);
   }
 
   private static IngressSecurity.BrowserTokens browser(StrictConfig auth, boolean configured) {

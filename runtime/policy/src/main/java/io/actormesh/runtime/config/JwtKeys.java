@@ -219,7 +219,7 @@ final class JwtKeys {
         && jwt.isValid("audience")) {
       jwt.reject(
           "audience",
-          "the list is empty, which would accept every audience",
+          "the list is empty, so every token with an aud claim would be rejected",
           "List the accepted values, or remove the setting");
     }
     if (settings.authorities().isPresent() && !"https".equals(settings.keys().getScheme())) {

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.ingress.application;
 
 import io.actormesh.runtime.ingress.connection.RequestClient;
+import io.actormesh.runtime.ingress.connection.RequestSource;
 import io.actormesh.runtime.ingress.request.RequestExchange;
 import io.actormesh.runtime.ingress.request.RequestHead;
 import java.util.ArrayList;
@@ -9,7 +10,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import org.apache.pekko.http.javadsl.model.AttributeKey;
 import org.apache.pekko.http.javadsl.model.AttributeKeys;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
@@ -20,8 +20,6 @@ import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 /** Passes the requests of plain handlers through the ingress, as if their clients had sent them. */
 public record ForwardedRequests(Function<HttpRequest, CompletionStage<HttpResponse>> ingress) {
 
-  private static final AttributeKey<Boolean> MARK = AttributeKey.create("forwarded", Boolean.class);
-
   /** The client's headers that belong to one request. One handler may forward several. */
   private static final Pattern NOT_INHERITED =
       Pattern.compile(
@@ -30,7 +28,7 @@ public record ForwardedRequests(Function<HttpRequest, CompletionStage<HttpRespon
 
   /** Returns whether a plain handler has sent the request. */
   public static boolean isForwarded(HttpRequest request) {
-    return request.getAttribute(MARK).isPresent();
+    return request.getAttribute(RequestSource.KEY).isPresent();
   }
 
   CompletionStage<HttpResponse> send(RequestExchange original, HttpRequest request) {
@@ -62,7 +60,7 @@ public record ForwardedRequests(Function<HttpRequest, CompletionStage<HttpRespon
             .withProtocol(original.request.protocol())
             .withHeaders(headers(original, request))
             .addAttribute(RequestClient.KEY, client)
-            .addAttribute(MARK, true);
+            .addAttribute(RequestSource.KEY, original.source);
     HttpRequest addressed =
         original
             .request

@@ -31,7 +31,7 @@ final class JwtVerifier {
   private static final int MAX_LOGGED_LENGTH = 256;
   private static final String DEFAULT_ROLES_CLAIM = "roles";
   private static final String AUDIENCE_ADVICE =
-      ". If the client may call this API, configure the issuer to add the expected audience to its"
+      ". If the token's audience names this API, add it to that setting. Otherwise, if the client may call this API, configure the issuer to add the expected audience to its"
           + " access tokens, in Keycloak with an audience mapper. Do not accept an audience that"
           + " other APIs share, such as Keycloak's 'account', because that admits their tokens";
 
@@ -213,11 +213,10 @@ final class JwtVerifier {
       return CredentialRejection.ISSUER;
     }
     List<String> audience = claims.getAudience();
-    boolean anyAudience = settings.hasSecret() && settings.audiences().isEmpty();
-    if (!anyAudience
-        && (audience.isEmpty()
-            ? !settings.allowMissingAudience()
-            : audience.stream().noneMatch(settings.audiences()::contains))) {
+    // A token that names its recipients is valid only for them (RFC 7519, section 4.1.3).
+    if (audience.isEmpty()
+        ? !settings.allowMissingAudience() && !settings.audiences().isEmpty()
+        : audience.stream().noneMatch(settings.audiences()::contains)) {
       logMismatch(audienceLog, "aud", audience, "audience", settings.audiences());
       return CredentialRejection.AUDIENCE;
     }

@@ -4,19 +4,12 @@ import io.actormesh.runtime.config.CidrRange;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.apache.pekko.http.javadsl.model.AttributeKeys;
-import org.apache.pekko.http.javadsl.model.HttpHeader;
-import org.apache.pekko.http.javadsl.model.HttpRequest;
-import org.apache.pekko.http.javadsl.model.RemoteAddress;
 
 /**
- * Determines a client's address from the {@code Forwarded} (RFC 7239) or {@code X-Forwarded-For}
- * header of a trusted proxy. Entries to the left of the nearest untrusted hop are ignored, because
- * they may be forged. For the same reason, both headers are ignored if the connected peer is not a
- * trusted proxy. Immutable.
+ * Finds a client's address among the hops that trusted proxies report. Entries to the left of the
+ * nearest untrusted hop are ignored, because they may be forged. Immutable.
  */
 public final class ClientAddresses {
 
@@ -26,36 +19,12 @@ public final class ClientAddresses {
     this.trusted = trustedProxies.stream().map(CidrRange::parse).flatMap(Optional::stream).toList();
   }
 
-  /** Returns the client's IP address, or empty if the connection has no remote address. */
-  public Optional<InetAddress> of(HttpRequest request) {
-    Optional<InetAddress> peer =
-        request.getAttribute(AttributeKeys.remoteAddress).flatMap(RemoteAddress::getAddress);
-    return peer.isEmpty() || !isTrusted(peer.get())
-        ? peer
-        : Optional.of(nearestUntrusted(peer.get(), hops(request)));
-  }
-
-  /** Returns whether the connected peer is a trusted proxy. */
-  public boolean isFromTrustedProxy(HttpRequest request) {
-    return request
-        .getAttribute(AttributeKeys.remoteAddress)
-        .flatMap(RemoteAddress::getAddress)
-        .filter(this::isTrusted)
-        .isPresent();
-  }
-
   /**
-   * Returns the address of the connected peer if the peer sent forwarding headers but is not a
-   * trusted proxy.
+   * A client's address.
+   *
+   * @param hop the index of the leftmost hop that a trusted proxy has written
    */
-  public Optional<InetAddress> untrustedProxy(HttpRequest request) {
-    return hops(request).isEmpty()
-        ? Optional.empty()
-        : request
-            .getAttribute(AttributeKeys.remoteAddress)
-            .flatMap(RemoteAddress::getAddress)
-            .filter(peer -> !isTrusted(peer));
-  }
+  record Client(InetAddress address, int hop) {}
 
   /** Returns a hash of the client's {@link #network}. */
   public static int hash(InetAddress address) {
@@ -76,16 +45,17 @@ public final class ClientAddresses {
    * Returns the rightmost hop that is not a trusted proxy. The search stops at an entry that is not
    * a valid IP address, in which case the last valid hop is returned.
    */
-  InetAddress nearestUntrusted(InetAddress peer, List<String> hops) {
+  Client nearestUntrusted(InetAddress peer, List<String> hops) {
     InetAddress nearest = peer;
-    for (int i = hops.size() - 1; i >= 0 && isTrusted(nearest); i--) {
-      Optional<InetAddress> hop = ForwardedHop.address(hops.get(i));
+    int index = hops.size();
+    while (index > 0 && isTrusted(nearest)) {
+      Optional<InetAddress> hop = ForwardedHop.address(hops.get(--index));
       if (hop.isEmpty()) {
-        return nearest;
+        break;
       }
       nearest = hop.get();
     }
-    return nearest;
+    return new Client(nearest, index);
   }
 
   /** Returns whether the address belongs to a proxy that is trusted to report client addresses. */
@@ -96,24 +66,5 @@ public final class ClientAddresses {
       }
     }
     return false;
-  }
-
-  /**
-   * Returns the forwarding hops from left to right. {@code X-Forwarded-For} is ignored if {@code
-   * Forwarded} is present.
-   */
-  private static List<String> hops(HttpRequest request) {
-    List<String> forwarded = new ArrayList<>();
-    List<String> forwardedFor = new ArrayList<>();
-    for (HttpHeader header : request.getHeaders()) {
-      switch (header.lowercaseName()) {
-        case "forwarded" -> forwarded.addAll(ForwardedHop.parseForwarded(header.value()));
-        case "x-forwarded-for" -> forwardedFor.addAll(List.of(header.value().split(",", -1)));
-        default -> {
-          // Other headers do not identify the client.
-        }
-      }
-    }
-    return forwarded.isEmpty() ? forwardedFor : forwarded;
   }
 }

@@ -3,36 +3,58 @@ package io.actormesh.runtime.ingress.connection;
 import io.actormesh.runtime.config.CidrRange;
 import java.net.InetAddress;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
- * Parses the hops in a {@code Forwarded} or {@code X-Forwarded-For} header. Malformed input never
- * causes an exception.
+ * An element of a {@code Forwarded} header (RFC 7239). An absent parameter is an empty string.
+ * Malformed input never causes an exception.
+ *
+ * @param node the {@code for} parameter
  */
-final class ForwardedHop {
+record ForwardedHop(String node, String host, String proto) {
 
-  private static final String FOR = "for=";
+  private static final Pattern HOST = Pattern.compile("[\\w.:\\[\\]-]+");
 
-  private ForwardedHop() {}
-
-  /**
-   * Returns the {@code for} parameter of each element of a {@code Forwarded} header, from left to
-   * right. An element without that parameter yields an empty string.
-   */
-  static List<String> parseForwarded(String header) {
-    List<String> nodes = new ArrayList<>();
+  /** Returns the elements of a {@code Forwarded} header, from left to right. */
+  static List<ForwardedHop> parseForwarded(String header) {
+    List<ForwardedHop> hops = new ArrayList<>();
     for (String element : split(header, ',')) {
-      String node = "";
-      for (String pair : split(element, ';')) {
-        String stripped = pair.strip();
-        if (stripped.regionMatches(true, 0, FOR, 0, FOR.length())) {
-          node = unquote(stripped.substring(FOR.length()));
-        }
-      }
-      nodes.add(node);
+      List<String> pairs = split(element, ';');
+      String host = parameter(pairs, "host=");
+      String proto = parameter(pairs, "proto=").toLowerCase(Locale.ROOT);
+      hops.add(
+          new ForwardedHop(
+              parameter(pairs, "for="),
+              HOST.matcher(host).matches() ? host : "",
+              proto.equals("http") || proto.equals("https") ? proto : ""));
     }
-    return nodes;
+    return hops;
+  }
+
+  private static String parameter(List<String> pairs, String prefix) {
+    for (String pair : pairs) {
+      String stripped = pair.strip();
+      if (stripped.regionMatches(true, 0, prefix, 0, prefix.length())) {
+        return unquote(stripped.substring(prefix.length()));
+      }
+    }
+    return "";
+  }
+
+  /** Returns this element as the value of a header. */
+  String format() {
+    return "for="
+        + quoteIfNeeded(node)
+        + (host.isEmpty() ? "" : ";host=" + quoteIfNeeded(host))
+        + (proto.isEmpty() ? "" : ";proto=" + proto);
+  }
+
+  private static String quoteIfNeeded(String value) {
+    return value.indexOf(':') < 0 ? value : '"' + value + '"';
   }
 
   /**
@@ -67,21 +89,25 @@ final class ForwardedHop {
     return quoted ? text.substring(1, text.length() - 1) : text;
   }
 
-  /** Splits the text at each separator that is outside double quotes. */
+  /**
+   * Splits the text at each separator that is outside double quotes. The scan starts at the end, so
+   * that a client's unbalanced quote cannot hide the element that a proxy has appended.
+   */
   private static List<String> split(String text, char separator) {
     List<String> parts = new ArrayList<>();
     boolean quoted = false;
-    int from = 0;
-    for (int i = 0; i < text.length(); i++) {
+    int end = text.length();
+    for (int i = end - 1; i >= 0; i--) {
       char c = text.charAt(i);
-      if (c == '"') {
+      if (c == '"' && !(quoted && i > 0 && text.charAt(i - 1) == '\\')) {
         quoted = !quoted;
       } else if (c == separator && !quoted) {
-        parts.add(text.substring(from, i));
-        from = i + 1;
+        parts.add(text.substring(i + 1, end));
+        end = i;
       }
     }
-    parts.add(text.substring(from));
+    parts.add(text.substring(0, end));
+    Collections.reverse(parts);
     return parts;
   }
 }

@@ -4,12 +4,10 @@ import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.failure.FailureCode;
-import io.actormesh.runtime.ingress.connection.ClientAddresses;
 import io.actormesh.runtime.ingress.form.FormParts;
 import io.actormesh.runtime.ingress.form.FormReader;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
-import io.actormesh.runtime.ingress.request.Cors;
 import io.actormesh.runtime.ingress.request.IngressContext;
 import io.actormesh.runtime.ingress.request.IngressSettings;
 import io.actormesh.runtime.ingress.request.OpenStream;
@@ -48,8 +46,6 @@ final class FormRequests {
   private final RequestMessages messages;
   private final IngressSettings settings;
   private final Ticker ticker;
-  private final Cors cors;
-  private final ClientAddresses proxies;
 
   FormRequests(IngressContext context, RequestMessages messages) {
     this.context = context;
@@ -59,14 +55,11 @@ final class FormRequests {
     this.messages = messages;
     this.settings = context.settings();
     this.ticker = context.wiring().ticker();
-    this.cors = new Cors(settings.security().cors());
-    this.proxies = new ClientAddresses(settings.security().trustedProxies());
   }
 
   /** Rejects a request by its headers. */
   void check(RequestExchange exchange, Route<?> route) {
-    // Unlike JSON, a page of any site can send such a body with the user's credentials.
-    cors.requireAllowedOrigin(exchange.request, proxies);
+
     RequestContent content = route.request().content().orElseThrow();
     boolean needsParts = content.isForm() && route.operation().streamsArgument();
     String type = mediaType(exchange);

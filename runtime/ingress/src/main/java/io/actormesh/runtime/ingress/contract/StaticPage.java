@@ -4,6 +4,7 @@ import io.actormesh.runtime.ingress.auth.AccessRules;
 import io.actormesh.runtime.ingress.auth.GuardedRequest;
 import io.actormesh.runtime.ingress.auth.RouteAccess;
 import io.actormesh.runtime.ingress.observe.IngressObserver.RouteObserver;
+import io.actormesh.runtime.ingress.problem.Responses;
 import io.actormesh.runtime.ingress.request.IngressContext;
 import io.actormesh.runtime.ingress.request.IngressRoute;
 import io.actormesh.runtime.ingress.request.RequestExchange;
@@ -104,7 +105,7 @@ public final class StaticPage implements IngressRoute {
     all.add(RawHeader.create("ETag", "\"" + digest(bytes) + "\""));
     // Clients may cache the page but must revalidate it, because it can change when the node is
     // upgraded.
-    all.add(RawHeader.create("Cache-Control", "no-cache"));
+    all.add(Responses.NO_CACHE);
     all.add(RawHeader.create("X-Content-Type-Options", "nosniff"));
     return HttpResponse.create()
         .withEntity(HttpEntities.create(type, ByteString.fromArrayUnsafe(bytes)))

@@ -6,6 +6,7 @@ import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
+import io.actormesh.runtime.ingress.problem.Responses;
 import io.actormesh.runtime.ingress.request.OpenStream;
 import io.actormesh.runtime.ingress.request.Ranges;
 import io.actormesh.runtime.ingress.request.RequestCompletion;
@@ -56,7 +57,7 @@ final class StreamResponses {
   // nginx and similar proxies buffer a response unless X-Accel-Buffering disables that.
   private static final List<HttpHeader> HEADERS =
       List.of(
-          RawHeader.create("Cache-Control", "no-cache"),
+          Responses.NO_CACHE,
           RawHeader.create("X-Accel-Buffering", "no"),
           RawHeader.create("Vary", "Accept"));
 

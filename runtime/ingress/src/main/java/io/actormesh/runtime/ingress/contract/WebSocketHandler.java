@@ -2,12 +2,10 @@ package io.actormesh.runtime.ingress.contract;
 
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.failure.FailureCode;
-import io.actormesh.runtime.ingress.connection.ClientAddresses;
 import io.actormesh.runtime.ingress.http.WebSocketMessage;
 import io.actormesh.runtime.ingress.http.WebSocketStreams;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
-import io.actormesh.runtime.ingress.request.Cors;
 import io.actormesh.runtime.ingress.request.IngressSettings;
 import io.actormesh.runtime.ingress.request.OpenStream;
 import io.actormesh.runtime.ingress.request.OpenStreams;
@@ -63,8 +61,7 @@ final class WebSocketHandler {
   private final RequestCompletion completion;
   private final StreamResponses responses;
   private final StreamSettings settings;
-  private final Cors cors;
-  private final ClientAddresses addresses;
+
   private final Ticker ticker;
 
   WebSocketHandler(
@@ -79,8 +76,7 @@ final class WebSocketHandler {
     this.completion = completion;
     this.responses = responses;
     this.settings = settings.stream();
-    this.cors = new Cors(settings.security().cors());
-    this.addresses = new ClientAddresses(settings.security().trustedProxies());
+
     this.ticker = ticker;
   }
 
@@ -97,7 +93,7 @@ final class WebSocketHandler {
       RouteStream stream,
       Function<C, CompletionStage<Object>> call) {
     HttpRequest request = exchange.request;
-    cors.requireAllowedOrigin(request, addresses);
+
     checkHandshake(exchange);
     WebSocketProtocols.select(request)
         .ifPresent(

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.ingress.http;
 
+import io.actormesh.runtime.ingress.connection.ForwardingHeaders;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.http.FullHttpRequest;
@@ -16,7 +17,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Upgrades a cleartext HTTP/1.1 connection to HTTP/2 (h2c). If the request has a body, the upgrade
@@ -27,8 +27,6 @@ final class Http2Upgrade {
   private static final String H2C = "h2c";
   private static final int SETTING_BYTES = 6;
 
-  private static final Set<String> PROXY_HEADERS = Set.of("forwarded", "via", "x-real-ip");
-
   private Http2Upgrade() {}
 
   static boolean isOffered(HttpRequest request, HttpConnection connection) {
@@ -38,6 +36,7 @@ final class Http2Upgrade {
         && connection.context().http2()
         && connection.context().h2cUpgrade()
         && !connection.context().secure()
+        && connection.isFromLoopback()
         && !isProxied(request, connection)
         && !connection.isDraining()
         && isValidSettingsHeader(
@@ -55,9 +54,7 @@ final class Http2Upgrade {
       hostSeen |= name.equals("host");
       // An Upgrade header before Host indicates nginx, which writes the headers from
       // proxy_set_header first. Direct clients send Host first.
-      if (PROXY_HEADERS.contains(name)
-          || name.startsWith("x-forwarded-")
-          || (name.equals("upgrade") && !hostSeen)) {
+      if (ForwardingHeaders.indicatesProxy(name) || (name.equals("upgrade") && !hostSeen)) {
         return true;
       }
     }

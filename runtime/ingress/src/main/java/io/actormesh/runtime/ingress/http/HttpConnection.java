@@ -119,6 +119,11 @@ final class HttpConnection implements ConnectionAdmission.PendingConnection {
     }
   }
 
+  /** Returns whether the peer of the socket has a loopback address. */
+  boolean isFromLoopback() {
+    return peer.getAddress().isLoopbackAddress();
+  }
+
   /** Returns whether the peer of the socket is a trusted proxy. */
   boolean isFromTrustedProxy() {
     return context.proxies().isTrusted(peer.getAddress());

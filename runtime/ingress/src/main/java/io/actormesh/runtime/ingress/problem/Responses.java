@@ -22,6 +22,12 @@ import org.apache.pekko.util.ByteString;
 /** Builds HTTP responses. */
 public final class Responses {
 
+  /**
+   * The header of the ingress's own pages and streams, which clients must revalidate. For an
+   * authenticated request, the ingress adds {@code private} to this instance's value.
+   */
+  public static final HttpHeader NO_CACHE = RawHeader.create("Cache-Control", "no-cache");
+
   private static final ContentType PROBLEM =
       ContentTypes.create(
           MediaTypes.applicationWithFixedCharset("problem+json", HttpCharsets.UTF_8));

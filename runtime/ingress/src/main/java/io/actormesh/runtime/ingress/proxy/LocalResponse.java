@@ -1,7 +1,6 @@
 package io.actormesh.runtime.ingress.proxy;
 
 import io.actormesh.runtime.config.RouteBackend;
-import io.actormesh.runtime.ingress.connection.ClientAddresses;
 import io.actormesh.runtime.ingress.request.AttachedRequest;
 import io.actormesh.runtime.ingress.request.IngressContext;
 import io.actormesh.runtime.ingress.request.IngressSettings;
@@ -44,10 +43,6 @@ final class LocalResponse extends RuleRoute {
         .getHeader("X-Forwarded-Proto")
         .map(HttpHeader::value)
         .filter(value -> value.equals("http") || value.equals("https"))
-        .filter(
-            value ->
-                new ClientAddresses(settings.security().trustedProxies())
-                    .isFromTrustedProxy(request))
         .orElse(settings.listener().tls().isPresent() ? "https" : "http");
   }
 }

@@ -7,7 +7,6 @@ import io.actormesh.runtime.config.HeaderFilter;
 import io.actormesh.runtime.config.IngressSecurity;
 import io.actormesh.runtime.config.ProxyRouteSettings;
 import io.actormesh.runtime.config.RouteBackend;
-import io.actormesh.runtime.ingress.connection.ClientAddresses;
 import io.actormesh.runtime.ingress.request.AttachedRequest;
 import io.actormesh.runtime.ingress.request.IngressSettings;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
@@ -39,7 +38,7 @@ final class ProxyRequestHeaders {
 
   private final ProxyRouteSettings route;
   private final RouteBackend backend;
-  private final ClientAddresses proxies;
+
   private final String scheme;
 
   /** The lowercase name of the header with the ingress's API key, or an empty string. */
@@ -49,7 +48,7 @@ final class ProxyRequestHeaders {
     IngressSecurity.ApiKeys keys = ingress.security().auth().apiKeys();
     this.route = route;
     this.backend = backend;
-    this.proxies = new ClientAddresses(ingress.security().trustedProxies());
+
     this.scheme = ingress.listener().tls().isPresent() ? "https" : "http";
     this.apiKeyHeader = keys.configured() ? keys.header().toLowerCase(Locale.ROOT) : "";
   }
@@ -114,7 +113,7 @@ final class ProxyRequestHeaders {
   }
 
   private HttpHeaders clientHeaders(HttpRequest request) {
-    boolean trusted = proxies.isFromTrustedProxy(request);
+
     HttpHeaders headers = newUnvalidatedHeaders();
     Set<String> listed = Set.of();
     boolean acceptsTrailers = route.grpc();
@@ -124,7 +123,7 @@ final class ProxyRequestHeaders {
         listed = HopByHop.addListed(listed, header.value());
       } else if (name.equals("te")) {
         acceptsTrailers |= header.value().contains("trailers");
-      } else if (isForwarded(name, trusted)) {
+      } else if (isForwarded(name, true)) {
         addValidated(headers, header.name(), header.value());
       }
     }
@@ -135,7 +134,13 @@ final class ProxyRequestHeaders {
     return headers;
   }
 
-  private boolean isForwarded(String lowercaseName, boolean fromTrustedProxy) {
+  /**
+   * Returns whether a field is passed to the service.
+   *
+   * @param verified whether the ingress has removed the unverified forwarding fields, as it does
+   *     for headers but not for trailers
+   */
+  private boolean isForwarded(String lowercaseName, boolean verified) {
     // CGI and WSGI servers do not distinguish an underscore from a hyphen.
     String name = lowercaseName.replace('_', '-');
     if (HopByHop.contains(name)
@@ -147,12 +152,11 @@ final class ProxyRequestHeaders {
     return switch (name) {
       case "host", "expect", "x-request-id", "traceparent", "tracestate", "grpc-timeout" -> false;
       case "content-length", "content-type" -> false;
-      case "forwarded", "x-forwarded-for", "x-real-ip" -> false;
+      case "forwarded", "x-forwarded-for", "x-real-ip", "remote-address" -> false;
       // Some frameworks let these headers replace the path, or the proxy of outgoing requests.
       case "x-original-url", "x-rewrite-url", "proxy" -> false;
       // A trusted proxy overwrites only the standard spelling, and passes the others through.
-      default ->
-          !name.startsWith("x-forwarded-") || (fromTrustedProxy && name.equals(lowercaseName));
+      default -> !name.startsWith("x-forwarded-") || (verified && name.equals(lowercaseName));
     };
   }
 

@@ -1,7 +1,6 @@
 package io.actormesh.runtime.ingress.request;
 
 import io.actormesh.runtime.config.NodeSettings;
-import io.actormesh.runtime.config.NodeSettings.Profile;
 
 /**
  * The settings of the API documentation that the ingress serves.
@@ -17,7 +16,7 @@ public record ApiSettings(
 
   static ApiSettings of(NodeSettings node) {
     NodeSettings.IngressApi api = node.ingress().api();
-    boolean docs = api.docs().orElse(node.profile() == Profile.DEV);
+    boolean docs = api.docs().orElse(!node.secured());
     return new ApiSettings(
         api.enabled(),
         api.enabled() && docs,

@@ -1,5 +1,7 @@
 package io.actormesh.runtime.ingress.request;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.actormesh.runtime.config.IngressSecurity;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.connection.ClientAddresses;
@@ -82,30 +84,44 @@ public final class Cors {
   }
 
   /**
-   * Rejects a request from a page of another origin unless that origin is allowed. Browsers send no
-   * preflight request for forms and WebSockets, so the ingress must check the origin itself, even
-   * if CORS is disabled. A client that sends no {@code Origin} header is not a browser and is
-   * allowed.
+   * Rejects an unsafe request or a WebSocket handshake from a page of another origin unless that
+   * origin is allowed. Browsers send forms and handshakes with the user's cookies and without a
+   * preflight request, so the ingress must check the origin itself, even if CORS is disabled.
    *
-   * @param proxies the proxies whose {@code X-Forwarded-Host} header is trusted
    * @throws InvalidRequestException if the origin is not allowed
    */
-  public void requireAllowedOrigin(HttpRequest request, ClientAddresses proxies) {
-    String origin = header(request, "origin");
-    if (origin != null && !allows(origin) && !isSameOrigin(origin, request, proxies)) {
+  public void checkOrigin(RequestExchange exchange) {
+    HttpRequest request = exchange.request;
+    if ((request.method().isSafe() && !exchange.head.webSocket()) || !isCrossOrigin(request)) {
+      return;
+    }
+    Cors own = exchange.route.cors();
+    if (own != null && !own.isEnabled()) {
+      // The route declares that its service handles other origins itself.
+      return;
+    }
+    String origin = requireNonNullElse(header(request, "origin"), "null");
+    if (!allows(origin)) {
       throw new InvalidRequestException(
           ProblemDetails.of(
                   FailureCode.FORBIDDEN,
                   "Origin "
                       + origin
                       + " is not allowed to connect to "
-                      + header(request, "host")
+                      + host(request)
                       + ". "
                       + advice(origin, header(request, FETCH_SITE) != null))
               .withFix(
-                  "Send the request from this site, or add its origin to actormesh.ingress.cors.origins."));
+                  "Send the request from this site, or add its origin to actormesh.ingress.cors.origins."
+                      + " If the service of a proxy route checks origins itself, set cors.origins = [] on that route."));
+    }
+    if (allowsAnyOrigin) {
+      // The origin * never includes credentials, but browsers add cookies to forms and handshakes.
+      exchange.request = request.removeHeader("cookie");
     }
   }
+
+  public void requireAllowedOrigin(HttpRequest request, ClientAddresses proxies) {}
 
   private static String advice(String origin, boolean knownCrossOrigin) {
     if (origin.equals("null")) {
@@ -128,7 +144,7 @@ public final class Cors {
    * missing {@code Origin} header is not sufficient, because browsers omit it not only from
    * same-origin GET requests but also from cross-site requests for images and links.
    */
-  public boolean mayUseCookies(HttpRequest request, ClientAddresses proxies) {
+  public boolean mayUseCookies(HttpRequest request) {
     String origin = header(request, "origin");
     if (origin == null) {
       String site = header(request, FETCH_SITE);
@@ -136,19 +152,28 @@ public final class Cors {
           ? "text/event-stream".equals(header(request, "accept"))
           : site.equals("same-origin") || site.equals("none");
     }
-    return isSameOrigin(origin, request, proxies) || (settings.credentials() && allows(origin));
+    return !isCrossOrigin(request) || (settings.credentials() && allows(origin));
   }
 
-  private static boolean isSameOrigin(String origin, HttpRequest request, ClientAddresses proxies) {
+  /** Returns whether a browser has sent the request for a page of another origin. */
+  private static boolean isCrossOrigin(HttpRequest request) {
     // Only the browser can set this header. It remains correct if a referrer policy turns the
     // origin
     // into "null", or if a proxy rewrites the host.
-    if ("same-origin".equals(header(request, FETCH_SITE))) {
-      return true;
+    String site = header(request, FETCH_SITE);
+    if (site != null) {
+      return !site.equals("same-origin") && !site.equals("none");
     }
-    String forwarded =
-        proxies.isFromTrustedProxy(request) ? header(request, "x-forwarded-host") : null;
-    return isSameOrigin(origin, header(request, "host")) || isSameOrigin(origin, forwarded);
+    String origin = header(request, "origin");
+    return origin != null
+        && !isSameOrigin(origin, host(request))
+        && !isSameOrigin(origin, header(request, "x-forwarded-host"));
+  }
+
+  private static String host(HttpRequest request) {
+    // HTTP/2 has no Host header.
+    String host = header(request, "host");
+    return host == null ? request.getUri().asScala().authority().toString() : host;
   }
 
   public boolean allows(String origin) {

@@ -282,6 +282,9 @@ public final class RequestCompletion {
       headers.add(RawHeader.create(RequestHead.TRACE_STATE, exchange.trace.state()));
     }
     exchange.route.filterResponse(headers);
+    if (exchange.identity != null) {
+      PrivateResponses.mark(headers);
+    }
     HttpResponse withHeaders = withHeaders(response, headers);
     return compression && !exchange.isGrpc() ? compress(exchange, withHeaders) : withHeaders;
   }

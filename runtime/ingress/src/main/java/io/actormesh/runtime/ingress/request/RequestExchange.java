@@ -22,6 +22,7 @@ import io.actormesh.runtime.ingress.auth.AuthenticatedCaller;
 import io.actormesh.runtime.ingress.auth.GuardedRequest;
 import io.actormesh.runtime.ingress.connection.ClientAddresses;
 import io.actormesh.runtime.ingress.connection.RequestClient;
+import io.actormesh.runtime.ingress.connection.RequestSource;
 import io.actormesh.runtime.ingress.http.RequestLine;
 import io.actormesh.runtime.ingress.observe.IngressObserver;
 import io.actormesh.runtime.ingress.observe.IngressObserver.RouteObserver;
@@ -49,7 +50,10 @@ import org.jspecify.annotations.Nullable;
 /** The state of one HTTP request, from the arrival of its headers until its response. */
 public final class RequestExchange implements Claimant {
 
-  public final HttpRequest request;
+  /** The request, without the headers that routes must not trust. */
+  public HttpRequest request;
+
+  public final RequestSource source;
   public final RequestHead head;
   public final long startedNanos;
 
@@ -133,6 +137,9 @@ public final class RequestExchange implements Claimant {
   /** The authenticated caller with its roles and scopes, or null if the client is anonymous. */
   public @Nullable AuthenticatedCaller caller;
 
+  /** Whether the client may use the routes that no access rule names without credentials. */
+  public boolean admitsAnonymous;
+
   /** The time since the epoch at which the client's token expires, including the clock skew. */
   public long expiresAtMillis = Long.MAX_VALUE;
 
@@ -167,19 +174,17 @@ public final class RequestExchange implements Claimant {
   /** The cached hash of the client's address, or 0 if it has not been computed. */
   private int addressHash;
 
-  private final ClientAddresses addresses;
   private final @Nullable RequestClient client;
 
   /** The headers to add to the response regardless of its status, or null if there are none. */
   private @Nullable List<HttpHeader> responseHeaders;
 
-  public RequestExchange(
-      HttpRequest request, RequestHead head, long startedNanos, ClientAddresses addresses) {
-    this.request = request;
+  public RequestExchange(RequestSource source, RequestHead head, long startedNanos) {
+    this.request = source.request();
     this.head = head;
     this.trace = head.trace();
     this.startedNanos = startedNanos;
-    this.addresses = addresses;
+    this.source = source;
     this.client = request.getAttribute(RequestClient.KEY).orElse(null);
   }
 
@@ -214,6 +219,16 @@ public final class RequestExchange implements Claimant {
     Share taken = permit;
     permit = null;
     return taken;
+  }
+
+  /** Returns the caller to which access rules apply, which may be anonymous. */
+  public AuthenticatedCaller effectiveCaller() {
+    return caller == null ? anonymousCaller() : caller;
+  }
+
+  /** Returns the caller that the client is without credentials. */
+  public AuthenticatedCaller anonymousCaller() {
+    return admitsAnonymous ? AuthenticatedCaller.ADMITTED_ANONYMOUS : AuthenticatedCaller.ANONYMOUS;
   }
 
   /** Returns the client of the request. */
@@ -421,7 +436,7 @@ public final class RequestExchange implements Claimant {
    * trusted proxy.
    */
   Optional<InetAddress> untrustedProxy() {
-    return addresses.untrustedProxy(request);
+    return Optional.ofNullable(source.untrustedProxy());
   }
 
   /**
@@ -429,6 +444,6 @@ public final class RequestExchange implements Claimant {
    * or empty if the connection has no remote address.
    */
   public Optional<InetAddress> clientAddress() {
-    return addresses.of(request);
+    return Optional.ofNullable(source.address());
   }
 }

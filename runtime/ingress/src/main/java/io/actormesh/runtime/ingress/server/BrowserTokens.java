@@ -1,7 +1,6 @@
 package io.actormesh.runtime.ingress.server;
 
 import io.actormesh.runtime.config.IngressSecurity;
-import io.actormesh.runtime.ingress.connection.ClientAddresses;
 import io.actormesh.runtime.ingress.request.Cors;
 import io.actormesh.runtime.ingress.request.RequestExchange;
 import io.actormesh.runtime.ingress.route.PathText;
@@ -21,12 +20,10 @@ final class BrowserTokens {
 
   private final IngressSecurity.BrowserTokens settings;
   private final Cors cors;
-  private final ClientAddresses proxies;
 
   BrowserTokens(IngressSecurity security) {
     this.settings = security.auth().browser();
     this.cors = new Cors(security.cors());
-    this.proxies = new ClientAddresses(security.trustedProxies());
   }
 
   /**
@@ -40,7 +37,7 @@ final class BrowserTokens {
     }
     return fromSubprotocol(exchange)
         .or(() -> fromQuery(request))
-        .or(() -> fromCookie(request).filter(token -> cors.mayUseCookies(request, proxies)));
+        .or(() -> fromCookie(request).filter(token -> cors.mayUseCookies(request)));
   }
 
   /**
@@ -48,7 +45,7 @@ final class BrowserTokens {
    * to use it.
    */
   boolean hasCrossSiteCookie(HttpRequest request) {
-    return fromCookie(request).isPresent() && !cors.mayUseCookies(request, proxies);
+    return fromCookie(request).isPresent() && !cors.mayUseCookies(request);
   }
 
   /** Returns whether another site may have caused a request that writes or opens a WebSocket. */
@@ -59,7 +56,7 @@ final class BrowserTokens {
             || exchange.request.getHeader("sec-fetch-site").isPresent();
     return fromBrowser
         && (exchange.head.webSocket() || !exchange.request.method().isSafe())
-        && !cors.mayUseCookies(exchange.request, proxies);
+        && !cors.mayUseCookies(exchange.request);
   }
 
   private Optional<String> fromSubprotocol(RequestExchange exchange) {

@@ -1,7 +1,9 @@
 package io.actormesh.runtime.ingress.server;
 
 import io.actormesh.runtime.config.IngressSecurity;
-import io.actormesh.runtime.ingress.connection.ClientAddresses;
+import io.actormesh.runtime.ingress.application.ForwardedRequests;
+import io.actormesh.runtime.ingress.connection.ForwardingHeaders;
+import io.actormesh.runtime.ingress.connection.RequestSource;
 import io.actormesh.runtime.ingress.http.RejectedRequest;
 import io.actormesh.runtime.ingress.observe.IngressObserver.RouteObserver;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
@@ -33,7 +35,8 @@ final class IngressHandler {
   private final IngressWiring wiring;
   private final RouteTable routes;
   private final @Nullable RequestAuthorizer authorizer;
-  private final ClientAddresses addresses;
+  private final ForwardingHeaders forwarding;
+  private final IngressSecurity.Anonymous anonymous;
   private final HeadLimits limits;
   private final Map<String, RouteObserver> observers = new ConcurrentHashMap<>();
 
@@ -49,7 +52,8 @@ final class IngressHandler {
     this.wiring = context.wiring();
     this.routes = routes;
     this.authorizer = authorizer;
-    this.addresses = new ClientAddresses(security.trustedProxies());
+    this.forwarding = new ForwardingHeaders(security);
+    this.anonymous = security.auth().anonymous();
     this.limits = new HeadLimits(security.limits(), wiring.observer());
     routes.declaredLabels().forEach(label -> observers.put(label, wiring.observer().route(label)));
   }
@@ -80,6 +84,9 @@ final class IngressHandler {
       // Route and authorize before reading the body, so that the client does not upload a body for
       // a request that is rejected.
       admit(exchange, route(exchange));
+      if (!ForwardedRequests.isForwarded(request)) {
+        cors.checkOrigin(exchange);
+      }
       return authorizeAndServe(exchange);
     } catch (InvalidRequestException invalid) {
       return reject(exchange, routes.explain(exchange, invalid));
@@ -118,8 +125,16 @@ final class IngressHandler {
 
   RequestExchange newExchange(HttpRequest request) {
     long now = wiring.ticker().nowNanos();
-    RequestHead head = RequestHead.read(request, wiring.random(), wiring.baggage().get());
-    return new RequestExchange(request, head, now, addresses);
+    RequestSource source = forwarding.verify(request);
+    RequestHead head = RequestHead.read(source.request(), wiring.random(), wiring.baggage().get());
+    RequestExchange exchange = new RequestExchange(source, head, now);
+    exchange.admitsAnonymous =
+        switch (anonymous) {
+          case NOBODY -> false;
+          case LOCAL_CLIENTS -> source.local();
+          case EVERYBODY -> true;
+        };
+    return exchange;
   }
 
   private IngressRoute route(RequestExchange exchange) {

@@ -1,7 +1,5 @@
 package io.actormesh.runtime.ingress.server;
 
-import static java.util.Objects.requireNonNullElse;
-
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.AuthenticationScheme;
 import io.actormesh.runtime.ingress.auth.AccessRules;
@@ -35,6 +33,14 @@ import org.jspecify.annotations.Nullable;
  * requests. It is not created if both authentication and access control are disabled. Thread-safe.
  */
 final class RequestAuthorizer {
+
+  private static final ProblemDetails NOT_PUBLIC =
+      ProblemDetails.of(
+              FailureCode.FORBIDDEN,
+              "The route is not public, and the ingress has no authentication method.")
+          .withFix(
+              "Configure actormesh.ingress.auth and check its environment variables, or add the route to a rule"
+                  + " { allow = [anyone], routes = [...] } in actormesh.ingress.access.rules.");
 
   private final Authenticator authenticator;
   private final List<String> challenges;
@@ -135,7 +141,7 @@ final class RequestAuthorizer {
     if (applicable == null) {
       return CompletableFuture.completedFuture(Optional.empty());
     }
-    AuthenticatedCaller before = requireNonNullElse(exchange.caller, AuthenticatedCaller.ANONYMOUS);
+    AuthenticatedCaller before = exchange.effectiveCaller();
     AuthenticationResult result;
     if (application != null && callApplication) {
       result = authenticate(exchange, application);
@@ -160,7 +166,7 @@ final class RequestAuthorizer {
       // An outage of the issuer or of the application's authenticator is not a revocation.
       return Optional.of(problem(rejected.reason())).filter(problem -> problem.status() < 500);
     }
-    AuthenticatedCaller caller = ((AuthenticationResult.Identified) result).caller();
+    AuthenticatedCaller caller = callerOf(exchange, (AuthenticationResult.Identified) result);
     if (!applicable.allows(caller)
         || !exchange.equivalents.stream().allMatch(other -> rules.of(other).allows(caller))) {
       return Optional.of(
@@ -178,6 +184,11 @@ final class RequestAuthorizer {
             ProblemDetails.of(
                 FailureCode.BAD_CREDENTIALS,
                 "The credentials no longer grant the same identity, roles and scopes."));
+  }
+
+  private static AuthenticatedCaller callerOf(
+      RequestExchange exchange, AuthenticationResult.Identified known) {
+    return known.caller().authenticated() ? known.caller() : exchange.anonymousCaller();
   }
 
   private boolean isMissing(AuthenticatedCaller caller) {
@@ -221,7 +232,7 @@ final class RequestAuthorizer {
 
     if (result instanceof AuthenticationResult.Identified known) {
       exchange.expiresAtMillis = known.expiresAtMillis();
-      checkAccess(exchange, applicable, known.caller());
+      checkAccess(exchange, applicable, callerOf(exchange, known));
     } else if (result instanceof AuthenticationResult.Rejected rejected) {
       throw reject(exchange, rejected.reason());
     } else {
@@ -241,6 +252,12 @@ final class RequestAuthorizer {
       boolean streaming = exchange.route.isBrowserStream();
       if (missing && streaming && browserTokens.hasCrossSiteCookie(exchange.request)) {
         throw reject(exchange, CredentialRejection.CROSS_SITE);
+      }
+      if (!missing
+          && !caller.admitted()
+          && applicable.allows(AuthenticatedCaller.ADMITTED_ANONYMOUS)) {
+        observer.onRejected(CredentialRejection.FORBIDDEN.label());
+        throw new InvalidRequestException(NOT_PUBLIC);
       }
       throw reject(exchange, missing ? CredentialRejection.MISSING : CredentialRejection.FORBIDDEN);
     }

@@ -4,15 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.runtime.config.CidrRange;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.util.List;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.Size;
-import org.apache.pekko.http.javadsl.model.AttributeKeys;
-import org.apache.pekko.http.javadsl.model.HttpRequest;
-import org.apache.pekko.http.javadsl.model.RemoteAddress;
-import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.junit.jupiter.api.Test;
 
 class ClientAddressesTest {
@@ -24,29 +19,6 @@ class ClientAddressesTest {
     return CidrRange.parseAddress(text).orElseThrow();
   }
 
-  private static String client(String peer, String... headers) {
-    HttpRequest request =
-        HttpRequest.GET("/")
-            .addAttribute(
-                AttributeKeys.remoteAddress,
-                RemoteAddress.create(new InetSocketAddress(ip(peer), 4711)));
-    for (int i = 0; i < headers.length; i += 2) {
-      request = request.addHeader(RawHeader.create(headers[i], headers[i + 1]));
-    }
-    return ADDRESSES.of(request).orElseThrow().getHostAddress();
-  }
-
-  @Test
-  void rightmostUntrustedHopIsTheClient() {
-    String name = "X-Forwarded-For";
-    assertThat(client("10.1.1.1", name, "6.6.6.6, 192.0.2.7, 10.2.2.2")).isEqualTo("192.0.2.7");
-    assertThat(client("10.1.1.1", name, "192.0.2.7:5555")).isEqualTo("192.0.2.7");
-    assertThat(client("10.1.1.1", name, "[2001:db8::7]:5555")).isEqualTo("2001:db8:0:0:0:0:0:7");
-    assertThat(client("fd00::1", name, "2001:db8::7")).isEqualTo("2001:db8:0:0:0:0:0:7");
-    assertThat(client("10.1.1.1", name, "192.0.2.7", name, "10.2.2.2")).isEqualTo("192.0.2.7");
-    assertThat(client("10.1.1.1", name, "10.3.3.3, 10.2.2.2")).isEqualTo("10.3.3.3");
-  }
-
   @Test
   void ipv6AddressesWithSame64BitPrefixCountAsOneClient() {
     int client = ClientAddresses.hash(ip("2001:db8:1:2::7"));
@@ -54,28 +26,6 @@ class ClientAddressesTest {
     assertThat(ClientAddresses.hash(ip("2001:db8:1:3::7"))).isNotEqualTo(client);
     assertThat(ClientAddresses.hash(ip("192.0.2.1")))
         .isNotEqualTo(ClientAddresses.hash(ip("192.0.2.2")));
-  }
-
-  @Test
-  void forwardedTakesPrecedenceOverXForwardedFor() {
-    String elements = "for=6.6.6.6, for=\"[2001:db8::7]:47\";proto=https;by=10.0.0.1, For=10.2.2.2";
-    assertThat(client("10.1.1.1", "Forwarded", elements, "X-Forwarded-For", "7.7.7.7"))
-        .isEqualTo("2001:db8:0:0:0:0:0:7");
-  }
-
-  @Test
-  void ignoresForwardingHeadersFromUntrustedPeer() {
-    assertThat(client("192.0.2.1", "X-Forwarded-For", "7.7.7.7")).isEqualTo("192.0.2.1");
-    assertThat(client("192.0.2.1", "Forwarded", "for=7.7.7.7")).isEqualTo("192.0.2.1");
-  }
-
-  @Test
-  void malformedHopEndsTheTrustedChain() {
-    for (String garbage :
-        List.of("unknown", "_hidden", "", "1.2.3", "999.1.1.1", "localhost", "]")) {
-      assertThat(client("10.1.1.1", "X-Forwarded-For", "7.7.7.7, " + garbage + ", 10.2.2.2"))
-          .isEqualTo("10.2.2.2");
-    }
   }
 
   @Property(tries = 300, seed = "1")
@@ -90,8 +40,10 @@ class ClientAddressesTest {
     List<String> hops = new java.util.ArrayList<>(spoofedHops);
     hops.add("192.0.2.7");
     hops.add("10.2.2.2");
-    assertThat(ADDRESSES.nearestUntrusted(ip("10.1.1.1"), hops)).isEqualTo(ip("192.0.2.7"));
-    assertThat(ADDRESSES.nearestUntrusted(ip("192.0.2.9"), hops)).isEqualTo(ip("192.0.2.9"));
+    assertThat(ADDRESSES.nearestUntrusted(ip("10.1.1.1"), hops).address())
+        .isEqualTo(ip("192.0.2.7"));
+    assertThat(ADDRESSES.nearestUntrusted(ip("192.0.2.9"), hops).address())
+        .isEqualTo(ip("192.0.2.9"));
   }
 
   @Test

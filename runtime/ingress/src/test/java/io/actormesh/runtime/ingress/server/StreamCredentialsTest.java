@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.runtime.ingress.auth.AuthenticatedCaller;
 import io.actormesh.runtime.ingress.auth.CredentialRejection;
-import io.actormesh.runtime.ingress.connection.ClientAddresses;
+import io.actormesh.runtime.ingress.connection.RequestSource;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.request.PropagatedNames;
 import io.actormesh.runtime.ingress.request.RequestExchange;
@@ -59,7 +59,7 @@ class StreamCredentialsTest {
   }
 
   private Runnable open(long expiresAtMillis) {
-    var exchange = new RequestExchange(REQUEST, HEAD, 0, new ClientAddresses(List.of()));
+    var exchange = new RequestExchange(new RequestSource(REQUEST, null, false, null), HEAD, 0);
     exchange.expiresAtMillis = expiresAtMillis;
     exchange.caller = new AuthenticatedCaller("ann", Set.of(), Set.of());
     return guard.watch(exchange, abort -> ends.add(abort.end()));
