@@ -1,5 +1,6 @@
 package io.actormesh.runtime.ingress.connection;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.runtime.config.CidrRange;
@@ -40,7 +41,7 @@ class ForwardingHeadersTest {
   }
 
   private static String client(String peer, String... headers) {
-    return DEFAULT.verify(request(peer, headers)).address().getHostAddress();
+    return requireNonNull(DEFAULT.verify(request(peer, headers)).address()).getHostAddress();
   }
 
   private static List<String> visible(
