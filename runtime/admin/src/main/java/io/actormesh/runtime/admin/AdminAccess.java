@@ -169,6 +169,18 @@ public final class AdminAccess {
    * @param authorization the value of the {@code Authorization} header: {@code Bearer <token>}
    */
   public boolean hasReadToken(String authorization) {
+    return hasToken(authorization, AdminRole.READ);
+  }
+
+  /**
+   * Returns whether a header value carries a token that may make changes, like {@link
+   * #hasReadToken}.
+   */
+  public boolean hasWriteToken(String authorization) {
+    return hasToken(authorization, AdminRole.WRITE);
+  }
+
+  private boolean hasToken(String authorization, AdminRole role) {
     if (!authorization.regionMatches(true, 0, SCHEME, 0, SCHEME.length())) {
       return false;
     }
@@ -176,8 +188,7 @@ public final class AdminAccess {
     // Unlike anyMatch(), count() does not short-circuit, so the response time does not reveal which
     // token matched.
     return tokens().stream()
-            .filter(
-                candidate -> candidate.matches(text) && candidate.role().includes(AdminRole.READ))
+            .filter(candidate -> candidate.matches(text) && candidate.role().includes(role))
             .count()
         > 0;
   }

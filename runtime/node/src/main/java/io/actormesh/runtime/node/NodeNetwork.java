@@ -186,10 +186,11 @@ final class NodeNetwork {
       NodePlan plan, NodeSystem node, Supplier<Optional<Membership>> membership) {
     CallingNode unproven = node.asCaller(PeerIdentity.UNPROVEN);
     return new AccessGate(
-        node.tls.map(clusterTls -> clusterTls.self(node::asCaller)).orElse(() -> unproven),
-        plan.settings().secured(),
-        new CallerGroupLookup(membership, plan.policies()::groups),
-        node.metrics.access()::denialCounter);
+            node.tls.map(clusterTls -> clusterTls.self(node::asCaller)).orElse(() -> unproven),
+            plan.settings().secured(),
+            new CallerGroupLookup(membership, plan.policies()::groups),
+            node.metrics.access()::denialCounter)
+        .in(node.actors);
   }
 
   private static Optional<PayloadCodec> codec(String codec, ActorReferences references) {
