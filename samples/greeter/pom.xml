@@ -16,14 +16,6 @@
     <main.class>io.actormesh.samples.greeter.GreeterApp</main.class>
   </properties>
 
-  <dependencies>
-    <!-- Serves the exposed contracts as gRPC services too. -->
-    <dependency>
-      <groupId>io.actormesh</groupId>
-      <artifactId>actormesh-grpc</artifactId>
-    </dependency>
-  </dependencies>
-
   <build>
     <finalName>greeter</finalName>
     <plugins>

@@ -17,7 +17,7 @@
   </properties>
 
   <dependencies>
-    <!-- Serves the exposed contracts as gRPC services too. -->
+    <!-- Serves the operations with default routes as gRPC methods too. -->
     <dependency>
       <groupId>io.actormesh</groupId>
       <artifactId>actormesh-grpc</artifactId>

@@ -47,7 +47,8 @@ class DocsPageTest {
             .expose(
                 PageSamples.CONTRACT,
                 http ->
-                    http.get("/shelves/{shelf}{?tags,sort}", Find.class)
+                    http.withDefaultRoutes()
+                        .get("/shelves/{shelf}{?tags,sort}", Find.class)
                         .get("/watch/{id}", Watch.class))
             .expose(Numbers.CONTRACT)
             .environment(Map.of("MESH_PORT", "0", "MESH_HTTP_PORT", "0", "MESH_ADMIN_PORT", "0"))

@@ -60,7 +60,8 @@ class GeneratedClientsTest {
             .expose(
                 PageSamples.CONTRACT,
                 http ->
-                    http.get("/shelves/{shelf}{?tags,sort}", PageSamples.Find.class)
+                    http.withDefaultRoutes()
+                        .get("/shelves/{shelf}{?tags,sort}", PageSamples.Find.class)
                         .get("/watch/{id}", PageSamples.Watch.class))
             .environment(Map.of("MESH_PORT", "0", "MESH_HTTP_PORT", "0", "MESH_ADMIN_PORT", "0"))
             .start();

@@ -32,6 +32,8 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the client-side limits that reject calls before they are sent, in virtual time. */
 class CallerLimitsTest {
@@ -263,6 +265,23 @@ class CallerLimitsTest {
       assertThat(failure(caller.callViaIngress("GET /errands", 8)).detail().limit())
           .contains(new LimitReached("throttle.quota.ingress", 1, true));
       assertThat(caller.callViaIngress("POST /errands", 7)).isCompleted();
+      assertThat(caller.call(SECOND)).isCompleted();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"quota", "limits"})
+  void limitForARouteCountsItsOperationOnEveryEntrance(String kind) throws Exception {
+    String limit = " = [{ name = login, when { route = \"POST /login\" }, rate = 1, burst = 2 }]";
+    try (TestClients caller = caller("errands.throttle." + kind + limit)) {
+      caller.exposeAt("POST /login", "PUT /session");
+
+      assertThat(caller.callViaIngress("PUT /session", 7)).isCompleted();
+      assertThat(caller.callViaIngress(RequestScope.ROUTE, 7)).isCompleted();
+      for (String route : List.of("POST /login", "POST /errands.v1.Errands/Run")) {
+        assertThat(failure(caller.callViaIngress(route, 7)).code())
+            .isEqualTo(FailureCode.RATE_LIMIT);
+      }
       assertThat(caller.call(SECOND)).isCompleted();
     }
   }

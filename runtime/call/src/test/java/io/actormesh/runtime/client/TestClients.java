@@ -76,6 +76,7 @@ public final class TestClients implements AutoCloseable {
   final CallTap tap = new CallTap(() -> 0, true);
 
   public final Clients clients;
+  private final ConfiguredPolicies configured;
   private final ActorSystem<?> system;
   private final VirtualTime time;
   private final EndpointDirectory directory;
@@ -113,7 +114,7 @@ public final class TestClients implements AutoCloseable {
   TestClients(ActorSystem<?> system, String policies, VirtualTime time, boolean faults) {
     this.system = system;
     this.time = time;
-    ConfiguredPolicies configured =
+    configured =
         ConfiguredPolicies.load(
             ConfigFactory.parseString(
                     "actormesh.groups.blue.colour = blue\nactormesh.services {\n"
@@ -228,6 +229,13 @@ public final class TestClients implements AutoCloseable {
     return clients
         .client(TestContract.CONTRACT)
         .call(TestContract.CONTRACT.operationOf(message), message, options);
+  }
+
+  /** Gives the operation of all calls these routes. Must precede the first call. */
+  void exposeAt(String... routes) {
+    String operation =
+        TestContract.CONTRACT.operationOf(new TestContract.Run("", system.ignoreRef())).name();
+    configured.exposes(TestContract.CONTRACT.name(), Map.of(operation, List.of(routes)), List.of());
   }
 
   /** Explains how a call would be routed and retried, without sending the call. */

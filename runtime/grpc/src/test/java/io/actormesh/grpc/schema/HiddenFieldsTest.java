@@ -22,7 +22,7 @@ class HiddenFieldsTest {
   record Save(Account account, @JsonIgnore boolean trusted, ActorRef<Account> replyTo)
       implements Accounts {}
 
-  record Load(@JsonIgnore String id, @JsonIgnore String user, ActorRef<Summary> replyTo)
+  record Load(@JsonIgnore String id, @JsonIgnore @Nullable String user, ActorRef<Summary> replyTo)
       implements Accounts {}
 
   record Edit(Profile profile, ActorRef<Profile> replyTo) implements Accounts {}

@@ -53,13 +53,19 @@ public final class ExposedRoutes {
   /**
    * Creates a table with the routes of all exposed services.
    *
-   * @throws RouteException if the routes of two services conflict
+   * @throws RouteException if a service occurs twice, or if the routes of two services conflict
    */
   public ExposedRoutes(Collection<? extends ExposedService<?>> exposed) {
     ContractFindings findings = new ContractFindings();
     RouteConflicts conflicts = new RouteConflicts(findings);
     for (ExposedService<?> service : exposed) {
-      services.put(service.contract().name(), service);
+      if (services.put(service.contract().name(), service) != null) {
+        // The restrictions of a route are checked only against the routes of the same call.
+        findings.setLocation("service '" + service.contract().name() + "'");
+        findings.add(
+            "the service is exposed more than once",
+            "Declare all its routes in one call of expose");
+      }
       conflicts.check(service.routes());
       service.routes().forEach(this::add);
     }

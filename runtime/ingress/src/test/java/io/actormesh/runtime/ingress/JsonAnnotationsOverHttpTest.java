@@ -66,7 +66,8 @@ class JsonAnnotationsOverHttpTest {
   }
 
   private static void routes(RouteBuilder<Members> http) {
-    http.post(
+    http.withDefaultRoutes()
+        .post(
             "/profiles",
             Register.class,
             route ->

@@ -108,7 +108,7 @@ class RouteOptionsTest {
 
   @Test
   void unionKeepsTypeNameUnlessRouteDeclaresStatusForType() throws Exception {
-    assertThat(summary(send(new NameTaken("Ann"), ingress.post("/registry/create-user", WRAPPED))))
+    assertThat(summary(send(new NameTaken("Ann"), ingress.post("/wrapped", WRAPPED))))
         .isEqualTo("200 {\"name-taken\":{\"name\":\"Ann\"}}");
     HttpResponse<String> created = send(new Created(7), ingress.post("/wrapped", WRAPPED));
     assertThat(summary(created)).isEqualTo("200 {\"created\":{\"id\":7}}");

@@ -310,7 +310,8 @@ public final class MeshNodeBuilder {
   }
 
   /**
-   * Exposes a service to HTTP clients, with custom routes in addition to the default ones.
+   * Exposes a service to HTTP clients, through the declared routes only. See {@link
+   * io.actormesh.runtime.ingress.RouteBuilder#withDefaultRoutes()} for gRPC and {@code MeshClient}.
    *
    * @throws io.actormesh.runtime.ingress.RouteException if any route is invalid; the message lists
    *     all problems

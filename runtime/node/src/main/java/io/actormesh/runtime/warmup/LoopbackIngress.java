@@ -73,7 +73,8 @@ final class LoopbackIngress {
         ExposedService.of(
             EchoService.CONTRACT,
             http ->
-                http.get("/find", EchoService.Find.class)
+                http.withDefaultRoutes()
+                    .get("/find", EchoService.Find.class)
                     .get("/find/{name}", EchoService.Find.class));
     return Ingress.start(node.system(), loopbackSettings, List.of(echo), wiring)
         .thenApply(LoopbackIngress::new);

@@ -65,7 +65,7 @@ class MeshNodeTest {
                   DIARY_GREETER_CLIENT.complete(clients.asService().client(Greeter.CONTRACT));
                   return Greeter.create();
                 })
-            .expose(Greeter.CONTRACT, http -> http.post("/greet", Greet.class))
+            .expose(Greeter.CONTRACT, http -> http.withDefaultRoutes().post("/greet", Greet.class))
             .start();
   }
 

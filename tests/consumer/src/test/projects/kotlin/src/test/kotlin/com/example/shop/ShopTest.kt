@@ -48,7 +48,7 @@ class ShopTest {
                 node.host(carts, Placement.keyed("cartId").storing(Cart.Event::class.java, Cart.State::class.java), ::Cart)
                 node.host(Greeter.contract, Greeter::create)
             } else {
-                node.expose(catalogs.getValue("cbor")) { it.get("/search", Search::class.java) }
+                node.expose(catalogs.getValue("cbor")) { it.withDefaultRoutes().get("/search", Search::class.java) }
                 node.expose(catalogs.getValue("kryo")).expose(carts).expose(Greeter.contract)
             }
         }
