@@ -8,6 +8,14 @@ fullnameOverride: ""
 # The name of the mesh. The default is the release name. Releases in one namespace with the same value share a mesh.
 mesh: ""
 
+# What authenticates and encrypts the traffic between nodes: secret, certificates (set actormesh.cluster.tls in
+# configuration), or network if the pod network already does. A change needs a stop of all pods.
+protection: secret
+
+# The name of an existing Secret with the key "secret", which all releases of a mesh share.
+# deploy/kubernetes/make-secrets generates the file. The default is <mesh>-mesh-secret.
+meshSecret: ""
+
 # The container image, built with deploy/image/Dockerfile.
 image: ""
 imagePullPolicy: ""

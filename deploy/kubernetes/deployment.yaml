@@ -112,6 +112,7 @@ spec:
         - name: admin
           projected:
             sources:
+              - secret: { name: greeter-mesh-secret }
               - secret: { name: greeter-admin-tls }
               - secret: { name: greeter-admin-tokens }
         - name: podinfo

@@ -17,8 +17,11 @@ generatorOptions:
 configMapGenerator:
   - name: greeter
     files: [application.conf]
-# Generates the Secrets for the admin port. Nodes reload changed Secrets, so the names need no hash suffix.
+# Generates the Secrets of the mesh and of the admin port. Nodes reload changed Secrets, so the names need no hash suffix.
 secretGenerator:
+  - name: greeter-mesh-secret
+    files: [secrets/secret]
+    options: { disableNameSuffixHash: true }
   - name: greeter-admin-tls
     type: kubernetes.io/tls
     files: [secrets/tls.crt, secrets/tls.key]

@@ -13,6 +13,12 @@ actormesh {
   {{- if ne $arbiter "none" }}
   cluster.arbiter = {{ $arbiter }}
   {{- end }}
+  {{- $protection := .Values.protection | default "secret" }}
+  {{- if eq $protection "secret" }}
+  cluster.secret-file = /etc/mesh-admin/secret
+  {{- else if eq $protection "network" }}
+  cluster.encrypted-network = on
+  {{- end }}
   link.port = 7356
   admin {
     certificate-file = /etc/mesh-admin/tls.crt

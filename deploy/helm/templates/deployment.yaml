@@ -155,6 +155,9 @@ spec:
         - name: admin
           projected:
             sources:
+              {{- if eq (.Values.protection | default "secret") "secret" }}
+              - secret: { name: {{ .Values.meshSecret | default (print (include "actormesh.mesh" . | lower) "-mesh-secret") }} }
+              {{- end }}
               - secret: { name: {{ .Values.admin.tlsSecret | default (print $name "-admin-tls") }} }
               - secret: { name: {{ .Values.admin.tokensSecret | default (print $name "-admin-tokens") }} }
         - name: podinfo

@@ -1,5 +1,6 @@
 package io.actormesh.it;
 
+import java.util.HashMap;
 import io.actormesh.meshctl.CommandEnvironment;
 import io.actormesh.meshctl.Meshctl;
 import java.io.InputStream;
@@ -17,6 +18,13 @@ record CommandRun(int code, String out, String err) {
    * @param address the address of an admin port
    */
   static CommandRun of(String address, String... args) {
+    return with(Map.of("MESHCTL_ADDRESS", address), args);
+  }
+
+  /** Runs a meshctl command in this JVM, with only the given environment variables. */
+  static CommandRun with(Map<String, String> variables, String... args) {
+    Map<String, String> all = new HashMap<>(variables);
+    all.put("HOME", "/nowhere");
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     CommandEnvironment environment =
@@ -24,7 +32,7 @@ record CommandRun(int code, String out, String err) {
             new PrintWriter(out),
             new PrintWriter(err),
             InputStream.nullInputStream(),
-            Map.of("MESHCTL_ADDRESS", address, "HOME", "/nowhere"),
+            all,
             InstantSource.system(),
             false);
     return new CommandRun(Meshctl.run(environment, args), out.toString(), err.toString());

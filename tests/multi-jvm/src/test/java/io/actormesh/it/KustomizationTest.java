@@ -43,7 +43,8 @@ class KustomizationTest {
         .isEqualTo(after.pod().getVolumes().get(0).getConfigMap().getName());
     assertThat(after.all(Secret.class))
         .extracting(secret -> secret.getMetadata().getName())
-        .containsExactly("greeter-admin-tls", "greeter-admin-tokens");
+        .containsExactlyInAnyOrder(
+            "greeter-mesh-secret", "greeter-admin-tls", "greeter-admin-tokens");
     assertThat(after.only(Role.class).getRules())
         .flatExtracting(PolicyRule::getResourceNames)
         .containsExactly("actormesh-web-shop");

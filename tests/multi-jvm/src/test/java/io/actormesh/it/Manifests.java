@@ -57,7 +57,10 @@ record Manifests(List<HasMetadata> objects) {
     return file.toString().endsWith(".yaml") && !file.endsWith("kustomization.yaml");
   }
 
-  /** Runs the {@code make-secrets} script, which generates the secrets for the admin port. */
+  /**
+   * Runs the {@code make-secrets} script, which generates the secrets of the mesh and of the admin
+   * port.
+   */
   static void generateSecrets(Path folder) {
     Program.of(FOLDER.resolve("make-secrets"), folder.toString()).run().assertSuccess();
   }

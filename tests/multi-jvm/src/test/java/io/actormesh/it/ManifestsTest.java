@@ -273,6 +273,7 @@ class ManifestsTest {
 
     findings.addAll(TlsSettings.check(settings, InstantSource.system()));
     assertThat(findings.list()).isEmpty();
+    assertThat(settings.tls().secrets()).isPresent();
     assertThat(settings.admin().tls()).isTrue();
     assertThat(settings.admin().tokenFile())
         .hasValueSatisfying(file -> assertThat(file).content().hasLineCount(3));
@@ -328,7 +329,7 @@ class ManifestsTest {
         .filteredOn(volume -> volume.getName().equals("admin"))
         .flatExtracting(volume -> volume.getProjected().getSources())
         .extracting(source -> source.getSecret().getName())
-        .hasSize(2)
+        .hasSize(3)
         .allSatisfy(name -> assertThat(kustomization).contains("name: " + name));
     return manifests.container().getVolumeMounts().stream()
         .filter(mount -> mount.getName().equals("admin"))

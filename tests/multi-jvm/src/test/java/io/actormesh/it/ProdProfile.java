@@ -31,6 +31,8 @@ record ProdProfile(JvmMesh mesh, Path hosts) {
         .env("MESH_PROFILE", "prod")
         .env("MESH_HOST", name + ".test")
         .env("MESH_SEEDS", seeds)
+        .env("MESH_SECRET", PublicMesh.SECRET)
+        .jvm(PublicMesh.allowAnyone())
         .env("MESH_POLICIES_DIR", hosts.resolveSibling(name + "-policies").toString())
         .jvm(
             "-Djdk.net.hosts.file=" + hosts,

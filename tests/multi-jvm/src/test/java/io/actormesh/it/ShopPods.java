@@ -41,6 +41,7 @@ final class ShopPods {
             .getData()
             .get("application.conf")
             .replace("/etc/podinfo", folder.toString())
+            .replace("greeter/*", "*")
             .replace("/etc/mesh-admin", folder.resolve("deploy/secrets").toString()));
     Files.writeString(
         folder.resolve("token"),

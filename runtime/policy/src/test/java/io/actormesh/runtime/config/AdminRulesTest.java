@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class AdminRulesTest {
 
   private static final String PROD =
-      "profile = prod, cluster.host = 10.0.0.1, discovery.seeds = [\"10.0.0.2:7355\"]\n";
+      "profile = prod, cluster.encrypted-network = on, cluster.host = 10.0.0.1, discovery.seeds = [\"10.0.0.2:7355\"]\n";
   private static final String FILES = "admin { certificate-file = a.pem, key-file = a.key }\n";
   private static final String TOKEN = "admin.token = 0123456789abcdef\n";
 

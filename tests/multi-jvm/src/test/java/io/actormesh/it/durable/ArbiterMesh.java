@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.awaitility.Awaitility.await;
 
 import io.actormesh.fixtures.Bank;
+import io.actormesh.it.PublicMesh;
 import io.actormesh.test.NodeNetwork;
 import io.actormesh.test.Program;
 import io.actormesh.test.RunningProgram;
@@ -65,6 +66,7 @@ final class ArbiterMesh {
     String name = "n" + node + "-" + ++started;
     return java("-Dactormesh.warm-up=0s", "-Dactormesh.services.default.access.default=allow")
         .arguments("-Dactormesh.admin.tls=off", "-Dactormesh.admin.read=open")
+        .arguments(PublicMesh.allowAnyone())
         .arguments("-Dactormesh.state.create-tables=on", Bank.class.getName())
         .prefix(NodeNetwork.inNamespace(node))
         .in(folder)
@@ -72,6 +74,7 @@ final class ArbiterMesh {
         .withoutEnv("MESH_")
         .env("MESH_NODE", name)
         .env("MESH_PROFILE", "prod")
+        .env("MESH_SECRET", PublicMesh.SECRET)
         .env("MESH_HOST", NodeNetwork.address(node))
         .env("MESH_PORT", "7355")
         .env("MESH_HTTP_PORT", "8080")

@@ -3,6 +3,7 @@ package io.actormesh.it.durable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.actormesh.it.PublicMesh;
 import io.actormesh.test.NodeNetwork;
 import io.actormesh.test.Program;
 import io.actormesh.test.RunningProgram;
@@ -135,6 +136,8 @@ final class StrayMesh {
   private final Path folder;
   private final List<Node> nodes = new ArrayList<>();
 
+  private Map<String, String> protection = Map.of("MESH_SECRET", PublicMesh.SECRET);
+
   StrayMesh(Path folder, int machines) {
     this.folder = folder;
     network = new NodeNetwork(machines);
@@ -175,10 +178,15 @@ final class StrayMesh {
             "MESH_STATE_URL", url,
             "MESH_STATE_USER", "shop"));
     variables.put("MESH_ADMIN_TOKEN", TOKEN);
+    // The previous release, which has its own class path, knows neither variable.
+    if (!List.of(options).contains("-cp")) {
+      variables.putAll(protection);
+    }
     Program program =
         ArbiterMesh.java(
                 "-Dactormesh.warm-up=0s", "-Dactormesh.services.default.access.default=allow")
             .arguments("-Dactormesh.admin.tls=off", "-Dactormesh.state.create-tables=on")
+            .arguments(PublicMesh.allowAnyone())
             .arguments("-Dactormesh.keyed.partitions=8", "-Dactormesh.drain.quiet-period=100ms");
     for (String option : options) {
       if (option.startsWith("MESH_")) {
@@ -202,6 +210,11 @@ final class StrayMesh {
                 .start());
     nodes.add(node);
     return node;
+  }
+
+  /** Declares the network encrypted, so that later processes can join the previous release. */
+  void useCleartext() {
+    protection = Map.of("MESH_ENCRYPTED_NETWORK", "on");
   }
 
   void isolate(int machine, int... others) {

@@ -31,6 +31,12 @@ class StrayProcessTest {
 
   @Tag("full")
   @Test
+  void onlyAHolderOfTheLatestSecretContinuesAStoppedMesh() throws Exception {
+    run(Scenario.OTHER_SECRET);
+  }
+
+  @Tag("full")
+  @Test
   void stagingFormsItsOwnMeshOnADumpAndKeepsItsPolicies() throws Exception {
     run(Scenario.STAGING);
   }

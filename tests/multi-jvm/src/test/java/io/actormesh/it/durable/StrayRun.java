@@ -4,6 +4,7 @@ import static io.actormesh.it.durable.Deployments.NO_BOUND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.actormesh.it.PublicMesh;
 import io.actormesh.it.durable.StrayMesh.Node;
 import io.actormesh.test.EarlierRelease;
 import io.actormesh.test.NodeNetwork;
@@ -22,6 +23,7 @@ final class StrayRun {
 
   enum Scenario {
     SECOND_MESH,
+    OTHER_SECRET,
     STAGING,
     REPLICA,
     LONE_NODE,
@@ -38,6 +40,13 @@ final class StrayRun {
   private static final int TAKEOVER_TICKS = 225;
 
   private static final String POLICY = "/mesh/v1/policies/counter";
+
+  private static final String[] LAPTOP = {
+    "MESH_PROFILE=dev", "MESH_HOST=127.0.0.1", "MESH_SECRET="
+  };
+
+  private static final String RELEASE_DATABASE =
+      "DELETE FROM actormesh_member WHERE mesh = '$announcement'";
 
   private final Path folder;
   private final StrayMesh mesh;
@@ -68,6 +77,7 @@ final class StrayRun {
   private void run(Scenario scenario, String[] release) throws Exception {
     switch (scenario) {
       case SECOND_MESH -> secondMesh();
+      case OTHER_SECRET -> otherSecret();
       case STAGING -> staging();
       case REPLICA -> replica();
       case LONE_NODE -> loneNode();
@@ -99,6 +109,25 @@ final class StrayRun {
     mesh.start(1, url, "-Dactormesh.cluster.name=renamed")
         .awaitFailedStart("already runs", a.address(), "actormesh.cluster.name");
     a.awaitWrites();
+
+    a.process().kill();
+    mesh.start(2, url, LAPTOP).awaitFailedStart("belongs to the mesh", "lacks its secret");
+    mesh.assertOneSingleton();
+  }
+
+  private void otherSecret() throws Exception {
+    Node a = join(0);
+    String other = "MESH_SECRET=" + new StringBuilder(PublicMesh.SECRET).reverse();
+    mesh.start(2, url, LAPTOP).awaitFailedStart("lacks its secret");
+    mesh.start(2, url, "MESH_PROFILE=dev", "MESH_HOST=127.0.0.1").awaitFailedStart("loopback");
+    a.stop();
+    mesh.start(1, url, other).awaitFailedStart("lacks its secret", RELEASE_DATABASE);
+
+    join(1, other + "," + PublicMesh.SECRET).stop();
+    join(0, other).stop();
+    mesh.start(2, url).awaitFailedStart("lacks its secret");
+    database.execute(RELEASE_DATABASE);
+    join(2);
     mesh.assertOneSingleton();
   }
 
@@ -319,6 +348,7 @@ final class StrayRun {
   }
 
   private void releases(String[] previous) throws Exception {
+    mesh.useCleartext();
     Node[] nodes = {join(0, previous), join(1, previous)};
     mesh.start(2, url, "MESH_PROFILE=dev", "MESH_ARBITER=none")
         .awaitFailedStart("already runs", "counter");

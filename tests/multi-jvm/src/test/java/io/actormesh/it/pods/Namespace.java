@@ -48,6 +48,7 @@ final class Namespace {
     kubectl("label", "namespace", name, "pod-security.kubernetes.io/enforce=restricted");
     kubectl("create", "secret", "tls", "tls", "--cert=secrets/tls.crt", "--key=secrets/tls.key");
     kubectl("create", "secret", "generic", "tokens", "--from-file=secrets/tokens");
+    kubectl("create", "secret", "generic", "mesh", "--from-file=secrets/secret");
   }
 
   /** Returns a wait that polls rarely, because each poll starts processes. */
@@ -87,6 +88,9 @@ final class Namespace {
                 "admin.tokensSecret=tokens"),
             Stream.of(values))
         .forEach(value -> helm.arguments("--set", value));
+    if (chart.equals(RealPodsTest.CHART)) {
+      helm.arguments("--set", "meshSecret=mesh");
+    }
     helm.run().assertSuccess();
   }
 

@@ -45,7 +45,7 @@ class RealPodsTest {
 
   static final String IMAGE = "shop:1.0.0";
 
-  private static final String CHART = "deploy/helm";
+  static final String CHART = "deploy/helm";
   private static final String RELEASE = "shop";
   private static final Pattern LOST_COMMAND = Pattern.compile("meshctl (lost [^`'\"\\n]+? --yes)");
 
@@ -326,6 +326,7 @@ class RealPodsTest {
   void manifestsInstallWithOverriddenReplicasAndCanBeRolledBack() {
     Namespace namespace = newNamespace();
     cluster.run("deploy/kubernetes/make-secrets");
+    cluster.run("sed", "-i", "s|greeter/[*]|*|", "deploy/kubernetes/application.conf");
     cluster.run("mkdir", "-p", "overlay");
     cluster
         .program("tee", "overlay/kustomization.yaml")
@@ -358,7 +359,11 @@ class RealPodsTest {
     cluster.upload(release.sources().resolve("deploy"), "released");
 
     long start = System.nanoTime();
-    namespace.deploy(RELEASE, "released/helm", "replicas=2");
+    namespace.deploy(
+        RELEASE,
+        "released/helm",
+        "replicas=2",
+        "configuration=actormesh.cluster.encrypted-network=on");
 
     namespace.awaitMesh(2);
     printTime("install with the chart of the previous release", start);
@@ -379,7 +384,7 @@ class RealPodsTest {
         "upgrade from the previous release",
         namespace,
         () -> {
-          namespace.deploy(RELEASE, CHART, "replicas=2");
+          namespace.deploy(RELEASE, CHART, "replicas=2", "protection=network");
           namespace.awaitMesh(2);
         });
     underTraffic(
