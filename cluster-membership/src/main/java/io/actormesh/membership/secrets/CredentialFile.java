@@ -91,12 +91,17 @@ public final class CredentialFile {
   /** Returns the lines of a file that grants access, and fails at a comment without {@code #}. */
   public List<Line> entries() throws CredentialFileException {
     for (Line line : lines) {
-      if (line.text().strip().matches("(//|;).*")) {
-        throw malformed(
-            line, "# at the start of a comment, and neither // nor ; at the start of an entry");
-      }
+      checkEntry(line);
     }
     return lines();
+  }
+
+  /** Fails if a line of a file that grants access is a comment without {@code #}. */
+  public void checkEntry(Line line) throws CredentialFileException {
+    if (line.text().strip().matches("(//|;).*")) {
+      throw malformed(
+          line, "# at the start of a comment, and neither // nor ; at the start of an entry");
+    }
   }
 
   /** Returns the lines, and fails if there is none. */

@@ -99,7 +99,7 @@ public final class IngressFixture implements AutoCloseable {
             (RandomGenerator) () -> ThreadLocalRandom.current().nextLong(),
             () -> new PropagatedNames(Set.of("x-tenant"), Set.of(), ""),
             any -> SessionPolicy.NONE,
-            authorization ->
+            (authorization, write) ->
                 CompletableFuture.completedFuture(authorization.equals("Bearer admin")),
             records,
             null,

@@ -8,6 +8,7 @@ import io.actormesh.runtime.ingress.cluster.ClusterIngress;
 import io.actormesh.runtime.ingress.cluster.Exports;
 import io.actormesh.runtime.ingress.observe.IngressObserver;
 import io.actormesh.runtime.ingress.proxy.ProxyExtension;
+import io.actormesh.runtime.ingress.request.AdminTokens;
 import io.actormesh.runtime.ingress.request.CallGateway;
 import io.actormesh.runtime.ingress.request.IngressExtension;
 import io.actormesh.runtime.ingress.request.IngressSettings;
@@ -30,7 +31,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
@@ -55,7 +55,7 @@ final class IngressStart {
             node.random(),
             new PropagatedHeaders(plan.settings(), plan.policies()),
             service -> plan.policies().of(service).current().traffic().session(),
-            explainAuthorizer(plan.settings(), HttpThreads.ADMIN.executor(node.system())),
+            adminTokens(plan.settings(), HttpThreads.ADMIN.executor(node.system())),
             node.telemetry().requests(node.timers()),
             authenticator == null ? null : headers -> authenticator.authenticate(headers, clients),
             plan.http().errors(),
@@ -99,23 +99,14 @@ final class IngressStart {
     return IngressSettings.of(plan.settings(), longestDeadline(plan));
   }
 
-  /**
-   * Returns a function that tests whether a token authorizes a client to request an explanation of
-   * how its call is routed. Such explanations reveal the topology of the mesh, so they require read
-   * access to the admin API, except in the {@code dev} profile.
-   */
-  static Function<String, CompletionStage<Boolean>> explainAuthorizer(
-      NodeSettings settings, Executor executor) {
-    if (settings.profile() == NodeSettings.Profile.DEV) {
-      return token -> CompletableFuture.completedFuture(true);
-    }
+  private static AdminTokens adminTokens(NodeSettings settings, Executor executor) {
     if (!OptionalModule.ADMIN.isPresent()) {
-      return token -> CompletableFuture.completedFuture(false);
+      return AdminTokens.NONE;
     }
     // A new instance remembers no tokens, which would be stale because nothing refreshes it.
-    return token ->
+    return (header, write) ->
         CompletableFuture.supplyAsync(
-            () -> AdminStart.access(settings).hasReadToken(token), executor);
+            () -> write ? false : AdminStart.access(settings).hasReadToken(header), executor);
   }
 
   /**

@@ -5,6 +5,7 @@ import io.actormesh.runtime.config.IngressSecurity;
 import io.actormesh.runtime.ingress.ExposedService;
 import io.actormesh.runtime.ingress.connection.ConnectionLimits;
 import io.actormesh.runtime.ingress.observe.IngressObserver;
+import io.actormesh.runtime.ingress.request.AdminTokens;
 import io.actormesh.runtime.ingress.request.ApiDeclarations;
 import io.actormesh.runtime.ingress.request.CallGateway;
 import io.actormesh.runtime.ingress.request.IngressSettings;
@@ -16,7 +17,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** An ingress on the loopback interface that exposes {@link EchoService}. */
@@ -49,7 +49,7 @@ final class LoopbackIngress {
             localNode.random(),
             () -> PropagatedNames.NONE,
             service -> SessionPolicy.NONE,
-            ignored -> CompletableFuture.completedStage(false),
+            AdminTokens.NONE,
             null,
             null,
             null,

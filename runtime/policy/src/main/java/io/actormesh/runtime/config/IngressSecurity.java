@@ -247,6 +247,9 @@ public record IngressSecurity(
       Optional<URI> discovery,
       Optional<String> loginClientId) {
 
+    /** The limit on the secrets in a file, because a forged token is checked against each. */
+    public static final int MAX_SECRETS = 10;
+
     public Jwt {
       requiredClaims = Map.copyOf(requiredClaims);
       audiences = Set.copyOf(audiences);
@@ -267,9 +270,10 @@ public record IngressSecurity(
           && (url.getScheme().equals("https") || keys.getScheme().equals("http"));
     }
 
-    /** Returns the secrets of the secret file, one for each line. */
-    public List<SecretKey> secretsOf(CredentialFile file) throws CredentialFileException {
-      return JwtKeys.secrets(file, algorithms);
+    /** Parses a line of the secret file. */
+    public SecretKey secretOf(CredentialFile file, CredentialFile.Line line)
+        throws CredentialFileException {
+      return JwtKeys.secret(file, line, algorithms);
     }
   }
 

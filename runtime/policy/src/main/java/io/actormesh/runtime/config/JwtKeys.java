@@ -42,9 +42,6 @@ final class JwtKeys {
           "roles-claim",
           "login-client-id");
 
-  /** The limit on the secrets in a file, because a forged token is checked against each. */
-  private static final int MAX_SECRETS = 10;
-
   private static final String DISCOVERY_PATH = "/.well-known/openid-configuration";
 
   private JwtKeys() {}
@@ -106,7 +103,7 @@ final class JwtKeys {
               jwt,
               "secret-file",
               secretFile.get(),
-              settings::secretsOf,
+              file -> secrets(file, settings),
               "Generate a secret with 'openssl rand -hex 32'");
     }
     checkJwt(jwt, settings);
@@ -138,26 +135,31 @@ final class JwtKeys {
     return claims;
   }
 
-  static List<SecretKey> secrets(CredentialFile file, Set<String> algorithms)
+  private static List<SecretKey> secrets(CredentialFile file, IngressSecurity.Jwt settings)
       throws CredentialFileException {
-    int required = algorithms.stream().mapToInt(JwtKeys::keyBytes).max().orElse(0);
     List<SecretKey> secrets = new ArrayList<>();
     var unused = file.requireLines();
     for (CredentialFile.Line line : file.entries()) {
-      // Every line is a valid key, so a line of prose must not count as one.
-      String text = line.text().strip();
-      SecretKey key = toKey(text);
-      if (!line.fields().equals(List.of(text))
-          || key.getEncoded().length < required
-          || Protection.isGuessable(text)) {
-        throw file.malformed(line, "a secret of at least " + required + " bytes, without spaces");
-      }
-      secrets.add(key);
+      secrets.add(settings.secretOf(file, line));
     }
-    if (secrets.size() > MAX_SECRETS) {
-      throw file.invalid("has more than " + MAX_SECRETS + " secrets");
+    if (secrets.size() > IngressSecurity.Jwt.MAX_SECRETS) {
+      throw file.invalid("has more than " + IngressSecurity.Jwt.MAX_SECRETS + " secrets");
     }
     return secrets;
+  }
+
+  static SecretKey secret(CredentialFile file, CredentialFile.Line line, Set<String> algorithms)
+      throws CredentialFileException {
+    int required = algorithms.stream().mapToInt(JwtKeys::keyBytes).max().orElse(0);
+    // Every line is a valid key, so a line of prose must not count as one.
+    String text = line.text().strip();
+    SecretKey key = toKey(text);
+    if (!line.fields().equals(List.of(text))
+        || key.getEncoded().length < required
+        || Protection.isGuessable(text)) {
+      throw file.malformed(line, "a secret of at least " + required + " bytes, without spaces");
+    }
+    return key;
   }
 
   private static SecretKey toKey(String secret) {

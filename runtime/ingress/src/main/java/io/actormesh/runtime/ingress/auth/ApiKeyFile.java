@@ -5,30 +5,19 @@ import io.actormesh.membership.secrets.CredentialFileException;
 import io.actormesh.runtime.call.Identity;
 import io.actormesh.runtime.config.IngressSecurity;
 import io.actormesh.runtime.ingress.auth.ApiKeyTable.Entry;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
 /**
- * Parses an API key file. Each line contains an identity, the SHA-256 hash of its key and,
- * optionally, its roles.
+ * Parses the lines of an API key file. Each line contains an identity, the SHA-256 hash of its key
+ * and, optionally, its roles.
  */
 final class ApiKeyFile {
 
   private ApiKeyFile() {}
 
-  /** Returns all entries, and fails at the first malformed line. */
-  static List<Entry> parse(CredentialFile file) throws CredentialFileException {
-    List<Entry> entries = new ArrayList<>();
-    for (CredentialFile.Line line : file.entries()) {
-      entries.add(parse(file, line));
-    }
-    return entries;
-  }
-
-  private static Entry parse(CredentialFile file, CredentialFile.Line line)
-      throws CredentialFileException {
+  static Entry parse(CredentialFile file, CredentialFile.Line line) throws CredentialFileException {
     List<String> fields = line.fields();
     if (fields.size() < 2
         || fields.size() > 3

@@ -1,10 +1,13 @@
 package io.actormesh.runtime.ingress.auth;
 
 import io.actormesh.runtime.util.Sha256;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -18,53 +21,35 @@ final class ApiKeyTable {
    */
   record Entry(String identity, String sha256, Set<String> roles) {}
 
-  private static final class Key {
-    final byte[] digest;
-    final AuthenticatedCaller caller;
+  private final Map<ByteBuffer, AuthenticatedCaller> callers = new HashMap<>();
+  private final Set<String> identities;
 
-    Key(byte[] digest, AuthenticatedCaller caller) {
-      this.digest = digest;
-      this.caller = caller;
+  /**
+   * Creates a table.
+   *
+   * @param reserved further identities that no token may have
+   */
+  ApiKeyTable(List<Entry> entries, Set<String> reserved) {
+    Set<String> all = new HashSet<>(reserved);
+    for (Entry entry : entries) {
+      all.add(entry.identity());
+      callers.put(
+          ByteBuffer.wrap(HexFormat.of().parseHex(entry.sha256())),
+          new AuthenticatedCaller(entry.identity(), entry.roles(), Set.of()));
     }
-  }
-
-  private final List<Key> keys;
-
-  ApiKeyTable(List<Entry> entries) {
-    keys =
-        entries.stream()
-            .map(
-                entry ->
-                    new Key(
-                        HexFormat.of().parseHex(entry.sha256()),
-                        new AuthenticatedCaller(entry.identity(), entry.roles(), Set.of())))
-            .toList();
+    identities = Set.copyOf(all);
   }
 
   /**
-   * Returns the owner of the key, or null if the key is unknown. To prevent timing attacks, the
-   * lookup takes the same time for known and unknown keys.
+   * Returns the owner of the key, or null if the key is unknown. The duration of the lookup can
+   * reveal at most the hash of a key, from which the key cannot be derived.
    */
   @Nullable AuthenticatedCaller find(String key) {
-    byte[] digest = Sha256.of(key.getBytes(StandardCharsets.UTF_8));
-    AuthenticatedCaller found = null;
-    for (Key candidate : keys) {
-      if (MessageDigest.isEqual(candidate.digest, digest)) {
-        found = candidate.caller;
-      }
-    }
-    return found;
+    return callers.get(ByteBuffer.wrap(Sha256.of(key.getBytes(StandardCharsets.UTF_8))));
   }
 
-  /**
-   * Returns whether the identity belongs to an API key. A JWT with such an identity is rejected.
-   */
-  boolean containsIdentity(String identity) {
-    for (Key candidate : keys) {
-      if (candidate.caller.identity().equals(identity)) {
-        return true;
-      }
-    }
-    return false;
+  /** Returns the identities that belong to API keys. A token with one of them is rejected. */
+  Set<String> identities() {
+    return identities;
   }
 }

@@ -98,7 +98,7 @@ public final class Authenticator {
     } catch (IOException e) {
       findings.add(
           Finding.error(
-              "actormesh.ingress.auth.api-keys.file",
+              ApiKeys.FILE_SETTING,
               "",
               String.valueOf(e.getMessage()),
               "Each line must contain an identity, the SHA-256 hash of its key and, optionally,"
@@ -303,7 +303,7 @@ public final class Authenticator {
     boolean reserved =
         result instanceof AuthenticationResult.Identified known
             && apiKeys != null
-            && apiKeys.table().containsIdentity(known.caller().identity());
+            && apiKeys.table().identities().contains(known.caller().identity());
     return reserved ? AuthenticationResult.rejected(CredentialRejection.IDENTITY) : result;
   }
 }

@@ -37,6 +37,8 @@ final class Jwks {
 
   private record Signer(@Nullable String id, JWSAlgorithm algorithm, JWSVerifier verifier) {}
 
+  static final Jwks EMPTY = new Jwks(List.of());
+
   private final List<Signer> signers;
 
   /** Returns the set of shared secrets, which match any key ID. */

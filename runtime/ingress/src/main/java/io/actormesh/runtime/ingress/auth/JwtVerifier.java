@@ -85,7 +85,7 @@ final class JwtVerifier {
     if (keySet != null && keySet.hasKeyFor(token.getHeader())) {
       return verify(token, keySet);
     }
-    if (keySet != null && isForeignOrExpired(token)) {
+    if (settings.hasSecret() || (keySet != null && isForeignOrExpired(token))) {
       return AuthenticationResult.rejected(CredentialRejection.UNKNOWN_SIGNER);
     }
     return new AuthenticationResult.Pending(

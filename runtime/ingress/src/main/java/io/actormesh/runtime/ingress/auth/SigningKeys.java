@@ -2,12 +2,11 @@ package io.actormesh.runtime.ingress.auth;
 
 import com.nimbusds.jose.KeySourceException;
 import com.nimbusds.jwt.SignedJWT;
-import io.actormesh.membership.secrets.CredentialFileException;
-import io.actormesh.membership.secrets.ReloadingFile;
 import io.actormesh.runtime.config.IngressSecurity.Jwt;
 import io.actormesh.runtime.config.SecretValues;
 import io.actormesh.runtime.time.Timers;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.text.ParseException;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
@@ -18,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import javax.crypto.SecretKey;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,7 +37,7 @@ final class SigningKeys {
   private final Jwt settings;
   private final Timers timers;
   private final String location;
-  private final @Nullable ReloadingFile<Jwks> secretFile;
+  private final @Nullable GrantFile<SecretKey> secretFile;
   private final JwksRetriever retriever;
   private final KeyDownloads downloads;
 
@@ -58,20 +58,14 @@ final class SigningKeys {
     this.settings = settings;
     this.timers = timers;
     this.location = SecretValues.redactUrl(settings.keys().toString());
-    ReloadingFile.Parser<Jwks> parser =
-        file -> Jwks.ofSecrets(settings.secretsOf(file), settings.algorithms());
+    Path path = settings.secretFile().orElse(null);
     this.secretFile =
-        settings
-            .secretFile()
-            .map(file -> new ReloadingFile<>(SECTION + ".secret-file", file, parser))
-            .orElse(null);
-    this.current =
-        secretFile != null
-            ? secretFile.read()
-            : settings
-                .secret()
-                .map(secret -> Jwks.ofSecrets(List.of(secret), settings.algorithms()))
-                .orElse(null);
+        path == null
+            ? null
+            : new GrantFile<>(SECTION + ".secret-file", path, Jwt.MAX_SECRETS, settings::secretOf);
+    List<SecretKey> secrets =
+        secretFile == null ? settings.secret().stream().toList() : secretFile.entries();
+    this.current = settings.hasSecret() ? Jwks.ofSecrets(secrets, settings.algorithms()) : null;
     this.retriever = new JwksRetriever(settings, clock);
     this.downloads = new KeyDownloads(settings, timers, blocking, this::download);
   }
@@ -96,7 +90,7 @@ final class SigningKeys {
               + ", so all tokens are rejected.");
     }
     String effect =
-        current == null
+        keys == null || keys.isEmpty()
             ? "requests with tokens are rejected with status 503"
             : "the last valid key set remains in use";
     return Optional.ofNullable(failure)
@@ -115,14 +109,10 @@ final class SigningKeys {
       return withTimeout(
           failure == null ? downloads.ifOlderThan(settings.refresh()) : downloads.routine());
     }
-    try {
-      if (secretFile != null) {
-        current = secretFile.read();
-      }
-      return CompletableFuture.completedFuture(true);
-    } catch (CredentialFileException | RuntimeException reportedAsWarning) {
-      return CompletableFuture.completedFuture(false);
+    if (secretFile != null && secretFile.poll()) {
+      current = Jwks.ofSecrets(secretFile.entries(), settings.algorithms());
     }
+    return CompletableFuture.completedFuture(true);
   }
 
   /**
@@ -184,6 +174,10 @@ final class SigningKeys {
       failure = null;
     } catch (IOException | ParseException | KeySourceException | RuntimeException e) {
       failure = SecretValues.redactUrl(String.valueOf(e.getMessage()));
+      // Unlike an issuer's outage, a broken file can hide the removal of a key.
+      if (current != null && "file".equals(settings.keys().getScheme())) {
+        current = Jwks.EMPTY;
+      }
     }
     warning().ifPresent(text -> LOG.warn("{}", text));
   }

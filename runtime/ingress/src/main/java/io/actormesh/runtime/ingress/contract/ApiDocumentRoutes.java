@@ -42,7 +42,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class ApiDocumentRoutes {
 
-  static final String DOCUMENT = "/openapi.json";
+  public static final String DOCUMENT = "/openapi.json";
+
+  /** A document without operations, from which the page learns how to get credentials. */
+  private static final String SCHEMES = "/docs/security.json";
 
   private static final Logger LOG = LoggerFactory.getLogger(ApiDocumentRoutes.class);
 
@@ -54,6 +57,8 @@ public final class ApiDocumentRoutes {
     this.routes = routes;
     this.observer = wiring.observer();
     ApiSettings api = settings.api();
+    List<ApiSecurity> schemes =
+        securitySchemes(settings.security().auth(), wiring.declarations().schemes());
     IdentityHashMap<Route<?>, RouteStream> streams = new IdentityHashMap<>();
     routes.services().forEach(service -> service.streams().forEach(streams::put));
     if (api.enabled()) {
@@ -64,7 +69,7 @@ public final class ApiDocumentRoutes {
               api.server(),
               settings.requests().acceptPriority(),
               !settings.security().auth().required(),
-              securitySchemes(settings.security().auth(), wiring.declarations().schemes()),
+              schemes,
               wiring.declarations().errors());
       add(
           DOCUMENT,
@@ -81,6 +86,12 @@ public final class ApiDocumentRoutes {
       List<HttpHeader> headers = docsHeaders(settings.security().auth());
       DocsPage.PATHS.forEach(
           path -> add(path, contentType(path), () -> DocsPage.content(path), headers));
+      ApiInfo onlySchemes = new ApiInfo("", "", "/", false, false, schemes);
+      add(
+          SCHEMES,
+          ContentTypes.APPLICATION_JSON,
+          () -> OpenApi.document(onlySchemes, List.of()),
+          List.of());
     }
   }
 
@@ -123,7 +134,9 @@ public final class ApiDocumentRoutes {
       return;
     }
     String label = path.startsWith("/docs/") ? "GET /docs" : "GET " + path;
-    pages.put(path, new StaticPage(type, content, headers, observer.route(label)));
+    pages.put(
+        path,
+        new StaticPage(type, content, headers, !path.equals(DOCUMENT), observer.route(label)));
   }
 
   private static List<ApiSecurity> securitySchemes(

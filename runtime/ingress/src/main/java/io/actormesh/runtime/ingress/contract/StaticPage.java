@@ -33,6 +33,10 @@ public final class StaticPage implements IngressRoute {
   private final ContentType type;
   private final Supplier<byte[]> content;
   private final List<HttpHeader> headers;
+
+  /** Whether the page reveals nothing about the application, and needs no credentials. */
+  private final boolean isPublic;
+
   private final RouteObserver observer;
   private volatile @Nullable HttpResponse cachedResponse;
   private @Nullable HttpResponse redirectResponse;
@@ -41,7 +45,9 @@ public final class StaticPage implements IngressRoute {
       ContentType type,
       Supplier<byte[]> content,
       List<HttpHeader> headers,
+      boolean isPublic,
       RouteObserver observer) {
+    this.isPublic = isPublic;
     this.type = type;
     this.content = content;
     this.headers = List.copyOf(headers);
@@ -54,7 +60,7 @@ public final class StaticPage implements IngressRoute {
    */
   static StaticPage redirect(String location, RouteObserver observer) {
     StaticPage page =
-        new StaticPage(ContentTypes.TEXT_HTML_UTF8, () -> new byte[0], List.of(), observer);
+        new StaticPage(ContentTypes.TEXT_HTML_UTF8, () -> new byte[0], List.of(), true, observer);
     page.redirectResponse =
         HttpResponse.create()
             .withStatus(StatusCodes.MOVED_PERMANENTLY)
@@ -64,7 +70,8 @@ public final class StaticPage implements IngressRoute {
 
   @Override
   public @Nullable RouteAccess access(AccessRules rules, HttpRequest request) {
-    return rules.ofPublic(GuardedRequest.of(request));
+    GuardedRequest guarded = GuardedRequest.of(request);
+    return isPublic ? rules.ofPublic(guarded) : rules.of(guarded);
   }
 
   @Override

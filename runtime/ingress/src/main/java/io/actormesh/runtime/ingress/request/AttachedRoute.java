@@ -14,7 +14,7 @@ public interface AttachedRoute extends IngressRoute {
 
   @Override
   default CompletionStage<HttpResponse> serve(IngressContext context, RequestExchange exchange) {
-    if (exchange.request.getHeader(RequestHead.EXPLAIN).isPresent()) {
+    if (exchange.head.explain()) {
       // A client that sends this header relies on the request having no effects.
       throw new InvalidRequestException(
           ProblemDetails.of(

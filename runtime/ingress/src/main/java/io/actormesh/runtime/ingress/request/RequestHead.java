@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param expectsContinue whether the client waits for {@code 100 Continue} before sending the body
  * @param http2 whether the request uses HTTP/2
  * @param webSocket whether the client requests an upgrade to WebSocket
+ * @param explain whether the request has the header {@link #EXPLAIN}
  * @param baggageHeaders the headers that may contain baggage to propagate with the call
  * @param count the number of headers
  * @param bytes the total size of all header names and values, excluding entity headers such as
@@ -41,6 +42,7 @@ public record RequestHead(
     boolean expectsContinue,
     boolean http2,
     boolean webSocket,
+    boolean explain,
     List<HttpHeader> baggageHeaders,
     int count,
     int bytes) {
@@ -92,6 +94,7 @@ public record RequestHead(
     private @Nullable String encoding;
     private boolean expectsContinue;
     private boolean webSocket;
+    private boolean explain;
     private final PropagatedNames propagatedNames;
     private List<HttpHeader> baggageHeaders = List.of();
     private int count;
@@ -120,6 +123,7 @@ public record RequestHead(
         case "content-encoding" -> encoding = header.value();
         case "upgrade" -> webSocket = header.value().equalsIgnoreCase("websocket");
         case "expect" -> expectsContinue = true;
+        case "x-mesh-explain" -> explain = true;
         default -> {
           // The ingress ignores all other headers.
         }
@@ -147,6 +151,7 @@ public record RequestHead(
           expectsContinue,
           http2,
           webSocket,
+          explain,
           baggageHeaders,
           count,
           bytes);

@@ -1,9 +1,13 @@
 package io.actormesh.runtime.ingress.server;
 
 import io.actormesh.runtime.config.IngressSecurity;
+import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.application.ForwardedRequests;
+import io.actormesh.runtime.ingress.auth.GuardedRequest;
+import io.actormesh.runtime.ingress.auth.RouteAccess;
 import io.actormesh.runtime.ingress.connection.ForwardingHeaders;
 import io.actormesh.runtime.ingress.connection.RequestSource;
+import io.actormesh.runtime.ingress.contract.ApiDocumentRoutes;
 import io.actormesh.runtime.ingress.http.RejectedRequest;
 import io.actormesh.runtime.ingress.observe.IngressObserver.RouteObserver;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
@@ -19,6 +23,7 @@ import io.actormesh.runtime.ingress.request.RequestHead;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
@@ -38,6 +43,11 @@ final class IngressHandler {
   private final ForwardingHeaders forwarding;
   private final IngressSecurity.Anonymous anonymous;
   private final HeadLimits limits;
+  private final DiagnosticHeaders diagnostics;
+
+  /** The rules for the API description, which also apply to the hints in a 404 response. */
+  private final RouteAccess descriptionAccess;
+
   private final Map<String, RouteObserver> observers = new ConcurrentHashMap<>();
 
   /**
@@ -52,6 +62,9 @@ final class IngressHandler {
     this.wiring = context.wiring();
     this.routes = routes;
     this.authorizer = authorizer;
+    this.diagnostics = new DiagnosticHeaders(wiring);
+    this.descriptionAccess =
+        context.accessRules().of(GuardedRequest.of(HttpRequest.GET(ApiDocumentRoutes.DOCUMENT)));
     this.forwarding = new ForwardingHeaders(security);
     this.anonymous = security.auth().anonymous();
     this.limits = new HeadLimits(security.limits(), wiring.observer());
@@ -89,7 +102,7 @@ final class IngressHandler {
       }
       return authorizeAndServe(exchange);
     } catch (InvalidRequestException invalid) {
-      return reject(exchange, routes.explain(exchange, invalid));
+      return reject(exchange, explain(exchange, invalid));
     } catch (Throwable failure) {
       return reject(exchange, failure);
     }
@@ -168,13 +181,42 @@ final class IngressHandler {
   }
 
   private CompletionStage<HttpResponse> authorizeAndServe(RequestExchange exchange) {
-    CompletionStage<?> pending = authorizer == null ? null : authorizer.authorize(exchange);
+    CompletionStage<?> pending = authorize(exchange);
     return pending == null
         ? exchange.route.serve(context, exchange)
         : pending
             .thenComposeAsync(
                 ignored -> exchange.route.serve(context, exchange), exchange.client().loop())
             .exceptionallyCompose(failure -> reject(exchange, failure));
+  }
+
+  /** Returns the stage of an authorization that is not complete yet, or null. */
+  private @Nullable CompletionStage<?> authorize(RequestExchange exchange) {
+    CompletionStage<?> caller = authorizer == null ? null : authorizer.authorize(exchange);
+    if (caller == null) {
+      return diagnostics.authorize(exchange);
+    }
+    return caller.thenCompose(
+        ignored -> {
+          CompletionStage<?> token = diagnostics.authorize(exchange);
+          return token == null
+              ? CompletableFuture.completedFuture(true)
+              : token.thenApply(valid -> true);
+        });
+  }
+
+  /** Lists similar routes in a 404 response only if the client may read the API description. */
+  private InvalidRequestException explain(
+      RequestExchange exchange, InvalidRequestException invalid) {
+    ProblemDetails problem = invalid.problem();
+    if (problem.code() != FailureCode.NOT_FOUND
+        || exchange.isGrpc()
+        || descriptionAccess.allows(exchange.effectiveCaller())) {
+      return routes.explain(exchange, invalid);
+    }
+    return new InvalidRequestException(
+        problem.withDetail(
+            "No route matches " + exchange.request.method().name() + " " + exchange.path() + "."));
   }
 
   private CompletionStage<HttpResponse> reject(RequestExchange exchange, Throwable failure) {

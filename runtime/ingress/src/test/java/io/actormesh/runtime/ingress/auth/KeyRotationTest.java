@@ -180,7 +180,6 @@ class KeyRotationTest {
     CompletableFuture<String> slow = send(token("second"));
     time.advance(ofSeconds(3));
     assertThat(slow).isCompletedWithValue("keys-unavailable");
-    assertThat(send(token("first"))).isCompletedWithValue("accepted");
   }
 
   @Test

@@ -71,7 +71,7 @@ class SigningKeysTest {
   }
 
   @Test
-  void malformedSetKeepsThePreviousKeys() throws Exception {
-    assertThat(keysAfter("{\"error\":\"unavailable\"}")).containsExactly("old");
+  void malformedFileWithdrawsAllKeys() throws Exception {
+    assertThat(keysAfter("{\"error\":\"unavailable\"}")).isEmpty();
   }
 }

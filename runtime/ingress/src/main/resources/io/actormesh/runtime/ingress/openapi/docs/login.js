@@ -1,15 +1,35 @@
 // Logs the user in with the authorization code flow and PKCE (RFC 7636). The issuer redirects back to this page.
-// The access token stays in memory, so a reload discards it.
+// The access token and entered credentials stay in memory, so a reload discards them.
 
 import { el } from './dom.js';
 
 const ATTEMPT = 'actormesh-login';
 const REDIRECT_URI = location.origin + location.pathname;
 
-let accessToken;
+let credentials = {};
 
 export function authorization() {
-  return accessToken ? { Authorization: `Bearer ${accessToken}` } : {};
+  return credentials;
+}
+
+// Shows a form for the header of an authentication scheme, and resolves when the user submits it.
+export function askForCredentials(api, parent, problem) {
+  const schemes = Object.values(api.components.securitySchemes || {});
+  const header = schemes.find((each) => each.in === 'header')?.name ?? 'Authorization';
+  const name = el('input', { id: 'credential-name', value: header, 'aria-label': 'Header name', required: true, spellcheck: 'false' });
+  const value = el('input', {
+    id: 'credential', type: 'password', 'aria-label': 'Header value', autocomplete: 'off', required: true,
+    placeholder: header === 'Authorization' ? 'Bearer <token>' : 'API key',
+  });
+  return new Promise((resolve) => {
+    const submit = (event) => {
+      event.preventDefault();
+      credentials = { [name.value.trim()]: value.value.trim() };
+      resolve();
+    };
+    parent.replaceChildren(el('p', {}, problem || 'The API description requires credentials.'),
+      el('form', { class: 'login', onsubmit: submit }, name, value, el('button', { type: 'submit' }, 'Load')));
+  });
 }
 
 export async function offerLogin(api, parent) {
@@ -29,7 +49,7 @@ export async function offerLogin(api, parent) {
   sessionStorage.removeItem(ATTEMPT);
   history.replaceState(null, '', REDIRECT_URI + (attempt ? attempt.hash : ''));
   try {
-    accessToken = await finish(scheme, attempt, response);
+    credentials = { Authorization: `Bearer ${await finish(scheme, attempt, response)}` };
     scopes.value = attempt.scope;
     status.textContent = 'Logged in';
   } catch (failure) {

@@ -1,5 +1,5 @@
 import { el, lazyDetails, paragraph } from './dom.js';
-import { offerLogin } from './login.js';
+import { askForCredentials, authorization, offerLogin } from './login.js';
 import { resolve, schemaTree, typeName } from './schema.js';
 import { tryIt } from './tryit.js';
 
@@ -8,12 +8,16 @@ const METHODS = ['get', 'post', 'put', 'patch', 'delete'];
 async function start() {
   const state = document.getElementById('state');
   try {
-    const response = await fetch('openapi.json');
+    // A login restores the URL fragment, so the page opens the same operation again.
+    const security = await (await fetch('docs/security.json')).json();
+    await offerLogin(security, document.querySelector('header .bar'));
+    let response = await fetch('openapi.json', { headers: authorization() });
+    while (response.status === 401 || response.status === 403) {
+      await askForCredentials(security, state, (await response.json().catch(() => ({}))).detail);
+      response = await fetch('openapi.json', { headers: authorization() });
+    }
     if (!response.ok) throw new Error(`HTTP status ${response.status}`);
-    const api = await response.json();
-    // A login restores the URL fragment before it first waits, so the page opens the same operation again.
-    offerLogin(api, document.querySelector('header .bar'));
-    show(api);
+    show(await response.json());
   } catch (failure) {
     state.textContent = `Failed to load openapi.json: ${failure.message}`;
   }

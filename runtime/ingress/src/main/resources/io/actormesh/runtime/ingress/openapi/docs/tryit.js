@@ -24,7 +24,8 @@ export function tryIt(api, method, path, operation) {
     event.preventDefault();
     const request = build(BASE, method, path, inputs.map((field) => field.read()));
     Object.assign(request.headers, readExtra(form));
-    if (!Object.keys(request.headers).some((name) => name.toLowerCase() === 'authorization')) {
+    const own = ['authorization', ...Object.keys(authorization())].map((name) => name.toLowerCase());
+    if (!Object.keys(request.headers).some((name) => own.includes(name.toLowerCase()))) {
       Object.assign(request.headers, authorization());
     }
     if (accept) {
