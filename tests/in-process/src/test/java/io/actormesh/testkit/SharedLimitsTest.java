@@ -182,8 +182,8 @@ class SharedLimitsTest {
             });
 
     assertThat(http.send(get(admin, "/metrics"), BodyHandlers.ofString()).body())
-        .containsPattern(
-            "mesh_limit_held\\{key=\"hot\",limit=\"keyed.calls-per-key\".*service=\"carts\"");
+        .containsPattern("mesh_limit_held\\{limit=\"keyed.calls-per-key\".*service=\"carts\"")
+        .doesNotContain("\"hot\"");
     assertServed(carts, "cold");
   }
 

@@ -2,11 +2,14 @@ package io.actormesh.runtime.admin;
 
 import io.actormesh.membership.cluster.ClusterHttpRoutes;
 import java.net.InetAddress;
+import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.http.javadsl.model.AttributeKey;
 import org.apache.pekko.http.javadsl.model.AttributeKeys;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
@@ -15,6 +18,9 @@ import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.RemoteAddress;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
+import org.apache.pekko.stream.javadsl.Flow;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,6 +41,7 @@ final class AdminGuard {
   private static final Logger AUDIT = LoggerFactory.getLogger("actormesh.audit");
   private static final Set<String> GUARDED_SEGMENTS = Set.of("mesh", ClusterHttpRoutes.PATH);
 
+  private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(1);
   private static final AttributeKey<Boolean> SEES_DATA =
       AttributeKey.create("sees-data", Boolean.class);
 
@@ -54,14 +61,13 @@ final class AdminGuard {
     if (routes.find(request).filter(AdminRoute::redacts).isEmpty()) {
       return authorize(request, delegate);
     }
-    return CompletableFuture.supplyAsync(
-            () -> access.authorize(request, AdminRole.WRITE).rejection().isEmpty(), executor)
+    return CompletableFuture.supplyAsync(() -> hasRole(request, AdminRole.WRITE), executor)
         .thenCompose(seesData -> authorize(request.addAttribute(SEES_DATA, seesData), delegate));
   }
 
   /**
-   * Returns whether the client may see entity keys and exception messages, which require the write
-   * role.
+   * Returns whether the client may see entity keys, users, values and exception messages, which
+   * require the write role.
    */
   static boolean seesData(HttpRequest request) {
     return request.getAttribute(SEES_DATA).orElse(false);
@@ -69,12 +75,31 @@ final class AdminGuard {
 
   private CompletionStage<HttpResponse> authorize(
       HttpRequest request, Function<HttpRequest, CompletionStage<HttpResponse>> delegate) {
-    AdminRole role = requiredRole(request);
+    AdminRole role = seesData(request) ? AdminRole.WRITE : requiredRole(request);
     if (!isGuarded(request) || access.allowsAnonymous(role)) {
       return delegate.apply(request);
     }
     return CompletableFuture.supplyAsync(() -> access.authorize(request, role), executor)
-        .thenCompose(authorization -> handle(request, authorization, delegate));
+        .thenCompose(authorization -> handle(request, authorization, delegate))
+        .thenApply(response -> endIfRevoked(request, role, response));
+  }
+
+  /** Ends a streamed response, such as a tap, when the client's token no longer has the role. */
+  private HttpResponse endIfRevoked(HttpRequest request, AdminRole role, HttpResponse response) {
+    if (!response.entity().isChunked()) {
+      return response;
+    }
+    Source<ByteString, Cancellable> untilRevoked =
+        Source.tick(RECHECK_INTERVAL, RECHECK_INTERVAL, request)
+            .mapAsync(
+                1, tick -> CompletableFuture.supplyAsync(() -> hasRole(request, role), executor))
+            .takeWhile(allowed -> allowed)
+            .mapConcat(allowed -> List.<ByteString>of());
+    return response.transformEntityDataBytes(Flow.of(ByteString.class).merge(untilRevoked, true));
+  }
+
+  private boolean hasRole(HttpRequest request, AdminRole role) {
+    return access.authorize(request, role).rejection().isEmpty();
   }
 
   /**

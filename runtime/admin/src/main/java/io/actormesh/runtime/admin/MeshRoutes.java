@@ -8,6 +8,7 @@ import io.actormesh.runtime.events.admin.ConsumerAdmin;
 import io.actormesh.runtime.failure.FailureCode;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
@@ -66,9 +68,7 @@ final class MeshRoutes {
             "/mesh/v1/routes/explain",
             (request, name) -> renderAsync(() -> explainRequest(request))),
         view("/mesh/v1/services/{name}/keys", this::keys),
-        view(
-            "/mesh/v1/services/{name}/mirrored",
-            (request, name) -> mirrored(name, request.getUri().path())),
+        AdminRoute.redactedView("/mesh/v1/services/{name}/mirrored", this::mirrored),
         view("/mesh/v1/policies/{name}/differences", this::differences),
         statistics("/mesh/v1/graph", (scope, stats) -> GraphPage.of(mesh, scope, stats)),
         statistics("/mesh/v1/top", TopPage::of),
@@ -188,10 +188,22 @@ final class MeshRoutes {
                             path)));
   }
 
-  private CompletionStage<HttpResponse> mirrored(String service, String path) {
-    return mesh.service(service).isPresent()
-        ? renderAsync(() -> ok(Map.of("mirrored", mesh.mirrored(service))))
-        : CompletableFuture.completedStage(unknownService(mesh, service, path));
+  private CompletionStage<HttpResponse> mirrored(HttpRequest request, String service) {
+    if (mesh.service(service).isEmpty()) {
+      return CompletableFuture.completedStage(
+          unknownService(mesh, service, request.getUri().path()));
+    }
+    UnaryOperator<Map<String, Object>> view =
+        AdminGuard.seesData(request) ? UnaryOperator.identity() : MeshRoutes::withoutDifferences;
+    return renderAsync(
+        () -> ok(Map.of("mirrored", mesh.mirrored(service).stream().map(view).toList())));
+  }
+
+  /** Also hides the paths of the differing values, because they contain the keys of maps. */
+  private static Map<String, Object> withoutDifferences(Map<String, Object> mirroredCall) {
+    Map<String, Object> copy = new LinkedHashMap<>(mirroredCall);
+    copy.put("differences", List.of("The differences require an admin token with the write role."));
+    return copy;
   }
 
   private CompletionStage<HttpResponse> differences(HttpRequest request, String service) {

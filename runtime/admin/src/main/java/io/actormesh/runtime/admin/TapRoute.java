@@ -81,13 +81,13 @@ final class TapRoute {
                 Source.single(keepAlive).concat(lines)));
   }
 
-  private static Stream<String> lines(TapBatch batch, boolean withKeys) {
+  private static Stream<String> lines(TapBatch batch, boolean withData) {
     Stream<Object> dropped =
         batch.dropped() == 0
             ? Stream.of()
             : Stream.of(Map.of("node", batch.node(), "dropped", batch.dropped()));
     return Stream.concat(
-            batch.calls().stream().map(call -> withKeys ? call : call.withoutEntityKey()), dropped)
+            batch.calls().stream().map(call -> withData ? call : call.withoutData()), dropped)
         .map(TapRoute::json);
   }
 

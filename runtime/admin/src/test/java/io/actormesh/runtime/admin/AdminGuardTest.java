@@ -55,6 +55,19 @@ class AdminGuardTest {
   }
 
   @Test
+  void removedTokenIsRevokedAlthoughAnotherLineIsMalformed() throws Exception {
+    HttpRequest request = HttpRequest.GET("/mesh/v1/consumers");
+    assertThat(send(request, "a123456789abcdef")).isEqualTo("ann");
+
+    Files.writeString(folder.resolve("tokens"), "grafana read g123456789abcdef\nops operat o1");
+    assertThat(send(request, "a123456789abcdef")).isEqualTo("401");
+    assertThat(send(request, "g123456789abcdef")).isEqualTo("grafana");
+
+    Files.delete(folder.resolve("tokens"));
+    assertThat(send(request, "g123456789abcdef")).isEqualTo("403");
+  }
+
+  @Test
   void readingEntitiesRequiresWriteRole() throws Exception {
     for (String path :
         List.of("/mesh/v1/entities/cart/keys", "/mesh//v1/%65ntities/cart/events?key=a")) {

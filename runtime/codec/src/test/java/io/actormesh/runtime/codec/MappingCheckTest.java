@@ -2,6 +2,7 @@ package io.actormesh.runtime.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.annotation.JacksonAnnotationsInside;
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonFilter;
@@ -15,15 +16,19 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.annotation.JsonView;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
+import com.fasterxml.jackson.databind.ser.std.NullSerializer;
 import io.actormesh.runtime.codec.mapping.MappingCheck;
 import io.actormesh.runtime.codec.mapping.MappingProblem;
 import io.actormesh.runtime.contract.ServiceContract;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.pattern.StatusReply;
 import org.junit.jupiter.api.Test;
 
 /** Tests the errors and warnings for Jackson annotations that do not take effect. */
@@ -139,6 +144,75 @@ class MappingCheckTest {
             "Revealing.owner",
             "Revealing.narrowed",
             "Untyped.json");
+  }
+
+  sealed interface Masking {}
+
+  @Retention(RetentionPolicy.RUNTIME)
+  @JacksonAnnotationsInside
+  @JsonSerialize(using = NullSerializer.class)
+  @interface Masked {}
+
+  @Masked
+  record Iban(String text) {}
+
+  record Pin(@JsonValue @Masked String digits) {}
+
+  enum Grade {
+    A;
+
+    @JsonValue
+    @Masked
+    String label() {
+      return "a";
+    }
+  }
+
+  record Card(
+      @JsonSerialize(using = NullSerializer.class) String number,
+      @JsonSerialize(contentUsing = NullSerializer.class) List<String> codes,
+      @JsonSerialize(keyUsing = NullSerializer.class) Map<String, String> limits,
+      @Masked String bundled,
+      String accessed,
+      @JsonFormat(pattern = "yyyy") LocalDate born,
+      @JsonFormat(pattern = "dd.MM.yyyy") LocalDate issued,
+      Iban iban,
+      Pin pin,
+      Grade grade) {
+    @Masked
+    @Override
+    public String accessed() {
+      return accessed;
+    }
+  }
+
+  static final class Declined extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    @Masked final String number;
+
+    Declined(String number) {
+      this.number = number;
+    }
+  }
+
+  record Show(ActorRef<StatusReply<Card>> replyTo) implements Masking {}
+
+  @Test
+  void maskThatRepliesWouldIgnoreIsAnError() {
+    var contract = ServiceContract.builder("test", Masking.class).errors(Declined.class).build();
+    assertThat(MappingCheck.of(contract.operations()).errors().stream().map(MappingProblem::where))
+        .containsExactlyInAnyOrder(
+            "Card.number",
+            "Card.codes",
+            "Card.limits",
+            "Card.bundled",
+            "Card.accessed",
+            "Card.born",
+            "Iban",
+            "Pin.digits",
+            "Grade.label()",
+            "Declined.number");
   }
 
   private static MappingCheck check(Class<?> protocol) {

@@ -2,6 +2,7 @@ package io.actormesh.runtime.config;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +20,7 @@ import org.jetbrains.annotations.ApiStatus;
 public final class StraySettings {
 
   private static final String ROOT = "actormesh";
+  private static final String SERVICES = "services";
 
   /** The maximum edit distance of a typo. A larger distance would match unrelated names. */
   private static final int MAX_TYPO_DISTANCE = 2;
@@ -42,7 +44,8 @@ public final class StraySettings {
           ValueOrigin.describe(Objects.requireNonNull(settings.root().get(name)).origin(), name);
       if (isMistyped(name)) {
         findings.add(Finding.error(name, origin, "unknown section", "Did you mean " + ROOT + "?"));
-      } else if (PROTECTIVE.stream().anyMatch(path -> isMisplaced(name, path, application))) {
+      } else if (PROTECTIVE.stream().anyMatch(path -> isMisplaced(name, path, application))
+          || (name.equals(SERVICES) && hasMisplacedAccess(application))) {
         findings.add(
             Finding.error(
                 name,
@@ -68,6 +71,19 @@ public final class StraySettings {
         && application.hasPath(path)
         && ValueOrigin.isReference(application.getValue(ROOT + "." + path))
         && !hasOtherKeys(application.getValue(path), application.getValue(ROOT + "." + path));
+  }
+
+  /** Returns whether a service has access rules in {@code services}, but none in the mesh's. */
+  private static boolean hasMisplacedAccess(Config application) {
+    return application.hasPath(SERVICES)
+        && application.getValue(SERVICES) instanceof ConfigObject services
+        && services.keySet().stream()
+            .map(service -> ConfigUtil.joinPath(SERVICES, service, "access", "rules"))
+            .anyMatch(
+                path ->
+                    application.hasPath(path)
+                        && (!application.hasPath(ROOT + "." + path)
+                            || ValueOrigin.isReference(application.getValue(ROOT + "." + path))));
   }
 
   /** Returns whether a section has keys that the mesh lacks, and so belongs to the application. */

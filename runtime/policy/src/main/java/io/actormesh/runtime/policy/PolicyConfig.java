@@ -184,7 +184,7 @@ final class PolicyConfig {
   }
 
   /**
-   * Returns warnings for service names that resemble a known name. Any other unknown name is
+   * Returns findings for service names that resemble a known name. Any other unknown name is
    * assumed to be a service that this node only calls.
    */
   List<Finding> unknownServices(Set<String> known) {
@@ -192,18 +192,35 @@ final class PolicyConfig {
         .filter(service -> !known.contains(service))
         .flatMap(
             service ->
-                NearestKey.of(service, known)
-                    .map(suggestion -> typoWarning(service, suggestion))
-                    .stream())
+                NearestKey.of(service, known).map(suggestion -> typo(service, suggestion)).stream())
         .toList();
   }
 
-  private Finding typoWarning(String service, String suggestion) {
+  /** A typo is an error if it would leave the intended service without its access settings. */
+  private Finding typo(String service, String suggestion) {
+    if (configuresAccess(service) && !configuresAccess(suggestion)) {
+      return Finding.error(
+          root.pathOf(service),
+          root.originOf(service),
+          "this node has no contract with this service name, and "
+              + suggestion
+              + " has no access settings",
+          "Did you mean "
+              + suggestion
+              + "? If both services exist, set "
+              + root.pathOf(suggestion)
+              + ".access.default or its rules");
+    }
     return Finding.warning(
         root.pathOf(service),
         root.originOf(service),
         "this node has no contract with this service name",
         "Did you mean " + suggestion + "?");
+  }
+
+  private boolean configuresAccess(String service) {
+    SettingsLayer layer = layers(service).service();
+    return layer.has(AccessKeys.RULES) || layer.has(AccessKeys.DEFAULT);
   }
 
   private ServiceLayers layers(String service) {

@@ -214,6 +214,18 @@ class ConfiguredPoliciesTest {
   }
 
   @Test
+  void misspelledServiceIsAnErrorIfTheIntendedOneWouldLackItsAccessRules() {
+    String typo = "greter.access.rules = [{ deny = [ingress] }]\n";
+    Findings findings = new Findings();
+    findings.addAll(
+        load(typo + "greeter.access.default = auto").unknownServices(Set.of("greeter")));
+    assertThat(findings.errors()).isEmpty();
+
+    findings.addAll(load(typo).unknownServices(Set.of("greeter")));
+    assertThat(findings.errors()).singleElement().asString().contains("Did you mean greeter?");
+  }
+
+  @Test
   void warnsAboutMisspelledServiceButNotAboutRemoteService() {
     ConfiguredPolicies policies =
         load("greter.instances = 2\npricing.instances = 2\nwarehouse.deadline = 2 s");

@@ -50,6 +50,8 @@ public record TappedCall(
    */
   static final int MAX_BODY_LENGTH = 1000;
 
+  private static final String HIDDEN = "(bodies require an admin token with the write role)";
+
   public TappedCall {
     headers = Map.copyOf(headers);
     message = truncate(message);
@@ -61,13 +63,13 @@ public record TappedCall(
     return text.length() <= MAX_BODY_LENGTH ? text : text.substring(0, MAX_BODY_LENGTH - 1) + "…";
   }
 
-  /** Returns a copy for a reader who may not see entity keys. */
-  public TappedCall withoutEntityKey() {
+  /** Returns a copy without the entity key, the user, the propagated headers and the bodies. */
+  public TappedCall withoutData() {
     return new TappedCall(
         at,
         node,
         caller,
-        identity,
+        "",
         service,
         operation,
         outcome,
@@ -77,9 +79,9 @@ public record TappedCall(
         queuedMicros,
         servedMicros,
         trace,
-        headers,
-        message,
-        reply,
+        Map.of(),
+        message.isEmpty() ? "" : HIDDEN,
+        reply.isEmpty() ? "" : HIDDEN,
         "");
   }
 }

@@ -95,12 +95,12 @@ public final class LimitHolders {
         holder.held());
   }
 
+  /** Omits the keys, because the metrics need no credentials. */
   void writeMetrics(MetricWriter out) {
     for (LimitHolder holder : recent()) {
       out.with("limit", holder.limit())
           .with("service", holder.service())
           .with("operation", holder.operation())
-          .with("key", holder.key())
           .gauge(
               "mesh_limit_held",
               "Amount that the largest holder held of a limit that rejected work in the last minute.",

@@ -11,6 +11,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.actormesh.fixtures.Inbox;
 import io.actormesh.fixtures.TopicMesh;
 import io.actormesh.fixtures.TopicMesh.Note;
+import io.actormesh.runtime.controller.PolicyChange;
+import io.actormesh.runtime.controller.PolicyOutcome;
 import io.actormesh.runtime.events.Publisher;
 import io.actormesh.runtime.events.Subscription;
 import io.actormesh.runtime.events.Topic;
@@ -167,6 +169,34 @@ class TopicDeclarationsTest {
     assertThat(STRANGER.received("")).isEmpty();
     assertThat(failure(mesh.publisher(SECRETS).publish(new Note("a"))).code())
         .isEqualTo(FailureCode.FORBIDDEN);
+  }
+
+  @Test
+  void subscriptionPausesWhileNoRuleAllowsIt(MeshCluster mesh) throws Exception {
+    Publisher<Note> publisher = mesh.publisher(NEWS);
+    publisher.publish(new Note("granted")).get(30, SECONDS);
+    eventually(() -> assertThat(MAIL.received("granted")).isNotEmpty());
+
+    setRules(mesh, "access.rules = [{ allow = [anyone], operations = [publish] }]");
+    try {
+      publisher.publish(new Note("revoked")).get(30, SECONDS);
+      eventually(
+          () ->
+              assertThat(admin(mesh.node(0), "GET", "/mesh/v1/consumers/mail-from-news").body())
+                  .containsPattern("\"runningOn\" ?: ?\\[ ?]"));
+      assertThat(MAIL.received("revoked")).isEmpty();
+    } finally {
+      setRules(mesh, "access.dry-run = off");
+    }
+    eventually(() -> assertThat(MAIL.received("revoked")).hasSize(1));
+  }
+
+  private static void setRules(MeshCluster mesh, String settings) throws Exception {
+    PolicyChange change =
+        new PolicyChange("news", settings, false, PolicyChange.ANY, "test", Duration.ofSeconds(10));
+    assertThat(mesh.node(0).controller().change(change).toCompletableFuture().get(30, SECONDS))
+        .extracting(PolicyOutcome::status)
+        .isEqualTo(PolicyOutcome.Status.ACCEPTED);
   }
 
   @Test

@@ -24,6 +24,7 @@ public record MappingCheck(List<MappingProblem> errors, List<MappingProblem> war
   public static MappingCheck of(Collection<? extends Operation<?>> operations) {
     ReachableShapes shapes = new ReachableShapes();
     operations.forEach(shapes::add);
+    operations.forEach(operation -> operation.errors().values().forEach(shapes::addReply));
     Set<MappingProblem> errors = new LinkedHashSet<>();
     Set<MappingProblem> warnings = new LinkedHashSet<>();
     for (Shape shape : shapes.inReplies()) {
@@ -99,7 +100,11 @@ public record MappingCheck(List<MappingProblem> errors, List<MappingProblem> war
           "the type of @JsonValue, " + accessors.get(0).type().getTypeName() + ", is not supported",
           "declare a type that a message can contain, such as String");
     }
-    return !reply && single.creator().isEmpty()
+    if (reply) {
+      return UnsupportedAnnotations.ofValue(
+          where, new PropertyMembers(members, accessors.get(0).name(), List.of()).all);
+    }
+    return single.creator().isEmpty()
         ? problem(
             Kind.REQUEST_DIFFERENCE,
             where,

@@ -186,10 +186,12 @@ final class PropertyMapper {
     return property.isIgnoredInRequests() || rules.excludesFromRequests(names);
   }
 
-  // Exposing a property that filters its value is an error. This hides it from operators as well.
+  // Exposing a property that filters or masks its value is an error. This hides it from operators
+  // as well.
   private boolean isSecret() {
     return isExcludedFromReplies()
-        || property.all.effective().stream().anyMatch(UnsupportedAnnotations::filtersProperties);
+        || property.all.effective().stream().anyMatch(UnsupportedAnnotations::filtersProperties)
+        || property.all.effective().stream().anyMatch(UnsupportedAnnotations::masksValue);
   }
 
   private Output output(Shape value, boolean readable) {

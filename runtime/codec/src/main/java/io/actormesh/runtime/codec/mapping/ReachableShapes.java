@@ -34,6 +34,11 @@ public final class ReachableShapes {
     operation.replyElement().ifPresent(shape -> visit(shape, true));
   }
 
+  /** Adds a shape that clients receive outside a reply, such as that of a declared error. */
+  void addReply(Shape shape) {
+    visit(shape, true);
+  }
+
   private void visit(Shape shape, boolean reply) {
     if ((reply ? inReplies : inRequests).add(shape)) {
       children(shape, reply).forEach(child -> visit(child, reply));

@@ -2,6 +2,11 @@ package io.actormesh.runtime.codec.mapping;
 
 import io.actormesh.runtime.codec.mapping.MappingProblem.Kind;
 import io.actormesh.runtime.contract.Shape;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +34,17 @@ final class UnsupportedAnnotations {
   private static final Set<String> ON_OTHER_MEMBER = Set.of("JsonIgnore", "JsonValue");
   private static final Set<String> ON_CONSTANT = Set.of("JsonProperty", "JsonAlias");
 
+  private static final Set<Class<?>> DATES =
+      Set.of(
+          LocalDate.class,
+          LocalDateTime.class,
+          OffsetDateTime.class,
+          ZonedDateTime.class,
+          Instant.class);
+
+  private static final String MASK =
+      "wrap the value in a type whose @JsonValue method returns what clients may see, use"
+          + " @JsonIgnore, or remove the annotation to send the whole value";
   private static final String SEPARATE_TYPE =
       "use @JsonIgnore, or reply with a type that contains only the data that clients may see";
   private static final String UNION =
@@ -83,7 +99,11 @@ final class UnsupportedAnnotations {
     return annotations.effective().stream()
         .filter(annotation -> !ON_PROPERTY.contains(annotation.name()))
         .filter(annotation -> !AnnotationDefaults.matchOnProperty(annotation, value))
-        .map(annotation -> problem(where, annotation))
+        .map(
+            annotation ->
+                value.filter(shape -> shortensDate(annotation, shape)).isPresent()
+                    ? new MappingProblem(Kind.DISCLOSURE, where, describe(annotation), MASK)
+                    : problem(where, annotation))
         .toList();
   }
 
@@ -91,6 +111,10 @@ final class UnsupportedAnnotations {
   static List<MappingProblem> ofOtherMember(String where, JacksonAnnotations annotations) {
     if (annotations.has("JsonIgnore")) {
       return List.of();
+    }
+    List<MappingProblem> disclosures = ofValue(where, annotations);
+    if (annotations.has("JsonValue") && !disclosures.isEmpty()) {
+      return disclosures;
     }
     return annotations.effective().stream()
         .filter(annotation -> !ON_OTHER_MEMBER.contains(annotation.name()))
@@ -113,14 +137,28 @@ final class UnsupportedAnnotations {
         .toList();
   }
 
-  private static MappingProblem problem(String where, JacksonAnnotation annotation) {
+  /** Returns the annotations of a {@code JsonValue} member that would hide a part of its value. */
+  static List<MappingProblem> ofValue(String where, JacksonAnnotations annotations) {
+    return annotations.effective().stream()
+        .map(annotation -> problem(where, annotation))
+        .filter(problem -> problem.kind() == Kind.DISCLOSURE)
+        .toList();
+  }
+
+  private static String describe(JacksonAnnotation annotation) {
     Set<String> attributes = annotation.changedAttributes();
     attributes.remove("value");
-    String text =
-        "@"
-            + annotation.name()
-            + (attributes.isEmpty() ? "" : "(" + String.join(", ", attributes) + ")")
-            + " is not supported here and has no effect on JSON";
+    return "@"
+        + annotation.name()
+        + (attributes.isEmpty() ? "" : "(" + String.join(", ", attributes) + ")")
+        + " is not supported here and has no effect on JSON";
+  }
+
+  private static MappingProblem problem(String where, JacksonAnnotation annotation) {
+    String text = describe(annotation);
+    if (masksValue(annotation)) {
+      return new MappingProblem(Kind.DISCLOSURE, where, text, MASK);
+    }
     if (filtersProperties(annotation)) {
       return new MappingProblem(
           Kind.DISCLOSURE, where, text, "move it to the class of the value, or " + SEPARATE_TYPE);
@@ -142,13 +180,39 @@ final class UnsupportedAnnotations {
             && !annotation.flag("allowGetters"));
   }
 
+  /** Returns whether an annotation replaces a value with the result of the application's code. */
+  static boolean masksValue(JacksonAnnotation annotation) {
+    return annotation.name().equals("JsonSerialize")
+        && Stream.of("using", "keyUsing", "contentUsing", "converter", "contentConverter")
+            .anyMatch(annotation.changedAttributes()::contains);
+  }
+
+  /** Returns whether a format omits the year, the month or the day of a date. */
+  private static boolean shortensDate(JacksonAnnotation annotation, Shape value) {
+    if (value instanceof Shape.Maybe maybe) {
+      return shortensDate(annotation, maybe.value());
+    }
+    if (value instanceof Shape.Items items) {
+      return shortensDate(annotation, items.element());
+    }
+    if (!annotation.name().equals("JsonFormat") || !DATES.contains(value.rawType())) {
+      return false;
+    }
+    String letters = annotation.text("pattern").replaceAll("'[^']*'", "");
+    return !annotation.text("pattern").isEmpty()
+        && !Stream.of(".*[yuY].*", ".*[MLD].*", ".*[dD].*").allMatch(letters::matches);
+  }
+
   private static boolean hidesData(JacksonAnnotation annotation) {
     Set<String> changed = annotation.changedAttributes();
     return switch (annotation.name()) {
       case "JsonView", "JsonFilter" -> true;
       case "JsonIdentityReference" -> annotation.flag("alwaysAsId");
       case "JsonInclude" -> annotation.text("content").equals("CUSTOM");
-      case "JsonSerialize" -> Stream.of("as", "contentAs", "typing").anyMatch(changed::contains);
+      case "JsonSerialize" ->
+          masksValue(annotation)
+              || Stream.of("as", "keyAs", "contentAs", "typing").anyMatch(changed::contains);
+      case "JsonSerializeAs" -> !changed.isEmpty();
       case "JsonAutoDetect" ->
           !annotation.text("fieldVisibility").equals("ANY")
               && Stream.of("fieldVisibility", "getterVisibility", "isGetterVisibility")
