@@ -27,11 +27,10 @@ final class NodeSettingsReader {
   private final StrictConfig root;
   private final Map<String, String> environment;
 
-  private final boolean hasAuthenticator;
+  private final Config config;
 
-  private NodeSettingsReader(
-      StrictConfig root, Map<String, String> environment, boolean hasAuthenticator) {
-    this.hasAuthenticator = hasAuthenticator;
+  private NodeSettingsReader(StrictConfig root, Map<String, String> environment, Config config) {
+    this.config = config;
     this.root = root;
     this.environment = environment;
   }
@@ -48,10 +47,7 @@ final class NodeSettingsReader {
             LabelsFile.withLabels(
                 Environment.applyOverrides(resolved, environment, findings), findings));
     StrictConfig root = StrictConfig.of(merged, "actormesh", findings);
-    NodeSettings settings =
-        new NodeSettingsReader(
-                root, environment, merged.hasPath(IngressSecurity.Auth.APPLICATION_MARKER))
-            .settings();
+    NodeSettings settings = new NodeSettingsReader(root, environment, merged).settings();
     FeatureSettings features = FeatureSettings.read(root);
     SettingsRules.check(settings, root);
     root.rejectUnknownKeys();
@@ -226,8 +222,7 @@ final class NodeSettingsReader {
 
   private NodeSettings.Ingress ingress(
       StrictConfig ingress, String nodeBindHost, boolean secured, CertificateKeys certificates) {
-    IngressSecurity security =
-        IngressSecurityReader.read(ingress, environment, secured, hasAuthenticator);
+    IngressSecurity security = IngressSecurityReader.read(ingress, environment, secured, config);
     return new NodeSettings.Ingress(
         optionalPort(ingress),
         ingress.optionalString("bind-host", TextRule.HOST).orElse(nodeBindHost),
