@@ -49,6 +49,7 @@ public final class NestedCalls {
 
   private final @Nullable DeliveryContext delivery;
   private final @Nullable UploadClock upload;
+  private final @Nullable CallGuard guard;
   private @Nullable Entry first;
   private @Nullable Entry last;
   private @Nullable Entry failed;
@@ -66,8 +67,20 @@ public final class NestedCalls {
 
   /** Creates the state of a parent whose request stream, if it has one, postpones its deadline. */
   public NestedCalls(@Nullable DeliveryContext delivery, @Nullable UploadClock upload) {
+    this(delivery, upload, null);
+  }
+
+  /** Creates the state of a parent whose nested calls must pass a guard, if one is given. */
+  public NestedCalls(
+      @Nullable DeliveryContext delivery, @Nullable UploadClock upload, @Nullable CallGuard guard) {
     this.delivery = delivery;
     this.upload = upload;
+    this.guard = guard;
+  }
+
+  /** Returns the guard of the nested calls, or null. Their own nested calls do not inherit it. */
+  public @Nullable CallGuard guard() {
+    return guard;
   }
 
   @Nullable UploadClock upload() {

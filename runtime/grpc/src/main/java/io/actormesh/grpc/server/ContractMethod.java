@@ -174,7 +174,7 @@ final class ContractMethod<C> implements Consumer<GrpcCall> {
       if (key != null) {
         method.checkKey(request, key);
       }
-      routes.authorize(call.request, request, key);
+
       checkLimits(request);
       return request;
     } catch (CodecException invalid) {

@@ -34,14 +34,14 @@ record GrpcRoute(
     Consumer<GrpcCall> handler)
     implements AttachedRoute {
 
-  /** Creates the route of a public, idempotent method that calls no service. */
+  /** Creates the route of an idempotent method that calls no service. */
   static GrpcRoute builtIn(IngressContext context, String path, Consumer<GrpcCall> handler) {
     GuardedRequest request = GuardedRequest.of(new GuardedRoute("POST", path, "", ""));
     AccessRules rules = context.accessRules();
     RouteAccess guard =
         path.startsWith("/" + HealthService.NAME)
             ? rules.ofInfrastructure(request)
-            : rules.ofPublic(request);
+            : rules.of(request);
     return new GrpcRoute(
         context,
         label(path),

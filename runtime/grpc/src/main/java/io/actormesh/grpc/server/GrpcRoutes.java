@@ -59,7 +59,7 @@ final class GrpcRoutes implements RouteMatcher {
         .forEach(warning -> LOG.warn("gRPC mapping of service '{}': {}", name, warning));
     for (MethodSchema<C> method : schema.methods()) {
       Operation<C> operation = method.operation();
-      MethodRoutes<C> routes = new MethodRoutes<>(service, operation, context.accessRules());
+      MethodRoutes<C> routes = new MethodRoutes<>(service, operation);
       GuardedRoute alias = new GuardedRoute("POST", method.path(), name, operation.name());
       add(
           method.path(),
@@ -71,7 +71,7 @@ final class GrpcRoutes implements RouteMatcher {
               operation.idempotent(),
               routes.errorStatus(),
               routes.errors(),
-              context.accessRules().ofAlias(alias, routes.guarded()),
+              context.accessRules().ofAlias(alias),
               new ContractMethod<>(
                   schema, method, routes, context.wiring().gateway().validator())));
     }

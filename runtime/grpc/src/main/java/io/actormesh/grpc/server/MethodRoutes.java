@@ -1,13 +1,8 @@
 package io.actormesh.grpc.server;
 
-import io.actormesh.runtime.codec.JsonText;
-import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.ExposedService;
-import io.actormesh.runtime.ingress.auth.AccessRules;
-import io.actormesh.runtime.ingress.auth.GuardedRequest;
-import io.actormesh.runtime.ingress.auth.GuardedRoute;
 import io.actormesh.runtime.ingress.request.AttachedRequest;
 import io.actormesh.runtime.ingress.route.ErrorCase;
 import io.actormesh.runtime.ingress.route.InputLimits;
@@ -15,13 +10,12 @@ import io.actormesh.runtime.ingress.route.Route;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies the HTTP routes of an operation to its gRPC method: their access rules, header bindings,
- * input limits and error status. Immutable.
+ * Applies the HTTP routes of an operation to its gRPC method: their header bindings, input limits
+ * and error status. Immutable.
  */
 final class MethodRoutes<C> {
 
@@ -32,26 +26,17 @@ final class MethodRoutes<C> {
   private final List<Route<C>> routes;
   private final List<Route<C>> withHeaders;
 
-  /** The routes that have access rules for particular values of their path parameters. */
-  private final List<Route<C>> guardedByValue;
-
-  MethodRoutes(ExposedService<C> service, Operation<C> operation, AccessRules rules) {
+  MethodRoutes(ExposedService<C> service, Operation<C> operation) {
     this.operation = operation;
     this.limits = service.inputLimits(operation);
     this.routes =
         service.routes().stream().filter(route -> route.operation().equals(operation)).toList();
     this.withHeaders =
         routes.stream().filter(route -> !route.request().headers().isEmpty()).toList();
-    this.guardedByValue =
-        routes.stream().filter(route -> rules.dependOnRequest(route.guarded())).toList();
   }
 
   InputLimits limits() {
     return limits;
-  }
-
-  List<GuardedRoute> guarded() {
-    return routes.stream().map(Route::guarded).toList();
   }
 
   /** Returns the error status that the routes declare, or the default if they disagree. */
@@ -91,32 +76,5 @@ final class MethodRoutes<C> {
     withHeaders.forEach(
         route -> route.request().readHeaders(request.http(), operation.message(), values));
     return values;
-  }
-
-  /** Applies the access rules for the paths that the message would have over HTTP. */
-  void authorize(AttachedRequest request, C message, @Nullable String key) {
-    for (Route<C> route : guardedByValue) {
-      List<String> values =
-          route.parameters().stream()
-              .map(
-                  name ->
-                      key != null && route.request().entityKey().filter(name::equals).isPresent()
-                          ? key
-                          : text(message, name))
-              .toList();
-      request.authorizeAs(
-          GuardedRequest.of(
-              route.guarded(), route.method().name(), route.template().expand(values)));
-    }
-  }
-
-  private String text(C message, String parameter) {
-    List<CompositeShape.Component> components = operation.message().components();
-    int position =
-        components.stream().map(CompositeShape.Component::name).toList().indexOf(parameter);
-    Object value = operation.value(message, position);
-    return JsonText.formatter(components.get(position).shape())
-        .map(format -> format.apply(value))
-        .orElseGet(() -> String.valueOf(value));
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.actormesh.runtime.config.ConfigurationException;
 import io.actormesh.runtime.config.Finding;
+import io.actormesh.runtime.ingress.auth.RuleFindings;
 import io.actormesh.runtime.ingress.server.Ingress;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -57,8 +58,7 @@ class IngressSecurityFindingsTest {
                 .security(),
             List.of(Shop.EXPOSED),
             List.of(),
-            false,
-            List.of());
+            new RuleFindings.Destinations(false, List.of(), List.of()));
     assertThat(findings)
         .extracting(Finding::problem)
         .anyMatch(problem -> problem.contains("/no/such/file"))

@@ -3,11 +3,14 @@ package io.actormesh.runtime.node;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.config.NodeSettings;
+import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.ingress.ExposedService;
+import io.actormesh.runtime.ingress.auth.RuleFindings;
 import io.actormesh.runtime.ingress.server.Ingress;
 import io.actormesh.runtime.node.FeatureHooks.Phase;
 import io.actormesh.runtime.telemetry.HardLimitUsage;
 import io.actormesh.runtime.telemetry.MetricWriter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -40,8 +43,7 @@ record IngressFeature(
               ingress.security(),
               plan.exposed(),
               plan.http().guardedHandlers(),
-              hasRoutes,
-              ingress.proxy())) {
+              new RuleFindings.Destinations(hasRoutes, ingress.proxy(), callable(plan)))) {
         findings.add(
             partial && each.path().startsWith("actormesh.ingress.access")
                 ? Finding.warning(each.path(), each.origin(), each.problem(), each.fix())
@@ -52,6 +54,22 @@ record IngressFeature(
     if (hasRoutes) {
       HttpRoutesFindings.check(plan.settings(), plan.application(), findings);
     }
+  }
+
+  /** Returns the operations that the node's handlers can call, as far as the node knows them. */
+  private static List<String> callable(NodePlan plan) {
+    List<String> names = new ArrayList<>();
+    if (plan.hasApplicationRoutes()) {
+      for (String service : plan.policies().services()) {
+        ServiceContract<?> contract = plan.contracts().get(service);
+        if (contract == null) {
+          names.add(service + "/*");
+        } else {
+          contract.operations().forEach(operation -> names.add(service + "/" + operation.name()));
+        }
+      }
+    }
+    return names;
   }
 
   @Override

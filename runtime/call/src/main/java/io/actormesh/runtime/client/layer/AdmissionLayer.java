@@ -1,5 +1,7 @@
 package io.actormesh.runtime.client.layer;
 
+import io.actormesh.runtime.call.CallGuard;
+import io.actormesh.runtime.call.NestedCalls;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.Call;
 import io.actormesh.runtime.client.CallLayer;
@@ -12,6 +14,7 @@ import io.actormesh.runtime.failure.LimitReached;
 import io.actormesh.runtime.failure.Started;
 import io.actormesh.throttle.Decision.Reason;
 import io.actormesh.throttle.Decision.Refused;
+import org.jspecify.annotations.Nullable;
 
 /** The layer that rejects a call locally if it exceeds a caller-side limit. */
 final class AdmissionLayer implements CallLayer {
@@ -24,7 +27,7 @@ final class AdmissionLayer implements CallLayer {
 
   @Override
   public void enter(Call<?> call, NextLayer onward) {
-    String denial = call.target.protocol().denial(call);
+    String denial = denial(call);
     if (denial != null) {
       call.fail(FailureCode.FORBIDDEN, Started.NO, denial, null);
       return;
@@ -41,6 +44,21 @@ final class AdmissionLayer implements CallLayer {
               rejection.retryAfter());
       call.fail(call.failure(detail.by(limit(rejection))));
     }
+  }
+
+  private static @Nullable String denial(Call<?> call) {
+    NestedCalls siblings = call.parentContext == null ? null : call.parentContext.nestedCalls();
+    CallGuard guard = siblings == null ? null : siblings.guard();
+    String denial =
+        guard == null
+            ? null
+            : guard.denial(
+                call.target.key().service(),
+                call.target.key().operation(),
+                call.target.contractOperation() == null,
+                call.message,
+                call.given.entityKey());
+    return denial == null ? call.target.protocol().denial(call) : denial;
   }
 
   private static LimitReached limit(Refused rejection) {

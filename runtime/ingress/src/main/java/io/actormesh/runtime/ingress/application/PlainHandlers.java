@@ -4,17 +4,14 @@ import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.ingress.auth.AccessRules;
 import io.actormesh.runtime.ingress.auth.GuardedRequest;
 import io.actormesh.runtime.ingress.auth.RouteAccess;
-import io.actormesh.runtime.ingress.connection.ClientAddresses;
 import io.actormesh.runtime.ingress.request.AttachedRequest;
 import io.actormesh.runtime.ingress.request.AttachedRoute;
-import io.actormesh.runtime.ingress.request.Cors;
 import io.actormesh.runtime.ingress.request.HandlerAdmission;
 import io.actormesh.runtime.ingress.request.IngressContext;
 import io.actormesh.runtime.ingress.request.Ranges;
 import io.actormesh.runtime.ingress.request.RequestExchange;
 import io.actormesh.runtime.ingress.route.HandlerRoute;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
@@ -26,22 +23,15 @@ public final class PlainHandlers {
   /** The maximum number of threads. A handler that reads a slow upload holds one. */
   public static final int MAX_THREADS = 1_000;
 
-  /** The methods that a link or an image of any site can send, and that must have no effects. */
-  private static final Set<String> UNCHECKED_METHODS = Set.of("GET", "HEAD", "OPTIONS");
-
   private final IngressContext context;
   private final RouteRunner runner;
   private final ForwardedRequests forwarded;
-  private final Cors cors;
-  private final ClientAddresses proxies;
 
   public PlainHandlers(
       IngressContext context, Executor threads, int maxInFlight, ForwardedRequests forwarded) {
     this.context = context;
     this.runner = new RouteRunner(context, threads, maxInFlight, true);
     this.forwarded = forwarded;
-    this.cors = new Cors(context.settings().security().cors());
-    this.proxies = new ClientAddresses(context.settings().security().trustedProxies());
   }
 
   /** Returns the route for a request that matches a handler. */
@@ -71,9 +61,6 @@ public final class PlainHandlers {
 
       @Override
       public CompletionStage<HttpResponse> handle(AttachedRequest attached) {
-        if (!UNCHECKED_METHODS.contains(route.method())) {
-          cors.requireAllowedOrigin(attached.http(), proxies);
-        }
         return runner.run(
             attached,
             HandlerAdmission.admit(context, attached),

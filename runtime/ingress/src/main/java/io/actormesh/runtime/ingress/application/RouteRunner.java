@@ -3,6 +3,7 @@ package io.actormesh.runtime.ingress.application;
 import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.call.CallGuard;
 import io.actormesh.runtime.call.NestedCalls;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.UploadClock;
@@ -122,6 +123,7 @@ final class RouteRunner {
     Priority priority = attached.priority();
     var baggage = exchange.baggage(context.wiring().baggage().get());
     int flow = exchange.flow();
+    CallGuard guard = context.guard(exchange);
     String label = requireNonNull(exchange.route.label());
     // The body restarts the route's timeout, so a call that passes it on may outlast that timeout.
     UploadClock upload =
@@ -141,7 +143,7 @@ final class RouteRunner {
                 exchange.identity,
                 baggage,
                 exchange.inherited(),
-                upload == null ? null : new NestedCalls(null, upload)),
+                upload == null && guard == null ? null : new NestedCalls(null, upload, guard)),
             priority != null,
             flow,
             label,

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.ingress.auth;
 
 import java.util.List;
+import java.util.Set;
 
 /**
  * A pattern that selects the callers to which an access rule applies, such as {@code role:admin}.
@@ -29,23 +30,18 @@ record CallerPattern(Kind kind, String value) {
     };
   }
 
-  boolean matches(AuthenticatedCaller caller) {
+  /** Returns callers that a rule admits only if it admits every caller that this matches. */
+  List<AuthenticatedCaller> samples() {
+    // No rule can name this identity in practice.
+    String unnamed = "\0";
+    AuthenticatedCaller authenticated = new AuthenticatedCaller(unnamed, Set.of(), Set.of());
     return switch (kind) {
-      case ANYONE -> true;
-      case ANONYMOUS -> !caller.authenticated();
-      case AUTHENTICATED -> caller.authenticated();
-      case IDENTITY -> caller.authenticated() && caller.identity().equals(value);
-      case ROLE -> caller.roles().contains(value);
-      case SCOPE -> caller.scopes().contains(value);
+      case ANYONE -> List.of(AuthenticatedCaller.ANONYMOUS, authenticated);
+      case ANONYMOUS -> List.of(AuthenticatedCaller.ANONYMOUS);
+      case AUTHENTICATED -> List.of(authenticated);
+      case IDENTITY -> List.of(new AuthenticatedCaller(value, Set.of(), Set.of()));
+      case ROLE -> List.of(new AuthenticatedCaller(unnamed, Set.of(value), Set.of()));
+      case SCOPE -> List.of(new AuthenticatedCaller(unnamed, Set.of(), Set.of(value)));
     };
-  }
-
-  static boolean anyMatches(List<CallerPattern> patterns, AuthenticatedCaller caller) {
-    for (CallerPattern pattern : patterns) {
-      if (pattern.matches(caller)) {
-        return true;
-      }
-    }
-    return false;
   }
 }

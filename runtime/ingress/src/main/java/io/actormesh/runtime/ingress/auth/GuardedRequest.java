@@ -1,7 +1,11 @@
 package io.actormesh.runtime.ingress.auth;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.scaladsl.model.Uri;
 import org.jspecify.annotations.Nullable;
@@ -63,27 +67,21 @@ public record GuardedRequest(
         proxied);
   }
 
-  /**
-   * Describes any request to a contract's route. Rules for particular parameter values do not match
-   * it.
-   */
+  /** Describes the request to a built-in route without parameters. */
   public static GuardedRequest of(GuardedRoute route) {
-    return of(route, route.method(), route.template());
-  }
-
-  /** Describes a request to a contract's route, whose path is the expanded template. */
-  public static GuardedRequest of(GuardedRoute route, String method, String path) {
-    return new GuardedRequest(method, path, path, route.service(), route.operation(), route, null);
+    String path = route.template();
+    return new GuardedRequest(route.method(), path, path, "", "", route, null);
   }
 
   /**
    * Describes a request to an external service.
    *
    * @param target the path and query in the encoding that the service receives
+   * @param prefix the decoded path prefix that the proxy route matches
    */
   public static GuardedRequest proxied(
-      HttpRequest request, String target, String service, String operation) {
-    return of(request, service, operation, ProxiedPath.of(target));
+      HttpRequest request, String target, String prefix, String service, String operation) {
+    return of(request, service, operation, ProxiedPath.of(target, prefix));
   }
 
   static String normalize(String path) {
@@ -98,8 +96,27 @@ public record GuardedRequest(
     return "/" + String.join("/", segments);
   }
 
-  /** Returns this request with another interpretation of its path. */
-  GuardedRequest withPath(String other) {
-    return new GuardedRequest(method, other, other, service, operation, route, proxied);
+  /** Returns the paths that a route of this node may take the request's path for. */
+  List<String> ownSpellings() {
+    List<String> paths = new ArrayList<>(3);
+    paths.add(path);
+    if (!normalizedPath.equals(path)) {
+      paths.add(normalizedPath);
+    }
+    // A declared route /orders is not below /orders/*, whereas a server may treat it as that
+    // directory.
+    if ((route == null || route.template().contains("{*")) && !normalizedPath.equals("/")) {
+      paths.add(normalizedPath + '/');
+    }
+    return paths;
+  }
+
+  /** Returns the paths that a route of this node or an external service may derive. */
+  Set<String> spellings() {
+    Set<String> paths = new HashSet<>(ownSpellings());
+    if (proxied != null) {
+      paths.addAll(proxied.aliases());
+    }
+    return paths;
   }
 }

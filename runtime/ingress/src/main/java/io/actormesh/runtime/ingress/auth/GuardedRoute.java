@@ -16,4 +16,17 @@ public record GuardedRoute(String method, String template, String service, Strin
           ("GET HEAD POST PUT PATCH DELETE OPTIONS TRACE CONNECT QUERY PURGE BAN PROPFIND PROPPATCH"
                   + " MKCOL MKCALENDAR COPY MOVE LOCK UNLOCK REPORT SEARCH ACL LINK UNLINK")
               .split(" "));
+
+  /** Returns whether this is the route {@code POST /{service}/{operation}}. */
+  boolean isDefault() {
+    return method.equals("POST")
+        && template.length() == service.length() + operation.length() + 2
+        && template.startsWith(service, 1)
+        && template.charAt(service.length() + 1) == '/'
+        && template.endsWith(operation);
+  }
+
+  String label() {
+    return method + " " + template;
+  }
 }

@@ -1,5 +1,7 @@
 package io.actormesh.runtime.ingress.auth;
 
+import java.util.regex.Pattern;
+
 /**
  * A pattern for request paths, in which {@code *} matches any text and {@code {name}} matches
  * non-empty text without a slash. Clients choose the path, so matching does not backtrack: it takes
@@ -10,6 +12,27 @@ record PathGlob(String pattern) {
   private static final char END = 0;
   private static final char PARAMETER_START = 1;
   private static final char PARAMETER_REST = 2;
+
+  private static final Pattern PARAMETER = Pattern.compile("\\{[^}]*}");
+  private static final Pattern REST = Pattern.compile("/\\{\\*[^}]*}");
+
+  /**
+   * Returns a path that another glob matches only if it matches all paths of the given glob. Only a
+   * wildcard or a parameter matches a control character, and only a wildcard matches it together
+   * with a slash.
+   */
+  static String sample(String glob) {
+    return PARAMETER.matcher(glob).replaceAll("" + PARAMETER_START).replace("*", END + "/" + END);
+  }
+
+  /** Returns the text before the first wildcard or parameter of a glob. */
+  static String literalPrefix(String glob) {
+    int end = 0;
+    while (end < glob.length() && glob.charAt(end) != '*' && glob.charAt(end) != '{') {
+      end++;
+    }
+    return glob.substring(0, end);
+  }
 
   boolean matches(String path) {
     // ends[i] is true if the part of the pattern read so far matches the first i characters.
@@ -86,8 +109,12 @@ record PathGlob(String pattern) {
    * rest of a path with a wildcard. Marks the end.
    */
   private static String expand(String text) {
-    return text.replaceAll("/\\{\\*[^}]*}", "*")
-            .replaceAll("\\{[^}]*}", "" + PARAMETER_START + PARAMETER_REST)
+    if (text.indexOf('{') < 0) {
+      return text + END;
+    }
+    return PARAMETER
+            .matcher(REST.matcher(text).replaceAll("*"))
+            .replaceAll("" + PARAMETER_START + PARAMETER_REST)
         + END;
   }
 

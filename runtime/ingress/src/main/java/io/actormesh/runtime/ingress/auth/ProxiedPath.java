@@ -18,10 +18,12 @@ import java.util.regex.Pattern;
  *     {@code %2F} and backslashes as separators. An allow rule must match all of them
  * @param aliases the normalized, case-folded paths that a lenient server may also use. A deny rule
  *     applies if it matches any of them
- * @param ambiguous whether the path has too many variants to check. Every deny rule for a path then
- *     applies, and no allow rule for a path does
+ * @param ambiguous whether the path has too many variants to check. The request is then denied if
+ *     any rule restricts a path for its method
+ * @param prefix the decoded prefix that the proxy route matches
  */
-record ProxiedPath(Set<String> interpretations, Set<String> aliases, boolean ambiguous) {
+record ProxiedPath(
+    Set<String> interpretations, Set<String> aliases, boolean ambiguous, String prefix) {
 
   /** The maximum number of variants, which bounds the CPU time that a client can cause. */
   private static final int MAX_VARIANTS = 16;
@@ -34,7 +36,7 @@ record ProxiedPath(Set<String> interpretations, Set<String> aliases, boolean amb
    *
    * @param target the percent-encoded path and query, as they are forwarded
    */
-  static ProxiedPath of(String target) {
+  static ProxiedPath of(String target, String prefix) {
     int query = target.indexOf('?');
     Set<String> encoded = new LinkedHashSet<>();
     encoded.add(query < 0 ? target : target.substring(0, query));
@@ -51,7 +53,7 @@ record ProxiedPath(Set<String> interpretations, Set<String> aliases, boolean amb
     addVariants(paths, ProxiedPath::stripQuery);
     addVariants(paths, ProxiedPath::trimSegments);
     if (paths.size() > MAX_VARIANTS) {
-      return new ProxiedPath(Set.of(), Set.of(), true);
+      return new ProxiedPath(Set.of(), Set.of(), true, prefix);
     }
     Set<String> aliases = new LinkedHashSet<>();
     for (String path : paths) {
@@ -59,7 +61,7 @@ record ProxiedPath(Set<String> interpretations, Set<String> aliases, boolean amb
       aliases.add(normalized);
       aliases.add(normalized.equals("/") ? normalized : normalized + '/');
     }
-    return new ProxiedPath(interpretations, aliases, false);
+    return new ProxiedPath(interpretations, aliases, false, prefix);
   }
 
   /** Maps all characters that {@link String#equalsIgnoreCase} treats as equal to one of them. */

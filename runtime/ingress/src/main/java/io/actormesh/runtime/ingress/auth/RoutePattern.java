@@ -4,10 +4,9 @@ import io.actormesh.runtime.config.ProxyRouteSettings;
 import io.actormesh.runtime.config.RouteBackend;
 import io.actormesh.runtime.config.UrlPaths;
 import io.actormesh.runtime.policy.OperationNames;
-import java.util.Arrays;
 import java.util.Collection;
+import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * A pattern that selects the requests to which an access rule applies. It has the form {@code GET
@@ -16,13 +15,23 @@ import java.util.stream.Collectors;
  */
 final class RoutePattern {
 
+  private static final Pattern PARAMETER_NAME = Pattern.compile("\\{(\\*?)[^{}*/]*}");
+  private static final Set<String> EVERYTHING = Set.of("*", "/*", "*/*");
+
   private final String text;
   private final boolean byPath;
-  private final Pattern method;
-  private final Pattern target;
-  private final Pattern foldedTarget;
+  private final String method;
+
+  /** The path without the names of its parameters, or the operation. */
+  private final String target;
+
+  private final String foldedTarget;
   private final PathGlob path;
   private final PathGlob foldedPath;
+  private final boolean catchAll;
+
+  /** The text before the first wildcard or parameter, which rules out most routes cheaply. */
+  private final String prefix;
 
   /**
    * Whether the pattern quotes a declared template with its parameters. Among the routes of
@@ -37,15 +46,25 @@ final class RoutePattern {
     int operation = rest.indexOf('/') + 1;
     this.text = text;
     this.byPath = space >= 0 || rest.startsWith("/");
-    this.method = glob(space < 0 ? "*" : text.substring(0, space));
-    this.target = glob(rest);
+    this.method = space < 0 ? "*" : text.substring(0, space);
+    this.target = withoutNames(rest);
     this.foldedTarget =
-        glob(rest.substring(0, operation) + OperationNames.fold(rest.substring(operation)));
+        rest.substring(0, operation) + OperationNames.fold(rest.substring(operation));
     // Requests are matched by their decoded path. An escape must not become a wildcard.
     String decoded = UrlPaths.decode(rest, "/*{");
     this.path = new PathGlob(decoded);
     this.foldedPath = new PathGlob(ProxiedPath.foldCase(decoded));
-    this.namesTemplate = rest.contains("{") && routes.stream().anyMatch(this::matchesDeclaration);
+    this.catchAll = decoded.contains("*") && decoded.chars().allMatch(c -> c == '*' || c == '/');
+    this.prefix = PathGlob.literalPrefix(decoded);
+    this.namesTemplate =
+        byPath
+            && rest.contains("{")
+            && routes.stream()
+                .anyMatch(route -> matchesMethod(route.method()) && glob(rest, route.template()));
+  }
+
+  private static String withoutNames(String template) {
+    return template.contains("{") ? PARAMETER_NAME.matcher(template).replaceAll("{$1}") : template;
   }
 
   String text() {
@@ -56,54 +75,67 @@ final class RoutePattern {
     return byPath;
   }
 
-  /**
-   * Returns whether the pattern selects a request.
-   *
-   * @param allow whether the pattern belongs to an allow rule, for which normalization never grants
-   *     access
-   */
-  boolean matches(GuardedRequest request, boolean allow) {
-    if (!byPath) {
-      return matchesOperation(request.service(), request.operation(), request.proxied() != null);
-    }
-    GuardedRoute route = request.route();
-    if (route != null && (namesTemplate || matchesDeclaration(route))) {
-      return matchesDeclaration(route);
-    }
-    return matchesMethod(request.method())
-        && (allow ? path.matches(request.path()) : matchesAnyPath(request));
+  String method() {
+    return method;
   }
 
-  private boolean matchesAnyPath(GuardedRequest request) {
-    String normalized = request.normalizedPath();
+  /** Returns the decoded path, with its wildcards and parameters. */
+  String path() {
+    return path.pattern();
+  }
+
+  /** Returns a glob that matches the folded form of every path or operation that this matches. */
+  String indexKey() {
+    return byPath ? foldedPath.pattern() : OperationNames.fold(target);
+  }
+
+  /**
+   * Returns whether the pattern matches any interpretation of a request, which suffices to deny it.
+   * For a declared route, the caller must also check {@link #matchesDeclaration}.
+   */
+  boolean restricts(GuardedRequest request) {
     ProxiedPath proxied = request.proxied();
-    // A contract's route /orders is not below /orders/*, whereas a server may treat it as that
-    // directory.
-    boolean mayBeDirectory = request.route() == null || request.route().template().contains("{*");
-    return path.matches(request.path())
-        || path.matches(normalized)
-        || (mayBeDirectory && !normalized.equals("/") && path.matches(normalized + '/'))
-        || (proxied != null
-            && (proxied.ambiguous() || proxied.aliases().stream().anyMatch(foldedPath::matches)));
+    if (!byPath) {
+      return matchesOperation(request.service(), request.operation(), proxied != null);
+    }
+    if ((namesTemplate && request.route() != null) || !matchesMethod(request.method())) {
+      return false;
+    }
+    return request.ownSpellings().stream().anyMatch(path::matches)
+        || (proxied != null && proxied.aliases().stream().anyMatch(foldedPath::matches));
+  }
+
+  /** Returns whether a pattern that {@link #restricts} a request matches every interpretation. */
+  boolean grants(GuardedRequest request) {
+    ProxiedPath proxied = request.proxied();
+    return !byPath
+        || (path.matches(request.path())
+            && (proxied == null
+                || (!proxied.ambiguous()
+                    && proxied.interpretations().stream().allMatch(path::matches))));
   }
 
   /** Returns whether the method matches. GET routes serve HEAD requests, so GET covers HEAD. */
-  private boolean matchesMethod(String name) {
-    return method.matcher(name).matches()
-        || (name.equals("HEAD") && method.matcher("GET").matches());
+  boolean matchesMethod(String name) {
+    return glob(method, name) || (name.equals("HEAD") && glob(method, "GET"));
   }
 
-  private boolean matchesOperation(String service, String operation, boolean external) {
-    return target.matcher(service + "/" + operation).matches()
+  /** Returns whether an operation matches. That of an external service may have any spelling. */
+  boolean matchesOperation(String service, String operation, boolean external) {
+    return glob(target, service + "/" + operation)
         || (external
             && OperationNames.ofExternal(operation).stream()
-                .anyMatch(name -> foldedTarget.matcher(service + "/" + name).matches()));
+                .anyMatch(name -> glob(foldedTarget, service + "/" + name)));
   }
 
   /** Returns whether the pattern matches the template or the operation of a route as text. */
   boolean matchesDeclaration(GuardedRoute route) {
-    String name = byPath ? route.template() : route.service() + "/" + route.operation();
-    return matchesMethod(route.method()) && target.matcher(name).matches();
+    if (!byPath) {
+      return matchesOperation(route.service(), route.operation(), false);
+    }
+    return route.template().startsWith(prefix)
+        && matchesMethod(route.method())
+        && glob(target, target.contains("{") ? withoutNames(route.template()) : route.template());
   }
 
   /** Returns whether the pattern may select some requests to a route, but not all of them. */
@@ -117,15 +149,67 @@ final class RoutePattern {
   }
 
   private boolean overlapsOnly(GuardedRoute route) {
-    return byPath
-        && !matchesDeclaration(route)
+    if (!byPath) {
+      return false;
+    }
+    String template = route.template();
+    // The slash before a parameter for the rest of the path is optional.
+    int literal = template.contains("{") ? template.indexOf('{') - 1 : template.length();
+    return template.regionMatches(0, prefix, 0, Math.min(literal, prefix.length()))
         && matchesMethod(route.method().equals("GET") ? "HEAD" : route.method())
-        && path.overlaps(route.template());
+        && !matchesDeclaration(route)
+        && path.overlaps(template);
   }
 
   /** Returns whether the path or operation consists only of wildcards and slashes. */
   boolean isCatchAll() {
-    return path.pattern().chars().allMatch(c -> c == '*' || c == '/');
+    return catchAll;
+  }
+
+  /** Returns whether the pattern matches every request. */
+  boolean isUniversal() {
+    return catchAll && method.equals("*") && EVERYTHING.contains(target);
+  }
+
+  boolean hasWildcard() {
+    return target.contains("*");
+  }
+
+  /** Returns whether this pattern matches everything that another one does, on any node. */
+  boolean coversAsText(RoutePattern other) {
+    if (isUniversal() || other.isUniversal()) {
+      return isUniversal();
+    }
+    if (byPath != other.byPath || !matchesMethod(other.method)) {
+      return false;
+    }
+    if (!byPath) {
+      return glob(target, other.target);
+    }
+    String sample = PathGlob.sample(other.path());
+    // A restriction of /export/* also applies to /export.
+    return EVERYTHING.contains(target) || path.matches(sample) || path.matches(sample + "/");
+  }
+
+  /** Returns whether the pattern has the form {@code service/*}. */
+  boolean namesWholeService() {
+    return !byPath && (catchAll || target.endsWith("/*"));
+  }
+
+  /** Returns whether the path selects only a part of the paths below a prefix. */
+  boolean isBelow(String parent) {
+    return prefix.startsWith(parent + "/")
+        && (prefix.length() > parent.length() + 1 || !hasWildcard());
+  }
+
+  /** Returns whether the pattern matches all requests below a prefix. */
+  boolean coversPrefix(String parent) {
+    return method.equals("*") && path.matches(PathGlob.sample(parent + "/*"));
+  }
+
+  /** Returns whether this pattern can match {@code service/operation} or {@code service/*}. */
+  boolean mayMatchCall(String name) {
+    return !byPath && path.overlaps(name);
   }
 
   /** Returns whether this pattern can match a request to the application's Pekko HTTP routes. */
@@ -153,8 +237,25 @@ final class RoutePattern {
                         .anyMatch(name -> matchesOperation(service, name, true)));
   }
 
-  private static Pattern glob(String text) {
-    return Pattern.compile(
-        Arrays.stream(text.split("\\*", -1)).map(Pattern::quote).collect(Collectors.joining(".*")));
+  /** Returns whether a text matches a pattern whose only special character is {@code *}. */
+  private static boolean glob(String pattern, String text) {
+    int star = pattern.indexOf('*');
+    if (star < 0 || !text.regionMatches(0, pattern, 0, star)) {
+      return pattern.equals(text);
+    }
+    int position = star;
+    for (int next = pattern.indexOf('*', star + 1);
+        next >= 0;
+        next = pattern.indexOf('*', star + 1)) {
+      int found = text.indexOf(pattern.substring(star + 1, next), position);
+      if (found < 0) {
+        return false;
+      }
+      position = found + next - star - 1;
+      star = next;
+    }
+    int tail = pattern.length() - star - 1;
+    return text.length() - position >= tail
+        && text.regionMatches(text.length() - tail, pattern, star + 1, tail);
   }
 }

@@ -6,13 +6,12 @@ import io.actormesh.runtime.config.ProxyRouteSettings;
 import io.actormesh.runtime.remote.ClusterProtocol;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 
-/** Finds the access rules of the ingress that cover less than they appear to. */
+/** Finds the access rules of the ingress that cannot do what they say. */
 public final class RuleFindings {
 
   /** The routes that the ingress and its extensions serve in addition to those of the contracts. */
@@ -29,112 +28,155 @@ public final class RuleFindings {
           builtIn("POST", ClusterProtocol.CALL_PATH),
           builtIn("POST", ClusterProtocol.STREAM_PATH));
 
-  private final IngressSecurity settings;
-  private final Collection<GuardedRoute> routes;
-  private final List<RouteRule> rules;
-  private final boolean applicationRoutes;
-
   /**
-   * Creates the check.
+   * The destinations of a node's requests, other than its declared routes.
    *
    * @param applicationRoutes whether the node serves Pekko HTTP routes. Their paths are unknown, so
    *     any path pattern may match them
+   * @param callable the operations that plain handlers and Pekko HTTP routes can call, as {@code
+   *     service/operation}, or as {@code service/*} if the node does not know the contract
    */
-  public RuleFindings(
-      IngressSecurity settings, Collection<GuardedRoute> routes, boolean applicationRoutes) {
-    this.settings = settings;
-    this.routes = routes;
-    this.rules = RouteRule.compile(settings, routes);
-    this.applicationRoutes = applicationRoutes;
+  public record Destinations(
+      boolean applicationRoutes, List<ProxyRouteSettings> proxied, List<String> callable) {}
+
+  private final List<IngressSecurity.Rule> rules;
+  private final Collection<GuardedRoute> routes;
+  private final Destinations others;
+  private final RuleBook book;
+  private final List<Finding> findings = new ArrayList<>();
+
+  /** A declared route for each pattern that can match one. */
+  private final Map<PatternRules, RouteRules> matchedRoutes = new HashMap<>();
+
+  private RuleFindings(
+      IngressSecurity settings,
+      Map<GuardedRoute, List<PathParameter>> routes,
+      Destinations others) {
+    this.rules = settings.access().rules();
+    this.routes = routes.keySet();
+    this.others = others;
+    this.book = new RuleBook(rules, routes);
+    for (GuardedRoute route : this.routes) {
+      RouteRules resolved = book.ofRoute(route);
+      resolved.fixed.forEach(group -> matchedRoutes.putIfAbsent(group, resolved));
+      for (PatternRules group : resolved.conditional) {
+        matchedRoutes.merge(group, resolved, (first, next) -> first.isComparable() ? next : first);
+      }
+    }
   }
 
   private static GuardedRoute builtIn(String method, String template) {
     return new GuardedRoute(method, template, "", "");
   }
 
-  /** Returns an error for each pattern that can match no request, which is probably a typo. */
-  public List<Finding> errors(List<ProxyRouteSettings> proxied) {
-    List<Finding> findings = new ArrayList<>();
-    for (RouteRule rule : rules) {
-      for (RoutePattern pattern : rule.patterns()) {
-        boolean mayMatch =
-            (applicationRoutes && pattern.mayMatchRequests())
-                || proxied.stream().anyMatch(pattern::mayMatch)
-                || Stream.concat(routes.stream(), BUILT_IN.stream())
-                    .anyMatch(
-                        route ->
-                            pattern.matchesDeclaration(route) || pattern.dependsOnRequest(route));
-        if (!mayMatch) {
-          findings.add(
-              Finding.error(
-                  rule.key(),
-                  "",
-                  "'" + pattern.text() + "' matches no route that this node exposes",
-                  "Use the method and path of a route, or the form service/operation"));
-        }
+  /** Returns the errors in the rules for a node with the given routes. */
+  public static List<Finding> check(
+      IngressSecurity settings,
+      Map<GuardedRoute, List<PathParameter>> routes,
+      Destinations others) {
+    RuleFindings check = new RuleFindings(settings, routes, others);
+    for (int position = 0; position < check.rules.size(); position++) {
+      check.checkRule(position);
+    }
+    return check.findings;
+  }
+
+  private void checkRule(int position) {
+    IngressSecurity.Rule rule = rules.get(position);
+    for (String text : rule.routes()) {
+      PatternRules group = book.ofPattern(text);
+      if (!matchedRoutes.containsKey(group) && !mayMatchOthers(group.pattern)) {
+        add(
+            rule,
+            "'" + text + "' matches no route that this node exposes",
+            "Use the method and path of a route, or the form service/operation. If only a handler calls the service, add an entry for it to actormesh.services");
+        continue;
+      }
+      checkComparable(rule, group);
+      if (!rule.allow()) {
+        checkSeparateRoutes(rule, group.pattern);
+        checkShadowed(position, group);
       }
     }
-    return findings;
+  }
+
+  private boolean mayMatchOthers(RoutePattern pattern) {
+    return (others.applicationRoutes() && pattern.mayMatchRequests())
+        || others.proxied().stream().anyMatch(pattern::mayMatch)
+        || others.callable().stream().anyMatch(pattern::mayMatchCall)
+        || BUILT_IN.stream()
+            .anyMatch(
+                route -> pattern.matchesDeclaration(route) || pattern.dependsOnRequest(route));
+  }
+
+  private void checkComparable(IngressSecurity.Rule rule, PatternRules group) {
+    RouteRules route = matchedRoutes.get(group);
+    if (route != null && !route.isComparable() && !route.fixed.contains(group)) {
+      add(
+          rule,
+          "'%s' selects values of a parameter of %s, but a parameter's type has no text form"
+              .formatted(group.pattern.text(), route.route.label()),
+          "Add a @JsonValue method to the type, or name the whole route in the rule");
+    }
+  }
+
+  /** Rejects a template that appears to cover a separate route about which no rule decides. */
+  private void checkSeparateRoutes(IngressSecurity.Rule rule, RoutePattern pattern) {
+    for (GuardedRoute route : routes) {
+      if (pattern.skips(route)
+          && book.ofRoute(route).fixed.stream().allMatch(other -> other.pattern.isCatchAll())) {
+        add(
+            rule,
+            "'%s' does not cover the separate route %s".formatted(pattern.text(), route.label()),
+            "Add '%s' to this rule to deny it, or to an allow rule to keep it open"
+                .formatted(route.label()));
+      }
+    }
+  }
+
+  /** Rejects a deny rule for callers whom an earlier rule admits to all of its routes. */
+  private void checkShadowed(int position, PatternRules denied) {
+    RoutePattern pattern = denied.pattern;
+    Set<PatternRules> wider = book.around(pattern);
+    RouteRules route = matchedRoutes.get(denied);
+    if (route != null) {
+      wider.addAll(route.fixed);
+    }
+    wider.removeIf(
+        other ->
+            other.allowed.isEmpty()
+                || !(other.pattern.coversAsText(pattern)
+                    || book.coverage.includesRoutes(other.pattern, pattern)));
+    MatchedRules earlier =
+        new MatchedRules(
+            List.copyOf(wider), other -> shadows(other.pattern, pattern), book.coverage);
+    IngressSecurity.Rule rule = rules.get(position);
+    for (String caller : rule.callers()) {
+      int grant =
+          CallerPattern.of(caller).samples().stream()
+              .mapToInt(sample -> earlier.firstGrant(sample, any -> true))
+              .max()
+              .orElseThrow();
+      if (grant < position) {
+        add(
+            rule,
+            "the rule can never deny %s access to '%s', because the earlier rule %s allows it"
+                .formatted(caller, pattern.text(), rules.get(grant).path()),
+            "Move the deny rule before the allow rule. The first rule that matches decides");
+      }
+    }
   }
 
   /**
-   * Returns a sentence for each way in which a request is exempt from a rule or from the default.
-   *
-   * @param exported the services that other clusters can call
-   * @param external the names of the external services
-   * @param guarded tests whether a service has deny rules of its own, which cover all its callers
+   * Returns whether a pattern that includes the declared routes of a denied one also includes its
+   * other requests. An operation has entrances without a path, and a wildcard may match undeclared
+   * paths.
    */
-  public List<String> exemptions(
-      Set<String> exported, Set<String> external, Predicate<String> guarded) {
-    List<RoutePattern> denied =
-        rules.stream()
-            .filter(rule -> !rule.allow())
-            .flatMap(rule -> rule.patterns().stream())
-            .toList();
-    Set<String> sentences = new LinkedHashSet<>();
-    if (denied.stream().anyMatch(RoutePattern::isCatchAll)) {
-      sentences.add(
-          "An ingress rule that denies all routes does not cover gRPC health checks or calls from"
-              + " other clusters. To deny them, name their paths in a rule.");
-    } else if (!settings.access().allowed()) {
-      sentences.add(
-          "ingress.access.default does not cover the API descriptions, gRPC health checks or calls"
-              + " from other clusters. To deny them, name their paths in a rule.");
-    }
-    for (RoutePattern pattern : denied) {
-      String service = pattern.text().split("/", 2)[0];
-      if (applicationRoutes && external.contains(service) && !guarded.test(service)) {
-        sentences.add(uncoveredCalls(service));
-      }
-      for (GuardedRoute route : routes) {
-        if (pattern.skips(route)
-            && denied.stream().noneMatch(other -> other.matchesDeclaration(route))) {
-          sentences.add(
-              "The ingress rule for '"
-                  + pattern.text()
-                  + "' does not cover the separate route "
-                  + route.method()
-                  + " "
-                  + route.template()
-                  + ". To deny that route, add it to the rule.");
-        } else if (!pattern.byPath()
-            && !pattern.isCatchAll()
-            && pattern.matchesDeclaration(route)
-            && !guarded.test(route.service())
-            && (applicationRoutes || exported.contains(route.service()))) {
-          sentences.add(uncoveredCalls(route.service()));
-        }
-      }
-    }
-    return List.copyOf(sentences);
+  private static boolean shadows(RoutePattern allowed, RoutePattern denied) {
+    return allowed.coversAsText(denied) || (denied.byPath() && !denied.hasWildcard());
   }
 
-  private static String uncoveredCalls(String service) {
-    return "The ingress rules for "
-        + service
-        + " do not cover calls from Pekko HTTP routes, other clusters or the clients of plain handlers. To deny those calls, use"
-        + " services."
-        + service
-        + ".access.rules.";
+  private void add(IngressSecurity.Rule rule, String problem, String fix) {
+    findings.add(Finding.error(rule.path(), "", problem, fix));
   }
 }

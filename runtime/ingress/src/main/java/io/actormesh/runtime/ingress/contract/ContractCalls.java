@@ -3,15 +3,10 @@ package io.actormesh.runtime.ingress.contract;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.client.CallOptions;
 import io.actormesh.runtime.contract.Operation;
-import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.ExposedRoutes;
-import io.actormesh.runtime.ingress.connection.ClientAddresses;
-import io.actormesh.runtime.ingress.problem.InvalidRequestException;
-import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.problem.Responses;
 import io.actormesh.runtime.ingress.request.CallHeaderParser;
 import io.actormesh.runtime.ingress.request.ClientByteLimit;
-import io.actormesh.runtime.ingress.request.Cors;
 import io.actormesh.runtime.ingress.request.HttpSession;
 import io.actormesh.runtime.ingress.request.IngressContext;
 import io.actormesh.runtime.ingress.request.IngressSettings;
@@ -27,20 +22,14 @@ import io.actormesh.runtime.stream.RequestStreams;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.regex.Pattern;
-import org.apache.pekko.http.javadsl.model.HttpHeader;
-import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.jspecify.annotations.Nullable;
 
 /** Decodes the message of a request to a contract's route, and calls the service. Thread-safe. */
 final class ContractCalls {
-
-  private static final Pattern JSON_TYPE = Pattern.compile("(?i)application/[\\w.+-]*json");
-  private static final String BEARER = "Bearer ";
 
   private final IngressContext context;
   private final IngressWiring wiring;
@@ -51,8 +40,6 @@ final class ContractCalls {
   private final RequestMessages messages;
   private final FormRequests forms;
   private final StreamRequestHandler streams;
-  private final Cors cors;
-  private final ClientAddresses proxies;
 
   ContractCalls(IngressContext context, ExposedRoutes routes, RequestMessages messages) {
     this.context = context;
@@ -64,8 +51,6 @@ final class ContractCalls {
     this.messages = messages;
     this.forms = new FormRequests(context, messages);
     IngressSettings settings = context.settings();
-    this.cors = new Cors(settings.security().cors());
-    this.proxies = new ClientAddresses(settings.security().trustedProxies());
     var responses =
         new StreamResponses(
             context.system(), messages, completion, settings.stream(), wiring.ticker());
@@ -84,13 +69,6 @@ final class ContractCalls {
     RequestedOptions requested =
         new RequestedOptions(
             headerParser.deadline(head.deadline()), headerParser.priority(head.priority()));
-    if (messages.limits(route).checksOrigin()
-        && request.method() == HttpMethods.POST
-        && request.entity().isKnownEmpty()
-        && !needsPreflight(exchange)) {
-      // An empty body needs no JSON media type, so browsers send it without a preflight request.
-      cors.requireAllowedOrigin(request, proxies);
-    }
     context.idempotencyKeys.apply(exchange, route);
     ClientByteLimit.check(
         exchange, route.contract().name(), requested.priority(), wiring.gateway());
@@ -143,18 +121,6 @@ final class ContractCalls {
               return send(exchange, route, parameters, requested, body);
             })
         .handle((reply, failure) -> completion.finish(exchange, reply, failure));
-  }
-
-  /**
-   * Returns whether a request has a JSON media type or a bearer token, which a browser sends to
-   * another site only after a preflight request. It adds Basic credentials without one.
-   */
-  private static boolean needsPreflight(RequestExchange exchange) {
-    String type = exchange.client().contentType();
-    String credentials =
-        exchange.request.getHeader("authorization").map(HttpHeader::value).orElse("");
-    return (type != null && JSON_TYPE.matcher(type).lookingAt())
-        || credentials.regionMatches(true, 0, BEARER, 0, BEARER.length());
   }
 
   /** Declares to the call path that the ingress times the client of the message's stream. */
@@ -215,46 +181,19 @@ final class ContractCalls {
             ? null
             : exchange.remainingTime(requested.deadline(), wiring.ticker().nowNanos());
     CallOptions options = options(exchange, requested, deadline);
-    Optional<HttpHeader> explainHeader = exchange.request.getHeader(RequestHead.EXPLAIN);
-    return explainHeader.isPresent()
-        ? explain(exchange, route, message, options, explainHeader.get().value())
-        : wiring.gateway().call(route.contract(), route.operation(), message, options);
+    if (exchange.request.getHeader(RequestHead.EXPLAIN).isPresent()) {
+      // The handler has authorized the header. A request with it must never make the call.
+      exchange.responseFactory = Responses::explanation;
+      return CompletableFuture.completedFuture(
+          wiring.gateway().explain(route.contract(), route.operation(), message, options));
+    }
+    return context.call(
+        exchange, route.guarded(), route.contract(), route.operation(), message, options);
   }
 
   private CallOptions options(
       RequestExchange exchange, RequestedOptions requested, @Nullable Duration deadline) {
     return exchange.callOptions(
         deadline, requested.priority(), context.caller, wiring.baggage().get());
-  }
-
-  /**
-   * Returns an explanation of how the call would be routed, if the client has admin credentials.
-   * This method must never make the call.
-   */
-  private <C> CompletionStage<Object> explain(
-      RequestExchange exchange,
-      Route<C> route,
-      C message,
-      CallOptions options,
-      String credentials) {
-    return wiring
-        .explainAuthorizer()
-        .apply(credentials)
-        .thenApply(
-            authorized -> {
-              if (!authorized) {
-                throw new InvalidRequestException(
-                    ProblemDetails.of(
-                            FailureCode.FORBIDDEN,
-                            "Explaining a request requires an admin token. Send the header "
-                                + RequestHead.EXPLAIN
-                                + ": Bearer <token>.")
-                        .withFix("Send a valid admin token in the header, or remove the header."));
-              }
-              exchange.responseFactory = Responses::explanation;
-              return wiring
-                  .gateway()
-                  .explain(route.contract(), route.operation(), message, options);
-            });
   }
 }

@@ -2,7 +2,6 @@ package io.actormesh.runtime.ingress.contract;
 
 import io.actormesh.runtime.ingress.ExposedRoutes;
 import io.actormesh.runtime.ingress.auth.AccessRules;
-import io.actormesh.runtime.ingress.auth.GuardedRequest;
 import io.actormesh.runtime.ingress.auth.RouteAccess;
 import io.actormesh.runtime.ingress.request.IngressContext;
 import io.actormesh.runtime.ingress.request.IngressRoute;
@@ -12,7 +11,6 @@ import io.actormesh.runtime.ingress.route.ErrorCase;
 import io.actormesh.runtime.ingress.route.Route;
 import io.actormesh.runtime.ingress.route.RouteMatch;
 import io.actormesh.runtime.ingress.route.RouteMethod;
-import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -28,19 +26,12 @@ public final class ContractRoutes {
   private final ContractCalls calls;
   private final ReplyResponses replies;
 
-  /** The rules of the routes whose requests all have the same rules. */
-  private final IdentityHashMap<Route<?>, RouteAccess> fixedAccess = new IdentityHashMap<>();
-
   public ContractRoutes(IngressContext context, ExposedRoutes routes) {
     IngressSettings settings = context.settings();
     var messages = new RequestMessages(settings, context.wiring().gateway().validator());
     this.routes = routes;
     this.calls = new ContractCalls(context, routes, messages);
     this.replies = new ReplyResponses(messages, settings.security().limits().response());
-    AccessRules rules = context.accessRules();
-    routes.all().stream()
-        .filter(route -> !rules.dependOnRequest(route.guarded()))
-        .forEach(route -> fixedAccess.put(route, rules.of(GuardedRequest.of(route.guarded()))));
   }
 
   /**
@@ -77,13 +68,9 @@ public final class ContractRoutes {
 
     @Override
     public RouteAccess access(AccessRules rules, HttpRequest request) {
-      RouteAccess fixed = fixedAccess.get(route);
-      if (fixed != null) {
-        return fixed;
-      }
+
       String method = request.method() == HttpMethods.HEAD ? "HEAD" : route.method().name();
-      return rules.of(
-          GuardedRequest.of(route.guarded(), method, route.template().expand(match.values())));
+      return rules.of(route.guarded(), method, match.values());
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.actormesh.runtime.ingress.proxy;
 
 import io.actormesh.runtime.config.HeaderFilter;
 import io.actormesh.runtime.config.RouteBackend;
+import io.actormesh.runtime.config.UrlPaths;
 import io.actormesh.runtime.ingress.auth.AccessRules;
 import io.actormesh.runtime.ingress.auth.GuardedRequest;
 import io.actormesh.runtime.ingress.auth.RouteAccess;
@@ -58,7 +59,13 @@ abstract class RuleRoute implements AttachedRoute {
 
   @Override
   public final RouteAccess access(AccessRules rules, HttpRequest request) {
-    return rules.of(GuardedRequest.proxied(request, target, service(), operation()));
+    return rules.of(
+        GuardedRequest.proxied(
+            request,
+            target,
+            UrlPaths.decode(rule.settings.match().path(), "/"),
+            service(),
+            operation()));
   }
 
   @Override

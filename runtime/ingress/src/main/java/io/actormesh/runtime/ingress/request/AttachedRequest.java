@@ -7,11 +7,7 @@ import io.actormesh.runtime.client.CallOptions;
 import io.actormesh.runtime.client.CallReport;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
-import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.grpc.GrpcStatus;
-import io.actormesh.runtime.ingress.auth.AuthenticatedCaller;
-import io.actormesh.runtime.ingress.auth.CredentialRejection;
-import io.actormesh.runtime.ingress.auth.GuardedRequest;
 import io.actormesh.runtime.ingress.connection.RequestClient;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
@@ -22,7 +18,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.jspecify.annotations.Nullable;
@@ -113,24 +108,6 @@ public final class AttachedRequest {
     }
   }
 
-  /**
-   * Applies the access rules of an equivalent request, which is known only from the decoded
-   * message.
-   *
-   * @throws InvalidRequestException if they deny the client
-   */
-  public void authorizeAs(GuardedRequest equivalent) {
-    AuthenticatedCaller caller =
-        exchange.caller == null ? AuthenticatedCaller.ANONYMOUS : exchange.caller;
-    if (!context.accessRules().of(equivalent).allows(caller)) {
-      context.wiring().observer().onRejected(CredentialRejection.FORBIDDEN.label());
-      throw new InvalidRequestException(
-          ProblemDetails.of(FailureCode.FORBIDDEN, CredentialRejection.FORBIDDEN.message()));
-    }
-    exchange.equivalents =
-        Stream.concat(exchange.equivalents.stream(), Stream.of(equivalent)).toList();
-  }
-
   /** Sets the entity key of the call. */
   public void setEntityKey(String key) {
     exchange.entityKey = key;
@@ -184,7 +161,7 @@ public final class AttachedRequest {
       ServiceContract<C> contract, Operation<C> operation, C message) {
     boolean upload = operation.streamsArgument() && !operation.streamsReply();
     CallOptions options = upload ? callOptions().withDeadline(uploadDeadline()) : callOptions();
-    return context.wiring().gateway().call(contract, operation, message, options);
+    return context.call(exchange, null, contract, operation, message, options);
   }
 
   private Duration uploadDeadline() {

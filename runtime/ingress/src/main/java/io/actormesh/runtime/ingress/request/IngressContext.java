@@ -1,11 +1,22 @@
 package io.actormesh.runtime.ingress.request;
 
+import org.apache.pekko.http.javadsl.model.HttpMethods;
+import io.actormesh.runtime.call.CallGuard;
 import io.actormesh.runtime.call.MeshCaller;
+import io.actormesh.runtime.client.CallOptions;
+import io.actormesh.runtime.contract.Operation;
+import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.ExposedService;
 import io.actormesh.runtime.ingress.auth.AccessRules;
+import io.actormesh.runtime.ingress.auth.AuthenticatedCaller;
+import io.actormesh.runtime.ingress.auth.CredentialRejection;
+import io.actormesh.runtime.ingress.auth.GuardedCall;
 import io.actormesh.runtime.ingress.auth.GuardedRoute;
 import io.actormesh.runtime.ingress.form.FormReader;
 import io.actormesh.runtime.ingress.form.Spool;
+import io.actormesh.runtime.ingress.problem.InvalidRequestException;
+import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.throttle.share.SharedLimit;
 import java.util.Collection;
 import java.util.HashMap;
@@ -17,6 +28,7 @@ import java.util.function.BooleanSupplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.stream.SystemMaterializer;
+import org.jspecify.annotations.Nullable;
 
 /** The parts of an ingress that its {@linkplain IngressExtension extensions} use. */
 public final class IngressContext {
@@ -52,8 +64,7 @@ public final class IngressContext {
     this.settings = settings;
     this.wiring = wiring;
     this.services = List.copyOf(services);
-    this.accessRules =
-        new AccessRules(settings.security(), ExposedService.guardedRoutes(services, handlers));
+    this.accessRules = new AccessRules(settings.security(), GuardedRoutes.of(services, handlers));
     this.completion = completion;
     this.bodies = bodies;
     this.forms =
@@ -101,6 +112,52 @@ public final class IngressContext {
 
   public AccessRules accessRules() {
     return accessRules;
+  }
+
+  /**
+   * Calls an operation for a client, if the access rules of all its routes permit the message.
+   * Every route that calls a contract for a client must use this method.
+   *
+   * @param route the route that the request has matched, or null if it uses another protocol
+   * @throws InvalidRequestException if the rules deny the call
+   */
+  public <C> CompletionStage<Object> call(
+      RequestExchange exchange,
+      @Nullable GuardedRoute route,
+      ServiceContract<C> contract,
+      Operation<C> operation,
+      C message,
+      CallOptions options) {
+    var call =
+        new GuardedCall(contract.name(), operation.name(), route, exchange.request.method() == HttpMethods.HEAD, message, options.entityKey());
+    if (!accessRules.isEmpty() && !accessRules.of(call).allows(exchange.effectiveCaller())) {
+      wiring.observer().onRejected(CredentialRejection.FORBIDDEN.label());
+      throw new InvalidRequestException(
+          ProblemDetails.of(FailureCode.FORBIDDEN, CredentialRejection.FORBIDDEN.message()));
+    }
+    if (operation.streamsReply() || operation.streamsArgument()) {
+      exchange.streamCall = call;
+    }
+    return wiring.gateway().call(contract, operation, message, options);
+  }
+
+  /**
+   * Returns the guard for the calls that the application binds to a request, or null if there are
+   * no access rules.
+   */
+  public @Nullable CallGuard guard(RequestExchange exchange) {
+    if (accessRules.isEmpty()) {
+      return null;
+    }
+    AuthenticatedCaller caller = exchange.effectiveCaller();
+    return (service, operation, external, message, entityKey) -> {
+      var call = new GuardedCall(service, operation, null, false, message, entityKey);
+      if (!accessRules.restrictHandler(call, external, caller)) {
+        return null;
+      }
+      wiring.observer().onRejected(CredentialRejection.FORBIDDEN.label());
+      return "The ingress's access rules deny this operation to the client of the request. Allow the client in actormesh.ingress.access.rules, or make the call with asService().";
+    };
   }
 
   /**

@@ -19,7 +19,7 @@ import io.actormesh.runtime.failure.Phase;
 import io.actormesh.runtime.failure.Started;
 import io.actormesh.runtime.grpc.GrpcStatus;
 import io.actormesh.runtime.ingress.auth.AuthenticatedCaller;
-import io.actormesh.runtime.ingress.auth.GuardedRequest;
+import io.actormesh.runtime.ingress.auth.GuardedCall;
 import io.actormesh.runtime.ingress.connection.ClientAddresses;
 import io.actormesh.runtime.ingress.connection.RequestClient;
 import io.actormesh.runtime.ingress.connection.RequestSource;
@@ -146,8 +146,8 @@ public final class RequestExchange implements Claimant {
   /** Whether the application's authenticator has identified the caller. */
   public boolean identifiedByApplication;
 
-  /** The equivalent requests whose access rules have also been applied to this request. */
-  public List<GuardedRequest> equivalents = List.of();
+  /** The call of a stream, on whose message the access rules may depend, or null. */
+  public volatile @Nullable GuardedCall streamCall;
 
   /**
    * A response that replaces the error response, such as an error event for an {@code EventSource},

@@ -2,7 +2,6 @@ package io.actormesh.runtime.ingress.server;
 
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.IngressSecurity;
-import io.actormesh.runtime.config.ProxyRouteSettings;
 import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.http.IngressTls;
 import io.actormesh.runtime.ingress.ExposedService;
@@ -14,6 +13,7 @@ import io.actormesh.runtime.ingress.auth.RuleFindings;
 import io.actormesh.runtime.ingress.connection.ConnectionAdmission;
 import io.actormesh.runtime.ingress.http.HttpServer;
 import io.actormesh.runtime.ingress.http.HttpServerContext;
+import io.actormesh.runtime.ingress.request.GuardedRoutes;
 import io.actormesh.runtime.ingress.request.IngressExtension;
 import io.actormesh.runtime.ingress.request.IngressSettings;
 import io.actormesh.runtime.ingress.request.IngressWiring;
@@ -181,13 +181,9 @@ public final class Ingress {
       IngressSecurity security,
       Collection<? extends ExposedService<?>> services,
       List<GuardedRoute> handlers,
-      boolean applicationRoutes,
-      List<ProxyRouteSettings> proxied) {
+      RuleFindings.Destinations others) {
     List<Finding> findings = new ArrayList<>(Authenticator.check(security.auth()));
-    findings.addAll(
-        new RuleFindings(
-                security, ExposedService.guardedRoutes(services, handlers), applicationRoutes)
-            .errors(proxied));
+    findings.addAll(RuleFindings.check(security, GuardedRoutes.of(services, handlers), others));
     return findings;
   }
 

@@ -7,6 +7,7 @@ import io.actormesh.runtime.ingress.auth.AuthenticatedCaller;
 import io.actormesh.runtime.ingress.auth.AuthenticationResult;
 import io.actormesh.runtime.ingress.auth.Authenticator;
 import io.actormesh.runtime.ingress.auth.CredentialRejection;
+import io.actormesh.runtime.ingress.auth.GuardedCall;
 import io.actormesh.runtime.ingress.auth.RequestCredentials;
 import io.actormesh.runtime.ingress.auth.RouteAccess;
 import io.actormesh.runtime.ingress.observe.IngressObserver;
@@ -167,8 +168,8 @@ final class RequestAuthorizer {
       return Optional.of(problem(rejected.reason())).filter(problem -> problem.status() < 500);
     }
     AuthenticatedCaller caller = callerOf(exchange, (AuthenticationResult.Identified) result);
-    if (!applicable.allows(caller)
-        || !exchange.equivalents.stream().allMatch(other -> rules.of(other).allows(caller))) {
+    GuardedCall call = exchange.streamCall;
+    if (!applicable.allows(caller) || (call != null && !rules.of(call).allows(caller))) {
       return Optional.of(
           problem(isMissing(caller) ? CredentialRejection.MISSING : CredentialRejection.FORBIDDEN));
     }

@@ -210,7 +210,7 @@ final class RouteTable {
     boolean served = Stream.of(matchers).anyMatch(RouteMatcher::servesGrpcContracts);
     String fix =
         served || !exposesContracts
-            ? "This node exposes no such service or operation."
+            ? "This node exposes no such service or operation. A service that declares routes has gRPC methods only if it calls withDefaultRoutes() or withGrpcMethods()."
             : "To serve exposed contracts over gRPC, add the module actormesh-grpc to the node's"
                 + " dependencies.";
     return new InvalidRequestException(

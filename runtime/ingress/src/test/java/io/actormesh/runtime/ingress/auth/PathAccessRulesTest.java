@@ -6,7 +6,7 @@ import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.IngressSecurity;
 import io.actormesh.runtime.ingress.IngressFixture;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.junit.jupiter.api.Test;
@@ -16,10 +16,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests how access rules match the paths of requests. */
 class PathAccessRulesTest {
 
-  private static final List<GuardedRoute> USERS =
-      List.of(
-          new GuardedRoute("GET", "/users/{id}", "users", "get"),
-          new GuardedRoute("GET", "/users/me", "users", "me"));
+  private static final Map<GuardedRoute, List<PathParameter>> USERS =
+      Map.of(
+          new GuardedRoute("GET", "/users/{id}", "users", "get"), List.of(),
+          new GuardedRoute("GET", "/users/me", "users", "me"), List.of());
 
   @ParameterizedTest
   @CsvSource({
@@ -116,8 +116,10 @@ class PathAccessRulesTest {
   }
 
   private static List<Finding> errors(String pattern, boolean applicationRoutes) {
-    return new RuleFindings(security("allow", "deny", pattern), USERS, applicationRoutes)
-        .errors(List.of());
+    return RuleFindings.check(
+        security("allow", "deny", pattern),
+        USERS,
+        new RuleFindings.Destinations(applicationRoutes, List.of(), List.of()));
   }
 
   @ParameterizedTest
@@ -136,23 +138,8 @@ class PathAccessRulesTest {
     assertThat(errors(pattern, false).isEmpty()).isEqualTo(accepted);
   }
 
-  @Test
-  void declaredTemplateSelectsOnlyItsOwnRoute() {
-    AccessRules allow = new AccessRules(security("deny", "allow", "/users/{id}"), USERS);
-
-    assertThat(USERS)
-        .map(route -> allow.of(GuardedRequest.of(route)).allows(AuthenticatedCaller.ANONYMOUS))
-        .containsExactly(true, false);
-    assertThat(
-            new RuleFindings(security("allow", "deny", "/users/{id}"), USERS, false)
-                .exemptions(Set.of(), Set.of(), service -> false))
-        .singleElement()
-        .asString()
-        .contains("GET /users/me");
-  }
-
   private static AccessRules rules(String byDefault, String action, String pattern) {
-    return new AccessRules(security(byDefault, action, pattern), List.of());
+    return new AccessRules(security(byDefault, action, pattern), Map.of());
   }
 
   private static IngressSecurity security(String byDefault, String action, String pattern) {
@@ -164,13 +151,13 @@ class PathAccessRulesTest {
 
   private static boolean allowsProxied(AccessRules rules, String target) {
     return rules
-        .of(GuardedRequest.proxied(HttpRequest.create(target), target, "billing", "GET"))
-        .allows(AuthenticatedCaller.ANONYMOUS);
+        .of(GuardedRequest.proxied(HttpRequest.create(target), target, "", "billing", "GET"))
+        .allows(AuthenticatedCaller.ADMITTED_ANONYMOUS);
   }
 
   private static boolean allows(AccessRules rules, String method, String path) {
     HttpRequest request =
         HttpRequest.create(path).withMethod(HttpMethods.lookup(method).orElseThrow());
-    return rules.of(GuardedRequest.of(request)).allows(AuthenticatedCaller.ANONYMOUS);
+    return rules.of(GuardedRequest.of(request)).allows(AuthenticatedCaller.ADMITTED_ANONYMOUS);
   }
 }
