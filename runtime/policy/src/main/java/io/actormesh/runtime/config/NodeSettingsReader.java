@@ -284,7 +284,7 @@ final class NodeSettingsReader {
   /** Returns the first address of this node or of a seed node that is not a loopback address. */
   private static Optional<String> remoteAddress(String host, NodeSettings.Cluster cluster) {
     return Stream.concat(Stream.of(host), cluster.seeds().stream().map(HostPort::host))
-        .filter(address -> !HostNames.isLoopback(address))
+        .filter(address -> !HostNames.isLoopback(address) && !HostNames.isWildcard(address))
         .findFirst();
   }
 

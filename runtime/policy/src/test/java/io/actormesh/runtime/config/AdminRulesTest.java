@@ -70,9 +70,10 @@ class AdminRulesTest {
 
   @Test
   void devBindsToLoopbackByDefault() {
-    assertThat(settings("cluster.host = 10.0.0.1").admin().bindHost()).isEqualTo("127.0.0.1");
-    assertThat(settings("cluster.host = 10.0.0.1, admin.bind-host = 0.0.0.0").admin().bindHost())
-        .isEqualTo("0.0.0.0");
+    String node = "cluster { host = 10.0.0.1, encrypted-network = on }\n";
+
+    assertThat(settings(node).admin().bindHost()).isEqualTo("127.0.0.1");
+    assertThat(settings(node + FILES + TOKEN + "admin.bind-host = 0.0.0.0").admin().bindHost()).isEqualTo("0.0.0.0");
   }
 
   @Test

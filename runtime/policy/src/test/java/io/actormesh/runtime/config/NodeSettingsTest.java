@@ -25,7 +25,9 @@ class NodeSettingsTest {
    * A setting that binds the admin port to loopback, so that the prod profile requires no admin TLS
    * or token.
    */
-  private static final String LOOPBACK_ADMIN = "admin.bind-host = 127.0.0.1";
+  private static final String ENCRYPTED = "cluster.encrypted-network = on\n";
+
+  private static final String LOOPBACK_ADMIN = ENCRYPTED + "admin.bind-host = 127.0.0.1";
 
   @Test
   void defaultsDescribeCompleteNodeOnLoopback() {
@@ -56,7 +58,7 @@ class NodeSettingsTest {
   void prodStoresPoliciesByDefaultIfNodeIdentityIsStable() {
     String prod =
         "profile = prod, discovery.seeds = [\"10.0.0.2:1\"], admin.bind-host = localhost,"
-            + " cluster { name = shop, host = 10.0.0.1";
+            + " cluster { encrypted-network = on, name = shop, host = 10.0.0.1";
     assertThat(load(prod + "}, node.name = \"a/b\"", Map.of()).policies().directory())
         .contains(Path.of("actormesh-policies/shop/a_b"));
     assertThat(load(prod + ", port = 7355 }", Map.of()).policies().directory())
@@ -75,6 +77,7 @@ class NodeSettingsTest {
             Map.ofEntries(
                 Map.entry("MESH_NODE", "ann"),
                 Map.entry("MESH_HOST", "10.0.0.1"),
+                Map.entry("MESH_ENCRYPTED_NETWORK", "on"),
                 Map.entry("MESH_PORT", "1"),
                 Map.entry("MESH_LINK_PORT", "2"),
                 Map.entry("MESH_HTTP_PORT", "3"),
@@ -141,14 +144,14 @@ class NodeSettingsTest {
             "MESH_PORT", "7400",
             "MESH_SEEDS", "127.0.0.1:7400,127.0.0.1:7401,10.0.0.1:7400");
 
-    assertThat(load("", environment).cluster().seeds())
+    assertThat(load(ENCRYPTED, environment).cluster().seeds())
         .extracting(HostPort::toString)
         .containsExactly("localhost:7400", "127.0.0.1:7401", "10.0.0.1:7400");
   }
 
   @Test
   void rejectsHostNamesWithUnderscore() {
-    assertThat(findings("", Map.of("MESH_HOST", "app_two", "MESH_SEEDS", "app_one:7355")))
+    assertThat(findings(ENCRYPTED, Map.of("MESH_HOST", "app_two", "MESH_SEEDS", "app_one:7355")))
         .extracting(Finding::path, Finding::problem)
         .containsExactly(
             tuple(

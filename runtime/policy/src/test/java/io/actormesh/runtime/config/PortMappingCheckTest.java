@@ -23,7 +23,7 @@ class PortMappingCheckTest {
   @ValueSource(
       strings = {
         "cluster.bind-port = 17355",
-        "cluster { host = 203.0.113.7, bind-host = 0.0.0.0 }"
+        "cluster { host = 203.0.113.7, bind-host = 0.0.0.0, encrypted-network = on }"
       })
   void reportsRandomLinkPortBehindNat(String mapping) {
     assertThat(check(mapping).orElseThrow().fix()).contains("MESH_LINK_PORT");

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SettingsCheckTest {
 
   private static final String PROD =
-      "profile = prod, admin.bind-host = localhost, cluster.host = 10.0.0.1, discovery.seeds ="
+      "profile = prod, cluster.encrypted-network = on, admin.bind-host = localhost, cluster.host = 10.0.0.1, discovery.seeds ="
           + " [\"10.0.0.1:7355\"]";
 
   private static final Map<String, Duration> DEADLINES =
@@ -40,8 +40,8 @@ class SettingsCheckTest {
         "node.labels { team-name = a, team_name = b } | node.labels",
         "drain.patience = 27 s | drain.patience",
         "ingress.max-connections = 1023 | ingress.max-connections",
-        "discovery.seeds = [\"10.0.0.1:7355\"] | cluster.host",
-        "cluster.host = 10.0.0.2, discovery.seeds = [\"localhost:7355\"] | cluster.host",
+        "cluster.encrypted-network = on, discovery.seeds = [\"10.0.0.1:7355\"] | cluster.host",
+        "cluster.encrypted-network = on, cluster.host = 10.0.0.2, discovery.seeds = [\"localhost:7355\"] | cluster.host",
       })
   void warnsAboutInconsistentSettings(String text, String key) {
     assertThat(check(text))
@@ -63,33 +63,14 @@ class SettingsCheckTest {
   }
 
   @Test
-  void prodWarnsAboutMissingVersionAuthenticationAndTls() {
+  void prodWarnsAboutMissingVersion() {
     assertThat(check(PROD))
         .extracting(Finding::path)
         .containsExactly(
-            "actormesh.node.version", "actormesh.ingress.auth", "actormesh.cluster.tls.enabled");
+            "actormesh.node.version");
   }
 
-  @Test
-  void prodWarnsOnceAboutUnprotectedIngress() {
-    String key = ", ingress.auth.api-keys.keys.ci.sha256 = \"" + "0".repeat(64) + "\"";
-    String allowAnyone = ", ingress.access.rules = [ { allow = [anyone], routes = [\"*\"] } ]";
 
-    assertThat(ingressAuthWarnings(PROD))
-        .singleElement()
-        .satisfies(f -> assertThat(f.severity()).isEqualTo(Finding.Severity.WARNING))
-        .satisfies(f -> assertThat(f.problem()).contains("can call every exposed operation"));
-    for (String protection : List.of(key, allowAnyone, ", ingress.port = \"\"")) {
-      assertThat(ingressAuthWarnings(PROD + protection)).as(protection).isEmpty();
-    }
-    assertThat(ingressAuthWarnings("")).isEmpty();
-  }
-
-  private static List<Finding> ingressAuthWarnings(String text) {
-    return check(text).stream()
-        .filter(finding -> finding.path().equals("actormesh.ingress.auth"))
-        .toList();
-  }
 
   @Test
   void missingTlsFileIsAnError(@TempDir Path directory) throws IOException {

@@ -118,6 +118,7 @@ final class ReplacementScenarios {
    * Restarts the database of a lone node, and then replaces that node with the previous release.
    */
   void loneNode(String[] release) throws IOException {
+    mesh.useCleartext();
     List<Node> nodes = found(1);
     Node lone = nodes.get(0);
 

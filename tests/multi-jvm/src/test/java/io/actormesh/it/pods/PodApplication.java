@@ -1,5 +1,6 @@
 package io.actormesh.it.pods;
 
+import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.Placement;
@@ -36,6 +37,9 @@ public final class PodApplication {
 
   public static void main(String[] args) {
     MeshNode.builder()
+        .config(
+            ConfigFactory.parseString(
+                "actormesh.ingress.access.rules = [{ allow = [anyone], routes = [\"*\"] }]"))
         .host(ECHO, PodApplication::echo)
         .expose(ECHO, http -> http.get("/echo/{text}", Repeat.class))
         .host(CLOCK, Placement.single(), PodApplication::clock)
