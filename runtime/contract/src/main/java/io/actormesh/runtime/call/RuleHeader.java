@@ -14,7 +14,13 @@ import org.jetbrains.annotations.ApiStatus;
 public record RuleHeader(String value, boolean digest) {
 
   private static final Set<String> CREDENTIALS =
-      Set.of("authorization", "proxy-authorization", "cookie", "x-api-key", "x-mesh-explain");
+      Set.of(
+          "authorization",
+          "proxy-authorization",
+          "cookie",
+          "x-api-key",
+          "x-mesh-explain",
+          "mesh-fault-authorization");
 
   /** Returns whether the header with the given lowercase name is known to contain credentials. */
   public static boolean isCredential(String name) {

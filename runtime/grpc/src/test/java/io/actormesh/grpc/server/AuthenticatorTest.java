@@ -224,9 +224,9 @@ class AuthenticatorTest {
   }
 
   @Test
-  void cookieOfACrossSiteWriteIsIgnored(MeshCluster mesh) {
+  void crossSiteWriteWithACookieIsRejected(MeshCluster mesh) {
     assertThat(ask(mesh, "Cookie", "ann", "Origin", "https://other.example").statusCode())
-        .isEqualTo(401);
+        .isEqualTo(403);
     assertThat(ask(mesh, "Cookie", "ann", "Origin", mesh.uri("").toString()).statusCode())
         .isEqualTo(200);
   }

@@ -77,10 +77,11 @@ class IngressApiKeysTest {
           .atMost(Duration.ofSeconds(20))
           .until(() -> greet(ingress, "X-API-Key", "k1").statusCode() == 200);
       assertThat(greet(ingress, "X-API-Key", "k2").statusCode()).isEqualTo(200);
-      // An invalid file leaves the previous keys in effect.
-      replace(file, "nonsense\n");
+      replace(file, "nonsense\nci " + hash("k1"));
       await().atMost(Duration.ofSeconds(20)).until(() -> !ingress.ingress.warnings().isEmpty());
       assertThat(greet(ingress, "X-API-Key", "k1").statusCode()).isEqualTo(200);
+      await().until(() -> greet(ingress, "X-API-Key", "k2").statusCode() == 401);
+
       replace(file, "ops " + hash("k2") + "\n");
       await()
           .atMost(Duration.ofSeconds(20))

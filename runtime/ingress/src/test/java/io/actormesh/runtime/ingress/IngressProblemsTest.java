@@ -46,15 +46,19 @@ class IngressProblemsTest {
   }
 
   @Test
-  void explainRequiresAdminTokenAndDoesNotCallService() throws Exception {
+  void explainThroughAProxyRequiresAdminTokenAndDoesNotCallService() throws Exception {
     String ann = "{\"name\":\"Ann\"}";
     HttpResponse<String> rejected =
-        ingress.send(ingress.post("/shop/greet", ann).header("X-Mesh-Explain", "1"));
+        ingress.send(
+            ingress.post("/shop/greet", ann).headers("Via", "1.1 proxy", "X-Mesh-Explain", "1"));
     assertThat(rejected.statusCode()).isEqualTo(403);
     assertThat(rejected.body()).contains("MESH-FORBIDDEN", "X-Mesh-Explain: Bearer <token>");
 
     HttpResponse<String> explained =
-        ingress.send(ingress.post("/shop/greet", ann).header("X-Mesh-Explain", "Bearer admin"));
+        ingress.send(
+            ingress
+                .post("/shop/greet", ann)
+                .headers("Via", "1.1 proxy", "X-Mesh-Explain", "Bearer admin"));
     assertThat(explained.statusCode()).isEqualTo(200);
     assertThat(explained.body()).contains("picked", "a/0");
     assertThat(ingress.gateway.messages).isEmpty();

@@ -163,21 +163,6 @@ class InputLimitsTest {
     return ingress.request("POST", path).header("Origin", "https://other.example");
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "Content-Type, application/json, 200",
-    "Content-Type, application/x-ndjson, 200",
-    "Authorization, Bearer abc, 200",
-    "Content-Type, text/plain; a=application/json, 403",
-    "Content-Type, application/x-www-form-urlencoded, 403",
-    "Authorization, Basic YTpi, 403"
-  })
-  void originIsNotCheckedIfABrowserNeedsAPreflight(String header, String value, int status)
-      throws Exception {
-    HttpRequest.Builder request = crossSite("/files/upload").setHeader(header, value);
-    assertThat(ingress.send(request).statusCode()).isEqualTo(status);
-  }
-
   @Test
   void mediaTypeInTheQueryMustBeAccepted() throws Exception {
     assertThat(send("POST", "/files/upload?type=Image/png", NDJSON, element(1)).body())

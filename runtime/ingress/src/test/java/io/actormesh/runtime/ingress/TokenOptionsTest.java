@@ -118,7 +118,7 @@ class TokenOptionsTest {
   }
 
   @Test
-  void secretFileIsRotatedAndSurvivesAFailedReload() throws Exception {
+  void secretIsRevokedAsSoonAsItsFileLacksIt() throws Exception {
     String first = "1".repeat(32);
     String second = "2".repeat(32);
     Path file = Files.writeString(folder.resolve("secrets"), first);
@@ -128,7 +128,7 @@ class TokenOptionsTest {
                 "auth { api-keys.keys.a.sha256 = \""
                     + first
                     + second
-                    + "\", api-keys.reload = 100 ms, jwt.secret-file = \""
+                    + "\", api-keys.reload = 100 ms, jwt.audience = [shop-api], jwt.secret-file = \""
                     + file
                     + "\" }"))) {
       ingress.gateway.replyWith(new Shop.Order(1, List.of()));
@@ -136,13 +136,13 @@ class TokenOptionsTest {
 
       Files.writeString(file, first + "\r\n" + second);
       await().until(() -> status(ingress, second) == 200);
-      Files.writeString(file, "short");
-      await().until(() -> ingress.ingress.warnings().toString().contains("secrets:1"));
-      assertThat(status(ingress, first)).isEqualTo(200);
-
-      Files.writeString(file, "#" + first + "\n" + second);
+      Files.writeString(file, "short\n#" + first + "\n" + second);
       await().until(() -> status(ingress, first) == 401);
+      assertThat(ingress.ingress.warnings().toString()).contains("secrets:1");
       assertThat(status(ingress, second)).isEqualTo(200);
+
+      Files.delete(file);
+      await().until(() -> status(ingress, second) == 401);
     }
   }
 

@@ -25,7 +25,8 @@ class TokenTypesTest {
       authenticator("allow-id-tokens = on, allow-bound-tokens = on");
 
   private static Authenticator authenticator(String options) {
-    String settings = "auth.jwt { secret = \"%s\", %s }".formatted(SECRET, options);
+    String settings =
+        "auth.jwt { secret = \"%s\", audience = [shop-api], %s }".formatted(SECRET, options);
     return Authenticator.open(
         IngressFixture.withConfig(settings).security().auth(),
         InstantSource.system(),
@@ -94,7 +95,8 @@ class TokenTypesTest {
     Authenticator restricted =
         Authenticator.open(
             IngressFixture.withConfig(
-                    "auth.jwt { secret = \"%s\", algorithms = [HS256] }".formatted(SECRET))
+                    "auth.jwt { secret = \"%s\", audience = [shop-api], algorithms = [HS256] }"
+                        .formatted(SECRET))
                 .security()
                 .auth(),
             InstantSource.system(),

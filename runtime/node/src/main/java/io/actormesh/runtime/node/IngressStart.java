@@ -106,7 +106,11 @@ final class IngressStart {
     // A new instance remembers no tokens, which would be stale because nothing refreshes it.
     return (header, write) ->
         CompletableFuture.supplyAsync(
-            () -> write ? false : AdminStart.access(settings).hasReadToken(header), executor);
+            () ->
+                write
+                    ? AdminStart.access(settings).hasWriteToken(header)
+                    : AdminStart.access(settings).hasReadToken(header),
+            executor);
   }
 
   /**

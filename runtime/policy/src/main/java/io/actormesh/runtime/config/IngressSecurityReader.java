@@ -81,16 +81,6 @@ final class IngressSecurityReader {
     return new IngressSecurityReader(ingress, environment, secured, config).security();
   }
 
-  static IngressSecurity read(
-      StrictConfig ingress, Map<String, String> environment, boolean secured, boolean application) {
-    return read(
-        ingress,
-        environment,
-        secured,
-        com.typesafe.config.ConfigFactory.parseMap(
-            application ? Map.of(IngressSecurity.Auth.APPLICATION_MARKER, true) : Map.of()));
-  }
-
   private IngressSecurity security() {
     List<String> proxies = ingress.stringList("trusted-proxies", NETWORK);
     return new IngressSecurity(

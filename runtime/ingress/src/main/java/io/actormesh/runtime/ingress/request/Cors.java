@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.actormesh.runtime.config.IngressSecurity;
 import io.actormesh.runtime.failure.FailureCode;
-import io.actormesh.runtime.ingress.connection.ClientAddresses;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import java.util.List;
@@ -120,8 +119,6 @@ public final class Cors {
       exchange.request = request.removeHeader("cookie");
     }
   }
-
-  public void requireAllowedOrigin(HttpRequest request, ClientAddresses proxies) {}
 
   private static String advice(String origin, boolean knownCrossOrigin) {
     if (origin.equals("null")) {

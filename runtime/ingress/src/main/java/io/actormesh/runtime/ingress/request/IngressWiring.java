@@ -48,8 +48,4 @@ public record IngressWiring(
     @Nullable RequestRecords records,
     @Nullable Function<HttpHeaders, CompletionStage<Optional<HttpCaller>>> authenticator,
     @Nullable Function<HttpFailure, HttpResponse> errors,
-    ApiDeclarations declarations) {
-  public Function<String, CompletionStage<Boolean>> explainAuthorizer() {
-    return any -> java.util.concurrent.CompletableFuture.completedFuture(true);
-  }
-}
+    ApiDeclarations declarations) {}

@@ -13,7 +13,13 @@ final class HeaderNames {
 
   /** The request headers that the ingress consumes, at least in one version of HTTP. */
   private static final Set<String> CONSUMED =
-      Set.of("content-length", "content-type", "host", "transfer-encoding", "x-mesh-explain");
+      Set.of(
+          "content-length",
+          "content-type",
+          "host",
+          "transfer-encoding",
+          "x-mesh-explain",
+          "mesh-fault-authorization");
 
   /** The response headers that the ingress sets, or that describe the connection. */
   private static final Set<String> RESERVED =
