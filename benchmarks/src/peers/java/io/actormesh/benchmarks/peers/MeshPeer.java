@@ -23,7 +23,7 @@ import java.util.function.IntFunction;
  * The Actormesh contender, with all features that are enabled by default.
  *
  * @param inline whether the caller handles replies on its event loop, as the other contenders do
- * @param tls whether the calls use mutual TLS 1.3
+ * @param tls whether the nodes have a secret, so that the calls use mutual TLS 1.3
  */
 record MeshPeer(boolean inline, boolean tls) implements Peer.Transport {
 
@@ -81,12 +81,6 @@ record MeshPeer(boolean inline, boolean tls) implements Peer.Transport {
   }
 
   static Config mutualTls() {
-    return ConfigFactory.parseMap(
-            Map.of(
-                "enabled", true,
-                "key-file", PeerCertificate.key().getPath(),
-                "certificate-file", PeerCertificate.certificate().getPath(),
-                "authority-file", PeerCertificate.certificate().getPath()))
-        .atPath("actormesh.cluster.tls");
+    return ConfigFactory.parseMap(Map.of("actormesh.cluster.secret", "0123456789abcdef".repeat(4)));
   }
 }

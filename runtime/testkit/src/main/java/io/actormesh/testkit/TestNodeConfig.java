@@ -26,6 +26,8 @@ final class TestNodeConfig {
           port = 0
           bind-host = ""
           bind-port = ""
+          secret = none
+          secret-file = none
           profile = fast
           arbiter = none
           split-brain.stable-after = 1 s

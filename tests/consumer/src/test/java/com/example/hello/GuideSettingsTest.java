@@ -17,23 +17,20 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Verifies that the guide's configuration causes no warning, except for cluster TLS. */
+/** Verifies that the guide's configuration causes no warning. */
 @Tag("extended")
 class GuideSettingsTest {
 
   @Test
-  void productionSettingsWarnOnlyAboutClusterTls(@TempDir Path folder) throws IOException {
+  void productionSettingsCauseNoWarning(@TempDir Path folder) throws IOException {
     Path keys = Files.writeString(folder.resolve("api-keys"), "frontend " + "0".repeat(64));
-    Path tokens = Files.writeString(folder.resolve("tokens"), "admin write " + "t".repeat(48));
+    Path secret = Files.writeString(folder.resolve("secret"), "0123456789abcdef".repeat(4));
     Config options =
         ConfigFactory.parseMap(
             Map.of(
                 "actormesh.node.version",
                 "1.0-SNAPSHOT",
-                "actormesh.admin.tls",
-                "off",
-                "actormesh.admin.token-file",
-                tokens.toString(),
+                
                 "actormesh.ingress.auth.api-keys.file",
                 keys.toString()));
 
@@ -43,14 +40,14 @@ class GuideSettingsTest {
             .environment(
                 Map.of(
                     "MESH_PROFILE", "prod",
-                    "MESH_NODE", "a",
+                    "MESH_NODE", "a", "MESH_SECRET_FILE", secret.toString(),
                     "MESH_HOST", "10.0.0.6",
                     "MESH_LINK_PORT", "7356",
                     "MESH_ARBITER", "postgresql",
                     "MESH_STATE_URL", "jdbc:postgresql://db:5432/hello"))
             .validate();
 
-    assertThat(warnings).extracting(Finding::path).containsExactly("actormesh.cluster.tls.enabled");
+    assertThat(warnings).isEmpty();
   }
 
   /** The node denies calls by default, as in production, so that it reports any exemption. */

@@ -45,6 +45,7 @@ class LauncherSuiteTest {
       actormesh {
         warm-up = 0 s
         admin.bind-host = 127.0.0.1
+        cluster.encrypted-network = on
         policies.directory = ""
         ingress.auth.api-keys.keys { bob.environment = BOB_KEY, mallory.environment = MALLORY_KEY }
         services.default.access.default = allow

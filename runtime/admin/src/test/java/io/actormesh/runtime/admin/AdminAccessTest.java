@@ -144,12 +144,12 @@ class AdminAccessTest {
         "//bob write fedcba9876543210",
         "bob write ${TOKEN_OF_THE_USER_BOB}"
       })
-  void malformedLineIsReportedByNumberAndKeepsTheLastValidTokens(String line) throws IOException {
+  void malformedLineIsReportedByNumberAndKeepsTheRemainingTokens(String line) throws IOException {
     Path file = Files.writeString(folder.resolve("tokens"), TOKEN);
     AdminAccess access =
         AdminAccess.of(Optional.empty(), Optional.of(file), Optional.empty(), false, true);
     access.refresh();
-    Files.writeString(file, "# The tokens\n" + line);
+    Files.writeString(file, "# The tokens\n" + line + "\n" + TOKEN);
 
     assertThat(rejection(access, requestWithHeader("Authorization", "Bearer " + TOKEN))).isEmpty();
     assertThat(access.warnings())

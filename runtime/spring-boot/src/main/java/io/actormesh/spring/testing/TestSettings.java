@@ -35,6 +35,7 @@ record TestSettings(boolean keepPorts, ClassLoader loader) {
         profile = dev
         warm-up = ""
         cluster { host = "127.0.0.1", bind-host = "", arbiter = none }
+        cluster { secret = none, secret-file = none }
         ingress.bind-host = ""
         admin.bind-host = ""
         discovery { method = self, seeds = [], forms-new = on }
