@@ -1,5 +1,6 @@
 package io.actormesh.runtime.admin;
 
+import org.apache.pekko.http.javadsl.model.HttpEntities;
 import io.actormesh.membership.cluster.ClusterHttpRoutes;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -95,7 +96,11 @@ final class AdminGuard {
                 1, tick -> CompletableFuture.supplyAsync(() -> hasRole(request, role), executor))
             .takeWhile(allowed -> allowed)
             .mapConcat(allowed -> List.<ByteString>of());
-    return response.transformEntityDataBytes(Flow.of(ByteString.class).merge(untilRevoked, true));
+    // Transforming the entity instead would wait for its trailers, and so for the stream's own end.
+    return response.withEntity(
+        HttpEntities.createChunked(
+            response.entity().getContentType(),
+            response.entity().getDataBytes().merge(untilRevoked, true)));
   }
 
   private boolean hasRole(HttpRequest request, AdminRole role) {
