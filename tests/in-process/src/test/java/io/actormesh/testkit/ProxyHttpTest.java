@@ -53,6 +53,7 @@ class ProxyHttpTest {
         proxy = [
           { prefix = "/billing", service = billing, strip-prefix = on }
           { prefix = "/billing/v2/", service = billing, preserve-host = on }
+          { prefix = "/own-cors", service = billing, cors.origins = [] }
           { prefix = "/flaky", service = flaky }
           { prefix = "/slow", service = slow }
           { prefix = "/limited", service = limited }
@@ -60,8 +61,11 @@ class ProxyHttpTest {
           { prefix = "/mirrored", service = mirrored }
           { prefix = "/down", service = down }
         ]
-        auth { required = off, api-keys.keys.ci.environment = CI_KEY }
-        access.rules = [{ deny = [anonymous], routes = ["/billing/admin/*", "billing/DELETE"] }]
+        auth.api-keys.keys.ci.environment = CI_KEY
+        access.rules = [
+          { deny = [anonymous], routes = ["/billing/admin/*", "billing/DELETE"] }
+          { allow = [anyone], routes = ["/billing/*"] }
+        ]
         access-log.enabled = on
         body-timeout = 2 s
         stream.write-timeout = 2 s
@@ -166,7 +170,18 @@ class ProxyHttpTest {
             "traceparent=00-0af7651916cd43dd8448eb211c80319c-");
     assertThat(send("GET /billing/a", "X-API-Key: secret", "Mesh-Identity: forged"))
         .containsPattern("mesh-identity=\\S*ci\n")
+        .contains("Cache-Control: private\r\n")
         .doesNotContain("forged", "secret");
+  }
+
+  @Test
+  void writeFromAnotherOriginIsForwardedOnlyIfTheRouteLeavesTheCheckToItsService()
+      throws Exception {
+    String[] headers = {"Origin: https://other.test", "Content-Length: 0"};
+    assertThat(send("POST /billing/a", headers))
+        .startsWith("HTTP/1.1 403")
+        .contains("cors.origins = []");
+    assertThat(send("POST /own-cors/a", headers)).startsWith("HTTP/1.1 200");
   }
 
   @Test

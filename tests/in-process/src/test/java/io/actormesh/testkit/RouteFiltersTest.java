@@ -25,7 +25,9 @@ class RouteFiltersTest {
 
   @BeforeAll
   static void start() throws IOException {
-    gateway = new RouteFixture("actormesh.ingress.trusted-proxies = [127.0.0.1]");
+    gateway =
+        new RouteFixture(
+            "actormesh.ingress { trusted-proxies = [127.0.0.1], access.rules = [{ allow = [anyone], routes = [\"*\"] }] }");
   }
 
   @AfterAll

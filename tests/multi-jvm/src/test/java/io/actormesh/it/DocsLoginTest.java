@@ -42,6 +42,7 @@ class DocsLoginTest {
   private static final Map<String, String> AUTHORIZATION = new ConcurrentHashMap<>();
   private static final Map<String, String> TOKEN_REQUEST = new ConcurrentHashMap<>();
 
+  private static String accessToken;
   private static HttpServer issuer;
   private static Browser browser;
   private static MeshNode node;
@@ -80,6 +81,7 @@ class DocsLoginTest {
                 .expirationTime(Date.from(Instant.now().plusSeconds(3600)))
                 .build());
     token.sign(new MACSigner(SECRET));
+    accessToken = token.serialize();
     String discovery =
         "{'issuer':'@','authorization_endpoint':'@/authorize','token_endpoint':'@/token'}";
     issuer.createContext(
@@ -100,7 +102,7 @@ class DocsLoginTest {
         exchange -> {
           String form = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
           TOKEN_REQUEST.putAll(Query.create(form).toMap());
-          respond(exchange, "{'access_token':'" + token.serialize() + "'}");
+          respond(exchange, "{'access_token':'" + accessToken + "'}");
         });
     issuer.start();
   }
@@ -149,7 +151,21 @@ class DocsLoginTest {
             "code_challenge",
             Base64URL.encode(MessageDigest.getInstance("SHA-256").digest(verifier)).toString());
     assertThat(TOKEN_REQUEST).containsEntry("code", "c1").containsEntry("redirect_uri", docs());
-    assertThat(browser.errors()).isEmpty();
+    // The page learns from a 401 that the API description needs credentials.
+    assertThat(browser.errors()).allMatch(error -> error.contains("401"));
+  }
+
+  @Test
+  void enteredCredentialsLoadTheDescriptionAndAuthorizeRequests() {
+    try (Page page = browser.window(1280, ColorScheme.LIGHT)) {
+      page.navigate(docs() + "#exhibits_count");
+      page.locator("#credential").fill("Bearer " + accessToken);
+      page.locator("#credential").press("Enter");
+
+      Locator count = page.locator("#exhibits_count");
+      count.locator("button[type=submit]").click();
+      assertThat(count.locator(".status")).containsText("200 OK");
+    }
   }
 
   @Test

@@ -184,6 +184,7 @@ class ProxiesTest {
                   cluster { name = alone-%s, host = "127.0.0.1", port = 0 }
                   link.port = 0
                   ingress { port = 0, trusted-proxies = [127.0.0.1] }
+                  ingress.access.rules = [{ allow = [anyone], routes = ["*"] }]
                   ingress.access-log.enabled = on
                   admin.port = 0
                   drain.quiet-period = 2 s

@@ -140,7 +140,10 @@ class ApiDocumentRoutesTest {
 
   @Test
   void documentDescribesConfiguredSecurityScheme() throws Exception {
-    String keys = "auth { required = on, api-keys.keys.ann.sha256 = \"" + "0".repeat(64) + "\" }";
+    String keys =
+        "auth { required = on, api-keys.keys.ann.sha256 = \""
+            + "0".repeat(64)
+            + "\" }, access.rules = [{ allow = [anyone], routes = [\"/openapi.json\"] }]";
     try (IngressFixture other = new IngressFixture(IngressFixture.withConfig(keys))) {
       JsonNode document =
           new ObjectMapper().readTree(other.send(other.request("GET", "/openapi.json")).body());

@@ -160,7 +160,9 @@ class ClientQuirksTest {
             HexFormat.of().parseHex("0d0a0d0a000d0a515549540a2111000ccb0071070a00000112670050"),
             StandardCharsets.ISO_8859_1);
     try (IngressFixture behindProxy =
-        new IngressFixture(IngressFixture.withConfig("trusted-proxies = [127.0.0.1]"))) {
+        new IngressFixture(
+            IngressFixture.withConfig(
+                "trusted-proxies = [127.0.0.1], access.rules = [{ allow = [anyone], routes = [\"*\"] }]"))) {
       behindProxy.gateway.replyWith(new Shop.Order(1, List.of()));
       // A TCP proxy forwards the client's X-Forwarded-For header unchanged, so the ingress must
       // ignore it.

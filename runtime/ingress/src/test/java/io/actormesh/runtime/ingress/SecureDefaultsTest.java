@@ -33,7 +33,7 @@ class SecureDefaultsTest {
 
   @BeforeAll
   static void start() throws Exception {
-    ingress = open("auth { api-keys.keys.ann.environment = KEY, jwt.secret = \"" + SECRET + "\" }");
+    ingress = open("auth { api-keys.keys.ci.environment = KEY, jwt.secret = \"" + SECRET + "\" }");
   }
 
   @AfterAll
@@ -61,7 +61,7 @@ class SecureDefaultsTest {
                         () -> complete("shared"))));
     var opened =
         new IngressFixture(
-            IngressFixture.withConfig(hocon, Map.of("KEY", "ann-key")),
+            IngressFixture.withConfig(hocon, Map.of("KEY", "ci-key")),
             Shop.EXPOSED,
             null,
             List.of(routes));
@@ -81,7 +81,7 @@ class SecureDefaultsTest {
   void onlyALocalClientNeedsNoCredentials(String route) throws Exception {
     assertThat(send(ingress, route).statusCode()).isEqualTo(200);
     assertThat(send(ingress, route, "X-Forwarded-For", "127.0.0.1").statusCode()).isEqualTo(401);
-    assertThat(send(ingress, route, "Via", "1.1 proxy", "X-API-Key", "ann-key").statusCode())
+    assertThat(send(ingress, route, "Via", "1.1 proxy", "X-API-Key", "ci-key").statusCode())
         .isEqualTo(200);
   }
 
@@ -102,7 +102,7 @@ class SecureDefaultsTest {
   })
   void authenticatedResponseIsPrivateUnlessItsRouteDecides(String route, String expected)
       throws Exception {
-    assertThat(send(ingress, route, "X-API-Key", "ann-key").headers().allValues("Cache-Control"))
+    assertThat(send(ingress, route, "X-API-Key", "ci-key").headers().allValues("Cache-Control"))
         .containsExactly(expected);
     assertThat(send(ingress, route).headers().allValues("Cache-Control").toString())
         .doesNotContain("private");
@@ -111,7 +111,7 @@ class SecureDefaultsTest {
   @ParameterizedTest
   @ValueSource(strings = {"X-Forwarded-For", "X-Real-IP", "Remote-Address"})
   void clientCannotChooseItsAddress(String header) throws Exception {
-    assertThat(send(ingress, "GET /ip", header, "6.6.6.6", "X-API-Key", "ann-key").body())
+    assertThat(send(ingress, "GET /ip", header, "6.6.6.6", "X-API-Key", "ci-key").body())
         .isEqualTo("127.0.0.1");
   }
 

@@ -41,7 +41,8 @@ class SharedClientWarningTest {
 
   @Test
   void doesNotWarnForClientsOfTrustedProxy() throws Exception {
-    rejectTwoClients("trusted-proxies = [127.0.0.1]");
+    rejectTwoClients(
+        "trusted-proxies = [127.0.0.1], access.rules = [{ allow = [anyone], routes = [\"*\"] }]");
     assertThat(log.messages()).isEmpty();
   }
 }

@@ -334,7 +334,8 @@ class SecurityTest {
   @Test
   void rolesOfTheIngressApplyToMethodSecurity() {
     assertThat(post("/vault/open", "{}", "X-API-Key", "secret").statusCode()).isEqualTo(200);
-    assertThat(post("/vault/open", "{}", "X-Forwarded-User", "alice").statusCode()).isEqualTo(403);
+    assertThat(post("/vault/open", "{}", "Mesh-Identity", "alice").statusCode()).isEqualTo(403);
+    assertThat(post("/vault/open", "{}", "X-Forwarded-User", "alice").statusCode()).isEqualTo(401);
   }
 
   @Test
