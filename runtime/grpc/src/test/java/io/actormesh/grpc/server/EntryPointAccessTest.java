@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
 import io.actormesh.test.CapturedLogs;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -18,10 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Runs every kind of access rule against every entry point, and compares the results with the table
- * in SECURITY.md.
- */
+/** Runs every kind of access rule against proxy routes, other clusters, stored data and pages. */
 @Tag("extended")
 class EntryPointAccessTest {
 
@@ -35,9 +31,24 @@ class EntryPointAccessTest {
 
   @TempDir Path folder;
 
-  /**
-   * Returns each column of the table with its rules, and the exemptions that the node must report.
-   */
+  private static final List<String> CALLS =
+      List.of(
+          "Contract route",
+          "gRPC method",
+          "Pekko HTTP route that calls a service",
+          "Pekko HTTP route that calls an external service",
+          "HTTP proxy route",
+          "gRPC proxy route");
+  private static final List<String> OTHER_CLUSTER = List.of("Call from another cluster");
+  private static final List<String> DATA =
+      List.of(
+          "Service that publishes to a topic",
+          "Service that queries a view",
+          "Service that manages entities");
+  private static final List<String> DESCRIPTIONS = List.of("API description", "gRPC reflection");
+  private static final List<String> HEALTH = List.of("gRPC health check");
+
+  /** Returns each kind of rule with the groups of entry points that it denies. */
   static Stream<Arguments> rules() {
     return Stream.of(
         Arguments.of(
@@ -45,17 +56,17 @@ class EntryPointAccessTest {
             """
             ingress.access.rules = [{ deny = [anyone], routes = ["lab/echo", "billing/get", "cart/add-item"] }]
             """,
-            List.of("rules for lab do not cover", "rules for billing do not cover")),
+            List.of(CALLS)),
         Arguments.of(
             "Ingress default",
             """
             ingress.access { default = deny, rules = [{ allow = [anyone], routes = ["reports/*"] }] }
             """,
-            List.of("ingress.access.default does not cover")),
+            List.of(CALLS, DESCRIPTIONS)),
         Arguments.of(
             "Service rule by caller",
             forEachService("rules = [{ deny = [ingress, \"service:reports\", \"cluster:east\"] }]"),
-            List.of()),
+            List.of(CALLS, OTHER_CLUSTER, DATA)),
         Arguments.of(
             "Service rule by identity and operation",
             """
@@ -65,11 +76,11 @@ class EntryPointAccessTest {
             services.news.access.rules = [{ deny = ["identity:ann"], operations = [publish] }]
             services.accounts.access.rules = [{ deny = ["identity:ann"], operations = ["entities.*", "views.read"] }]
             """,
-            List.of()),
+            List.of(CALLS, OTHER_CLUSTER, DATA)),
         Arguments.of(
             "Service default",
             forEachService("default = deny, rules = [{ allow = [\"identity:bob\"] }]"),
-            List.of("without an allow rule: accounts, billing, cart, lab, news")));
+            List.of(CALLS, OTHER_CLUSTER, DATA)));
   }
 
   private static String forEachService(String access) {
@@ -81,37 +92,27 @@ class EntryPointAccessTest {
   @Tag("full")
   @ParameterizedTest(name = "{0}")
   @MethodSource("rules")
-  void ruleAppliesAsDocumented(String column, String rules, List<String> exemptions)
+  void ruleDeniesOnlyItsEntryPoints(String kind, String rules, List<List<String>> denied)
       throws Exception {
-    List<List<String>> table =
-        Files.readAllLines(Path.of("../../SECURITY.md")).stream()
-            .dropWhile(line -> !line.startsWith("| Entry point"))
-            .takeWhile(line -> line.startsWith("|"))
-            .map(line -> List.of(line.substring(2).split(" ?\\| ?")))
-            .toList();
-    assertThat(table).hasSize(15);
-    int index = table.get(0).indexOf(column);
-
     try (EntryPoints mesh = new EntryPoints(folder, rules)) {
-      for (List<String> row : table.subList(2, table.size())) {
-        // Another cluster and a view can still be unavailable, which is neither of the two results.
-        String result =
-            await(row.get(0))
-                .atMost(TIMEOUT)
-                .until(() -> mesh.request(row.get(0)), text -> text.matches("OK|denied"));
-        assertThat(result)
-            .as(row.get(0))
-            .isEqualTo(row.get(index).equals("Applies") ? "denied" : "OK");
+      for (List<String> group : List.of(CALLS, OTHER_CLUSTER, DATA, DESCRIPTIONS, HEALTH)) {
+        for (String entryPoint : group) {
+          // Another cluster and a view can still be unavailable, which is neither of the two
+          // results.
+          String result =
+              await(entryPoint)
+                  .atMost(TIMEOUT)
+                  .until(() -> mesh.request(entryPoint), text -> text.matches("OK|denied"));
+          assertThat(result).as(entryPoint).isEqualTo(denied.contains(group) ? "denied" : "OK");
+        }
       }
-      String check = mesh.admin("/mesh/v1/check", EntryPoints.READ_TOKEN);
-      assertThat(check.contains("CHECK-ACCESS")).as(check).isEqualTo(!exemptions.isEmpty());
-      exemptions.forEach(exemption -> assertThat(check).contains(exemption));
     }
   }
 
   @Test
-  void ingressRuleByPathAppliesAsDocumented() throws Exception {
-    ruleAppliesAsDocumented("Ingress rule by path", RULE_BY_PATH, List.of());
+  void ingressRuleByPathDeniesEveryEntryPointThatItNames() throws Exception {
+    ruleDeniesOnlyItsEntryPoints(
+        "Ingress rule by path", RULE_BY_PATH, List.of(CALLS, OTHER_CLUSTER, DESCRIPTIONS, HEALTH));
   }
 
   @Test

@@ -58,7 +58,7 @@ class IngressSecurityFindingsTest {
                 .security(),
             List.of(Shop.EXPOSED),
             List.of(),
-            new RuleFindings.Destinations(false, List.of(), List.of()));
+            new RuleFindings.Destinations(false, List.of(), List.of(), false));
     assertThat(findings)
         .extracting(Finding::problem)
         .anyMatch(problem -> problem.contains("/no/such/file"))

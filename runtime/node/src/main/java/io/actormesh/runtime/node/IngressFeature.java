@@ -1,6 +1,5 @@
 package io.actormesh.runtime.node;
 
-import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.contract.ServiceContract;
@@ -38,17 +37,12 @@ record IngressFeature(
       }
       // A test or a worker shares the application's configuration, but not all of its routes.
       boolean partial = plan.application().hasPath("actormesh-testkit") || !serves;
-      for (Finding each :
+      findings.addAll(
           Ingress.check(
               ingress.security(),
               plan.exposed(),
               plan.http().guardedHandlers(),
-              new RuleFindings.Destinations(hasRoutes, ingress.proxy(), callable(plan)))) {
-        findings.add(
-            partial && each.path().startsWith("actormesh.ingress.access")
-                ? Finding.warning(each.path(), each.origin(), each.problem(), each.fix())
-                : each);
-      }
+              new RuleFindings.Destinations(hasRoutes, ingress.proxy(), callable(plan), partial)));
     }
     ProxyFindings.check(ingress, hasRoutes, findings);
     if (hasRoutes) {

@@ -79,6 +79,7 @@ class PlainHandlersTest {
         auth { required = on, api-keys.keys { ann.sha256 = "%s", bob.sha256 = "%s" } }
         access.rules = [
           { deny = ["identity:bob"], routes = ["GET /files/secret/*", "GET /things/{id}", "greeter/*"] }
+          { allow = [authenticated], routes = ["GET /things/new", "GET /things/{id}.png", "GET /things/{*rest}"] }
         ]
         access-log.enabled = on
       }

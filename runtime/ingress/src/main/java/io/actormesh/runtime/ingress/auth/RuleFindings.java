@@ -35,9 +35,13 @@ public final class RuleFindings {
    *     any path pattern may match them
    * @param callable the operations that plain handlers and Pekko HTTP routes can call, as {@code
    *     service/operation}, or as {@code service/*} if the node does not know the contract
+   * @param partial whether the node has only some of the routes for which the rules were written
    */
   public record Destinations(
-      boolean applicationRoutes, List<ProxyRouteSettings> proxied, List<String> callable) {}
+      boolean applicationRoutes,
+      List<ProxyRouteSettings> proxied,
+      List<String> callable,
+      boolean partial) {}
 
   private final List<IngressSecurity.Rule> rules;
   private final Collection<GuardedRoute> routes;
@@ -86,10 +90,7 @@ public final class RuleFindings {
     for (String text : rule.routes()) {
       PatternRules group = book.ofPattern(text);
       if (!matchedRoutes.containsKey(group) && !mayMatchOthers(group.pattern)) {
-        add(
-            rule,
-            "'" + text + "' matches no route that this node exposes",
-            "Use the method and path of a route, or the form service/operation. If only a handler calls the service, add an entry for it to actormesh.services");
+        addUnmatched(rule, text);
         continue;
       }
       checkComparable(rule, group);
@@ -98,6 +99,16 @@ public final class RuleFindings {
         checkShadowed(position, group);
       }
     }
+  }
+
+  private void addUnmatched(IngressSecurity.Rule rule, String pattern) {
+    String problem = "'" + pattern + "' matches no route that this node exposes";
+    String fix =
+        "Use the method and path of a route, or the form service/operation. If only a handler calls the service, add an entry for it to actormesh.services";
+    findings.add(
+        others.partial()
+            ? Finding.warning(rule.path(), "", problem, fix)
+            : Finding.error(rule.path(), "", problem, fix));
   }
 
   private boolean mayMatchOthers(RoutePattern pattern) {

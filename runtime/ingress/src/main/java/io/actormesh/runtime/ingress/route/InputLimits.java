@@ -64,11 +64,6 @@ public final class InputLimits {
     return maxBytes;
   }
 
-  /** Returns whether a route of the operation rejects requests from the pages of other sites. */
-  public boolean checksOrigin() {
-    return !declared.isEmpty();
-  }
-
   /** Returns the accepted media types, or an empty list if a route accepts a file of any type. */
   public List<String> mediaTypes() {
     return declared.stream().anyMatch(content -> content.isForm() || content.accepts("*/*"))

@@ -203,7 +203,8 @@ class AccessRulesTest {
           """)
   void startupRejectsARuleThatCannotDoWhatItSays(String rules, String fix) {
     var others =
-        new RuleFindings.Destinations(false, List.of(), List.of("users/export", "billing/*"));
+        new RuleFindings.Destinations(
+            false, List.of(), List.of("users/export", "billing/*"), false);
     List<Finding> findings = RuleFindings.check(security(rules), ROUTES, others);
     assertThat(findings).hasSize(fix.isEmpty() ? 0 : 1).allMatch(each -> each.fix().contains(fix));
   }

@@ -119,7 +119,7 @@ class PathAccessRulesTest {
     return RuleFindings.check(
         security("allow", "deny", pattern),
         USERS,
-        new RuleFindings.Destinations(applicationRoutes, List.of(), List.of()));
+        new RuleFindings.Destinations(applicationRoutes, List.of(), List.of(), false));
   }
 
   @ParameterizedTest
