@@ -110,6 +110,6 @@ final class FakeMesh implements MeshView {
 
   @Override
   public List<Map<String, Object>> mirrored(String service) {
-    return List.of(Map.of("operation", "reserve"));
+    return List.of(Map.of("operation", "reserve", "differences", List.of("owner: ann / bob")));
   }
 }

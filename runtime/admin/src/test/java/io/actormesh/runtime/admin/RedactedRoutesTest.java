@@ -23,8 +23,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests what a tap shows to each role, and for how long. */
-class TapRouteTest {
+/** Tests which application data each admin role sees, and for how long. */
+class RedactedRoutesTest {
 
   private static final ActorTestKit KIT = ActorTestKit.create();
   private static final String READER = "r123456789abcdef";
@@ -73,6 +73,23 @@ class TapRouteTest {
   }
 
   @Test
+  void onlyWriteRoleSeesDifferencesOfMirroredReplies() throws Exception {
+    List<AdminRoute> routes =
+        new MeshRoutes(
+                new FakeMesh(),
+                () -> fail("not called"),
+                timeout -> fail("not called"),
+                new FakeHistory(),
+                new FakeConsumers(Map.of()),
+                Runnable::run)
+            .routes();
+    String path = "/mesh/v1/services/stock/mirrored";
+
+    assertThat(get(routes, path, READER).get(10, SECONDS)).contains("reserve").doesNotContain("bob");
+    assertThat(get(routes, path, WRITER).get(10, SECONDS)).contains("owner: ann / bob");
+  }
+
+  @Test
   void tapEndsWhenItsTokenLosesItsRole() throws Exception {
     CompletableFuture<String> tap = tap(Source.never(), WRITER);
     assertThat(tap).isNotDone();
@@ -85,11 +102,16 @@ class TapRouteTest {
   private CompletableFuture<String> tap(Source<TapBatch, ?> calls, String token) throws Exception {
     TapRoute route =
         new TapRoute((filter, node) -> calls.mapMaterializedValue(any -> NotUsed.getInstance()));
-    AdminRoutes routes = new AdminRoutes(route.routes(), request -> fail("not called"));
+    return get(route.routes(), "/mesh/v1/tap", token);
+  }
+
+  private CompletableFuture<String> get(List<AdminRoute> served, String path, String token)
+      throws Exception {
+    AdminRoutes routes = new AdminRoutes(served, request -> fail("not called"));
     AdminAccess access =
         AdminAccess.of(Optional.empty(), Optional.of(tokens), Optional.empty(), false, true);
     HttpRequest request =
-        HttpRequest.GET("/mesh/v1/tap")
+        HttpRequest.GET(path)
             .addHeader(RawHeader.create("Authorization", "Bearer " + token));
     return new AdminGuard(access, routes, Runnable::run)
         .handle(request, routes::handle)
