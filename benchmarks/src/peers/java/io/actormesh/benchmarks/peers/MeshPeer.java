@@ -73,8 +73,6 @@ record MeshPeer(boolean inline, boolean tls) implements Peer.Transport {
     }
     Config config = BenchConfig.mesh();
     if (tls) {
-      // Armeria adds BoringSSL to this class path. An ordinary node uses the JDK's TLS engine.
-      System.setProperty("io.netty.handler.ssl.noOpenSsl", "true");
       config = mutualTls().withFallback(config);
     }
     return MeshNode.builder().config(config).environment(environment);

@@ -5,7 +5,6 @@ import io.actormesh.runtime.util.Sha256;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
-import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Comparator;
@@ -14,7 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import javax.net.ssl.KeyManager;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
@@ -119,23 +117,8 @@ public record Credentials(Optional<TlsIdentity> identity, List<X509Certificate> 
     }
   }
 
-  private KeyManager @Nullable [] keyManagers() throws GeneralSecurityException {
-    if (identity.isEmpty()) {
-      return null;
-    }
-    try {
-      KeyStore store = emptyStore();
-      char[] noPassword = new char[0];
-      Certificate[] chain = identity.get().chain().toArray(Certificate[]::new);
-      store.setKeyEntry("own", identity.get().key(), noPassword, chain);
-      KeyManagerFactory keys =
-          KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-      keys.init(store, noPassword);
-      return keys.getKeyManagers();
-    } catch (IOException impossible) {
-      throw new IllegalStateException(
-          "Failed to create TLS key managers in this Java runtime", impossible);
-    }
+  private KeyManager @Nullable [] keyManagers() {
+    return identity.map(own -> new KeyManager[] {new IdentityKeyManager(own)}).orElse(null);
   }
 
   private static KeyStore emptyStore() throws GeneralSecurityException, IOException {

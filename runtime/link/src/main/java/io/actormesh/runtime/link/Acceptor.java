@@ -174,7 +174,7 @@ final class Acceptor {
         LinkTls tls = context.settings().tls();
         if (tls != null) {
           long timeout = context.times().connectTimeout().toMillis();
-          channel.pipeline().addLast(tls.newServerHandler(channel, timeout));
+          channel.pipeline().addLast(tls.newServerHandler(timeout));
         }
         ServerConnection connection = new ServerConnection(Acceptor.this, context, channel);
         channel

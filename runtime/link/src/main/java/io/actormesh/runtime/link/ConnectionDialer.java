@@ -160,8 +160,7 @@ final class ConnectionDialer {
         if (tls != null) {
           channel
               .pipeline()
-              .addLast(
-                  tls.newClientHandler(channel, peer.linkHost(), peer.linkPort(), timeoutMillis));
+              .addLast(tls.newClientHandler(peer.linkHost(), peer.linkPort(), timeoutMillis));
         }
         CallerConnection connection = new CallerConnection(lane, context, resources, channel);
         pendingConnection = connection;
