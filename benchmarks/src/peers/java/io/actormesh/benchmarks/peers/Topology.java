@@ -54,8 +54,6 @@ enum Topology {
   private List<String> mesh(int jvm, List<String> ports) {
     List<String> options = new ArrayList<>();
     if (tls) {
-      // Armeria adds BoringSSL to this class path. An ordinary node uses the JDK's TLS engine.
-      options.add("-Dio.netty.handler.ssl.noOpenSsl=true");
       MeshPeer.mutualTls()
           .entrySet()
           .forEach(
