@@ -48,6 +48,7 @@ class LauncherSuiteTest {
         cluster.encrypted-network = on
         policies.directory = ""
         ingress.auth.api-keys.keys { bob.environment = BOB_KEY, mallory.environment = MALLORY_KEY }
+        ingress.access.rules = [{ allow = [anyone], routes = ["*"] }]
         services.default.access.default = allow
         services.shared.access.rules = [{ deny = ["identity:mallory"] }]
       }
