@@ -4,15 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import com.tngtech.archunit.core.domain.JavaModifier;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
-import com.tngtech.archunit.core.importer.Location;
+import io.actormesh.grpc.server.GrpcExtension;
 import io.actormesh.runtime.ingress.RouteException;
 import io.actormesh.runtime.ingress.request.IngressRoute;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.testkit.MeshCluster;
+import java.lang.reflect.Modifier;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
@@ -173,16 +177,18 @@ class RestrictionMatrixTest {
   }
 
   @Test
-  void everyKindOfRouteIsAnEntranceOrHasAReason() {
-    Stream<String> implementations =
-        new ClassFileImporter()
-                .withImportOption(new ImportOption.DoNotIncludeTests())
-                .withImportOption(RestrictionMatrixTest::mayUseIngress)
-                .importPackages("io.actormesh")
-                .stream()
-                .filter(type -> type.isAssignableTo(IngressRoute.class))
-                .filter(type -> !type.getModifiers().contains(JavaModifier.ABSTRACT))
-                .map(type -> type.getName().substring(type.getPackageName().length() + 1));
+  void everyKindOfRouteIsAnEntranceOrHasAReason() throws Exception {
+    List<String> implementations = new ArrayList<>();
+    for (Class<?> module : List.of(IngressRoute.class, GrpcExtension.class)) {
+      Path code = Path.of(module.getProtectionDomain().getCodeSource().getLocation().toURI());
+      if (Files.isDirectory(code)) {
+        addRoutes(code, implementations);
+      } else {
+        try (FileSystem jar = FileSystems.newFileSystem(code)) {
+          addRoutes(jar.getPath("/"), implementations);
+        }
+      }
+    }
 
     assertThat(implementations)
         .as(
@@ -194,9 +200,17 @@ class RestrictionMatrixTest {
                 .toList());
   }
 
-  /** Selects the packages that can depend on the ingress, because an import of all is slow. */
-  private static boolean mayUseIngress(Location location) {
-    return Stream.of("ingress", "grpc", "node", "spring")
-        .anyMatch(name -> location.contains("/" + name + "/"));
+  private static void addRoutes(Path root, List<String> names) throws Exception {
+    try (Stream<Path> files = Files.walk(root.resolve("io"))) {
+      for (Path file : files.filter(path -> path.toString().endsWith(".class")).toList()) {
+        String name =
+            root.relativize(file).toString().replace(".class", "").replaceAll("[/\\\\]", ".");
+        Class<?> type = Class.forName(name, false, IngressRoute.class.getClassLoader());
+        if (IngressRoute.class.isAssignableFrom(type)
+            && !Modifier.isAbstract(type.getModifiers())) {
+          names.add(name.substring(name.lastIndexOf('.') + 1));
+        }
+      }
+    }
   }
 }

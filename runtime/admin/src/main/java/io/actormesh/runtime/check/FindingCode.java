@@ -21,7 +21,7 @@ public enum FindingCode {
       "CHECK-LIMITS",
       "Limits reject more than 1% of a service's calls or of an ingress's requests."),
   CAPACITY("CHECK-CAPACITY", "A service, operation or key holds a limit that is rejecting work."),
-  ACCESS("CHECK-ACCESS", "Some requests are exempt from a default, a rule or a limit."),
+  ACCESS("CHECK-ACCESS", "An external service is exempt from the default limits."),
   FAULTS("CHECK-FAULTS", "A policy injects faults into the calls of a service."),
   SLOW("CHECK-SLOW", "A service is at least five times slower on one node than on the others."),
   STUCK("CHECK-STUCK", "A handler is stuck, and its timeout has expired."),

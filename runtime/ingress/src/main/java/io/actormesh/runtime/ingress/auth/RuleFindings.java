@@ -179,12 +179,13 @@ public final class RuleFindings {
   }
 
   /**
-   * Returns whether a pattern that includes the declared routes of a denied one also includes its
-   * other requests. An operation has entrances without a path, and a wildcard may match undeclared
-   * paths.
+   * Returns whether a pattern that includes the declared routes of a denied one defeats it. A
+   * denied wildcard may match undeclared paths, and an operation whose exact route is allowed may
+   * be denied for its other entrances.
    */
   private static boolean shadows(RoutePattern allowed, RoutePattern denied) {
-    return allowed.coversAsText(denied) || (denied.byPath() && !denied.hasWildcard());
+    return allowed.coversAsText(denied)
+        || (!denied.hasWildcard() && (denied.byPath() || allowed.hasWildcard()));
   }
 
   private void add(IngressSecurity.Rule rule, String problem, String fix) {

@@ -193,6 +193,7 @@ class AccessRulesTest {
           allow anyone *; deny identity:bob users/refund                          | Move the deny rule before
           allow authenticated users/*; deny role:guest POST /refunds              | Move the deny rule before
           allow role:admin /admin/*; deny role:admin PUT /admin/users/1           | Move the deny rule before
+          allow anyone /ref*; deny anyone users/refund                            | Move the deny rule before
           deny anyone /pages/{id}                                                 | Add 'GET /pages/home' to this rule
           deny anyone users/exprot                                                | service/operation
           deny anyone /pages/{id}; allow anyone /pages/home                       | ''
