@@ -5,7 +5,6 @@ import io.actormesh.runtime.codec.mapping.MappingProblem;
 import io.actormesh.runtime.contract.ContractFindings;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
-import io.actormesh.runtime.ingress.auth.GuardedRoute;
 import io.actormesh.runtime.ingress.route.ErrorCase;
 import io.actormesh.runtime.ingress.route.InputLimits;
 import io.actormesh.runtime.ingress.route.RequestMapping;
@@ -18,13 +17,11 @@ import io.actormesh.runtime.ingress.route.RouteStream;
 import io.actormesh.runtime.ingress.route.RouteTemplate;
 import io.actormesh.runtime.ingress.route.SseComponents;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -211,14 +208,5 @@ public final class ExposedService<C> {
         RequestMapping.DEFAULT,
         ResponseMapping.DEFAULT,
         Optional.empty());
-  }
-
-  /** Returns the routes of the services and of the plain handlers as access rules see them. */
-  public static List<GuardedRoute> guardedRoutes(
-      Collection<? extends ExposedService<?>> services, List<GuardedRoute> handlers) {
-    return Stream.concat(
-            services.stream().flatMap(service -> service.routes().stream().map(Route::guarded)),
-            handlers.stream())
-        .toList();
   }
 }

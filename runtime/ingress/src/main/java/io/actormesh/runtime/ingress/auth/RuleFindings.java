@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
@@ -125,8 +126,11 @@ public final class RuleFindings {
     if (route != null && !route.isComparable() && !route.fixed.contains(group)) {
       add(
           rule,
-          "'%s' selects values of a parameter of %s, but a parameter's type has no text form"
-              .formatted(group.pattern.text(), route.route.label()),
+          String.format(
+              Locale.ROOT,
+              "'%s' selects values of a parameter of %s, but a parameter's type has no text form",
+              group.pattern.text(),
+              route.route.label()),
           "Add a @JsonValue method to the type, or name the whole route in the rule");
     }
   }
@@ -138,9 +142,15 @@ public final class RuleFindings {
           && book.ofRoute(route).fixed.stream().allMatch(other -> other.pattern.isCatchAll())) {
         add(
             rule,
-            "'%s' does not cover the separate route %s".formatted(pattern.text(), route.label()),
-            "Add '%s' to this rule to deny it, or to an allow rule to keep it open"
-                .formatted(route.label()));
+            String.format(
+                Locale.ROOT,
+                "'%s' does not cover the separate route %s",
+                pattern.text(),
+                route.label()),
+            String.format(
+                Locale.ROOT,
+                "Add '%s' to this rule to deny it, or to an allow rule to keep it open",
+                route.label()));
       }
     }
   }
@@ -171,8 +181,12 @@ public final class RuleFindings {
       if (grant < position) {
         add(
             rule,
-            "the rule can never deny %s access to '%s', because the earlier rule %s allows it"
-                .formatted(caller, pattern.text(), rules.get(grant).path()),
+            String.format(
+                Locale.ROOT,
+                "the rule can never deny %s access to '%s', because the earlier rule %s allows it",
+                caller,
+                pattern.text(),
+                rules.get(grant).path()),
             "Move the deny rule before the allow rule. The first rule that matches decides");
       }
     }

@@ -4,10 +4,8 @@ import io.actormesh.runtime.contract.ContractFindings;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
-import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -76,22 +74,6 @@ public record RouteTemplate(String text, List<Segment> segments, List<String> qu
     return segments.stream()
         .mapToInt(segment -> segment.parameter() ? segment.suffix().length() : Integer.MAX_VALUE)
         .toArray();
-  }
-
-  /**
-   * Returns the decoded path for the values of the parameters. A slash in a value becomes {@code
-   * %2F}.
-   */
-  public String expand(List<String> values) {
-    Iterator<String> value = values.iterator();
-    StringJoiner path = new StringJoiner("/", "/", "");
-    segments.forEach(
-        segment ->
-            path.add(
-                segment.parameter()
-                    ? value.next().replace("/", "%2F") + segment.suffix()
-                    : segment.text()));
-    return path.toString();
   }
 
   /** Parses a template and adds any problems to {@code findings}. */
