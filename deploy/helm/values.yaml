@@ -8,8 +8,8 @@ fullnameOverride: ""
 # The name of the mesh. The default is the release name. Releases in one namespace with the same value share a mesh.
 mesh: ""
 
-# What authenticates and encrypts the traffic between nodes: secret, certificates (set actormesh.cluster.tls in
-# configuration), or network if the pod network already does. A change needs a stop of all pods.
+# The authentication and encryption of the traffic between nodes: secret, certificates (set actormesh.cluster.tls in
+# configuration), or network if the pod network provides both. To change it, stop all pods.
 protection: secret
 
 # The name of an existing Secret with the key "secret", which all releases of a mesh share.

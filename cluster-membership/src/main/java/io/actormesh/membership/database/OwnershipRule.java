@@ -50,7 +50,7 @@ final class OwnershipRule {
             + ("', which has run at " + owner.process().address() + ", and " + lack + "."),
         "Give this node its own database or schema in actormesh.state.url (MESH_STATE_URL). If it"
             + " belongs to that mesh, set MESH_SECRET and MESH_HOST as on the other nodes. Only if"
-            + " that mesh has stopped for good, or this database is a copy, release the database"
+            + " that mesh has stopped permanently, or this database is a copy, release the database"
             + " with: "
             + use.store().releaseStatement(owner.arbiter()));
   }

@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** Finds the access rules of the ingress that cannot do what they say. */
+/** Finds the access rules of the ingress that match nothing, or that cannot take effect. */
 public final class RuleFindings {
 
   /** The routes that the ingress and its extensions serve in addition to those of the contracts. */
