@@ -1,6 +1,5 @@
 package io.actormesh.runtime.client;
 
-import java.util.List;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.Priority;
@@ -12,6 +11,7 @@ import io.actormesh.runtime.policy.ConfiguredPolicies;
 import io.actormesh.runtime.policy.ServicePolicy;
 import io.actormesh.throttle.AdmissionLevel;
 import io.actormesh.throttle.quota.QuotaNode;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.NullUnmarked;
@@ -92,7 +92,10 @@ public class CallerLimitsBenchmark {
             null,
             group -> false,
             new OperationKey("till", operation.name(), "cbor", operation.schema(), false),
-            null, null, List.of(), limits,
+            null,
+            null,
+            List.of(),
+            limits,
             limits.newOverloadTracker(),
             null,
             null,

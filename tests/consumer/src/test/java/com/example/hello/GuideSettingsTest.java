@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Level;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.test.CapturedLogs;
 import io.actormesh.testkit.MeshCluster;
@@ -30,7 +29,6 @@ class GuideSettingsTest {
             Map.of(
                 "actormesh.node.version",
                 "1.0-SNAPSHOT",
-                
                 "actormesh.ingress.auth.api-keys.file",
                 keys.toString()));
 
@@ -39,12 +37,20 @@ class GuideSettingsTest {
             .config(options.withFallback(ConfigFactory.parseString(applicationConf())))
             .environment(
                 Map.of(
-                    "MESH_PROFILE", "prod",
-                    "MESH_NODE", "a", "MESH_SECRET_FILE", secret.toString(),
-                    "MESH_HOST", "10.0.0.6",
-                    "MESH_LINK_PORT", "7356",
-                    "MESH_ARBITER", "postgresql",
-                    "MESH_STATE_URL", "jdbc:postgresql://db:5432/hello"))
+                    "MESH_PROFILE",
+                    "prod",
+                    "MESH_NODE",
+                    "a",
+                    "MESH_SECRET_FILE",
+                    secret.toString(),
+                    "MESH_HOST",
+                    "10.0.0.6",
+                    "MESH_LINK_PORT",
+                    "7356",
+                    "MESH_ARBITER",
+                    "postgresql",
+                    "MESH_STATE_URL",
+                    "jdbc:postgresql://db:5432/hello"))
             .validate();
 
     assertThat(warnings).isEmpty();

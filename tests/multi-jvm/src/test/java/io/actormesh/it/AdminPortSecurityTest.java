@@ -95,7 +95,8 @@ class AdminPortSecurityTest {
 
   @Test
   void nodeWithoutCertificateAndTokensExitsAndNamesMissingSettings(JvmMesh mesh) throws Exception {
-    JvmNode node = singleNode(mesh).env("MESH_SECRET", "").env("MESH_ENCRYPTED_NETWORK", "on").launch();
+    JvmNode node =
+        singleNode(mesh).env("MESH_SECRET", "").env("MESH_ENCRYPTED_NETWORK", "on").launch();
 
     assertThat(node.awaitEnd(TIMEOUT)).isEqualTo(1);
     assertThat(node.log())

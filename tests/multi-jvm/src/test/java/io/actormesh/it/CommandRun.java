@@ -1,12 +1,12 @@
 package io.actormesh.it;
 
-import java.util.HashMap;
 import io.actormesh.meshctl.CommandEnvironment;
 import io.actormesh.meshctl.Meshctl;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.Map;
 
 /** The exit code and output of a meshctl command. */

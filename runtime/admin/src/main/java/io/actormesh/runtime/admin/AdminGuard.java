@@ -1,6 +1,5 @@
 package io.actormesh.runtime.admin;
 
-import org.apache.pekko.http.javadsl.model.HttpEntities;
 import io.actormesh.membership.cluster.ClusterHttpRoutes;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -13,13 +12,13 @@ import java.util.function.Function;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.http.javadsl.model.AttributeKey;
 import org.apache.pekko.http.javadsl.model.AttributeKeys;
+import org.apache.pekko.http.javadsl.model.HttpEntities;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.RemoteAddress;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
-import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;

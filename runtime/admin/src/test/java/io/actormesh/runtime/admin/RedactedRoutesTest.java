@@ -85,7 +85,9 @@ class RedactedRoutesTest {
             .routes();
     String path = "/mesh/v1/services/stock/mirrored";
 
-    assertThat(get(routes, path, READER).get(10, SECONDS)).contains("reserve").doesNotContain("bob");
+    assertThat(get(routes, path, READER).get(10, SECONDS))
+        .contains("reserve")
+        .doesNotContain("bob");
     assertThat(get(routes, path, WRITER).get(10, SECONDS)).contains("owner: ann / bob");
   }
 
@@ -111,8 +113,7 @@ class RedactedRoutesTest {
     AdminAccess access =
         AdminAccess.of(Optional.empty(), Optional.of(tokens), Optional.empty(), false, true);
     HttpRequest request =
-        HttpRequest.GET(path)
-            .addHeader(RawHeader.create("Authorization", "Bearer " + token));
+        HttpRequest.GET(path).addHeader(RawHeader.create("Authorization", "Bearer " + token));
     return new AdminGuard(access, routes, Runnable::run)
         .handle(request, routes::handle)
         .toCompletableFuture()

@@ -1,6 +1,5 @@
 package io.actormesh.runtime.client;
 
-import java.util.List;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.actormesh.router.CallAttribute;
 import io.actormesh.router.Endpoint;
@@ -26,6 +25,7 @@ import io.actormesh.throttle.share.SharedLimit;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,5 @@
 package io.actormesh.runtime.client;
 
-import java.util.List;
 import io.actormesh.router.resilience.RetryBudget;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.client.diagnostics.CallStats;
@@ -16,6 +15,7 @@ import io.actormesh.runtime.replay.DeliveryScope;
 import io.actormesh.throttle.RemoteAdmissionLevel;
 import io.actormesh.throttle.share.LimitHolder;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -220,7 +220,9 @@ public abstract class DestinationCalls<M, R> {
         environment.node().groups(),
         new OperationKey(service(), operation, "", "", false),
         null,
-        destination.route(), List.of(), bulkhead.limits(),
+        destination.route(),
+        List.of(),
+        bulkhead.limits(),
         overload,
         bulkhead.retries(),
         bulkhead.waiting(),

@@ -1,6 +1,5 @@
 package io.actormesh.runtime.client;
 
-import java.util.List;
 import static java.util.Objects.requireNonNull;
 
 import io.actormesh.router.cluster.ServiceRoute;
@@ -10,6 +9,7 @@ import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.link.InlineLane;
 import io.actormesh.runtime.link.OperationKey;
 import io.actormesh.throttle.RemoteAdmissionLevel;
+import java.util.List;
 import java.util.function.Predicate;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +39,9 @@ public record OperationTarget<C>(
     Predicate<String> groups,
     OperationKey key,
     @Nullable WireFormats<C> wireFormats,
-    ServiceRoute route, List<String> ingressRoutes, CallerLimits limits,
+    ServiceRoute route,
+    List<String> ingressRoutes,
+    CallerLimits limits,
     RemoteAdmissionLevel overload,
     RetryBudget retries,
     WaitingCalls waiting,
@@ -56,7 +58,9 @@ public record OperationTarget<C>(
       Predicate<String> groups,
       OperationKey key,
       WireFormats<C> formats,
-      ServiceRoute route, List<String> ingressRoutes, CallerLimits limits,
+      ServiceRoute route,
+      List<String> ingressRoutes,
+      CallerLimits limits,
       RemoteAdmissionLevel overload,
       RetryBudget retries,
       WaitingCalls waiting,
@@ -69,7 +73,9 @@ public record OperationTarget<C>(
         groups,
         key,
         formats,
-        route, ingressRoutes, limits,
+        route,
+        ingressRoutes,
+        limits,
         overload,
         retries,
         waiting,

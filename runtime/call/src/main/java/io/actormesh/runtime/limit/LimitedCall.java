@@ -1,9 +1,9 @@
 package io.actormesh.runtime.limit;
 
-import java.util.List;
 import io.actormesh.router.RoutedCall;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.throttle.Work;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The properties of a call that limiters can inspect. */

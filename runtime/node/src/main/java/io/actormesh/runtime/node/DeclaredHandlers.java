@@ -1,6 +1,5 @@
 package io.actormesh.runtime.node;
 
-import java.util.Map;
 import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.SuppressForbidden;
@@ -14,6 +13,7 @@ import io.actormesh.runtime.ingress.request.HandlerAdmission;
 import io.actormesh.runtime.ingress.route.HandlerRoute;
 import io.actormesh.runtime.policy.ConfiguredPolicies;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.HttpResponse;

@@ -16,8 +16,7 @@ final class Environment {
   private static final String PREFIX = "MESH_";
   private static final String HTTP_PORT = "MESH_HTTP_PORT";
   private static final String LABELS = "MESH_LABELS";
-  private static final Set<String> PROTECTIVE =
-      Set.of("MESH_ADMIN_TOKEN", "MESH_PROFILE");
+  private static final Set<String> PROTECTIVE = Set.of("MESH_ADMIN_TOKEN", "MESH_PROFILE");
 
   /** The configuration key for each supported variable. */
   static final Map<String, String> KEYS =

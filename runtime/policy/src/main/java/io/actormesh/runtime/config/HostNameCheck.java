@@ -6,8 +6,8 @@ import java.util.Optional;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * Detects a node whose host name resolves to a loopback address, as the name of a Debian
- * machine does by default.
+ * Detects a node whose host name resolves to a loopback address, as the name of a Debian machine
+ * does by default.
  *
  * @hidden
  */
@@ -19,8 +19,7 @@ public final class HostNameCheck {
   /** Returns a warning if other machines cannot reach the node. May block on a DNS lookup. */
   public static Optional<Finding> check(NodeSettings settings) {
     String host = settings.node().host();
-    if (!settings.secured()
-        || !host.equals(settings.node().bindHost())) {
+    if (!settings.secured() || !host.equals(settings.node().bindHost())) {
       return Optional.empty();
     }
     try {

@@ -1,10 +1,10 @@
 package io.actormesh.runtime.policy;
 
-import java.util.List;
 import io.actormesh.router.CallAttribute;
 import io.actormesh.router.RoutedCall;
 import io.actormesh.router.traffic.CallMatch;
 import io.actormesh.throttle.Rate;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param name the name of the limit, unique within its service
  * @param at the side that enforces the limit; the other side does not count the calls
  * @param when the conditions that a call must match
- * @param routes the ingress routes, such as {@code GET /orders/{id}}, whose operations are limited on every entrance of the ingress; an empty set matches all calls
+ * @param routes the ingress routes, such as {@code GET /orders/{id}}, whose operations are limited
+ *     on every entrance of the ingress; an empty set matches all calls
  * @param key the key that groups calls, with the limit applying to each group separately; if empty,
  *     all calls share the limit
  * @param most the maximum rate or concurrency
@@ -51,7 +52,7 @@ public record CallLimit(
 
   /** Returns whether this limit applies to the given call. */
   public boolean matches(RoutedCall call, @Nullable String route, List<String> operationRoutes) {
- return CallMatches.matchesRoute(route, operationRoutes, routes) && when.matches(call);
+    return CallMatches.matchesRoute(route, operationRoutes, routes) && when.matches(call);
   }
 
   /** Returns the call attributes that this limit reads. */

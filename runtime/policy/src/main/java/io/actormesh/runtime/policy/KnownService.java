@@ -1,9 +1,9 @@
 package io.actormesh.runtime.policy;
 
-import java.util.Collection;
-import java.util.HashSet;
 import io.actormesh.runtime.config.Finding;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package io.actormesh.runtime.policy;
 
-import java.util.List;
 import io.actormesh.runtime.contract.ServiceContract;
+import java.util.List;
 
 /** Provides the published policies to the call path. Thread-safe. */
 public interface Policies {

@@ -1,10 +1,10 @@
 package io.actormesh.runtime.policy;
 
-import java.util.List;
 import io.actormesh.router.CallAttribute;
 import io.actormesh.router.RoutedCall;
 import io.actormesh.router.traffic.CallMatch;
 import io.actormesh.throttle.Rate;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the name of the quota in error messages and metrics, unique within its service
  * @param when the conditions that a call must match
- * @param routes the ingress routes, such as {@code GET /orders/{id}}, whose operations are limited on every entrance of the ingress; an empty set matches all calls
+ * @param routes the ingress routes, such as {@code GET /orders/{id}}, whose operations are limited
+ *     on every entrance of the ingress; an empty set matches all calls
  * @param key the attribute that groups calls, with the quota applying to each group separately; if
  *     empty, all calls share the quota
  * @param rate the number of calls per second and the burst size
@@ -32,7 +33,7 @@ public record QuotaRule(
    * not arrive through an ingress.
    */
   public boolean matches(RoutedCall call, @Nullable String route, List<String> operationRoutes) {
- return CallMatches.matchesRoute(route, operationRoutes, routes) && when.matches(call);
+    return CallMatches.matchesRoute(route, operationRoutes, routes) && when.matches(call);
   }
 
   /** Returns the call attributes that this quota reads. */

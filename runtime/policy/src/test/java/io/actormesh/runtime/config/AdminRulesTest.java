@@ -73,7 +73,8 @@ class AdminRulesTest {
     String node = "cluster { host = 10.0.0.1, encrypted-network = on }\n";
 
     assertThat(settings(node).admin().bindHost()).isEqualTo("127.0.0.1");
-    assertThat(settings(node + FILES + TOKEN + "admin.bind-host = 0.0.0.0").admin().bindHost()).isEqualTo("0.0.0.0");
+    assertThat(settings(node + FILES + TOKEN + "admin.bind-host = 0.0.0.0").admin().bindHost())
+        .isEqualTo("0.0.0.0");
   }
 
   @Test

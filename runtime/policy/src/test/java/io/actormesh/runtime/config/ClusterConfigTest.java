@@ -134,7 +134,9 @@ class ClusterConfigTest {
 
   @Test
   void bindAddressMayDifferFromCanonicalAddress() {
-    Config config = config("cluster { host = mesh-0.mesh, bind-host = 0.0.0.0, bind-port = 9000, encrypted-network = on }");
+    Config config =
+        config(
+            "cluster { host = mesh-0.mesh, bind-host = 0.0.0.0, bind-port = 9000, encrypted-network = on }");
     assertThat(config.getString("pekko.remote.artery.canonical.hostname")).isEqualTo("mesh-0.mesh");
     assertThat(config.getInt("pekko.remote.artery.canonical.port")).isEqualTo(7355);
     assertThat(config.getString("pekko.remote.artery.bind.hostname")).isEqualTo("0.0.0.0");

@@ -64,13 +64,8 @@ class SettingsCheckTest {
 
   @Test
   void prodWarnsAboutMissingVersion() {
-    assertThat(check(PROD))
-        .extracting(Finding::path)
-        .containsExactly(
-            "actormesh.node.version");
+    assertThat(check(PROD)).extracting(Finding::path).containsExactly("actormesh.node.version");
   }
-
-
 
   @Test
   void missingTlsFileIsAnError(@TempDir Path directory) throws IOException {

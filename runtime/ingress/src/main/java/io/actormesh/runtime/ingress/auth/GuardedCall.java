@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 public record GuardedCall(
     String service,
     String operation,
-    @Nullable GuardedRoute route, boolean head,
+    @Nullable GuardedRoute route,
+    boolean head,
     Object message,
     @Nullable String entityKey) {}

@@ -1,6 +1,5 @@
 package io.actormesh.runtime.ingress.request;
 
-import org.apache.pekko.http.javadsl.model.HttpMethods;
 import io.actormesh.runtime.call.CallGuard;
 import io.actormesh.runtime.call.MeshCaller;
 import io.actormesh.runtime.client.CallOptions;
@@ -26,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.stream.SystemMaterializer;
 import org.jspecify.annotations.Nullable;
@@ -129,7 +129,13 @@ public final class IngressContext {
       C message,
       CallOptions options) {
     var call =
-        new GuardedCall(contract.name(), operation.name(), route, exchange.request.method() == HttpMethods.HEAD, message, options.entityKey());
+        new GuardedCall(
+            contract.name(),
+            operation.name(),
+            route,
+            exchange.request.method() == HttpMethods.HEAD,
+            message,
+            options.entityKey());
     if (!accessRules.isEmpty() && !accessRules.of(call).allows(exchange.effectiveCaller())) {
       wiring.observer().onRejected(CredentialRejection.FORBIDDEN.label());
       throw new InvalidRequestException(
