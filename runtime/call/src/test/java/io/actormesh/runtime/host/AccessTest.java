@@ -109,6 +109,7 @@ class AccessTest {
           {allow=["service:a"], operations=["s*"]}, {allow=[authenticated]}        | a
           {allow=["identity:*"], operations=["s*"]}, {allow=[ingress], operations=[say]} | ingress@n
           {allow=["service:b"]}, {allow=["service:a"], operations=[say]}           | a b
+          {allow=["service:a"], operations=[say]}, {allow=[ingress]}               | a
           {allow=["service:a"]}, {allow=[anyone], operations=[say]}                | a b ingress@n
           """)
   void allowRuleExcludesOtherCallersWhateverTheDefault(String rules, String allowed) {

@@ -248,6 +248,15 @@ final class IngressSecurityReader {
           "Set either allow or deny");
     }
     List<String> callers = rule.stringList(allow ? "allow" : "deny", CALLER);
+    // A scope such as orders:* is a name, but elsewhere the asterisk is meant as a wildcard.
+    callers.stream()
+        .filter(caller -> caller.contains("*") && !caller.startsWith("scope:"))
+        .forEach(
+            caller ->
+                rule.reject(
+                    allow ? "allow" : "deny",
+                    "'" + caller + "' has a wildcard, but the ingress compares whole names",
+                    "List the names, use a role, or use authenticated"));
     List<String> routes = rule.stringList("routes", ROUTE);
     if (!allow
         && rule.isValid("allow", "deny", "routes")

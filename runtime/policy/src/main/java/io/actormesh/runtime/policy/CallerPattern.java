@@ -86,10 +86,12 @@ public record CallerPattern(Kind kind, String value) {
         : pattern.equals(name);
   }
 
-  /** Returns whether the pattern matches callers without naming any of them. */
+  /**
+   * Returns whether the pattern matches callers without naming any of them, as all HTTP clients.
+   */
   public boolean isGeneric() {
     return switch (kind) {
-      case ANYONE, ANONYMOUS, AUTHENTICATED -> true;
+      case ANYONE, ANONYMOUS, AUTHENTICATED, INGRESS -> true;
       case IDENTITY -> value.equals(WILDCARD);
       default -> false;
     };

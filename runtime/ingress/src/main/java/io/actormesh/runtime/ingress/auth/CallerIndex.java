@@ -19,11 +19,15 @@ final class CallerIndex {
   private final Map<String, Integer> scopes = new HashMap<>();
   private int anonymous = NONE;
   private int authenticated = NONE;
-  private boolean empty = true;
+  private int firstRule = NONE;
+  private int firstGroup = NONE;
 
   /** Adds a caller of a rule. The positions must not decrease. */
   void add(CallerPattern caller, int position) {
-    empty = false;
+    firstRule = Math.min(firstRule, position);
+    if (caller.kind() == CallerPattern.Kind.ROLE || caller.kind() == CallerPattern.Kind.SCOPE) {
+      firstGroup = Math.min(firstGroup, position);
+    }
     switch (caller.kind()) {
       case ANYONE -> {
         anonymous = Math.min(anonymous, position);
@@ -38,7 +42,23 @@ final class CallerIndex {
   }
 
   boolean isEmpty() {
-    return empty;
+    return firstRule == NONE;
+  }
+
+  /** Returns the position of the first rule, whichever callers it names. */
+  int firstRule() {
+    return firstRule;
+  }
+
+  /**
+   * Returns the position of the first rule for a wider kind of caller, which can include this one.
+   */
+  int firstWider(CallerPattern.Kind kind) {
+    return switch (kind) {
+      case IDENTITY -> Math.min(authenticated, firstGroup);
+      case ROLE, SCOPE -> authenticated;
+      default -> NONE;
+    };
   }
 
   /** Returns the position of the first rule that matches a caller. */

@@ -10,7 +10,8 @@ import java.util.function.Predicate;
  * <p>The first rule that matches the caller decides. If there is none, an allow rule for other
  * callers denies the request. A grant to {@code anyone}, {@code anonymous} or {@code authenticated}
  * counts only if its pattern lies within every pattern that is reserved for fewer callers, so that
- * a broad rule cannot reopen a route.
+ * a broad rule cannot reopen a route. Other grants must do so only for the patterns of earlier
+ * rules, so that a first rule can admit an administrator everywhere.
  */
 final class MatchedRules {
 
@@ -26,13 +27,20 @@ final class MatchedRules {
     boolean covers(RoutePattern outer, RoutePattern inner);
   }
 
-  /** A pattern that can grant access, and whether its grants to generic callers count. */
-  private record Grant(PatternRules rules, boolean toAnonymous, boolean toAuthenticated) {
+  /**
+   * A pattern that can grant access, and whether its grants to generic callers count.
+   *
+   * @param closedAt the position of the first narrower allow rule, after which no grant counts
+   */
+  private record Grant(
+      PatternRules rules, boolean toAnonymous, boolean toAuthenticated, int closedAt) {
 
     int position(AuthenticatedCaller caller) {
-      return (caller.authenticated() ? toAuthenticated : toAnonymous)
-          ? rules.allowed.first(caller)
-          : rules.allowed.firstSpecific(caller);
+      if (caller.authenticated() ? toAuthenticated : toAnonymous) {
+        return rules.allowed.first(caller);
+      }
+      int position = rules.allowed.firstSpecific(caller);
+      return position <= closedAt ? position : CallerIndex.NONE;
     }
   }
 
@@ -50,7 +58,11 @@ final class MatchedRules {
     for (PatternRules rules : matching) {
       if (!rules.allowed.isEmpty() && granting.test(rules)) {
         grants.add(
-            new Grant(rules, opensTo(false, rules, coverage), opensTo(true, rules, coverage)));
+            new Grant(
+                rules,
+                opensTo(false, rules, coverage),
+                opensTo(true, rules, coverage),
+                closedAt(rules, coverage)));
       }
     }
   }
@@ -65,6 +77,19 @@ final class MatchedRules {
       }
     }
     return true;
+  }
+
+  private int closedAt(PatternRules grant, Coverage coverage) {
+    int first = CallerIndex.NONE;
+    for (PatternRules other : matching) {
+      // Two exact names of one route, by its path and by its operation, add up.
+      if (other.excludesClass(true)
+          && !coverage.covers(other.pattern, grant.pattern)
+          && (grant.pattern.hasWildcard() || coverage.covers(grant.pattern, other.pattern))) {
+        first = Math.min(first, other.allowed.firstRule());
+      }
+    }
+    return first;
   }
 
   Verdict decide(AuthenticatedCaller caller) {

@@ -3,6 +3,7 @@ package io.actormesh.runtime.ingress.auth;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The rules that can apply to one declared route, resolved at startup. Immutable. */
 final class RouteRules {
@@ -40,8 +41,11 @@ final class RouteRules {
       if (rules.pattern.matchesDeclaration(route)) {
         always.add(rules);
       } else if (rules.pattern.dependsOnRequest(route)) {
-        conditional.add(rules);
-        byPath.add(canonicalGlob(rules.pattern.path()), rules);
+        String glob = canonicalGlob(rules.pattern.path());
+        if (glob != null) {
+          conditional.add(rules);
+          byPath.add(glob, rules);
+        }
       }
     }
     this.fixed = List.copyOf(always);
@@ -102,8 +106,10 @@ final class RouteRules {
   /**
    * Converts the literals of a glob that stand for parameters. A wildcard can span segments, so
    * they are counted from the start up to the first wildcard, and from the end up to the last one.
+   *
+   * @return null if a parameter cannot have its literal, as with a misspelled constant
    */
-  private String canonicalGlob(String glob) {
+  private @Nullable String canonicalGlob(String glob) {
     if (parameters.isEmpty()) {
       return glob;
     }
@@ -111,15 +117,23 @@ final class RouteRules {
     int count = Math.min(parts.length, segments.length);
     int left = 0;
     for (; left < count && !parts[left].contains("*"); left++) {
-      parts[left] = canonicalSegment(parts[left], left);
+      String converted = canonicalSegment(parts[left], left);
+      if (converted == null) {
+        return null;
+      }
+      parts[left] = converted;
     }
     for (int i = 1; i <= count - left && !parts[parts.length - i].contains("*"); i++) {
-      parts[parts.length - i] = canonicalSegment(parts[parts.length - i], segments.length - i);
+      String converted = canonicalSegment(parts[parts.length - i], segments.length - i);
+      if (converted == null) {
+        return null;
+      }
+      parts[parts.length - i] = converted;
     }
     return String.join("/", parts);
   }
 
-  private String canonicalSegment(String text, int segment) {
+  private @Nullable String canonicalSegment(String text, int segment) {
     if (!isParameter(segment) || text.contains("{") || !text.endsWith(suffix(segment))) {
       return text;
     }
@@ -128,7 +142,9 @@ final class RouteRules {
       parameter += isParameter(i) ? 1 : 0;
     }
     String value = text.substring(0, text.length() - suffix(segment).length());
-    return canonical(parameter, value.replace("%2F", "/")).replace("/", "%2F") + suffix(segment);
+    PathParameter type = parameters.get(parameter);
+    String converted = type.isComparable() ? type.canonical(value.replace("%2F", "/")) : value;
+    return converted == null ? null : converted.replace("/", "%2F") + suffix(segment);
   }
 
   private String canonical(int parameter, String text) {

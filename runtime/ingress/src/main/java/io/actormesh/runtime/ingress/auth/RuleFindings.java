@@ -7,10 +7,12 @@ import io.actormesh.runtime.remote.ClusterProtocol;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Finds the access rules of the ingress that match nothing, or that cannot take effect. */
 public final class RuleFindings {
@@ -44,6 +46,9 @@ public final class RuleFindings {
       List<String> callable,
       boolean partial) {}
 
+  private static final String MOVE_DENY =
+      "Move the deny rule before the allow rule. The first rule that matches decides";
+
   private final List<IngressSecurity.Rule> rules;
   private final Collection<GuardedRoute> routes;
   private final Destinations others;
@@ -52,6 +57,9 @@ public final class RuleFindings {
 
   /** A declared route for each pattern that can match one. */
   private final Map<PatternRules, RouteRules> matchedRoutes = new HashMap<>();
+
+  /** The patterns that match every request to a route that each pattern can match. */
+  private final Map<PatternRules, Set<PatternRules>> overlapping = new HashMap<>();
 
   private RuleFindings(
       IngressSecurity settings,
@@ -64,6 +72,13 @@ public final class RuleFindings {
     for (GuardedRoute route : this.routes) {
       RouteRules resolved = book.ofRoute(route);
       resolved.fixed.forEach(group -> matchedRoutes.putIfAbsent(group, resolved));
+      Stream.concat(resolved.fixed.stream(), resolved.conditional.stream())
+          .filter(group -> !group.denied.isEmpty())
+          .forEach(
+              group ->
+                  overlapping
+                      .computeIfAbsent(group, any -> new HashSet<>())
+                      .addAll(resolved.fixed));
       for (PatternRules group : resolved.conditional) {
         matchedRoutes.merge(group, resolved, (first, next) -> first.isComparable() ? next : first);
       }
@@ -105,7 +120,7 @@ public final class RuleFindings {
   private void addUnmatched(IngressSecurity.Rule rule, String pattern) {
     String problem = "'" + pattern + "' matches no route that this node exposes";
     String fix =
-        "Use the method and path of a route, or the form service/operation. If only a handler calls the service, add an entry for it to actormesh.services";
+        "Use the method and path of a route with valid values for its parameters, or the form service/operation. If only a handler calls the service, add an entry for it to actormesh.services";
     findings.add(
         others.partial()
             ? Finding.warning(rule.path(), "", problem, fix)
@@ -187,8 +202,36 @@ public final class RuleFindings {
                 caller,
                 pattern.text(),
                 rules.get(grant).path()),
-            "Move the deny rule before the allow rule. The first rule that matches decides");
+            MOVE_DENY);
+      } else {
+        checkPartlyShadowed(position, denied, caller);
       }
+    }
+  }
+
+  /**
+   * Rejects a deny rule that an earlier rule for a wider kind of caller defeats on some routes. An
+   * earlier rule for only a part of the denied routes is a deliberate exception.
+   */
+  private void checkPartlyShadowed(int position, PatternRules denied, String caller) {
+    Set<PatternRules> others = new HashSet<>(overlapping.getOrDefault(denied, Set.of()));
+    others.add(denied);
+    int grant =
+        others.stream()
+            .filter(other -> other.equals(denied) || !isException(other.pattern, denied.pattern))
+            .mapToInt(other -> other.allowed.firstWider(CallerPattern.of(caller).kind()))
+            .min()
+            .orElseThrow();
+    if (grant < position) {
+      add(
+          rules.get(position),
+          String.format(
+              Locale.ROOT,
+              "the earlier rule %s can admit %s to routes of '%s', which this rule denies",
+              rules.get(grant).path(),
+              caller,
+              denied.pattern.text()),
+          MOVE_DENY);
     }
   }
 
@@ -200,6 +243,12 @@ public final class RuleFindings {
   private static boolean shadows(RoutePattern allowed, RoutePattern denied) {
     return allowed.coversAsText(denied)
         || (!denied.hasWildcard() && (denied.byPath() || allowed.hasWildcard()));
+  }
+
+  private boolean isException(RoutePattern allowed, RoutePattern denied) {
+    return allowed.hasWildcard()
+        ? denied.coversAsText(allowed)
+        : book.coverage.covers(denied, allowed);
   }
 
   private void add(IngressSecurity.Rule rule, String problem, String fix) {

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.ingress.auth;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.IngressSecurity;
@@ -44,6 +45,13 @@ class AccessRulesTest {
 
   public record ByFlag(boolean value) implements Users {}
 
+  public enum Level {
+    OPEN,
+    SECRET
+  }
+
+  public record ByLevel(Level value) implements Users {}
+
   private static final ExposedService<Users> USERS =
       ExposedService.of(
           ServiceContract.of("users", Users.class),
@@ -56,6 +64,7 @@ class AccessRulesTest {
                   .put("/uuid/{value}", ByUuid.class)
                   .put("/amount/{value}.json", ByAmount.class)
                   .put("/time/{value}", ByTime.class)
+                  .put("/level/{value}", ByLevel.class)
                   .put("/flag/{value}", ByFlag.class));
 
   private static final Map<GuardedRoute, List<PathParameter>> ROUTES =
@@ -82,6 +91,10 @@ class AccessRulesTest {
           allow role:admin users/*; allow anyone POST /refunds             | /refunds | admin support ann anonymous
           allow role:admin POST *; allow authenticated users/refund        | /refunds | admin support ann
           allow role:admin users/*; allow role:support users/refund        | /refunds | admin support
+          allow role:admin users/refund; allow role:support *              | /refunds | admin
+          allow role:admin DELETE *; allow role:support users/*            | /people/{id} | admin
+          allow role:admin users/refund; allow role:support POST /refunds  | /refunds | admin support
+          allow role:admin /people/7; allow role:support users/remove      | /people/{id} | admin
           deny identity:admin *; allow role:admin users/refund             | /refunds | ''
           allow role:admin DELETE *; deny anyone DELETE *                  | /users/remove | admin
           allow role:admin DELETE /people/{id}; allow anyone POST /users/* | /users/remove | admin
@@ -110,6 +123,7 @@ class AccessRulesTest {
     "/uuid/0000000A-0000-0000-0000-00000000000b, /uuid/{value}, 0000000a-0000-0000-0000-00000000000B, 0000000a-0000-0000-0000-00000000000c",
     "/amount/1.50.json, /amount/{value}.json, 15e-1, 15",
     "/time/2030-01-01T12:00:00Z, /time/{value}, 2030-01-01T13:00+01:00, 2030-01-01T13:00Z",
+    "/level/SECRET, /level/{value}, SECRET, OPEN",
     "/flag/true, /flag/{value}, TRUE, false"
   })
   void ruleForAValueCoversEverySpelling(
@@ -194,6 +208,12 @@ class AccessRulesTest {
           allow authenticated users/*; deny role:guest POST /refunds              | Move the deny rule before
           allow role:admin /admin/*; deny role:admin PUT /admin/users/1           | Move the deny rule before
           allow anyone /ref*; deny anyone users/refund                            | Move the deny rule before
+          allow role:user *; deny identity:bob users/refund                       | Move the deny rule before
+          allow authenticated PUT *; deny role:guest users/*                      | Move the deny rule before
+          allow authenticated POST /refunds; deny role:guest *                    | ''
+          allow identity:ann *; deny role:guest *                                 | ''
+          deny anyone /people/seven                                               | valid values
+          deny anyone /level/SECRTE                                               | valid values
           deny anyone /pages/{id}                                                 | Add 'GET /pages/home' to this rule
           deny anyone users/exprot                                                | service/operation
           deny anyone /pages/{id}; allow anyone /pages/home                       | ''
@@ -208,6 +228,13 @@ class AccessRulesTest {
             false, List.of(), List.of("users/export", "billing/*"), false);
     List<Finding> findings = RuleFindings.check(security(rules), ROUTES, others);
     assertThat(findings).hasSize(fix.isEmpty() ? 0 : 1).allMatch(each -> each.fix().contains(fix));
+  }
+
+  @Test
+  void wildcardInACallerIsRejected() {
+    assertThatThrownBy(() -> security("deny identity:b* *"))
+        .hasMessageContaining("'identity:b*' has a wildcard");
+    assertThat(security("deny scope:orders:* *").access().rules()).hasSize(1);
   }
 
   private static GuardedCall touch(@Nullable GuardedRoute route, long id) {
