@@ -12,11 +12,10 @@ import io.actormesh.runtime.warmup.EchoService.Echoed;
 import io.actormesh.runtime.warmup.EchoService.Item;
 import io.actormesh.runtime.warmup.WarmUp;
 import java.io.IOException;
-import java.security.SecureRandom;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import javax.net.SocketFactory;
 
@@ -130,14 +129,16 @@ final class TrainingNode {
       String path = "actormesh." + section;
       config = config.withValue(path, config.getObject(path).withOnlyKey("default"));
     }
-    byte[] secret = new byte[32];
-    new SecureRandom().nextBytes(secret);
+
     Map<String, Object> route = Map.of("prefix", "/proxy", "service", "upstream");
     return ConfigFactory.parseMap(
             Map.of(
-                "actormesh.cluster.secret", HexFormat.of().formatHex(secret),
-                "actormesh.external.upstream.endpoints", List.of(Map.of("address", upstream)),
-                "actormesh.ingress.proxy", HAS_INGRESS ? List.of(route) : List.of()))
+                "actormesh.cluster.secret",
+                UUID.randomUUID() + "-" + UUID.randomUUID(),
+                "actormesh.external.upstream.endpoints",
+                List.of(Map.of("address", upstream)),
+                "actormesh.ingress.proxy",
+                HAS_INGRESS ? List.of(route) : List.of()))
         .withFallback(config);
   }
 
