@@ -1,16 +1,13 @@
 package io.actormesh.membership.cluster;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import java.security.cert.CertificateException;
-import java.security.cert.X509Certificate;
-import java.util.Arrays;
+import io.actormesh.membership.tls.PeerTrust;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.WeakHashMap;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.X509TrustManager;
 
 /**
@@ -31,7 +28,7 @@ final class OpenEngines {
    */
   void closeUntrusted(X509TrustManager trust) {
     for (SSLEngine engine : snapshot()) {
-      if (!isTrusted(engine, trust)) {
+      if (!PeerTrust.accepts(trust, engine)) {
         engine.closeOutbound();
         try {
           engine.closeInbound();
@@ -44,18 +41,5 @@ final class OpenEngines {
 
   private synchronized List<SSLEngine> snapshot() {
     return List.copyOf(engines);
-  }
-
-  private static boolean isTrusted(SSLEngine engine, X509TrustManager trust) {
-    try {
-      var peer = engine.getSession().getPeerCertificates();
-      trust.checkClientTrusted(
-          Arrays.copyOf(peer, peer.length, X509Certificate[].class),
-          peer[0].getPublicKey().getAlgorithm());
-      return true;
-    } catch (SSLPeerUnverifiedException | CertificateException e) {
-      // An unfinished handshake still uses the former authorities.
-      return false;
-    }
   }
 }

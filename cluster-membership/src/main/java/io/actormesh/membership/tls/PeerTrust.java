@@ -1,12 +1,16 @@
 package io.actormesh.membership.tls;
 
 import java.net.Socket;
+import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.Arrays;
 import java.util.Optional;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
+import javax.net.ssl.X509TrustManager;
 
 /**
  * A trust manager that validates the chain, validity period and key usage of peer certificates. A
@@ -47,6 +51,22 @@ public final class PeerTrust extends X509ExtendedTrustManager {
       }
     }
     throw new IllegalStateException("No X.509 trust manager is available in this Java runtime");
+  }
+
+  /**
+   * Returns whether a trust manager accepts the peer of an open connection. An unfinished handshake
+   * is not accepted, because it still uses the former authorities.
+   */
+  public static boolean accepts(X509TrustManager trust, SSLEngine connection) {
+    try {
+      Certificate[] peer = connection.getSession().getPeerCertificates();
+      trust.checkClientTrusted(
+          Arrays.copyOf(peer, peer.length, X509Certificate[].class),
+          peer[0].getPublicKey().getAlgorithm());
+      return true;
+    } catch (SSLPeerUnverifiedException | CertificateException e) {
+      return false;
+    }
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.actormesh.runtime.link;
 
 import io.actormesh.membership.tls.Credentials;
 import io.actormesh.membership.tls.PeerIdentity;
+import io.actormesh.membership.tls.PeerTrust;
 import io.actormesh.membership.tls.ReloadingCredentials;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
@@ -13,6 +14,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509TrustManager;
 
 /**
  * Mutual TLS 1.3 for links. Both sides present a certificate and accept only certificates signed by
@@ -28,7 +30,13 @@ public final class LinkTls {
   /** The context for new connections. Netty's own builder would add 0.4 s to a node's start. */
   private final Supplier<SSLContext> context;
 
-  private LinkTls(Supplier<SSLContext> context, Function<X509Certificate, PeerIdentity> identify) {
+  private final Supplier<X509TrustManager> trust;
+
+  private LinkTls(
+      Supplier<SSLContext> context,
+      Supplier<X509TrustManager> trust,
+      Function<X509Certificate, PeerIdentity> identify) {
+    this.trust = trust;
     this.context = context;
     this.identify = identify;
   }
@@ -42,10 +50,11 @@ public final class LinkTls {
    */
   public static LinkTls reloading(
       ReloadingCredentials credentials,
-      Function<Credentials, TrustManager> trust,
+      Function<Credentials, X509TrustManager> trust,
       Function<X509Certificate, PeerIdentity> identify) {
     return new LinkTls(
         credentials.derived(loaded -> loaded.context(new TrustManager[] {trust.apply(loaded)})),
+        credentials.derived(trust),
         identify);
   }
 
@@ -61,6 +70,12 @@ public final class LinkTls {
     engine.setUseClientMode(false);
     engine.setNeedClientAuth(true);
     return newHandler(engine, timeoutMillis);
+  }
+
+  /** Returns whether the current authorities accept the peer of an open connection. */
+  boolean trusts(Channel channel) {
+    SslHandler handler = channel.pipeline().get(SslHandler.class);
+    return handler != null && PeerTrust.accepts(trust.get(), handler.engine());
   }
 
   /** Returns the identity of the channel's peer. The TLS handshake must have completed. */

@@ -72,7 +72,8 @@ public final class NettyLinkTransport implements LinkTransport {
   /**
    * Replaces all connections after a certificate change. This node reopens its outbound connections
    * and requests that its callers reopen theirs. An old connection stays in use until its
-   * replacement is established, and is kept if that fails.
+   * replacement is established, and is kept if that fails. A caller that is no longer trusted
+   * cannot start further calls on it.
    *
    * <p>In-flight calls and open streams finish on the old connection without a time limit, so an
    * infinite stream keeps the old connection and its certificate in use. The stage completes when

@@ -234,6 +234,8 @@ final class ServerConnection implements Connection, ConnectionMonitor.Monitored,
       // handshake completes.
       renewalPending = true;
       future.complete(null);
+    } else if (!isTrusted()) {
+      return goAway(CloseReason.REPLACED);
     } else {
       writer.renew(outbox.nextFrameBuffer());
       var unused = outbox.flushAndNotify().addListener(done -> future.complete(null));
@@ -321,9 +323,17 @@ final class ServerConnection implements Connection, ConnectionMonitor.Monitored,
             limits.creditBytes(),
             limits.maxPayloadBytes()));
     if (renewalPending) {
-      writer.renew(outbox.nextFrameBuffer());
+      var unused = renew();
     }
     context.observer().onCallerConnected(caller);
+  }
+
+  /**
+   * Returns false if the caller's authority has been removed, so that it may start no more calls.
+   */
+  private boolean isTrusted() {
+    LinkTls tls = context.settings().tls();
+    return tls == null || tls.trusts(channel);
   }
 
   private void onCall(int flags, ByteBuf body) {

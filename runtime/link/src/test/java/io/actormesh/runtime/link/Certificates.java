@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import javax.net.ssl.X509TrustManager;
 
 /** A test CA and a node certificate that the CA has signed. */
 record Certificates(Path folder) {
@@ -57,6 +58,7 @@ record Certificates(Path folder) {
    */
   LinkTls trusting(Certificates other) throws TlsFileException {
     var trust = other.load().current().trustManagers()[0];
-    return LinkTls.reloading(load(), loaded -> trust, peer -> PeerIdentity.UNPROVEN);
+    return LinkTls.reloading(
+        load(), loaded -> (X509TrustManager) trust, peer -> PeerIdentity.UNPROVEN);
   }
 }

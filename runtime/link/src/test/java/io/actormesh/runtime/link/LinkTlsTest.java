@@ -102,6 +102,24 @@ class LinkTlsTest {
     }
   }
 
+  @Test
+  void openConnectionStartsNoCallAfterItsAuthorityIsRemoved(@TempDir Path own) throws Exception {
+    ReloadingCredentials credentials = clusterCerts.copyTo(own).load();
+    try (NettyNode server = node("server", 11, Certificates.tls(credentials));
+        NettyNode outdated = node("outdated", 12, clusterCerts.tls())) {
+      assertCallSucceeds(server, outdated);
+      foreignCerts.copyTo(own);
+      reload(credentials);
+      server.transport().renew().toCompletableFuture().join();
+
+      TestCall call = TestCall.echo("hello");
+      outdated.transport().to(server.peer()).send(call);
+
+      await().until(() -> !call.outcomes().isEmpty());
+      assertThat(call.outcomes().get(0)).endsWith("not started");
+    }
+  }
+
   private static void reload(ReloadingCredentials credentials) {
     // Changed files are loaded only after two polls have seen the same content.
     credentials.refresh();
