@@ -214,7 +214,7 @@ final class JwtVerifier {
     }
     List<String> audience = claims.getAudience();
     // A token that names its recipients is valid only for them (RFC 7519, section 4.1.3).
-    if (audience.isEmpty()
+    if (claims.getClaim("aud") == null
         ? !settings.allowMissingAudience() && !settings.audiences().isEmpty()
         : audience.stream().noneMatch(settings.audiences()::contains)) {
       logMismatch(audienceLog, "aud", audience, "audience", settings.audiences());

@@ -2,6 +2,7 @@ package io.actormesh.runtime.ingress.auth;
 
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.IngressSecurity;
+import io.actormesh.runtime.config.NearestKey;
 import io.actormesh.runtime.config.ProxyRouteSettings;
 import io.actormesh.runtime.remote.ClusterProtocol;
 import java.util.ArrayList;
@@ -45,6 +46,8 @@ public final class RuleFindings {
       List<ProxyRouteSettings> proxied,
       List<String> callable,
       boolean partial) {}
+
+  private static final int MAX_TYPO_DISTANCE = 2;
 
   private static final String MOVE_DENY =
       "Move the deny rule before the allow rule. The first rule that matches decides";
@@ -109,6 +112,9 @@ public final class RuleFindings {
         addUnmatched(rule, text);
         continue;
       }
+      if (!matchedRoutes.containsKey(group) && others.applicationRoutes()) {
+        checkMisspelled(rule, text);
+      }
       checkComparable(rule, group);
       if (!rule.allow()) {
         checkSeparateRoutes(rule, group.pattern);
@@ -125,6 +131,25 @@ public final class RuleFindings {
         others.partial()
             ? Finding.warning(rule.path(), "", problem, fix)
             : Finding.error(rule.path(), "", problem, fix));
+  }
+
+  /** Warns of a near miss. It is no error, because a Pekko HTTP route may have that path. */
+  private void checkMisspelled(IngressSecurity.Rule rule, String pattern) {
+    routes.stream()
+        .map(route -> pattern.startsWith("/") ? route.template() : route.label())
+        .filter(name -> Math.abs(name.length() - pattern.length()) <= MAX_TYPO_DISTANCE)
+        .filter(name -> NearestKey.distance(name, pattern) <= MAX_TYPO_DISTANCE)
+        .findFirst()
+        .ifPresent(
+            name ->
+                findings.add(
+                    Finding.warning(
+                        rule.path(),
+                        "",
+                        "'"
+                            + pattern
+                            + "' matches no declared route, so it applies only to Pekko HTTP routes",
+                        "Did you mean '" + name + "'?")));
   }
 
   private boolean mayMatchOthers(RoutePattern pattern) {
@@ -209,17 +234,15 @@ public final class RuleFindings {
     }
   }
 
-  /**
-   * Rejects a deny rule that an earlier rule for a wider kind of caller defeats on some routes. An
-   * earlier rule for only a part of the denied routes is a deliberate exception.
-   */
+  /** Rejects a deny rule that an earlier rule for a wider kind of caller defeats on some routes. */
   private void checkPartlyShadowed(int position, PatternRules denied, String caller) {
     Set<PatternRules> others = new HashSet<>(overlapping.getOrDefault(denied, Set.of()));
     others.add(denied);
+    CallerPattern.Kind kind = CallerPattern.of(caller).kind();
     int grant =
         others.stream()
-            .filter(other -> other.equals(denied) || !isException(other.pattern, denied.pattern))
-            .mapToInt(other -> other.allowed.firstWider(CallerPattern.of(caller).kind()))
+            .filter(other -> other.equals(denied) || !isException(other, denied.pattern, kind))
+            .mapToInt(other -> other.allowed.firstWider(kind))
             .min()
             .orElseThrow();
     if (grant < position) {
@@ -245,10 +268,16 @@ public final class RuleFindings {
         || (!denied.hasWildcard() && (denied.byPath() || allowed.hasWildcard()));
   }
 
-  private boolean isException(RoutePattern allowed, RoutePattern denied) {
-    return allowed.hasWildcard()
-        ? denied.coversAsText(allowed)
-        : book.coverage.covers(denied, allowed);
+  /**
+   * Returns whether an allow rule for a part of the denied routes is deliberate. The ban of an
+   * identity has no such exception, except for routes that it could call anonymously.
+   */
+  private boolean isException(PatternRules allow, RoutePattern denied, CallerPattern.Kind kind) {
+    RoutePattern allowed = allow.pattern;
+    return (kind != CallerPattern.Kind.IDENTITY || !allow.excludesClass(false))
+        && (allowed.hasWildcard()
+            ? denied.coversAsText(allowed)
+            : book.coverage.covers(denied, allowed));
   }
 
   private void add(IngressSecurity.Rule rule, String problem, String fix) {

@@ -211,6 +211,8 @@ class AccessRulesTest {
           allow role:user *; deny identity:bob users/refund                       | Move the deny rule before
           allow authenticated PUT *; deny role:guest users/*                      | Move the deny rule before
           allow authenticated POST /refunds; deny role:guest *                    | ''
+          allow authenticated users/*; deny identity:bob *                        | Move the deny rule before
+          allow anyone POST /refunds; deny identity:bob *                         | ''
           allow identity:ann *; deny role:guest *                                 | ''
           deny anyone /people/seven                                               | valid values
           deny anyone /level/SECRTE                                               | valid values
@@ -228,6 +230,17 @@ class AccessRulesTest {
             false, List.of(), List.of("users/export", "billing/*"), false);
     List<Finding> findings = RuleFindings.check(security(rules), ROUTES, others);
     assertThat(findings).hasSize(fix.isEmpty() ? 0 : 1).allMatch(each -> each.fix().contains(fix));
+  }
+
+  @Test
+  void misspelledRouteIsReportedBesidePekkoRoutes() {
+    var others = new RuleFindings.Destinations(true, List.of(), List.of(), false);
+
+    assertThat(
+            RuleFindings.check(
+                security("allow role:admin POST /refnuds; allow anyone /legacy"), ROUTES, others))
+        .extracting(Finding::fix)
+        .containsExactly("Did you mean 'POST /refunds'?");
   }
 
   @Test
