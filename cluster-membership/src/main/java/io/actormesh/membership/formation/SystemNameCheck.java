@@ -81,9 +81,10 @@ final class SystemNameCheck {
 
   private String suspicion(String address) {
     return address
-        + " accepts connections but does not respond. Unless that node is overloaded, differs in"
-        + " its address or TLS settings, cannot connect back through a firewall, loses large packets to a wrong MTU, or runs Pekko"
-        + " without Actormesh, its actor system name is not '"
+        + " accepts connections but does not respond. Check that both nodes have the same MESH_SECRET,"
+        + " or the same TLS settings. Unless that node is overloaded, differs in"
+        + " its address, cannot connect back through a firewall, loses large packets to a wrong MTU, or runs Pekko"
+        + " without Actormesh, the remaining cause is that its actor system name is not '"
         + self.system()
         + "', and its log contains 'Dropping Handshake Request'. "
         + FIX;

@@ -174,7 +174,8 @@ record Replies(String service, Operation<?> operation, JsonMessages json) {
                 ? "Redirects are not followed, so configure the final URL."
                 : "Check the URL and any proxy. If the node uses errorResponses, return defaultResponse() to requests that accept "
                     + PROBLEM
-                    + ".",
+                    + "."
+                    + (status == 404 ? " " + routeAdvice() : ""),
             null);
   }
 

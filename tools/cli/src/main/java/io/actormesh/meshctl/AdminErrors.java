@@ -48,7 +48,8 @@ final class AdminErrors {
             + "."
             + possiblyHttps.map(node -> HTTPS_HINT + node.getAuthority()).orElse("")
             + "\nCheck the address, or specify another node with --address or $MESHCTL_ADDRESS. If"
-            + " the node sets MESH_ADMIN_PORT, the address must have that port instead of 7626.");
+            + " the node sets MESH_ADMIN_PORT, the address must have that port instead of 7626."
+            + " Other machines reach it only with MESH_PROFILE=prod or actormesh.admin.bind-host.");
   }
 
   static CommandFailure incompleteResponse(URI node, IOException cause) {
@@ -93,7 +94,7 @@ final class AdminErrors {
           case 404 -> detail.startsWith("Path not found") ? OLDER_NODE_HINT : notFoundHint(code);
           case 405 -> OLDER_NODE_HINT;
           case 401, 403 ->
-              "\nProvide a token with --token, $MESHCTL_TOKEN or 'token' in the config file, or set MESH_SECRET.";
+              "\nProvide a token with --token, $MESHCTL_TOKEN or 'token' in the config file, or set MESH_SECRET to the current secret of the mesh.";
           case 412 -> "\nRun 'meshctl policies history' to see what has changed, then try again.";
           default -> "";
         };

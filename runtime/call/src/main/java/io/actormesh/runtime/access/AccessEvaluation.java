@@ -138,9 +138,7 @@ final class AccessEvaluation {
             + "], operations = ["
             + (operation.contains(".") ? '"' + operation + '"' : operation)
             + "] } to access.rules."
-            + (rules.isExclusive()
-                ? ""
-                : " That rule excludes all other callers, also the ingress.");
+            + (rules.isExclusive() ? "" : " That rule excludes all callers that no rule allows.");
     String message =
         MeshCaller.isIngress(caller)
             ? messagePrefix + "denied by the service's policy. See the serving node's log."

@@ -6,10 +6,7 @@ import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.ingress.ExposedService;
 import io.actormesh.runtime.ingress.route.Route;
 import io.actormesh.runtime.policy.AccessPolicy;
-import io.actormesh.runtime.policy.AccessPolicy.Otherwise;
 import io.actormesh.runtime.policy.AccessRule;
-import io.actormesh.runtime.policy.ConfiguredPolicies;
-import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -19,40 +16,17 @@ final class AccessFindings {
   private AccessFindings() {}
 
   static void check(NodePlan plan, Findings findings) {
-    checkHosted(plan.settings().secured(), plan.declaredNames(), plan.policies(), findings);
+    for (String service : plan.declaredNames()) {
+      checkShadowedDenials(service, plan.policies().current(service).access(), findings);
+    }
     if (plan.settings().ingress().port().isPresent()) {
       checkExposed(plan, findings);
       checkProxied(plan, findings);
     }
   }
 
-  /**
-   * Rejects deny rules that never apply. On a secured node, also warns about each service that no
-   * other service can call, unless it sets {@code access.default = deny} explicitly.
-   */
-  static void checkHosted(
-      boolean secured,
-      Collection<String> services,
-      ConfiguredPolicies policies,
-      Findings findings) {
-    for (String service : services) {
-      AccessPolicy access = policies.of(service).current().access();
-      checkShadowedDenials(service, access, findings);
-      boolean unconfigured = access.otherwise() == Otherwise.AUTO && access.rules().isEmpty();
-      if (secured && unconfigured && !access.dryRun()) {
-        findings.add(
-            Finding.warning(
-                rulesOf(service),
-                "",
-                "no other service can call this service, because the prod profile and a mesh beyond"
-                    + " loopback deny calls that no rule allows",
-                "List the allowed callers, such as [{ allow = [ingress, \"service:checkout\"] }],"
-                    + " or set access.default"));
-      }
-    }
-  }
-
-  private static void checkShadowedDenials(String service, AccessPolicy access, Findings findings) {
+  /** Rejects deny rules that never apply. */
+  static void checkShadowedDenials(String service, AccessPolicy access, Findings findings) {
     List<AccessRule> rules = access.rules();
     for (int i = 0; i < rules.size(); i++) {
       AccessRule later = rules.get(i);

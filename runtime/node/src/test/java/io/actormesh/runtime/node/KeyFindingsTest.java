@@ -38,29 +38,6 @@ class KeyFindingsTest {
       delimiter = '|',
       textBlock =
           """
-          true | dry-run = off                            | greeter
-          true | dry-run = on                             | ''
-          true | default = deny                           | ''
-          true | rules = [{ allow = ["service:shop"] }]   | ''
-          false| dry-run = off                            | ''
-          """)
-  void warnsIfSecuredNodeImplicitlyDeniesAllCallers(
-      boolean secured, String access, String warnedService) {
-    var config =
-        ConfigFactory.parseString("actormesh.services.greeter.access { " + access + " }")
-            .withFallback(ConfigFactory.defaultReference())
-            .resolve();
-    Findings findings = new Findings();
-    AccessFindings.checkHosted(
-        secured, List.of("greeter"), ConfiguredPolicies.load(config, findings), findings);
-    assertThat(findings.warnings()).hasSize(warnedService.isEmpty() ? 0 : 1);
-  }
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
           { allow = [anyone] }, { deny = [ingress], operations = [greet] }        | true
           { deny = [ingress], operations = [greet] }, { allow = [anyone] }        | false
           { allow = [ingress] }, { deny = [anyone] }                              | false
@@ -72,8 +49,8 @@ class KeyFindingsTest {
             .withFallback(ConfigFactory.defaultReference())
             .resolve();
     Findings findings = new Findings();
-    AccessFindings.checkHosted(
-        false, List.of("greeter"), ConfiguredPolicies.load(config, findings), findings);
+    AccessFindings.checkShadowedDenials(
+        "greeter", ConfiguredPolicies.load(config, findings).current("greeter").access(), findings);
     assertThat(findings.errors()).hasSize(rejected ? 1 : 0);
   }
 

@@ -70,10 +70,17 @@ final class AdminRules {
           "admin.tls",
           "HTTPS is enabled on the admin port, but no certificate is configured. HTTPS is"
               + " enabled by default if other machines can reach the port",
-          "Set MESH_SECRET, from which the node derives a certificate. Otherwise, set actormesh.admin.certificate-file and actormesh.admin.key-file, or set the same keys"
+          secretAdvice("a certificate")
+              + "Set actormesh.admin.certificate-file and actormesh.admin.key-file, or set the same keys"
               + " under actormesh.ingress.tls to use one certificate for both ports. Set"
               + " actormesh.admin.tls = off only if a proxy in front of the port terminates TLS");
     }
+  }
+
+  private String secretAdvice(String derived) {
+    return "Unless cluster.tls or cluster.encrypted-network is on, MESH_SECRET provides "
+        + derived
+        + ". ";
   }
 
   private boolean lacksToken() {
@@ -100,7 +107,8 @@ final class AdminRules {
           "no admin token is configured, so any client that can reach the admin port ("
               + admin.bindHost()
               + ") could read the whole admin API, including live calls",
-          "Set MESH_SECRET, from which the node derives a token. Otherwise, set it to a file with one line <name> <role> <token> per client (roles: read, operate,"
+          secretAdvice("a token")
+              + "Set it to a file with one line <name> <role> <token> per client (roles: read, operate,"
               + " write), or set actormesh.admin.token (MESH_ADMIN_TOKEN). Set actormesh.admin.read"
               + " = open only if all clients that can reach the port are trusted");
     }

@@ -92,7 +92,14 @@ final class ClusterTlsKeys {
     }
     Optional<Path> file = Protection.file(cluster, SECRET_FILE, SECRET);
     file.ifPresent(
-        path -> Protection.content(cluster, SECRET_FILE, path, SecretSource::parse, CREATE));
+        path ->
+            Protection.content(
+                cluster,
+                SECRET_FILE,
+                path,
+                SecretSource::parse,
+                "Set it to a readable file with the secret of the other nodes. Only for a new mesh, create one with: "
+                    + MeshSecret.COMMAND));
     return text.isEmpty() && file.isEmpty()
         ? Optional.empty()
         : Optional.of(

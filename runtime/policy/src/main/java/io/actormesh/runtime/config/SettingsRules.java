@@ -189,7 +189,10 @@ final class SettingsRules {
   private void checkNoLoopbackInProd() {
     Map<String, String> hosts = new LinkedHashMap<>();
     hosts.put("cluster.host", settings.node().host());
-    hosts.put("cluster.bind-host", settings.node().bindHost());
+    // A loopback host also replaces the bind host, so an error about the latter would mislead.
+    if (!HostNames.isLoopback(settings.node().host())) {
+      hosts.put("cluster.bind-host", settings.node().bindHost());
+    }
     hosts.values().removeIf(Predicate.not(HostNames::isLoopback));
     hosts.forEach(
         (key, host) ->

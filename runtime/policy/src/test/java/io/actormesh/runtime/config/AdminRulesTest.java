@@ -79,13 +79,16 @@ class AdminRulesTest {
 
   @Test
   void discoveryRequiresReachableContactPort() {
-    String consul = "cluster.host = 10.0.0.1, discovery.method = consul\n";
+    String consul =
+        "cluster { host = 10.0.0.1, encrypted-network = on }, discovery.method = consul\n";
 
     assertThat(findings(consul))
         .extracting(Finding::path)
         .containsExactly("actormesh.discovery.contact-port");
     assertThat(settings(consul + "discovery.contact-port = 7627").hasContactPort()).isTrue();
-    assertThat(settings(consul + "admin.bind-host = 10.0.0.1").hasContactPort()).isFalse();
+    assertThat(
+            settings(consul + TOKEN + "admin { bind-host = 10.0.0.1, tls = off }").hasContactPort())
+        .isFalse();
     assertThat(settings("discovery { method = dns, contact-port = 7626 }").hasContactPort())
         .as("the contact port is the admin port")
         .isFalse();

@@ -285,8 +285,7 @@ class NodeSettingsTest {
   void prodRejectsDevOnlyDefaults() {
     assertThat(findings("profile = prod", Map.of()))
         .extracting(Finding::path)
-        .containsExactly(
-            "actormesh.cluster.host", "actormesh.cluster.bind-host", "actormesh.discovery.seeds");
+        .containsExactly("actormesh.cluster.host", "actormesh.discovery.seeds");
     assertThat(findings(LOOPBACK_ADMIN, Map.of("MESH_PROFILE", "prod", "MESH_HOST", "10.0.0.1")))
         .singleElement()
         .satisfies(f -> assertThat(f.fix()).contains("MESH_SEEDS"));
