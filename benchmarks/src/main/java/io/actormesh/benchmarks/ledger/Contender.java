@@ -60,10 +60,8 @@ public enum Contender {
         "-Dactormesh.node.version=1.0.0",
         "-Dactormesh.node.name=n" + ports.get(0),
         "-Dactormesh.cluster.host=" + Replicas.HOST,
-        // The Spring twin has neither TLS nor authentication.
+        // The Spring twin has no TLS either.
         "-Dactormesh.cluster.encrypted-network=on",
-        "-Dactormesh.ingress.access.rules.0.allow.0=anyone",
-        "-Dactormesh.ingress.access.rules.0.routes.0=*",
         "-Dactormesh.cluster.arbiter=postgresql",
         "-Dactormesh.policies.directory=" + directory.resolve("policies-" + ports.get(0)),
         "-Dactormesh.admin.tls=off",

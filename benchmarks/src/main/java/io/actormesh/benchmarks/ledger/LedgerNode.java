@@ -1,5 +1,6 @@
 package io.actormesh.benchmarks.ledger;
 
+import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.Placement;
@@ -9,7 +10,11 @@ public final class LedgerNode {
   private LedgerNode() {}
 
   public static void main(String[] arguments) {
-    MeshNodeBuilder node = MeshNode.builder();
+    MeshNodeBuilder node =
+        MeshNode.builder()
+            .config(
+                ConfigFactory.parseString(
+                    "actormesh.ingress.access.rules = [{ allow = [anyone], routes = [\"*\"] }]"));
     if (arguments[0].equals("functions")) {
       node.host(Account.FUNCTIONS, Placement.keyed("id"));
     } else {

@@ -69,8 +69,12 @@ class HelmChartTest {
     Manifests rendered = render("greeter", List.of());
     Map<String, HasMetadata> actual = byKindAndName(rendered);
 
+    // Only the manifests, which are those of the greeter, open the ingress.
     assertThat(settings(rendered))
-        .isEqualTo(ConfigFactory.parseString(Manifests.text("application.conf")).resolve());
+        .isEqualTo(
+            ConfigFactory.parseString(Manifests.text("application.conf"))
+                .resolve()
+                .withoutPath("actormesh.ingress"));
     assertThat(rendered.pod().getVolumes().remove(0).getDownwardAPI().getItems())
         .extracting(file -> file.getPath() + " " + file.getFieldRef().getFieldPath())
         .containsExactly("application.conf metadata.annotations['" + CONFIGURATION + "']");

@@ -93,7 +93,7 @@ final class NamespacedMesh implements FaultyMesh {
     return Program.java("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1")
         .arguments("-D" + PROFILE + "=" + System.getProperty(PROFILE), "-Dactormesh.warm-up=0s")
         .arguments("-Dactormesh.admin.tls=off", "-Dactormesh.admin.read=open")
-        .arguments(PublicMesh.allowAnyone())
+        .arguments(PublicMesh.ALLOW_ANYONE)
         .arguments(classPathOptions())
         .arguments(LedgerNode.class.getName())
         .prefix(NodeNetwork.inNamespace(node))

@@ -32,7 +32,7 @@ record ProdProfile(JvmMesh mesh, Path hosts) {
         .env("MESH_HOST", name + ".test")
         .env("MESH_SEEDS", seeds)
         .env("MESH_SECRET", PublicMesh.SECRET)
-        .jvm(PublicMesh.allowAnyone())
+        .jvm(PublicMesh.ALLOW_ANYONE)
         .env("MESH_POLICIES_DIR", hosts.resolveSibling(name + "-policies").toString())
         .jvm(
             "-Djdk.net.hosts.file=" + hosts,

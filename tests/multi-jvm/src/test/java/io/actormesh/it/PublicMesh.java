@@ -7,11 +7,8 @@ public final class PublicMesh {
   public static final String SECRET =
       "5f0c1e7ab9d24c6381f7a0e45b3c9d1872e6f4a0c8b5d3917e2a6c4f0b8d1e35";
 
-  private PublicMesh() {}
+  /** The JVM option that opens the ingress to clients without credentials. */
+  public static final String ALLOW_ANYONE = "-Dconfig.resource=public.conf";
 
-  /** Returns the JVM options that open the ingress to clients without credentials. */
-  public static String[] allowAnyone() {
-    String rule = "-Dactormesh.ingress.access.rules.0.";
-    return new String[] {rule + "allow.0=anyone", rule + "routes.0=*"};
-  }
+  private PublicMesh() {}
 }

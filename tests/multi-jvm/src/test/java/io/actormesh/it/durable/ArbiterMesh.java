@@ -66,7 +66,7 @@ final class ArbiterMesh {
     String name = "n" + node + "-" + ++started;
     return java("-Dactormesh.warm-up=0s", "-Dactormesh.services.default.access.default=allow")
         .arguments("-Dactormesh.admin.tls=off", "-Dactormesh.admin.read=open")
-        .arguments(PublicMesh.allowAnyone())
+        .arguments(PublicMesh.ALLOW_ANYONE)
         .arguments("-Dactormesh.state.create-tables=on", Bank.class.getName())
         .prefix(NodeNetwork.inNamespace(node))
         .in(folder)

@@ -178,16 +178,16 @@ final class StrayMesh {
             "MESH_STATE_URL", url,
             "MESH_STATE_USER", "shop"));
     variables.put("MESH_ADMIN_TOKEN", TOKEN);
-    // The previous release, which has its own class path, knows neither variable.
-    if (!List.of(options).contains("-cp")) {
-      variables.putAll(protection);
-    }
     Program program =
         ArbiterMesh.java(
                 "-Dactormesh.warm-up=0s", "-Dactormesh.services.default.access.default=allow")
             .arguments("-Dactormesh.admin.tls=off", "-Dactormesh.state.create-tables=on")
-            .arguments(PublicMesh.allowAnyone())
             .arguments("-Dactormesh.keyed.partitions=8", "-Dactormesh.drain.quiet-period=100ms");
+    // The previous release, which has its own class path, needs neither and knows no such variable.
+    if (!List.of(options).contains("-cp")) {
+      variables.putAll(protection);
+      program = program.arguments(PublicMesh.ALLOW_ANYONE);
+    }
     for (String option : options) {
       if (option.startsWith("MESH_")) {
         variables.put(
