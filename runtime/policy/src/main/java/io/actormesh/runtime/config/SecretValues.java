@@ -21,7 +21,7 @@ public final class SecretValues {
   /** The settings that hold a secret, and the sections and siblings that may get it by mistake. */
   private static final Pattern PATH =
       Pattern.compile(
-          ".*\\.(secret|jwks|token|password|url|sha256|environment|auth|jwt|api-keys|admin|state|consul"
+          ".*\\.(secret|jwks|token|password|url|sha256|environment|auth|jwt|api-keys|admin|cluster|state|consul"
               + "|[a-z-]+-file|api-keys\\.(file|keys(\\.[^.]+)?)|tracing\\.headers(\\..+)?"
               + "|(request|response)-headers(\\.(set|add)(\\..+)?)?)");
 
