@@ -213,14 +213,13 @@ class OpenStreamCredentialsTest {
   }
 
   @Test
-  void outagesRevokeNothingButNewRulesAndWithdrawnSigningKeysDo() throws Exception {
+  void issuerOutageRevokesNothingButNewRulesAndWithdrawnKeysDo() throws Exception {
     var token = get("/feeds/a", "Authorization", bearer);
     var allowed = get("/feeds/a", "X-API-Key", "a");
     var denied = get("/feeds/a", "X-API-Key", "d");
     awaitRunning(3);
     issuer.respondWith(503, "");
-    Files.delete(keys);
-    await().atMost(TIMEOUT).until(() -> ingress.ingress.warnings().size() == 2);
+    await().atMost(TIMEOUT).until(() -> ingress.ingress.warnings().size() == 1);
 
     ingress.ingress.reload(
         settings("access.rules = [{ deny = [\"identity:d\"], routes = [\"feed/watch\"] }]"),
@@ -234,5 +233,9 @@ class OpenStreamCredentialsTest {
 
     assertThat(token.get(30, SECONDS)).contains("MESH-BAD-CREDENTIALS");
     assertThat(allowed).isNotDone();
+
+    Files.delete(keys);
+
+    assertThat(allowed.get(30, SECONDS)).contains("MESH-BAD-CREDENTIALS");
   }
 }
