@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the tests of the samples and the template of the previous release, unchanged, against the
- * libraries of this build. They detect a change in behavior that keeps every signature.
+ * Runs the tests of the samples and the template of the previous release, against the libraries
+ * of this build, with only the upgrade steps of the changelog. They detect a change in behavior that keeps every signature.
  *
  * <p>No test is excluded. Exclude one only if it asserts a fault that has been corrected, and list
  * it here with that fault.
@@ -51,7 +51,9 @@ class PreviousReleaseProgramsTest {
     // An application upgrades by importing the new BOM.
     Files.copy(Path.of("../..", BOM), sources.file(BOM), REPLACE_EXISTING);
 
-    // Maven takes the modules that are not listed, which are the libraries, from the repository.
+    upgradeStorefront(sources);
+
+ // Maven takes the modules that are not listed, which are the libraries, from the repository.
     String output =
         sources.build(
             "test",
@@ -97,6 +99,18 @@ class PreviousReleaseProgramsTest {
     }
 
     assertTestsPass(new MavenProject(folder.resolve("hello")), version);
+  }
+
+  private static void upgradeStorefront(MavenProject sources) throws IOException {
+    Path settings = sources.file("samples/storefront/src/main/resources/application.conf");
+    Files.writeString(
+        settings,
+        Files.readString(settings).replace("{ allow = [", "{ allow = [ingress, ")
+            + "actormesh.services.orders.access.rules += { allow = [\"service:customer-orders\"], operations = [\"views.read\"] }\n");
+    sources.replace(
+        "samples/storefront/src/test/java/io/actormesh/samples/storefront/CustomersTest.java",
+        ".client(EarlierOrder.CONTRACT)",
+        ".client(EarlierOrder.CONTRACT).asService()");
   }
 
   private static void assertTestsPass(MavenProject project, String version) {
