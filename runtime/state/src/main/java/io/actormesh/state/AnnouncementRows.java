@@ -120,6 +120,7 @@ final class AnnouncementRows {
               each -> new Row(new String(each.getBytes(1), UTF_8), each.getLong(2)))) {
         entry(row, false, tables).ifPresent(entries::add);
       }
+      entries.addAll(ReplicatedMarkers.read(connection, tables.now(), entries));
     }
     return entries;
   }
