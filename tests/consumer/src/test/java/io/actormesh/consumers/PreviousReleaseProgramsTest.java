@@ -16,8 +16,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the tests of the samples and the template of the previous release, against the libraries
- * of this build, with only the upgrade steps of the changelog. They detect a change in behavior that keeps every signature.
+ * Runs the tests of the samples and the template of the previous release, against the libraries of
+ * this build, with only the upgrade steps of the changelog. They detect a change in behavior that
+ * keeps every signature.
  *
  * <p>No test is excluded. Exclude one only if it asserts a fault that has been corrected, and list
  * it here with that fault.
@@ -53,7 +54,7 @@ class PreviousReleaseProgramsTest {
 
     upgradeStorefront(sources);
 
- // Maven takes the modules that are not listed, which are the libraries, from the repository.
+    // Maven takes the modules that are not listed, which are the libraries, from the repository.
     String output =
         sources.build(
             "test",

@@ -108,7 +108,9 @@ class GeneratedClientsTest {
     run(tools, "npm", "ci", "--no-progress", "--prefer-offline");
     try (MeshCluster mesh =
         MeshCluster.builder()
-            .config("actormesh.ingress { auth.required = on, access.rules = [{ allow = [anyone], routes = [/openapi.json] }] }").each((builder, index) -> new Archive().declare(builder))
+            .config(
+                "actormesh.ingress { auth.required = on, access.rules = [{ allow = [anyone], routes = [/openapi.json] }] }")
+            .each((builder, index) -> new Archive().declare(builder))
             .start()) {
       Path document =
           Files.writeString(work.resolve("openapi.json"), Http.get(mesh.uri("/openapi.json")));
