@@ -198,7 +198,7 @@ class BrowserFormsTest {
 
   private static void assertRefused(Response response, String advice) {
     assertThat(response.status()).isEqualTo(403);
-    assertThat(response.text()).contains(advice).doesNotContain("proxy");
+    assertThat(response.text()).contains(advice).doesNotContain("If a proxy rewrites");
     assertThat(MESSAGES).isEmpty();
   }
 

@@ -111,7 +111,8 @@ public final class Cors {
                       + ". "
                       + advice(origin, header(request, FETCH_SITE) != null))
               .withFix(
-                  "Send the request from this site, or add its origin to actormesh.ingress.cors.origins."));
+                  "Send the request from this site, or add its origin to actormesh.ingress.cors.origins."
+                      + " If the service of a proxy route checks origins itself, set cors.origins = [] on that route."));
     }
     if (allowsAnyOrigin) {
       // The origin * never includes credentials, but browsers add cookies to forms and handshakes.
