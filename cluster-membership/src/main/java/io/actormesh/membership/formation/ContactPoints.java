@@ -46,7 +46,7 @@ final class ContactPoints {
    * respond.
    */
   CompletionStage<Address> clusterAddress(HostPort admin) {
-    String uri = "http://" + admin + "/" + BootstrapRoute.PATH + "/seed-nodes";
+    String uri = "http://" + admin + "/" + ContactRoute.PATH + "/seed-nodes";
     Http http = Http.get(system);
     CompletionStage<Address> address =
         Untraced.call(

@@ -24,7 +24,7 @@ import scala.jdk.javaapi.FutureConverters;
 
 /**
  * A join decider that lets Pekko's cluster bootstrap form a new cluster only when {@link
- * FormationRule} allows it, and join one only when {@link JoinCheck} does. {@link BootstrapConfig}
+ * FormationRule} allows it, and join one only when {@link JoinCheck} does. {@link DiscoveryConfig}
  * selects this class.
  */
 public final class MeshJoinDecider implements JoinDecider {

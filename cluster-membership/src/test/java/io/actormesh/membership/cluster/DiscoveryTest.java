@@ -9,9 +9,9 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.membership.Member;
 import io.actormesh.membership.MembershipView;
-import io.actormesh.membership.formation.BootstrapConfig;
-import io.actormesh.membership.formation.BootstrapRoute;
+import io.actormesh.membership.formation.ContactRoute;
 import io.actormesh.membership.formation.DiscoveredNodes;
+import io.actormesh.membership.formation.DiscoveryConfig;
 import io.actormesh.membership.formation.DiscoverySettings;
 import io.actormesh.membership.formation.FormationSettings;
 import io.actormesh.membership.formation.HostPort;
@@ -303,7 +303,7 @@ class DiscoveryTest {
                       + host
                       + "\"\n"
                       + nodeOverrides)
-              .withFallback(BootstrapConfig.of(formation.method(), settings));
+              .withFallback(DiscoveryConfig.of(formation.method(), settings));
       return new JoiningNode(
           TestNode.create(name, overlay.root().render()), formation, host, adminPort);
     }
@@ -350,7 +350,7 @@ class DiscoveryTest {
     }
 
     Membership start(Duration joinTimeout) {
-      handler.set(BootstrapRoute.open(node.system, admin));
+      handler.set(ContactRoute.open(node.system, admin));
       Membership started = node.start(formation.method(), joinTimeout);
       membership = started;
       return started;

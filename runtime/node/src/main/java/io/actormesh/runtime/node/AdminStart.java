@@ -1,7 +1,7 @@
 package io.actormesh.runtime.node;
 
 import io.actormesh.membership.cluster.ClusterHttpRoutes;
-import io.actormesh.membership.formation.BootstrapRoute;
+import io.actormesh.membership.formation.ContactRoute;
 import io.actormesh.membership.formation.HostPort;
 import io.actormesh.runtime.admin.AdminAccess;
 import io.actormesh.runtime.admin.AdminServer;
@@ -230,11 +230,11 @@ final class AdminStart implements AdminPort {
     }
     if (settings.hasContactPort()) {
       HostPort requested = new HostPort(host, settings.cluster().contactPort());
-      return BootstrapPort.open(node.system(), settings.node().bindHost(), requested)
+      return ContactPort.open(node.system(), settings.node().bindHost(), requested)
           .thenApply(this::announce);
     }
     HostPort contact = new HostPort(host, adminServer.port());
-    adminServer.mount(BootstrapRoute.PATH, BootstrapRoute.open(node.system(), contact)::apply);
+    adminServer.mount(ContactRoute.PATH, ContactRoute.open(node.system(), contact)::apply);
     return CompletableFuture.completedStage(announce(contact));
   }
 

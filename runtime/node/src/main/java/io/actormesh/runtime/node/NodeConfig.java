@@ -8,7 +8,7 @@ import io.actormesh.membership.cluster.ClusterTls;
 import io.actormesh.membership.cluster.MembershipSettings;
 import io.actormesh.membership.consul.ConsulSetup;
 import io.actormesh.membership.database.DatabaseUse;
-import io.actormesh.membership.formation.BootstrapConfig;
+import io.actormesh.membership.formation.DiscoveryConfig;
 import io.actormesh.membership.formation.FormationSettings;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.NodeSettings;
@@ -83,7 +83,7 @@ final class NodeConfig {
   /** Returns the Pekko settings that the mesh needs, without the application's configuration. */
   Config meshSettings() {
     Config cluster =
-        BootstrapConfig.of(formation().method(), settings.cluster().discovery())
+        DiscoveryConfig.of(formation().method(), settings.cluster().discovery())
             .withFallback(ClusterConfig.of(settings.clusterSettings()))
             .withFallback(DNS_DISCOVERY);
     return SystemConfig.of(plan, cluster, drainTimeout());

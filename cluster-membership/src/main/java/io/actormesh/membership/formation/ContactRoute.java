@@ -11,12 +11,12 @@ import org.apache.pekko.management.cluster.bootstrap.ClusterBootstrap;
 import org.apache.pekko.management.scaladsl.ManagementRouteProviderSettings;
 
 /** Serves {@code GET /bootstrap/seed-nodes} to nodes that are searching for a cluster to join. */
-public final class BootstrapRoute {
+public final class ContactRoute {
 
   /** The first path segment of this route. */
   public static final String PATH = "bootstrap";
 
-  private BootstrapRoute() {}
+  private ContactRoute() {}
 
   /**
    * Creates the request handler and gives cluster bootstrap this node's contact point, without

@@ -2,7 +2,7 @@ package io.actormesh.runtime.node;
 
 import static java.util.Objects.requireNonNull;
 
-import io.actormesh.membership.formation.BootstrapRoute;
+import io.actormesh.membership.formation.ContactRoute;
 import io.actormesh.membership.formation.HostPort;
 import io.actormesh.runtime.stream.HttpThreads;
 import java.util.concurrent.CompletableFuture;
@@ -21,12 +21,12 @@ import org.apache.pekko.stream.javadsl.Flow;
  * Bootstrap requests are sent in plaintext and without a token, so they cannot use an HTTPS admin
  * port. The port is closed when the actor system terminates.
  */
-final class BootstrapPort {
+final class ContactPort {
 
   private static final HttpResponse UNAVAILABLE =
       HttpResponse.create().withStatus(StatusCodes.SERVICE_UNAVAILABLE);
 
-  private BootstrapPort() {}
+  private ContactPort() {}
 
   /**
    * Binds the bootstrap port.
@@ -47,7 +47,7 @@ final class BootstrapPort {
         .thenApply(
             binding -> {
               HostPort bound = new HostPort(contact.host(), binding.localAddress().getPort());
-              handler.set(BootstrapRoute.open(system, bound));
+              handler.set(ContactRoute.open(system, bound));
               return bound;
             });
   }

@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** Builds the configuration of Pekko Management's cluster bootstrap. */
-public final class BootstrapConfig {
+public final class DiscoveryConfig {
 
   private static final String BOOTSTRAP = "pekko.management.cluster.bootstrap.";
   private static final String DISCOVERY = BOOTSTRAP + "contact-point-discovery.";
@@ -15,7 +15,7 @@ public final class BootstrapConfig {
   /** Pekko's initial backoff after a failed lookup. */
   private static final long MIN_INTERVAL_MILLIS = 1_000;
 
-  private BootstrapConfig() {}
+  private DiscoveryConfig() {}
 
   /**
    * Returns the bootstrap configuration, which must take precedence over the application's
