@@ -58,10 +58,6 @@
     </dependency>
     <dependency>
       <groupId>org.apache.pekko</groupId>
-      <artifactId>pekko-management-cluster-bootstrap_${scala.binary.version}</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-management-cluster-http_${scala.binary.version}</artifactId>
     </dependency>
     <dependency>

@@ -9,8 +9,7 @@ spec:
     matchLabels: { app: greeter }
   policyTypes: [Ingress]
   ingress:
-    # Only mesh nodes may connect to these ports. They require no token and use plaintext unless cluster.tls is
-    # enabled.
+    # Only mesh nodes may connect to these ports, which also require the mesh's secret.
     - from:
         - podSelector:
             matchLabels: { app: greeter }

@@ -1,6 +1,6 @@
 {{- $name := include "actormesh.fullname" . }}
 {{- if include "actormesh.unlessDisabled" (list .Values.networkPolicy "enabled") }}
-# Only mesh nodes may connect to the cluster, link and contact ports, which require no token.
+# Only mesh nodes may connect to the cluster, link and contact ports.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -45,6 +45,15 @@ public final class ClusterTlsEngines implements SSLEngineProvider {
     tls.credentials().onChange(this::onReload);
   }
 
+  /** Returns new engines with the trust of the cluster port, or empty if that port is cleartext. */
+  public static Optional<SSLEngineProvider> of(ActorSystem system) {
+    return system
+        .settings()
+        .setup()
+        .get(TlsSetup.class)
+        .map(setup -> new ClusterTlsEngines(system));
+  }
+
   private void onReload(Credentials next) {
     if (!next.authorityIds().containsAll(authorities)) {
       open.closeUntrusted(PeerTrust.of(next, peer -> Optional.empty(), (peer, reason) -> {}));

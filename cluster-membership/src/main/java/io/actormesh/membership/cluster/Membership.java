@@ -14,6 +14,7 @@ import io.actormesh.membership.Registry;
 import io.actormesh.membership.Subscription;
 import io.actormesh.membership.database.DatabaseClient;
 import io.actormesh.membership.formation.Admission;
+import io.actormesh.membership.formation.ContactPoints;
 import io.actormesh.membership.formation.DuplicateMeshDetector;
 import io.actormesh.membership.formation.Guests;
 import io.actormesh.membership.formation.HostPort;
@@ -167,7 +168,8 @@ public final class Membership {
     view.subscribe(lostConnectionLog);
     view.subscribe(meshKeeper::onChange);
     registry.subscribe(meshKeeper::onChange);
-    duplicateMeshDetector = DuplicateMeshDetector.start(system, view::get, settings.formation());
+    duplicateMeshDetector =
+        DuplicateMeshDetector.start(system, view::get, settings.formation(), this::contactPoints);
     recovery =
         Recovery.start(
             system, majority, duplicateMeshDetector::lastListed, this::servesWithoutMajority);
@@ -388,7 +390,8 @@ public final class Membership {
    * if the join timeout expires, in which case the actor system shuts down.
    */
   public CompletionStage<MembershipView> join() {
-    return Joiner.join(system, view, settings.formation(), settings.callbacks())
+    return Joiner.join(
+            system, view, settings.formation(), this::contactPoints, settings.callbacks())
         .thenCompose(up -> registry.awaitAllEntries())
         .thenApply(complete -> view.get());
   }
@@ -436,5 +439,10 @@ public final class Membership {
               }
             });
     return result.whenComplete((value, e) -> subscription.close());
+  }
+
+  /** Creates the client on demand, because a node with seeds may lack Pekko HTTP. */
+  private ContactPoints contactPoints() {
+    return new ContactPoints(system, ClusterTlsEngines.of(system.classicSystem()));
   }
 }

@@ -1,36 +1,53 @@
 package io.actormesh.membership.formation;
 
-import java.util.concurrent.CompletionStage;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.StreamSupport;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.cluster.MemberStatus;
+import org.apache.pekko.cluster.typed.Cluster;
+import org.apache.pekko.http.javadsl.model.ContentTypes;
+import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.Uri;
-import org.apache.pekko.http.javadsl.server.directives.RouteAdapter;
-import org.apache.pekko.japi.function.Function;
-import org.apache.pekko.management.cluster.bootstrap.ClusterBootstrap;
-import org.apache.pekko.management.scaladsl.ManagementRouteProviderSettings;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
 
-/** Serves {@code GET /bootstrap/seed-nodes} to nodes that are searching for a cluster to join. */
+/** Serves {@code GET /bootstrap/seed-nodes} to nodes that are searching for a mesh to join. */
 public final class ContactRoute {
 
   /** The first path segment of this route. */
   public static final String PATH = "bootstrap";
 
+  static final String SEED_NODES = "/" + PATH + "/seed-nodes";
+
+  private static final int MAX_MEMBERS = 5;
+  private static final Set<MemberStatus> ADMITTING =
+      Set.of(MemberStatus.up(), MemberStatus.weaklyUp(), MemberStatus.joining());
+
   private ContactRoute() {}
 
-  /**
-   * Creates the request handler and gives cluster bootstrap this node's contact point, without
-   * which bootstrap does not start. Call this method once per actor system, and only if the
-   * formation method is {@link DiscoveredNodes}.
-   *
-   * @param admin this node's contact point exactly as discovery returns it. Other nodes probe this
-   *     address, and this node uses it to recognize itself
-   */
-  public static Function<HttpRequest, CompletionStage<HttpResponse>> open(
-      ActorSystem<?> system, HostPort admin) {
-    Uri self = Uri.create("http://" + admin);
-    ManagementRouteProviderSettings readOnly =
-        ManagementRouteProviderSettings.apply(self.asScala(), true);
-    return RouteAdapter.asJava(ClusterBootstrap.get(system).routes(readOnly)).function(system);
+  /** Returns this node's cluster address and some members of its mesh, or 404. */
+  public static HttpResponse respond(ActorSystem<?> system, HttpRequest request) {
+    if (!request.method().equals(HttpMethods.GET) || !request.getUri().path().equals(SEED_NODES)) {
+      request.discardEntityBytes(system);
+      return HttpResponse.create().withStatus(StatusCodes.NOT_FOUND);
+    }
+    Cluster cluster = Cluster.get(system);
+    List<ContactReply.SeedNode> members =
+        StreamSupport.stream(cluster.state().getMembers().spliterator(), false)
+            .filter(member -> ADMITTING.contains(member.status()))
+            .limit(MAX_MEMBERS)
+            .map(
+                member ->
+                    new ContactReply.SeedNode(
+                        member.address().toString(),
+                        member.uniqueAddress().longUid(),
+                        member.status().toString(),
+                        member.getRoles()))
+            .toList();
+    ContactReply reply = new ContactReply(cluster.selfMember().address().toString(), members);
+    return HttpResponse.create()
+        .withEntity(
+            ContentTypes.APPLICATION_JSON, ContactPoints.JSON.valueToTree(reply).toString());
   }
 }

@@ -14,10 +14,7 @@ import org.apache.pekko.discovery.Discovery;
 import org.apache.pekko.discovery.Lookup;
 import org.apache.pekko.discovery.ServiceDiscovery;
 
-/**
- * Looks up the addresses of other nodes in order to diagnose join failures. Pekko's cluster
- * bootstrap performs separate lookups but does not expose their results.
- */
+/** Looks up the contact points of other nodes. */
 final class DiscoveredAddresses implements Supplier<CompletionStage<List<HostPort>>> {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(3);

@@ -5,10 +5,10 @@ import java.util.Optional;
 
 /**
  * A formation method that finds other nodes through a Pekko {@code ServiceDiscovery}, such as DNS,
- * Consul or Kubernetes. Pekko Management's cluster bootstrap then probes the contact point of each
- * discovered node for an existing cluster. The node with the lowest address forms a new cluster
- * only if enough nodes were discovered, all of them respond, none belongs to a cluster, and the
- * discovery result has been stable for {@code stableMargin}.
+ * Consul or Kubernetes. The node then queries the contact point of each discovered node for an
+ * existing cluster. The node with the lowest address forms a new cluster only if enough nodes were
+ * discovered, all of them respond, none belongs to a cluster, and the discovery result has been
+ * stable for {@code stableMargin}.
  *
  * @param method the name of the discovery method, configured under {@code pekko.discovery.<method>}
  * @param name the name to look up: a DNS name, a Consul service name or a pod label value

@@ -57,19 +57,25 @@ public final class DuplicateMeshDetector {
   private volatile List<String> warnings = List.of();
 
   private DuplicateMeshDetector(
-      ActorSystem<?> system, Supplier<MembershipView> view, FormationSettings settings) {
+      ActorSystem<?> system,
+      Supplier<MembershipView> view,
+      FormationSettings settings,
+      Supplier<ContactPoints> contacts) {
     this.system = system;
     this.view = view;
     this.probe = new NodeProbe(system);
     this.localSettings = CommonSettings.of(system.settings().config());
     this.self = Cluster.get(system).selfMember().address();
-    this.listed = listed(settings.method());
+    this.listed = listed(settings.method(), contacts);
   }
 
   /** Starts a detector that runs every 10 seconds until the actor system terminates. */
   public static DuplicateMeshDetector start(
-      ActorSystem<?> system, Supplier<MembershipView> view, FormationSettings settings) {
-    DuplicateMeshDetector detector = new DuplicateMeshDetector(system, view, settings);
+      ActorSystem<?> system,
+      Supplier<MembershipView> view,
+      FormationSettings settings,
+      Supplier<ContactPoints> contacts) {
+    DuplicateMeshDetector detector = new DuplicateMeshDetector(system, view, settings, contacts);
     system
         .scheduler()
         .scheduleWithFixedDelay(
@@ -95,10 +101,11 @@ public final class DuplicateMeshDetector {
     return lastListed;
   }
 
-  private Supplier<CompletionStage<Collection<String>>> listed(FormationMethod method) {
+  private Supplier<CompletionStage<Collection<String>>> listed(
+      FormationMethod method, Supplier<ContactPoints> contacts) {
     if (method instanceof DiscoveredNodes nodes) {
       DiscoveredAddresses source = new DiscoveredAddresses(system, nodes);
-      ContactPoints points = new ContactPoints(system);
+      ContactPoints points = contacts.get();
       return () ->
           isFirstMember() ? source.get().thenCompose(found -> addresses(points, found)) : none();
     }
@@ -131,7 +138,7 @@ public final class DuplicateMeshDetector {
     for (HostPort point : found) {
       all =
           all.thenCombine(
-              points.clusterAddress(point).handle((node, failure) -> node),
+              points.query(point).thenApply(ContactReply::address).handle((node, failure) -> node),
               (collected, node) -> {
                 if (node != null) {
                   collected.add(HostPort.of(node).toString());

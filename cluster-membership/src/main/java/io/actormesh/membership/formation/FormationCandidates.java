@@ -1,5 +1,6 @@
 package io.actormesh.membership.formation;
 
+import com.typesafe.config.Config;
 import java.time.Duration;
 import java.util.List;
 
@@ -25,5 +26,9 @@ record FormationCandidates(
   FormationCandidates {
     nodes = List.copyOf(nodes);
     unresolved = List.copyOf(unresolved);
+  }
+
+  static Duration seedTimeout(Config pekko) {
+    return pekko.getDuration("pekko.cluster.seed-node-timeout");
   }
 }

@@ -35,9 +35,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Probes other nodes and applies {@link FormationRule} to the results, and then {@link JoinCheck}
- * to a mesh that it finds. This class is an extension with one instance per actor system, because
- * Pekko's bootstrap instantiates {@link MeshJoinDecider} itself and cannot pass it any
- * collaborators.
+ * to a mesh that it finds. This class is an extension with one instance per actor system, which the
+ * joiner and the responder to probes share.
  */
 final class FormationDecider implements Extension {
 

@@ -37,17 +37,17 @@ final class JoinCompatibility {
 
   private final Address self;
   private final CompatibilityExchange exchange;
-  private final ContactPoints contactPoints;
+
   private final SystemNameCheck systemNames;
   private final Set<Address> checkedNodes = ConcurrentHashMap.newKeySet();
-  private final Set<HostPort> unresponsive = ConcurrentHashMap.newKeySet();
+
   private final CompletableFuture<String> rejection = new CompletableFuture<>();
   private volatile boolean closed;
 
   JoinCompatibility(ActorSystem<?> system) {
     this.self = Cluster.get(system).selfMember().address();
     this.exchange = new CompatibilityExchange(system);
-    this.contactPoints = new ContactPoints(system);
+
     this.systemNames = FormationDecider.of(system).systemNames();
     // Pekko shuts down a rejected node immediately and gives no reason, so delay the shutdown until
     // the reason is known.
@@ -87,30 +87,12 @@ final class JoinCompatibility {
     }
   }
 
-  /**
-   * Resolves a contact point to its cluster address and checks that node. The contact point is
-   * queried on every call, because a node that responded earlier may have failed since.
-   */
-  void checkContactPoint(HostPort contact) {
-    contactPoints
-        .clusterAddress(contact)
-        .whenComplete(
-            (node, failure) -> {
-              if (node == null) {
-                unresponsive.add(contact);
-              } else {
-                unresponsive.remove(contact);
-                systemNames.onAddress(node);
-                if (checkedNodes.add(node)) {
-                  check(node);
-                }
-              }
-            });
-  }
-
-  /** Returns the contact points that did not respond to their most recent request. */
-  List<HostPort> unresponsive(List<HostPort> contacts) {
-    return contacts.stream().filter(unresponsive::contains).toList();
+  /** Checks the node that a contact point has reported, once for each address. */
+  void checkDiscovered(Address node) {
+    systemNames.onAddress(node);
+    if (checkedNodes.add(node)) {
+      check(node);
+    }
   }
 
   /**

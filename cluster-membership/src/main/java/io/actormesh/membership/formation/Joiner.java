@@ -20,7 +20,6 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.cluster.typed.Join;
-import org.apache.pekko.management.cluster.bootstrap.ClusterBootstrap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,6 +46,10 @@ public final class Joiner {
   private final Executor callbacks;
   private final HostPort self;
   private final Supplier<CompletionStage<List<HostPort>>> contactPoints;
+
+  /** The lookups of a discovery method, or null if the method lists the nodes itself. */
+  private final @Nullable DiscoveryJoin discovery;
+
   private final JoinCompatibility compatibility;
   private final JoinProgress progress;
   private final FormationDecider decider;
@@ -57,22 +60,31 @@ public final class Joiner {
       ActorSystem<?> system,
       Published<MembershipView> view,
       FormationSettings settings,
+      Supplier<ContactPoints> contacts,
       Executor callbacks) {
     this.system = system;
     this.view = view;
     this.settings = settings;
     this.callbacks = callbacks;
     this.self = HostPort.of(Cluster.get(system).selfMember().address());
-    this.contactPoints = contactPoints(settings.method());
+
     this.compatibility = new JoinCompatibility(system);
     this.progress = new JoinProgress(settings.method().describe());
     this.decider = FormationDecider.of(system);
-  }
-
-  private Supplier<CompletionStage<List<HostPort>>> contactPoints(FormationMethod method) {
-    return method instanceof DiscoveredNodes nodes
-        ? new DiscoveredAddresses(system, nodes)
-        : () -> ((ListedNodes) method).contactPoints(self);
+    this.discovery =
+        settings.method() instanceof DiscoveredNodes nodes
+            ? new DiscoveryJoin(
+                system,
+                nodes,
+                settings.lookupInterval(),
+                contacts.get(),
+                compatibility,
+                this::isDone)
+            : null;
+    this.contactPoints =
+        discovery != null
+            ? discovery::lastLookup
+            : () -> ((ListedNodes) settings.method()).contactPoints(self);
   }
 
   /**
@@ -85,8 +97,9 @@ public final class Joiner {
       ActorSystem<?> system,
       Published<MembershipView> view,
       FormationSettings settings,
+      Supplier<ContactPoints> contacts,
       Executor callbacks) {
-    Joiner joiner = new Joiner(system, view, settings, callbacks);
+    Joiner joiner = new Joiner(system, view, settings, contacts, callbacks);
     joiner.start();
     return joiner.joined;
   }
@@ -94,8 +107,8 @@ public final class Joiner {
   private void start() {
     LOG.info("Joining as {} using {}", self, settings.method().describe());
     decider.initialize(settings);
-    if (settings.method() instanceof DiscoveredNodes) {
-      ClusterBootstrap.get(system).start();
+    if (discovery != null) {
+      discovery.start(dispatcher());
     }
     Subscription subscription = view.subscribe(this::onView);
     scheduleTimeout(settings.joinTimeout());
@@ -135,8 +148,12 @@ public final class Joiner {
         .ifPresent(member -> joined.completeAsync(() -> current, callbacks));
   }
 
+  private boolean isDone() {
+    return joined.isDone() || view.get().selfMember().isPresent();
+  }
+
   private void lookUp() {
-    if (view.get().selfMember().isPresent() || joined.isDone()) {
+    if (isDone()) {
       return;
     }
     if (decider
@@ -167,20 +184,13 @@ public final class Joiner {
       if (settings.method() instanceof DiscoveredNodes nodes) {
         progress.onWaiting(
             JoinDiagnosis.formationBlocker(nodes, points, unresponsiveNames(points)));
-        points.forEach(compatibility::checkContactPoint);
       }
     }
   }
 
   /** Returns the display names of the contact points that do not respond. */
   private List<String> unresponsiveNames(List<HostPort> points) {
-    return compatibility.unresponsive(points).stream()
-        .map(
-            point ->
-                contactPoints instanceof DiscoveredAddresses source
-                    ? source.displayName(point)
-                    : point.toString())
-        .toList();
+    return discovery == null ? List.of() : discovery.unresponsiveNames(points);
   }
 
   /**
@@ -189,8 +199,7 @@ public final class Joiner {
    */
   private void contact(List<HostPort> points) {
     if (settings.method() instanceof DiscoveredNodes nodes) {
-      // Cluster bootstrap contacts the discovered nodes; they are used here only for logging and
-      // diagnostics.
+
       LOG.info(
           "{} returned {} ({} nodes required)", nodes.describe(), points, nodes.requiredNodes());
       return;
@@ -204,13 +213,15 @@ public final class Joiner {
     points.forEach(point -> compatibility.check(point.addressLike(cluster.selfMember().address())));
     FormationCandidates candidates =
         new FormationCandidates(
-            points.stream().map(HostPort::toString).toList(), List.of(), true, "", seedTimeout());
-    BooleanSupplier isDone =
-        () ->
-            joined.isDone()
-                || view.get().selfMember().isPresent()
-                || !points.equals(progress.points());
-    new JoinOrFormProcess(system, candidates, isDone, dispatcher()).poll();
+            points.stream().map(HostPort::toString).toList(),
+            List.of(),
+            true,
+            "",
+            FormationCandidates.seedTimeout(system.settings().config()));
+    BooleanSupplier isObsolete = () -> isDone() || !points.equals(progress.points());
+    new JoinOrFormProcess(
+            system, () -> Optional.of(candidates), () -> false, isObsolete, dispatcher())
+        .poll();
   }
 
   private void formAlone(Cluster cluster) {
@@ -221,10 +232,6 @@ public final class Joiner {
       decider.recordVerdict(wait.get());
       Timers.of(system).schedule(FOUNDING_POLL_INTERVAL, () -> formAlone(cluster));
     }
-  }
-
-  private Duration seedTimeout() {
-    return system.settings().config().getDuration("pekko.cluster.seed-node-timeout");
   }
 
   /**

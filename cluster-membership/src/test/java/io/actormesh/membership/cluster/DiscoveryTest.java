@@ -350,7 +350,8 @@ class DiscoveryTest {
     }
 
     Membership start(Duration joinTimeout) {
-      handler.set(ContactRoute.open(node.system, admin));
+      handler.set(
+          request -> CompletableFuture.completedStage(ContactRoute.respond(node.system, request)));
       Membership started = node.start(formation.method(), joinTimeout);
       membership = started;
       return started;

@@ -129,7 +129,7 @@ final class AdminStart implements AdminPort {
         .thenCompose(
             started -> {
               server = started;
-              return serveBootstrap(started);
+              return serveContactPoint(started);
             });
   }
 
@@ -219,10 +219,10 @@ final class AdminStart implements AdminPort {
   }
 
   /**
-   * Serves the bootstrap endpoint if the node uses discovery. Other nodes query this endpoint to
-   * find a cluster to join.
+   * Serves the contact point if the node uses discovery. Other nodes query it to find a cluster to
+   * join.
    */
-  private CompletionStage<Done> serveBootstrap(AdminServer adminServer) {
+  private CompletionStage<Done> serveContactPoint(AdminServer adminServer) {
     NodeSettings settings = node.settings();
     String host = settings.node().host();
     if (!settings.cluster().usesLookup()) {
@@ -234,7 +234,9 @@ final class AdminStart implements AdminPort {
           .thenApply(this::announce);
     }
     HostPort contact = new HostPort(host, adminServer.port());
-    adminServer.mount(ContactRoute.PATH, ContactRoute.open(node.system(), contact)::apply);
+    adminServer.mount(
+        ContactRoute.PATH,
+        request -> CompletableFuture.completedStage(ContactRoute.respond(node.system(), request)));
     return CompletableFuture.completedStage(announce(contact));
   }
 

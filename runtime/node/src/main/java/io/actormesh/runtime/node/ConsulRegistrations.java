@@ -66,10 +66,9 @@ final class ConsulRegistrations {
   }
 
   /**
-   * Registers the node's bootstrap address, so that other nodes can discover it and join the
-   * cluster.
+   * Registers the node's contact point, so that other nodes can discover it and join the cluster.
    */
-  void announce(HostPort bootstrapAddress) {
+  void announce(HostPort contact) {
     if (client != null
         && usesConsulDiscovery()
         && node.formation().method() instanceof DiscoveredNodes nodes) {
@@ -77,8 +76,8 @@ final class ConsulRegistrations {
           new ConsulEntry(
               nodes.name() + "@" + node.settings().cluster().name() + ":" + node.name(),
               nodes.name(),
-              bootstrapAddress.host(),
-              bootstrapAddress.port(),
+              contact.host(),
+              contact.port(),
               List.of(),
               Map.of("mesh", node.settings().cluster().name(), "node", node.name()));
       var unused =

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.node;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -7,10 +8,14 @@ import static org.awaitility.Awaitility.await;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.actormesh.membership.cluster.ClusterTls;
+import io.actormesh.membership.tls.Credentials;
 import io.actormesh.runtime.config.ConfigurationException;
+import io.actormesh.runtime.util.Sha256;
 import io.actormesh.test.OpenSsl;
 import io.actormesh.test.UnusedPorts;
 import java.io.IOException;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -20,6 +25,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,7 +38,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Tests cluster formation through service discovery. Nodes contact each other on the admin port, or
- * on a separate contact port if the admin port uses HTTPS.
+ * on a separate contact port if the nodes or the admin port use TLS.
  */
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("extended")
@@ -75,6 +81,41 @@ class DiscoveredMeshTest {
     assertThat(status(contactPort, "/metrics")).isEqualTo(404);
     assertThatThrownBy(() -> status(nodes.get(0).adminPort(), "/health/live"))
         .isInstanceOf(IOException.class);
+  }
+
+  @Test
+  void contactPortOfAMeshWithASecretServesOnlyItsNodes() throws Exception {
+    List<Integer> ports = Stream.generate(UnusedPorts::next).limit(2).toList();
+    String settings =
+        "cluster.secret = \"" + Sha256.hex(new byte[0]) + "\"\n discovery.required-nodes = 2\n";
+    List<CompletableFuture<MeshNode>> starting =
+        ports.stream()
+            .map(port -> start(ports, 0, settings + "discovery.contact-port = " + port))
+            .toList();
+    for (CompletableFuture<MeshNode> node : starting) {
+      nodes.add(node.get(60, SECONDS));
+    }
+    await().until(() -> nodes.get(0).services().lookup("greeter").size() == 2);
+
+    assertThatThrownBy(() -> status(ports.get(0), "/bootstrap/seed-nodes"))
+        .isInstanceOf(IOException.class);
+    Credentials mesh = ClusterTls.of(nodes.get(0).system().classicSystem()).credentials().current();
+    assertThat(firstByte(ports.get(0), mesh)).isEqualTo('H');
+    Credentials anonymous = new Credentials(Optional.empty(), mesh.authorities());
+    assertThat(firstByte(ports.get(0), anonymous)).isEqualTo(-1);
+  }
+
+  /** Returns the first byte of a contact point's response, or -1 if it closes the connection. */
+  private static int firstByte(int port, Credentials credentials) {
+    try (Socket socket = credentials.context().getSocketFactory().createSocket("127.0.0.1", port)) {
+      socket.setSoTimeout(30_000);
+      socket
+          .getOutputStream()
+          .write("GET /bootstrap/seed-nodes HTTP/1.1\r\nHost: a\r\n\r\n".getBytes(US_ASCII));
+      return socket.getInputStream().read();
+    } catch (IOException rejected) {
+      return -1;
+    }
   }
 
   @Tag("full")

@@ -52,8 +52,8 @@ final class AdminRules {
     if (settings.hasContactPort() && !contactPortKnown) {
       root.reject(
           "discovery.contact-port",
-          "a contact port is required when admin.tls is enabled, because discovery uses cleartext"
-              + " HTTP and cannot use the admin port",
+          "a contact port is required if the nodes or the admin port use TLS, because discovery"
+              + " cannot use the admin port then",
           "Set it to a dedicated port, such as 7627, and make discovery.method = "
               + settings.cluster().discovery().method()
               + " return that port");

@@ -55,11 +55,7 @@ public final class MissingReferenceConf {
           pekko("coordination", "coordination.lease", "coordination/lease/LeaseSettings"),
           pekko("http-core", "http.server", "http/javadsl/Http"),
           pekko("http", "http.routing", "http/javadsl/server/Route"),
-          pekko("management", "management.http", "management/PekkoManagementSettings"),
-          pekko(
-              "management-cluster-bootstrap",
-              "management.cluster.bootstrap",
-              "management/cluster/bootstrap/ClusterBootstrap"));
+          pekko("management", "management.http", "management/PekkoManagementSettings"));
 
   private static final Pattern JAR = Pattern.compile("([^/!]+\\.[jw]ar)!/");
 

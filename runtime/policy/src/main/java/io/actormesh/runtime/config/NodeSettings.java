@@ -99,7 +99,7 @@ public record NodeSettings(
    */
   public boolean hasContactPort() {
     boolean separatePort = cluster.contactPort() != 0 && cluster.contactPort() != admin.port();
-    return cluster.usesLookup() && (admin.tls() || separatePort);
+    return cluster.usesLookup() && (admin.tls() || tls.enabled() || separatePort);
   }
 
   /** Returns the settings from which the cluster layer configures the actor system. */
