@@ -81,15 +81,19 @@ public final class Desk {
     replyTo.tell(reply);
   }
 
-  /** Serves {@code /handler/{service}/{id}} and {@code /pekko/{service}/{id}}, which call Read. */
+  /**
+   * Serves {@code /handler/{service}/{id}} and {@code /pekko/{service}/{id}}, which call Read with
+   * the query's user.
+   */
   static void addApplicationRoutes(MeshNodeBuilder node) {
     node.route(
             "GET /handler/{service}/{id}",
             (request, clients) -> {
-              var reply =
-                  read(clients, request.pathParameter("service"), request.pathParameter("id"));
+              String service = request.pathParameter("service");
+              String user = request.http().getUri().query().getOrElse("user", "");
+              var reply = read(clients, service, request.pathParameter("id"), user);
               return HttpResponse.create()
-                  .withEntity(reply.toCompletableFuture().get(20, SECONDS).name());
+                  .withEntity(reply.toCompletableFuture().get(20, SECONDS).toString());
             })
         .routes(Desk::pekkoRoute);
   }
@@ -98,16 +102,24 @@ public final class Desk {
     return Directives.path(
         PathMatchers.segment("pekko").slash(PathMatchers.segment()).slash(PathMatchers.segment()),
         (service, id) ->
-            context.withRequest(
-                request ->
-                    Directives.onSuccess(
-                        read(context.forRequest(request), service, id),
-                        item -> Directives.complete(item.name()))));
+            Directives.parameter(
+                "user",
+                user ->
+                    context.withRequest(
+                        request ->
+                            Directives.onSuccess(
+                                read(context.forRequest(request), service, id, user),
+                                item -> Directives.complete(item.toString())))));
   }
 
-  private static CompletionStage<Item> read(ServiceClients clients, String service, String id) {
-    return clients
-        .client(contract(service))
-        .<Item>ask(replyTo -> new Read(Long.parseLong(id), Optional.empty(), replyTo));
+  private static CompletionStage<Item> read(
+      ServiceClients clients, String service, String idText, String userText) {
+    long id = Long.parseLong(idText);
+    Optional<String> user = Optional.of(userText).filter(text -> !text.isEmpty());
+    return service.equals(UPLOADS.name())
+        ? clients
+            .client(UPLOADS)
+            .<Item>ask(replyTo -> new Upload.Read(id, user, Optional.empty(), replyTo))
+        : clients.client(contract(service)).<Item>ask(replyTo -> new Read(id, user, replyTo));
   }
 }

@@ -58,8 +58,8 @@ record Probe(MeshCluster mesh, Restriction restriction, String key, String id, S
       case WEB_SOCKET -> openWebSocket();
       case SERVER_SENT_EVENTS -> sendJson("POST", eventsPath(), fields());
       case JAVA_CLIENT -> sendWithClient();
-      case PLAIN_HANDLER -> send(request("/handler/" + service + "/" + id));
-      case PEKKO_ROUTE -> send(request("/pekko/" + service + "/" + id));
+      case PLAIN_HANDLER -> sendUser("/handler/" + service + "/" + id);
+      case PEKKO_ROUTE -> sendUser("/pekko/" + service + "/" + id);
     };
   }
 
@@ -72,6 +72,10 @@ record Probe(MeshCluster mesh, Restriction restriction, String key, String id, S
                 .header("Content-Type", "application/x-www-form-urlencoded")
                 .POST(BodyPublishers.ofString("user=" + user)))
         : sendJson(restriction.method(), path, fields());
+  }
+
+  private Result sendUser(String path) throws Exception {
+    return send(request(path + "?user=" + user));
   }
 
   private String fields() {

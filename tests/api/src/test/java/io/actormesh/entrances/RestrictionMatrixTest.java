@@ -82,17 +82,17 @@ class RestrictionMatrixTest {
   }
 
   /**
-   * Returns whether a restriction concerns an entrance. Route options map requests to messages, so
-   * they do not concern code that builds its own messages. A second route has its own mapping.
+   * Returns whether a restriction concerns an entrance. A handler is the route that the application
+   * has written for an operation without one, and a second route has its own mapping.
    */
   private static boolean applies(Restriction restriction, Entrance entrance) {
     return switch (restriction) {
       case UNEXPOSED_OPERATION -> !entrance.isApplicationCode();
       // MeshClient rejects every operation that takes a file.
-      case SIZE_LIMIT -> !entrance.isApplicationCode() && entrance != Entrance.JAVA_CLIENT;
-      case BOUND_COMPONENT -> !entrance.isApplicationCode() && entrance != Entrance.SECOND_ROUTE;
+      case SIZE_LIMIT -> entrance != Entrance.JAVA_CLIENT;
+      case BOUND_COMPONENT -> entrance != Entrance.SECOND_ROUTE;
       // The elements of a stream have no fields that a route could omit.
-      case HIDDEN_FIELD -> entrance == Entrance.DECLARED_ROUTE || entrance.isImplicit();
+      case HIDDEN_FIELD -> !entrance.isStreaming() && entrance != Entrance.SECOND_ROUTE;
       default -> true;
     };
   }
@@ -121,8 +121,13 @@ class RestrictionMatrixTest {
       case UNEXPOSED_OPERATION ->
           assertOnlyAdmits(
               new Probe(mesh, Restriction.AUTHENTICATION, "ann", "2", ""), ann, entrance, 404);
-      case HIDDEN_FIELD ->
+      case HIDDEN_FIELD -> {
+        if (entrance.isApplicationCode()) {
+          assertRejected(ann, entrance, 403);
+        } else {
           assertThat(ann.send(entrance).body()).contains("lamp").doesNotContain("s3cret");
+        }
+      }
       case BOUND_COMPONENT ->
           assertOnlyAdmits(ann, new Probe(mesh, restriction, "ann", "2", "root"), entrance, 400);
       case SIZE_LIMIT ->

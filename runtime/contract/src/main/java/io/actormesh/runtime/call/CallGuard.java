@@ -1,10 +1,11 @@
 package io.actormesh.runtime.call;
 
+import io.actormesh.runtime.failure.FailureCode;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The access rules for the calls that are bound to an HTTP request. Implementations must be
+ * The restrictions of the calls that are bound to an HTTP request. Implementations must be
  * thread-safe and must not block.
  *
  * @hidden
@@ -14,12 +15,19 @@ import org.jspecify.annotations.Nullable;
 public interface CallGuard {
 
   /**
+   * The failure of a call that must not start.
+   *
+   * @hidden
+   */
+  record Denial(FailureCode code, String message) {}
+
+  /**
    * Returns the reason why a call must not start, or null if it may.
    *
    * @param external whether the call goes to an external service
    * @param entityKey the entity key that is passed outside the message, or null
    */
-  @Nullable String denial(
+  @Nullable Denial denial(
       String service,
       String operation,
       boolean external,

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.client.layer;
 
 import io.actormesh.runtime.call.CallGuard;
+import io.actormesh.runtime.call.CallGuard.Denial;
 import io.actormesh.runtime.call.NestedCalls;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.Call;
@@ -27,9 +28,9 @@ final class AdmissionLayer implements CallLayer {
 
   @Override
   public void enter(Call<?> call, NextLayer onward) {
-    String denial = denial(call);
+    Denial denial = denial(call);
     if (denial != null) {
-      call.fail(FailureCode.FORBIDDEN, Started.NO, denial, null);
+      call.fail(denial.code(), Started.NO, denial.message(), null);
       return;
     }
     Refused rejection = call.target.limits().tryAcquire(call);
@@ -46,10 +47,10 @@ final class AdmissionLayer implements CallLayer {
     }
   }
 
-  private static @Nullable String denial(Call<?> call) {
+  private static @Nullable Denial denial(Call<?> call) {
     NestedCalls siblings = call.parentContext == null ? null : call.parentContext.nestedCalls();
     CallGuard guard = siblings == null ? null : siblings.guard();
-    String denial =
+    Denial denial =
         guard == null
             ? null
             : guard.denial(
@@ -58,7 +59,11 @@ final class AdmissionLayer implements CallLayer {
                 call.target.contractOperation() == null,
                 call.message,
                 call.given.entityKey());
-    return denial == null ? call.target.protocol().denial(call) : denial;
+    if (denial != null) {
+      return denial;
+    }
+    String reason = call.target.protocol().denial(call);
+    return reason == null ? null : new Denial(FailureCode.FORBIDDEN, reason);
   }
 
   private static LimitReached limit(Refused rejection) {

@@ -58,6 +58,7 @@ public final class ApplicationExchange {
   public final RequestExchange exchange;
   private final Shared shared;
   private final Scopes scopes;
+  private final @Nullable BoundCallGuard guard;
   private final CompletableFuture<Done> ended = new CompletableFuture<>();
   private volatile boolean downloading;
   private boolean started;
@@ -65,10 +66,12 @@ public final class ApplicationExchange {
   private long bodyBytes;
   private long reservedBytes;
 
-  ApplicationExchange(RequestExchange exchange, Shared shared, Scopes scopes) {
+  ApplicationExchange(
+      RequestExchange exchange, Shared shared, Scopes scopes, @Nullable BoundCallGuard guard) {
     this.exchange = exchange;
     this.shared = shared;
     this.scopes = scopes;
+    this.guard = guard;
   }
 
   /** Returns the arrival time of the request headers. */
@@ -145,7 +148,8 @@ public final class ApplicationExchange {
    * retains the chunk, so it charges the first {@code max-body} bytes, and assumes that a route
    * that accepts more streams them.
    *
-   * @throws InvalidRequestException if the memory budget is exhausted
+   * @throws InvalidRequestException if the memory budget is exhausted, or the body exceeds the
+   *     {@code maxBody} of a called operation
    */
   public synchronized void onBodyChunk(int bytes) {
     if (completing) {
@@ -162,6 +166,9 @@ public final class ApplicationExchange {
     exchange.recordBytes(bytes);
     if (exchange.record != null) {
       exchange.record.onBodyRead(bodyBytes, shared.ticker().nowNanos() - exchange.startedNanos);
+    }
+    if (guard != null) {
+      guard.onBodyRead(bodyBytes);
     }
   }
 

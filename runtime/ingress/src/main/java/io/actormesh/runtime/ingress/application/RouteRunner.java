@@ -3,7 +3,6 @@ package io.actormesh.runtime.ingress.application;
 import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.call.CallContext;
-import io.actormesh.runtime.call.CallGuard;
 import io.actormesh.runtime.call.NestedCalls;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.UploadClock;
@@ -25,6 +24,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.jspecify.annotations.Nullable;
 
 /** Runs the application's code for requests, on threads that it may block. Thread-safe. */
 final class RouteRunner {
@@ -76,8 +76,9 @@ final class RouteRunner {
    * @throws InvalidRequestException if memory is short, or too many requests wait for a thread
    */
   CompletionStage<HttpResponse> run(AttachedRequest attached, Runnable onEnd, Code code) {
+    BoundCallGuard guard = BoundCallGuard.of(context, attached.exchange);
     ApplicationExchange request =
-        new ApplicationExchange(attached.exchange, shared, scopes(attached));
+        new ApplicationExchange(attached.exchange, shared, scopes(attached, guard), guard);
     request.onEnd(onEnd);
     RouteExecution execution = new RouteExecution(environment, request, attached.timeout());
     try {
@@ -118,12 +119,12 @@ final class RouteRunner {
   }
 
   /** Returns a function that creates the request's scope for a given deadline. */
-  private ApplicationExchange.Scopes scopes(AttachedRequest attached) {
+  private ApplicationExchange.Scopes scopes(
+      AttachedRequest attached, @Nullable BoundCallGuard guard) {
     RequestExchange exchange = attached.exchange;
     Priority priority = attached.priority();
     var baggage = exchange.baggage(context.wiring().baggage().get());
     int flow = exchange.flow();
-    CallGuard guard = context.guard(exchange);
     String label = requireNonNull(exchange.route.label());
     // The body restarts the route's timeout, so a call that passes it on may outlast that timeout.
     UploadClock upload =

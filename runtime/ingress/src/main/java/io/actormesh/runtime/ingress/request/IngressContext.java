@@ -1,6 +1,5 @@
 package io.actormesh.runtime.ingress.request;
 
-import io.actormesh.runtime.call.CallGuard;
 import io.actormesh.runtime.call.MeshCaller;
 import io.actormesh.runtime.client.CallOptions;
 import io.actormesh.runtime.contract.Operation;
@@ -8,7 +7,6 @@ import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.ExposedService;
 import io.actormesh.runtime.ingress.auth.AccessRules;
-import io.actormesh.runtime.ingress.auth.AuthenticatedCaller;
 import io.actormesh.runtime.ingress.auth.CredentialRejection;
 import io.actormesh.runtime.ingress.auth.GuardedCall;
 import io.actormesh.runtime.ingress.auth.GuardedRoute;
@@ -38,6 +36,7 @@ public final class IngressContext {
   private final IngressWiring wiring;
   private final List<ExposedService<?>> services;
   private final AccessRules accessRules;
+  private final Map<String, Map<String, OperationRestrictions<?>>> restrictions;
   private final Map<String, BooleanSupplier> proxiedGrpcServices = new HashMap<>();
 
   public final RequestCompletion completion;
@@ -65,6 +64,7 @@ public final class IngressContext {
     this.wiring = wiring;
     this.services = List.copyOf(services);
     this.accessRules = new AccessRules(settings.security(), GuardedRoutes.of(services, handlers));
+    this.restrictions = OperationRestrictions.of(services, wiring.ticker());
     this.completion = completion;
     this.bodies = bodies;
     this.forms =
@@ -137,9 +137,7 @@ public final class IngressContext {
             message,
             options.entityKey());
     if (!accessRules.isEmpty() && !accessRules.of(call).allows(exchange.effectiveCaller())) {
-      wiring.observer().onRejected(CredentialRejection.FORBIDDEN.label());
-      throw new InvalidRequestException(
-          ProblemDetails.of(FailureCode.FORBIDDEN, CredentialRejection.FORBIDDEN.message()));
+      throw new InvalidRequestException(recordDenial(exchange));
     }
     if (operation.streamsReply() || operation.streamsArgument()) {
       exchange.streamCall = call;
@@ -147,23 +145,23 @@ public final class IngressContext {
     return wiring.gateway().call(contract, operation, message, options);
   }
 
-  /**
-   * Returns the guard for the calls that the application binds to a request, or null if there are
-   * no access rules.
-   */
-  public @Nullable CallGuard guard(RequestExchange exchange) {
-    if (accessRules.isEmpty()) {
-      return null;
-    }
-    AuthenticatedCaller caller = exchange.effectiveCaller();
-    return (service, operation, external, message, entityKey) -> {
-      var call = new GuardedCall(service, operation, null, false, message, entityKey);
-      if (!accessRules.restrictHandler(call, external, caller)) {
-        return null;
-      }
-      wiring.observer().onRejected(CredentialRejection.FORBIDDEN.label());
-      return "The ingress's access rules deny this operation to the client of the request. Allow the client in actormesh.ingress.access.rules, or make the call with asService().";
-    };
+  /** Counts a call that the access rules deny, and returns its problem. */
+  public ProblemDetails recordDenial(RequestExchange exchange) {
+    boolean anonymous = !exchange.challenges.isEmpty();
+    var reason = anonymous ? CredentialRejection.MISSING : CredentialRejection.FORBIDDEN;
+    wiring.observer().onRejected(reason.label());
+    return ProblemDetails.of(
+        anonymous ? FailureCode.UNAUTHENTICATED : FailureCode.FORBIDDEN, reason.message());
+  }
+
+  /** Returns whether a rule or a route option can deny a call that is bound to a request. */
+  public boolean restrictsBoundCalls() {
+    return !accessRules.isEmpty() || !restrictions.isEmpty();
+  }
+
+  /** Returns the route options that restrict the bound calls of an operation, or null. */
+  public @Nullable OperationRestrictions<?> restrictions(String service, String operation) {
+    return restrictions.getOrDefault(service, Map.of()).get(operation);
   }
 
   /**

@@ -205,6 +205,10 @@ public final class RequestCompletion {
               StatusError.textOf(
                   new StatusError(problem.chosenStatus(), problem.detail(), problem.trailers())));
     }
+    if (problem.code() == FailureCode.UNAUTHENTICATED) {
+      exchange.challenges.forEach(
+          challenge -> exchange.addResponseHeader(RawHeader.create("WWW-Authenticate", challenge)));
+    }
     boolean retryable = problem.status() == 503 || problem.status() == 429;
     if (retryable && problem.retryAfter() == null) {
       problem = problem.retryAfter(DEFAULT_RETRY_AFTER);

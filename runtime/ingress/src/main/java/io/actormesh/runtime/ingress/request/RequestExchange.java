@@ -140,6 +140,12 @@ public final class RequestExchange implements Claimant {
   /** Whether the client may use the routes that no access rule names without credentials. */
   public boolean admitsAnonymous;
 
+  /**
+   * The {@code WWW-Authenticate} values for an admitted anonymous client whose call is denied
+   * later. The list is empty if the client has authenticated, or has no way to do so.
+   */
+  public List<String> challenges = List.of();
+
   /** The time since the epoch at which the client's token expires, including the clock skew. */
   public long expiresAtMillis = Long.MAX_VALUE;
 

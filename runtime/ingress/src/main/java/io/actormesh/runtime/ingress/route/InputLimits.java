@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The limits that the forms and raw bodies of an operation's routes declare. They also apply to the
- * operation's other routes, to its WebSockets and to its gRPC method. Immutable.
+ * operation's other routes, its WebSockets, its gRPC method and the calls of handlers. Immutable.
  */
 public final class InputLimits {
 
@@ -172,7 +172,8 @@ public final class InputLimits {
     return content instanceof String text ? text.length() : 0;
   }
 
-  private static InvalidRequestException tooLarge(String name, long limit) {
+  /** Returns the error for uploaded data that exceeds the named limit. */
+  public static InvalidRequestException tooLarge(String name, long limit) {
     return new InvalidRequestException(
         ProblemDetails.of(
                 FailureCode.BODY_TOO_LARGE,

@@ -262,6 +262,9 @@ final class RequestAuthorizer {
       }
       throw reject(exchange, missing ? CredentialRejection.MISSING : CredentialRejection.FORBIDDEN);
     }
+    if (isMissing(caller)) {
+      exchange.challenges = challenges;
+    }
   }
 
   private InvalidRequestException reject(RequestExchange exchange, CredentialRejection reason) {
