@@ -30,13 +30,21 @@ final class MeshSecrets {
 
   /** Returns the secrets in {@code MESH_SECRET} or {@code MESH_SECRET_FILE}, if one is set. */
   static Optional<MeshSecrets> of(Map<String, String> environment) {
-    String file = environment.getOrDefault("MESH_SECRET_FILE", "");
-    String text = file.isBlank() ? environment.getOrDefault("MESH_SECRET", "") : read(file);
+    String file = variable(environment, "MESH_SECRET_FILE");
+    String text = file.isBlank() ? variable(environment, "MESH_SECRET") : read(file);
     List<String> secrets =
         Stream.of(text.replaceAll("#.*", "").split("[\\s,\"'\uFEFF]+", -1))
             .filter(secret -> !secret.isEmpty())
             .toList();
     return secrets.isEmpty() ? Optional.empty() : Optional.of(new MeshSecrets(secrets));
+  }
+
+  /**
+   * Returns a variable's value, or an empty string if it is unset or, as on a node, {@code none}.
+   */
+  private static String variable(Map<String, String> environment, String name) {
+    String value = environment.getOrDefault(name, "");
+    return value.equals("none") ? "" : value;
   }
 
   private static String read(String file) {
