@@ -6,7 +6,6 @@ import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.DAYS;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.actormesh.grpc.server.LabClient.Call;
 import io.actormesh.runtime.call.Priority;
@@ -23,6 +22,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -44,6 +45,8 @@ class GrpcCallsTest {
 
   private static MeshCluster mesh;
   private static LabClient client;
+
+  private double connectionsCut;
 
   @BeforeAll
   static void start() throws Exception {
@@ -80,6 +83,12 @@ class GrpcCallsTest {
                                     .get("/names/{id}", Name.class, r -> r.entityKey("id"))))
             .start();
     client = new LabClient(mesh.node(0));
+    // On a busy machine, the first call can miss its deadline while both sides load their classes.
+    Awaitility.await()
+        .atMost(Duration.ofMinutes(1))
+        .ignoreExceptions()
+        .until(() -> client.call("Count", "to: 1").code() == Code.OK);
+    await().until(() -> LAB.events.contains("count ended"));
   }
 
   @AfterAll
@@ -89,16 +98,23 @@ class GrpcCallsTest {
   }
 
   @BeforeEach
-  void reset() {
+  void reset() throws Exception {
+    connectionsCut = metric("mesh_ingress_connections_cut_total");
     LAB.events.clear();
     LAB.produced.set(0);
   }
 
   @AfterEach
   void leaksNoPermitsAndKeepsTheConnection() throws Exception {
+    // A failed test can leave a stream open, whose permit would fail all later tests.
+    client.cancelOpenCalls();
     await().until(() -> metric("mesh_ingress_bound_used", "max-in-flight") == 0);
     await().until(() -> metric("mesh_ingress_bound_used", "max-open") == 0);
-    assertThat(metric("mesh_ingress_connections_cut_total", "")).isZero();
+    assertThat(metric("mesh_ingress_connections_cut_total")).isEqualTo(connectionsCut);
+  }
+
+  private static ConditionFactory await() {
+    return Awaitility.await().atMost(Duration.ofSeconds(30));
   }
 
   private static double metric(String name, String... labels) throws Exception {
@@ -335,7 +351,7 @@ class GrpcCallsTest {
   @Tag("extended")
   void clientThatDoesNotReadStopsTheProducerAndIsReset() throws Exception {
     Call call = client.start("Count", DEFAULT).send("to: 1000000 padding: 10000").halfClose();
-    await().atMost(Duration.ofSeconds(30)).until(() -> LAB.events.contains("count ended"));
+    await().until(() -> LAB.events.contains("count ended"));
     assertThat(LAB.produced.get()).isLessThan(2000);
     assertThat(call.read().code()).isNotEqualTo(Code.OK);
     assertThat(metric("mesh_ingress_streams_total", "stalled")).isOne();

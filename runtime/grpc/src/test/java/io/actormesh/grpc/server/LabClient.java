@@ -26,7 +26,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A grpc-java client of {@link Lab} whose requests are written in protobuf's text format. */
@@ -51,6 +53,7 @@ final class LabClient implements AutoCloseable {
 
   final ManagedChannel channel;
   private final FileDescriptor file;
+  private final Set<Call> open = ConcurrentHashMap.newKeySet();
 
   LabClient(MeshNode node) throws Exception {
     this(node, InsecureChannelCredentials.create());
@@ -88,6 +91,11 @@ final class LabClient implements AutoCloseable {
     return Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER);
   }
 
+  /** Cancels the calls whose status has not arrived. */
+  void cancelOpenCalls() {
+    open.forEach(call -> call.grpc.cancel("The test has ended", null));
+  }
+
   @Override
   public void close() {
     channel.shutdownNow();
@@ -110,6 +118,7 @@ final class LabClient implements AutoCloseable {
                   .setFullMethodName(method.contains("/") ? method : "lab.v1.Lab/" + method)
                   .build(),
               options);
+      open.add(this);
       grpc.start(this, headers);
     }
 
@@ -176,6 +185,7 @@ final class LabClient implements AutoCloseable {
     @Override
     public void onClose(Status status, Metadata trailers) {
       metadata.merge(trailers);
+      open.remove(this);
       closed.complete(status);
     }
   }
