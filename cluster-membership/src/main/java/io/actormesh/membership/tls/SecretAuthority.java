@@ -149,13 +149,14 @@ final class SecretAuthority {
     return Arrays.copyOf(MessageDigest.getInstance("SHA-256").digest(key.getEncoded()), 16);
   }
 
-  @SuppressWarnings("AddressSelection") // The host is a literal address.
   private static byte[] alternativeName(String host) {
     if (!IP_ADDRESS.matcher(host).matches()) {
       return value(DNS_NAME, host.replaceFirst("\\.$", "").getBytes(US_ASCII));
     }
     try {
-      return value(IP_NAME, InetAddress.getByName(host.replaceFirst("%.*", "")).getAddress());
+      // A literal needs no DNS lookup, and has exactly one address.
+      InetAddress[] addresses = InetAddress.getAllByName(host.replaceFirst("%.*", ""));
+      return value(IP_NAME, addresses[0].getAddress());
     } catch (UnknownHostException e) {
       throw new IllegalArgumentException("Invalid IP address: " + host, e);
     }

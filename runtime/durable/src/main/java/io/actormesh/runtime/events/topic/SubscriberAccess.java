@@ -32,12 +32,13 @@ final class SubscriberAccess {
     this.subscribe = node.access().of(topic, TopicProtocol.SUBSCRIBE);
   }
 
-  @SuppressWarnings("ReferenceEquality") // A change publishes a new policy or snapshot.
   boolean allows(String subscription) {
     AccessPolicy policy = node.policies().of(topic).current().access();
     RegistrySnapshot registry = node.registry().get();
     Decisions current = cache;
-    if (current == null || current.policy() != policy || current.registry() != registry) {
+    if (current == null
+        || !current.registry().equals(registry)
+        || !current.policy().equals(policy)) {
       current = new Decisions(policy, registry, new ConcurrentHashMap<>());
       cache = current;
     }
