@@ -11,8 +11,8 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.X509TrustManager;
 
 /**
- * The TLS engines of Artery's connections. Artery cannot be told to reconnect, so a node whose
- * authority is no longer trusted would otherwise stay a member. This class is thread-safe.
+ * The TLS engines of Artery's connections. Artery has no API to reconnect, so these engines are
+ * closed to disconnect a node whose CA is no longer trusted. This class is thread-safe.
  */
 final class OpenEngines {
 

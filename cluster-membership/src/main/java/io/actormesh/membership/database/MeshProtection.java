@@ -4,12 +4,13 @@ import java.util.Set;
 
 /**
  * The part of an {@link Announcement} that states which processes may continue a mesh. It contains
- * only digests of public keys, which every client of a node's port can see too.
+ * only digests of public keys, which are not secret.
  *
  * @param remote whether the mesh extends beyond loopback
  * @param authorities the IDs of the trusted certificate authorities, or an empty set without TLS
  * @param system the {@link DatabaseInstance#system} of the database that the row was written to
- * @param schema its {@link DatabaseInstance#schema}, which tells that database from a dump
+ * @param schema its {@link DatabaseInstance#schema}, which distinguishes that database from a
+ *     restored dump
  */
 public record MeshProtection(
     boolean remote, Set<String> authorities, String system, String schema) {

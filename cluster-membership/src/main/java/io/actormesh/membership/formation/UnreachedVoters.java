@@ -70,7 +70,7 @@ final class UnreachedVoters {
     unanswered.computeIfAbsent(address, any -> new Unanswered(now));
   }
 
-  /** Records the result of a probe that has not been answered. */
+  /** Records whether the connection of an unanswered probe was accepted or refused. */
   synchronized void onFailure(String address, NodeStatus status) {
     Unanswered probes = unanswered.get(address);
     if (probes != null) {

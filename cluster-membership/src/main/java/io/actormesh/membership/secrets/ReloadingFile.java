@@ -48,7 +48,8 @@ public final class ReloadingFile<T> {
   }
 
   /**
-   * Returns the current content, or what remains of the last valid content. This method blocks.
+   * Returns the current content or, while the file is invalid, the previously valid lines that it
+   * still contains. This method blocks.
    *
    * @throws CredentialFileException if the file has never been valid
    */

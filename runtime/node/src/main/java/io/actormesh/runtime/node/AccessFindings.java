@@ -61,7 +61,7 @@ final class AccessFindings {
     }
   }
 
-  /** The operations of an external service are unknown, so those in its rules stand for all. */
+  /** Checks the operations that the rules name, because an external service has no contract. */
   private static void checkProxied(NodePlan plan, Findings findings) {
     List<String> services =
         plan.settings().ingress().proxy().stream()

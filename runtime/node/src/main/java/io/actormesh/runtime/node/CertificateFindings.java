@@ -56,7 +56,7 @@ final class CertificateFindings {
           Finding.error(
               CLUSTER + "identities",
               "",
-              "node identities are not verified, because the nodes have no certificates of their own",
+              "node identities are not verified, because cluster.tls is disabled",
               "Set "
                   + CLUSTER
                   + "enabled = on for all nodes, instead of a shared secret, or remove this setting"));

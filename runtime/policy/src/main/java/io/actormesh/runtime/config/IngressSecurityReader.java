@@ -120,8 +120,7 @@ final class IngressSecurityReader {
           "Configure auth.api-keys or auth.jwt, or call MeshNodeBuilder.authenticator");
     }
     // An inherited wildcard address does not count: a container's port is reachable only if its
-    // owner
-    // publishes it.
+    // owner publishes it.
     boolean reachable =
         secured
             || ingress

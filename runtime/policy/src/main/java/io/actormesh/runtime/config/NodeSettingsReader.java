@@ -147,7 +147,7 @@ final class NodeSettingsReader {
     return new NodeSettings.Node(
         node.optionalString("name", TextRule.LINE),
         host,
-        // No other machine can use a loopback address, so only an intruder would need these ports.
+        // A node that advertises a loopback address has no remote peers, so it binds only loopback.
         HostNames.isLoopback(host) && !HostNames.isLoopback(bindHost) ? host : bindHost,
         node.optionalString("zone", TextRule.NAME).orElse(""),
         node.string("version", TextRule.VERSION),

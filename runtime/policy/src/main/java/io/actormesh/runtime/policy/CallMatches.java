@@ -77,8 +77,8 @@ final class CallMatches {
   }
 
   /**
-   * Returns whether a call matches a condition on the route. A route stands for its operation, so
-   * that a client cannot evade a limit through another entrance of the ingress.
+   * Returns whether a call matches a condition on the route. The condition covers all routes of the
+   * operation, so that a client cannot evade a limit through another entrance of the ingress.
    *
    * @param route the route that received the call, or null if it did not arrive through an ingress
    * @param operationRoutes the routes of the call's operation

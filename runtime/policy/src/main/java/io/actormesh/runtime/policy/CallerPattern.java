@@ -86,9 +86,7 @@ public record CallerPattern(Kind kind, String value) {
         : pattern.equals(name);
   }
 
-  /**
-   * Returns whether the pattern matches callers without naming any of them, as all HTTP clients.
-   */
+  /** Returns whether the pattern matches a whole class of callers, such as all HTTP clients. */
   public boolean isGeneric() {
     return switch (kind) {
       case ANYONE, ANONYMOUS, AUTHENTICATED, INGRESS -> true;

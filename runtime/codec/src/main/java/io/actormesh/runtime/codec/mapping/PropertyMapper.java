@@ -186,8 +186,8 @@ final class PropertyMapper {
     return property.isIgnoredInRequests() || rules.excludesFromRequests(names);
   }
 
-  // Exposing a property that filters or masks its value is an error. This hides it from operators
-  // as well.
+  // A property that filters or masks its value cannot be exposed to clients, and is also hidden
+  // from operators.
   private boolean isSecret() {
     return isExcludedFromReplies()
         || property.all.effective().stream().anyMatch(UnsupportedAnnotations::filtersProperties)

@@ -129,7 +129,7 @@ final class OperationEntrances {
       // The route has its own rule, which does not lift the restrictions of particular values.
       return otherRules.restricts(caller, rules -> !source.fixed.contains(rules));
     }
-    // Every default route uses POST, so a rule for that method says nothing about the operation.
+    // Every default route uses POST, so a rule for all POST requests is not passed on.
     return !source.route.isDefault()
         || otherRules.restricts(caller, rules -> namesPath(rules) && !ownRules.contains(rules));
   }

@@ -104,10 +104,10 @@ final class RouteRules {
   }
 
   /**
-   * Converts the literals of a glob that stand for parameters. A wildcard can span segments, so
-   * they are counted from the start up to the first wildcard, and from the end up to the last one.
+   * Replaces each parameter value in a glob with its canonical text. A wildcard can span segments,
+   * so only the segments before the first wildcard and after the last one are converted.
    *
-   * @return null if a parameter cannot have its literal, as with a misspelled constant
+   * @return null if a value is invalid for its parameter, such as a misspelled enum constant
    */
   private @Nullable String canonicalGlob(String glob) {
     if (parameters.isEmpty()) {

@@ -133,7 +133,9 @@ public final class RuleFindings {
             : Finding.error(rule.path(), "", problem, fix));
   }
 
-  /** Warns of a near miss. It is no error, because a Pekko HTTP route may have that path. */
+  /**
+   * Warns of a probable typo. It is not an error, because a Pekko HTTP route may have that path.
+   */
   private void checkMisspelled(IngressSecurity.Rule rule, String pattern) {
     routes.stream()
         .map(route -> pattern.startsWith("/") ? route.template() : route.label())

@@ -155,8 +155,7 @@ public final class Cors {
   /** Returns whether a browser has sent the request for a page of another origin. */
   private static boolean isCrossOrigin(HttpRequest request) {
     // Only the browser can set this header. It remains correct if a referrer policy turns the
-    // origin
-    // into "null", or if a proxy rewrites the host.
+    // origin into "null", or if a proxy rewrites the host.
     String site = header(request, FETCH_SITE);
     if (site != null) {
       return !site.equals("same-origin") && !site.equals("none");
