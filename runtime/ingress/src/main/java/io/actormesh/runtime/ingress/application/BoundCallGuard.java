@@ -45,7 +45,7 @@ final class BoundCallGuard implements CallGuard {
       @Nullable String entityKey) {
     AccessRules rules = context.accessRules();
     if (!rules.isEmpty()
-        && rules.restrictHandler(
+        && rules.restrictsHandler(
             new GuardedCall(service, operation, null, false, message, entityKey),
             external,
             exchange.effectiveCaller())) {

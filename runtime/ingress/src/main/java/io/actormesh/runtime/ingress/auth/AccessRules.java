@@ -116,7 +116,7 @@ public final class AccessRules {
    *
    * @param external whether the call goes to an external service
    */
-  public boolean restrictHandler(GuardedCall call, boolean external, AuthenticatedCaller caller) {
+  public boolean restrictsHandler(GuardedCall call, boolean external, AuthenticatedCaller caller) {
     OperationEntrances rules = external ? null : find(call.service(), call.operation());
     return rules == null
         ? book.match(call.service(), call.operation(), external)

@@ -142,7 +142,8 @@ class AccessRulesTest {
       assertThat(admitted(rules.of(touch(route, 1)))).isEmpty();
       assertThat(admitted(rules.of(touch(route, 2)))).contains("ann");
     }
-    assertThat(admitted(caller -> !rules.restrictHandler(touch(null, 1), false, caller))).isEmpty();
+    assertThat(admitted(caller -> !rules.restrictsHandler(touch(null, 1), false, caller)))
+        .isEmpty();
   }
 
   @Test
@@ -168,7 +169,8 @@ class AccessRulesTest {
   void handlerMayCall(String rules, String service, String operation, String expected) {
     var call = new GuardedCall(service, operation, null, false, new Refund(), null);
     AccessRules access = rules(rules);
-    assertThat(admitted(caller -> !access.restrictHandler(call, service.equals("billing"), caller)))
+    assertThat(
+            admitted(caller -> !access.restrictsHandler(call, service.equals("billing"), caller)))
         .isEqualTo(expected);
   }
 
