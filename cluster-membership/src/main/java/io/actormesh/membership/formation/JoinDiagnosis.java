@@ -170,7 +170,7 @@ final class JoinDiagnosis {
           found);
     }
     return new JoinFailedException(
-        problem + "no cluster found through the admin ports " + found + "." + joinOnlyHint,
+        problem + "no cluster found through the contact points " + found + "." + joinOnlyHint,
         fix,
         found);
   }
@@ -197,7 +197,7 @@ final class JoinDiagnosis {
    * another mesh without it is unsafe.
    */
   private static final String FIX_UNRESPONSIVE =
-      "If those nodes are still starting, check that their contact port is open between the nodes."
+      "If those nodes are running, check that they have the same MESH_SECRET or CA as this node, and that their contact port is open between the nodes."
           + " If they are permanently lost, remove them from the discovery source (on Kubernetes,"
           + " delete the pod).";
 

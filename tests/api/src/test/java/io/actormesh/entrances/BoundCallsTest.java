@@ -198,7 +198,9 @@ public class BoundCallsTest {
     HttpResponse<String> denied = send("reset");
 
     assertThat(denied.statusCode()).isEqualTo(403);
-    assertThat(denied.body()).contains("asService()").doesNotContain("secret", "s3cret");
+    assertThat(denied.body())
+        .contains("\"fix\":\"Forward the request", "asService()")
+        .doesNotContain("secret", "s3cret");
     assertThat(send("reset-as-service").statusCode()).isEqualTo(200);
   }
 
@@ -212,8 +214,9 @@ public class BoundCallsTest {
     for (String call : List.of("store", "store-buffered")) {
       assertThat(send(call, chunked(100_000)).body()).isEqualTo("100000");
       assertThat(send(call, chunked(100_001)).statusCode()).isEqualTo(413);
-      assertThat(send(call, BodyPublishers.ofByteArray(new byte[100_001])).statusCode())
-          .isEqualTo(413);
+      HttpResponse<String> tooLarge = send(call, BodyPublishers.ofByteArray(new byte[100_001]));
+      assertThat(tooLarge.statusCode()).isEqualTo(413);
+      assertThat(tooLarge.body()).contains("raise the limit maxBody");
     }
   }
 

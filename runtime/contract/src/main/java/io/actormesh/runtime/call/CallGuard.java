@@ -1,6 +1,7 @@
 package io.actormesh.runtime.call;
 
 import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.failure.LimitReached;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -17,9 +18,17 @@ public interface CallGuard {
   /**
    * The failure of a call that must not start.
    *
+   * @param fix the advice that replaces the code's, or null
+   * @param limit the limit that the call exceeds, or null
    * @hidden
    */
-  record Denial(FailureCode code, String message) {}
+  record Denial(
+      FailureCode code, String message, @Nullable String fix, @Nullable LimitReached limit) {
+
+    public Denial(FailureCode code, String message) {
+      this(code, message, null, null);
+    }
+  }
 
   /**
    * Returns the reason why a call must not start, or null if it may.

@@ -12,6 +12,7 @@ import io.actormesh.runtime.client.limit.CallerBytes;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.FailureDetail;
 import io.actormesh.runtime.failure.LimitReached;
+import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.Started;
 import io.actormesh.throttle.Decision.Reason;
 import io.actormesh.throttle.Decision.Refused;
@@ -30,7 +31,7 @@ final class AdmissionLayer implements CallLayer {
   public void enter(Call<?> call, NextLayer onward) {
     Denial denial = denial(call);
     if (denial != null) {
-      call.fail(denial.code(), Started.NO, denial.message(), null);
+      call.fail(failure(call, denial));
       return;
     }
     Refused rejection = call.target.limits().tryAcquire(call);
@@ -45,6 +46,12 @@ final class AdmissionLayer implements CallLayer {
               rejection.retryAfter());
       call.fail(call.failure(detail.by(limit(rejection))));
     }
+  }
+
+  private static MeshFailure failure(Call<?> call, Denial denial) {
+    FailureDetail detail = call.detail(denial.code(), Started.NO, denial.message(), null);
+    MeshFailure failure = call.failure(denial.limit() == null ? detail : detail.by(denial.limit()));
+    return denial.fix() == null ? failure : failure.withAdvice(denial.fix(), null);
   }
 
   private static @Nullable Denial denial(Call<?> call) {

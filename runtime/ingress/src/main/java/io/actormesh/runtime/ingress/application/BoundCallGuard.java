@@ -5,6 +5,7 @@ import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.auth.AccessRules;
 import io.actormesh.runtime.ingress.auth.GuardedCall;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
+import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.request.IngressContext;
 import io.actormesh.runtime.ingress.request.OperationRestrictions;
 import io.actormesh.runtime.ingress.request.RequestExchange;
@@ -64,7 +65,8 @@ final class BoundCallGuard implements CallGuard {
       restrictions.maxStreamBytes().ifPresent(this::limitBody);
       return null;
     } catch (InvalidRequestException rejected) {
-      return new Denial(rejected.problem().code(), rejected.problem().detail());
+      ProblemDetails problem = rejected.problem();
+      return new Denial(problem.code(), problem.detail(), problem.fix(), problem.limit());
     }
   }
 

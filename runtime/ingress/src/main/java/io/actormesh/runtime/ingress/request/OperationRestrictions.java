@@ -126,13 +126,13 @@ public final class OperationRestrictions<C> {
       Route<C> route = openRoutes.get(0).route();
       throw new InvalidRequestException(
           ProblemDetails.of(
-              FailureCode.BAD_REQUEST,
-              "The route "
-                  + route.label()
-                  + " binds "
-                  + String.join(" and ", RouteRestrictions.bindings(route))
-                  + ", but the request's value is missing, invalid or different from the message's."
-                  + " Pass the request's value, or make the call with asService()."));
+                  FailureCode.BAD_REQUEST,
+                  "The route "
+                      + route.label()
+                      + " binds "
+                      + String.join(" and ", RouteRestrictions.bindings(route))
+                      + ", but the request's value is missing, invalid or different from the message's.")
+              .withFix("Pass the request's value, or make the call with asService()."));
     }
     limits.check(operation, typed);
   }
@@ -156,9 +156,9 @@ public final class OperationRestrictions<C> {
     }
     return new InvalidRequestException(
         ProblemDetails.of(
-            FailureCode.FORBIDDEN,
-            "The operation's routes omit reply data, which a call that is bound to a request must"
-                + " not receive. "
-                + fix));
+                FailureCode.FORBIDDEN,
+                "The operation's routes omit reply data, which a call that is bound to a request must"
+                    + " not receive.")
+            .withFix(fix));
   }
 }

@@ -120,12 +120,13 @@ public final class InputLimits {
     if (declared.stream().noneMatch(content -> content.accepts(effective))) {
       throw new InvalidRequestException(
           ProblemDetails.of(
-              FailureCode.MEDIA_TYPE,
-              "Unsupported media type in '"
-                  + name
-                  + "' (expected: "
-                  + String.join(" or ", mediaTypes())
-                  + ")."));
+                  FailureCode.MEDIA_TYPE,
+                  "Unsupported media type in '"
+                      + name
+                      + "' (expected: "
+                      + String.join(" or ", mediaTypes())
+                      + ").")
+              .withFix("Give the file one of the expected media types."));
     }
   }
 
