@@ -134,7 +134,10 @@ public final class HttpServiceClient<C> {
         replyTo -> create(() -> message.apply(first, second, third, replyTo)));
   }
 
-  /** Sends a one-way message. The future completes when the serving node has accepted it. */
+  /**
+   * Sends a one-way message. The future completes when a persistent service has committed its
+   * events, or when any other service has accepted it.
+   */
   @SuppressWarnings("unchecked") // A one-way call completes with Done.
   public CompletableFuture<Done> tell(C message) {
     return (CompletableFuture<Done>) send(message, true, false);

@@ -142,8 +142,8 @@ public sealed class CallAttempt<C> extends OutboundCall permits FaultyAttempt {
   /** Sends this attempt, which must have been started. */
   public void send() {
     link.send(this);
-    if (call.onDelivered != null && endpoint.isRemoteCluster()) {
-      // Another cluster reports only the result.
+    if (call.onDelivered != null && endpoint.isRemoteCluster() && !key().oneWay()) {
+      // Another cluster reports only the result, for which only a one-way message can wait.
       onDelivered();
     }
     if (call.isCompleted()) {

@@ -5,6 +5,7 @@ import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.context.Continuation;
 import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.link.InlineLane;
+import io.actormesh.runtime.replay.HandlerTells;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -44,6 +45,13 @@ public final class MeshFuture<T> extends ScopedFuture<T> {
   private volatile @Nullable Set<CompletableFuture<Runnable>> waiters;
 
   private volatile boolean hasCallbacks;
+  private volatile boolean joined;
+
+  /** The calls that the delivery of this one-way call waits for, or null. Set before the start. */
+  @Nullable HandlerTells tells;
+
+  /** Whether an actor reference has made the call, so that no application code has this future. */
+  boolean hidden;
 
   /**
    * Whether this is the result of a step with a limit. It is set before the caller receives the
@@ -88,6 +96,16 @@ public final class MeshFuture<T> extends ScopedFuture<T> {
         && all.size() == 1
         && isOnlyAwaited()
         && all.stream().anyMatch(handoff -> handoff.complete(() -> completeOnWaiter(completion)));
+  }
+
+  /** Reports the failure with which this future is about to complete to its delivery, if any. */
+  void beforeFailure(Throwable failure) {
+    if (tells != null) {
+      // The JDK's allOf and thenCompose add their dependents without calling a method of this
+      // class.
+      boolean hadDependents = getNumberOfDependents() > 0;
+      tells.onFailed(failure, () -> !hidden && (hadDependents || hasCallbacks || joined));
+    }
   }
 
   private boolean isOnlyAwaited() {
@@ -184,6 +202,9 @@ public final class MeshFuture<T> extends ScopedFuture<T> {
    * a thread that waits for this future itself run the callbacks of other requests.
    */
   private @Nullable CompletableFuture<Runnable> startWaiting() {
+    if (tells != null) {
+      joined = true;
+    }
     if (isDone()) {
       return null;
     }

@@ -136,7 +136,7 @@ final class RefMessage<C> implements BufferedMessage {
               }
             });
     if (ordered) {
-      call.onDelivered = oneWay ? null : () -> turn.end(receiptOf(call));
+      call.onDelivered = () -> turn.end(receiptOf(call));
     }
     try {
       call.start();

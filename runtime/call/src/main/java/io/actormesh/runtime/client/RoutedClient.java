@@ -262,6 +262,7 @@ final class RoutedClient<C> implements ServiceClient<C>, ConfiguredDeadlines {
             : message;
     Call<C> call = prepare(operation, checked, options, listener);
     future.onCancel(() -> cancel(call));
+    joinDelivery(call, future);
     if (isStoredStep(call)) {
       future.limitedStep = defaults.step().limit() != null;
       callFactory.startStep(call, defaults.step(), completions.others);
@@ -290,8 +291,18 @@ final class RoutedClient<C> implements ServiceClient<C>, ConfiguredDeadlines {
     if (isStoredStep(call)) {
       callFactory.steps.warn(call, "it uses an actor reference. Use the client's ask or tell");
     }
+    future.hidden = true;
+    joinDelivery(call, future);
     new RefMessage<>(call, checked, defaults, listener).submit(buffer);
     return future;
+  }
+
+  /** Makes the delivery of an event wait for a one-way call, unless that call is detached. */
+  private void joinDelivery(Call<C> call, MeshFuture<Object> future) {
+    if (call.delivery != null && call.target.operation().oneWay() && !defaults.detached()) {
+      future.tells = call.delivery.scope().tells();
+      future.tells.onStarted();
+    }
   }
 
   private Call<C> prepare(
@@ -366,7 +377,11 @@ final class RoutedClient<C> implements ServiceClient<C>, ConfiguredDeadlines {
     } else if (error != null) {
       future.complete(error);
     } else {
+      future.beforeFailure(requireNonNull(failure));
       future.completeExceptionally(failure);
+    }
+    if (future.tells != null) {
+      future.tells.onEnded();
     }
   }
 

@@ -95,12 +95,13 @@ public interface ServiceClient<C> {
   }
 
   /**
-   * Sends a one-way message. The future completes when the serving node has accepted the message,
-   * without waiting for the service to process it.
+   * Sends a one-way message. If the service is persistent, or the call belongs to the delivery of
+   * an event, the future completes after the handler has run and its events have committed. It
+   * fails like a request otherwise. An actor must therefore not block on a message to itself.
    *
-   * <p>A node never forwards an accepted message to another node, and still processes the message
-   * while draining. The caller is not notified if an accepted message is lost, for example because
-   * the node crashes, the actor fails or the drain times out.
+   * <p>For any other call, the future completes when the serving node has accepted the message into
+   * its memory. That node never forwards the message, and still processes it while draining. The
+   * caller is not notified if the node crashes, the actor fails or the drain times out.
    */
   MeshFuture<Done> tell(C message);
 

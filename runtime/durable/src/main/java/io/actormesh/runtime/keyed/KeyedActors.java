@@ -121,6 +121,9 @@ public final class KeyedActors<C> {
         new EarlyCalls<>(ownership, partition -> self.tell(new FlushEarlyCalls(partition)));
     this.idleActors = new IdleActors<>(actors, settings.idleAfter(), this::stop);
     DurableLimits limits = definition.limits();
+    if (limits != null) {
+      instance.context().markDurable();
+    }
     this.admission =
         limits == null
             ? null
@@ -303,7 +306,7 @@ public final class KeyedActors<C> {
       return;
     }
     if (call.oneWay() && !call.ordered()) {
-      call.accept();
+      call.onRoutedToEntity();
     }
     FaultSource faults = definition.faults();
     if (faults != null) {

@@ -41,6 +41,7 @@ public final class DeliveryScope implements DeliveryContext {
   private final List<CompletionStage<?>> applied = new ArrayList<>();
   private final Map<String, ScopedCall> steps = new HashMap<>();
   private final Map<String, CompletionStage<Boolean>> stepEnds = new HashMap<>();
+  private final HandlerTells tells = new HandlerTells();
   private volatile @Nullable String source;
   private volatile @Nullable WorkflowStepScope workflowStep;
   private volatile boolean alwaysLimited;
@@ -111,6 +112,10 @@ public final class DeliveryScope implements DeliveryContext {
       id = DerivedIds.of(parts).toString();
     }
     return id;
+  }
+
+  public HandlerTells tells() {
+    return tells;
   }
 
   public DeliveryAttempt attempt() {

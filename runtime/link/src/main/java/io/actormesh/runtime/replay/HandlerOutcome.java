@@ -62,6 +62,7 @@ public final class HandlerOutcome {
     CompletionStage<?> result = start(handler);
     return result
         .thenCompose(HandlerOutcome::requireSuccess)
+        .thenCompose(scope.tells()::await)
         .handle(
             (done, thrown) -> {
               // A handler that recovers from every failure must not hide a call that did not run.

@@ -7,9 +7,7 @@ import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.host.instance.ExceptionLog;
 import io.actormesh.runtime.host.instance.HostedCall;
-import io.actormesh.runtime.host.refusal.RefusalMessages;
 import io.actormesh.runtime.host.refusal.RelayedFailures;
-import io.actormesh.throttle.Limiter;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -65,7 +63,7 @@ final class FunctionCalls {
                     Throwable cause = RelayedFailures.unwrap(failure);
                     LOG.log("A call to " + target + " failed", cause);
                     if (call != null) {
-                      call.fail(RefusalMessages.failed(cause), Limiter.Outcome.IGNORED);
+                      call.failOneWay(cause);
                     }
                   }
                   ended.complete(null);

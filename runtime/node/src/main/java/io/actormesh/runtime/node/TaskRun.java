@@ -193,7 +193,8 @@ final class TaskRun {
         new StepContext(clients, id, task.step(), event.id(), instance.position().reason());
     CompletionStage<@Nullable Object> result =
         WorkScope.delivering(context, span)
-            .call(() -> StepResults.of(() -> action.apply(state(), run)));
+            .call(() -> StepResults.of(() -> action.apply(state(), run)))
+            .thenCompose(scope.tells()::await);
     return result
         .handle(
             (value, failure) ->

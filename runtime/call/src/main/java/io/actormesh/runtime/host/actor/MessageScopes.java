@@ -76,10 +76,16 @@ final class MessageScopes {
   }
 
   private WorkScope guardLogs(WorkScope scope) {
-    if (mayHaveStashed && !searched && behavior != null) {
+    StashBuffer<?> known = mayHaveStashed ? stash() : stash;
+    return known != null && known.nonEmpty() ? scope.withoutRequestInLogs() : scope;
+  }
+
+  /** Returns the stash of the behavior, or null if none has been found. */
+  @Nullable StashBuffer<?> stash() {
+    if (!searched && behavior != null) {
       searched = true;
       stash = Stashes.find(behavior);
     }
-    return stash != null && stash.nonEmpty() ? scope.withoutRequestInLogs() : scope;
+    return stash;
   }
 }

@@ -25,6 +25,7 @@ import org.apache.pekko.actor.typed.PreRestart;
 import org.apache.pekko.actor.typed.Signal;
 import org.apache.pekko.actor.typed.TypedActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.StashBuffer;
 import org.jspecify.annotations.Nullable;
 import scala.util.control.NonFatal;
 
@@ -59,6 +60,9 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
 
   /** The call that has just run or that triggered the current write, or null if there is none. */
   private @Nullable HostedCall<C> currentCall;
+
+  /** The one-way calls whose messages the behavior has stashed, or null if there are none. */
+  private @Nullable StashedCalls stashed;
 
   /** The exception that a supervisor handled during the current message, or null. */
   private @Nullable SupervisedFailure supervisedFailure;
@@ -324,6 +328,7 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
     }
     onReplaceable();
     Refusal refusal = RefusalMessages.failed(cause);
+    failStashed(refusal);
     boolean causedByCall = failCurrentCall(refusal);
     failure.failEarlierCalls(this, refusal, causedByCall);
     instance
@@ -359,6 +364,14 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
     openCalls().forEach(call -> call.fail(refusal, Outcome.IGNORED));
   }
 
+  /** Fails the stashed calls, because Pekko does not reveal whether their messages survive. */
+  private void failStashed(Refusal refusal) {
+    if (stashed != null) {
+      stashed.fail(refusal);
+      stashed = null;
+    }
+  }
+
   /** Fails the call that has just run, and returns whether there was one. */
   private boolean failCurrentCall(Refusal refusal) {
     HostedCall<C> call = currentCall;
@@ -375,6 +388,8 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
     stage = stage.onWork();
     currentCall = call;
     instance.watchdog().onCallStarted(this, call);
+    StashBuffer<?> stash = call.oneWay() && !call.promised() ? scopes.stash() : null;
+    int stashSize = stash == null ? 0 : stash.size();
     Behavior<C> result;
     try {
       result = scopes.ofCall(call, message, phase()).call(() -> target.apply(context, message));
@@ -395,6 +410,11 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
     if (call.state() != CallState.COMPLETED) {
       scopes.onCallLeftOpen();
       call.awaitReplyFrom(this);
+    }
+    if (stash != null && stash.size() > stashSize) {
+      currentCall = null;
+      stashed = stashed == null ? new StashedCalls(stash) : stashed;
+      stashed.add(call);
     }
     return observe(context, result);
   }
@@ -469,6 +489,9 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
       }
       currentCall = null;
     }
+    if (stashed != null && Behavior.isAlive(next) && stashed.tryComplete(phase())) {
+      stashed = null;
+    }
     return containStop(next);
   }
 
@@ -480,6 +503,11 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
     }
     if (phase().acceptsCommands()) {
       stage = stage.onReady();
+    }
+    if (next == ActorPhase.RECOVERING || next == ActorPhase.IDLE) {
+      instance.context().markDurable();
+    } else if (next == ActorPhase.PLAIN && instance.context().tryMarkInMemory()) {
+      instance.forEachCall(HostedCall::acceptIfRetained);
     }
   }
 
@@ -511,6 +539,7 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
             ? Refusal.of(
                 RefusalReason.FAILED, "the actor failed and is being restarted by its supervisor")
             : RefusalMessages.actorFailed(describe(), failure.cause());
+    failStashed(refusal);
     boolean causedByCall = failCurrentCall(refusal);
     if (failure == null) {
       return;

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the stash of a behavior, which Pekko does not expose, by a bounded breadth-first search of
- * the objects that the behavior refers to. Only the MDC and the current span depend on the result.
+ * the objects that the behavior refers to. The search always finds the stash of a persistent
+ * behavior.
  */
 final class Stashes {
   private static final int MAX_OBJECTS = 128;

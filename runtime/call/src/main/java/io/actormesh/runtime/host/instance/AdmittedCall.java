@@ -7,6 +7,7 @@ import io.actormesh.runtime.call.UploadClock;
 import io.actormesh.runtime.link.InboundCall;
 import io.actormesh.runtime.link.LoadReport;
 import io.actormesh.runtime.link.MessageOrder;
+import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.replay.DeliveryTag;
 import io.actormesh.throttle.queue.QueuedWork;
 import io.actormesh.throttle.share.Claimant;
@@ -62,11 +63,14 @@ abstract class AdmittedCall<C> extends QueuedWork implements Claimant {
   private final long arrivedNanos;
   private @Nullable InboundLimitedCall limitedCall;
 
-  /**
-   * Whether the acceptance of this one-way call has been, or is about to be, acknowledged to the
-   * caller.
-   */
+  /** Whether the caller of this one-way call has its only response, or is about to receive it. */
   private volatile boolean promised;
+
+  /**
+   * Whether this one-way call waits for its actor even after the deadline, because its sender may
+   * have ignored the acknowledgement and would not send it again.
+   */
+  private volatile boolean retained;
 
   AdmittedCall(InboundCall inbound, OperationBinding<C> binding, Instance<C> instance) {
     this.inbound = inbound;
@@ -83,7 +87,10 @@ abstract class AdmittedCall<C> extends QueuedWork implements Claimant {
     this.contextSize =
         inbound.values().baggage().size()
             + inbound.values().inherited().authorities().text().length();
-    this.promised = binding.oneWay() && !instance.acceptsOnDelivery() && !ordered();
+    if (binding.oneWay() && !instance.acceptsOnDelivery() && !ordered()) {
+      this.promised = !confirmsCompletion();
+      this.retained = !isRedelivered();
+    }
   }
 
   /**
@@ -181,6 +188,21 @@ abstract class AdmittedCall<C> extends QueuedWork implements Claimant {
     return binding.oneWay();
   }
 
+  /** Returns whether a one-way call is acknowledged only after its handler and its write. */
+  private boolean confirmsCompletion() {
+    return delivery() != null || idempotencyKey() != null || instance.context().mayBeDurable();
+  }
+
+  /** Returns whether a failure of this call fails the delivery of an event. */
+  private boolean isRedelivered() {
+    DeliveryTag tag = delivery();
+    return tag != null && handlesEvent() && !tag.nested();
+  }
+
+  final boolean isRetained() {
+    return retained;
+  }
+
   int payloadBytes() {
     return payloadBytes;
   }
@@ -217,8 +239,8 @@ abstract class AdmittedCall<C> extends QueuedWork implements Claimant {
   }
 
   /**
-   * Returns whether this is an accepted one-way call, whose caller receives no further notification
-   * and cannot retry it.
+   * Returns whether this is a one-way call whose caller receives no further notification, because
+   * the call has been accepted or has outlived its deadline.
    */
   @Override
   public boolean promised() {
@@ -251,16 +273,17 @@ abstract class AdmittedCall<C> extends QueuedWork implements Claimant {
   }
 
   /**
-   * Returns whether the caller's deadline has passed. An accepted one-way call never expires,
-   * because no caller is waiting for it.
+   * Returns whether the caller's deadline has passed. An accepted or retained one-way call does not
+   * expire.
    */
   boolean isExpired(long nowNanos) {
-    return !promised && nowNanos - deadlineNanos() >= 0;
+    return !retained && !promised && nowNanos - deadlineNanos() >= 0;
   }
 
   /** Returns whether the reply would miss the deadline even if this call started immediately. */
   boolean isTooLate(long nowNanos) {
-    return !promised
+    return !retained
+        && !promised
         && binding.lateCallDetector().isLate(deadlineNanos() - nowNanos, timeoutNanos());
   }
 
@@ -277,13 +300,16 @@ abstract class AdmittedCall<C> extends QueuedWork implements Claimant {
     return inbound.values().ordered();
   }
 
-  /** Notifies the caller of an ordered call that the actor is about to process it. */
+  /** Records that the actor is about to process the call, and notifies an ordering caller. */
   public void onDelivered() {
+    if (retained) {
+      retained = false;
+    }
     MessageOrder order = inbound.values().order();
     if (order == null) {
       return;
     }
-    if (oneWay()) {
+    if (oneWay() && !confirmsCompletion()) {
       accept();
     } else {
       inbound.reportDelivery();
@@ -291,10 +317,31 @@ abstract class AdmittedCall<C> extends QueuedWork implements Claimant {
     instance.order().onDelivered(order, instance.nowNanos());
   }
 
-  /** Acknowledges to the caller that this node has accepted responsibility for a one-way call. */
-  public void accept() {
+  /** Records that a one-way call is on its way to its entity, and accepts it if it may. */
+  public void onRoutedToEntity() {
+    retained = !isRedelivered();
+    acceptIfRetained();
+  }
+
+  /** Accepts a one-way call that waits for its actor, unless it confirms its completion. */
+  public void acceptIfRetained() {
+    if (retained && !promised && !confirmsCompletion()) {
+      accept();
+    }
+  }
+
+  /** Acknowledges to the caller that this node has taken responsibility for a one-way call. */
+  void accept() {
     promised = true;
     var unused = inbound.accept(loadReport());
+  }
+
+  /** Reports a timeout to the caller of a retained call whose deadline has passed. */
+  void releaseCallerIfLate(Refusal timeout, long nowNanos) {
+    if (retained && !promised && nowNanos - deadlineNanos() >= 0) {
+      promised = true;
+      var unused = inbound.refuse(timeout, loadReport());
+    }
   }
 
   /**

@@ -31,6 +31,12 @@ final class DeadlineSweep<C> implements Consumer<HostedCall<C>> {
   private static final Refusal UNANSWERED =
       Refusal.of(RefusalReason.UNANSWERED, "the service did not reply before the deadline");
 
+  private static final Refusal STILL_WAITING =
+      Refusal.of(
+          RefusalReason.UNANSWERED,
+          "the deadline passed before the service had processed the one-way message, which is"
+              + " still waiting and may take effect");
+
   /** A timeout that is marked as nested, so that no caller counts it against this instance. */
   private static final Refusal AWAITING_CALLER =
       new Refusal(
@@ -70,6 +76,7 @@ final class DeadlineSweep<C> implements Consumer<HostedCall<C>> {
   @Override
   public void accept(HostedCall<C> call) {
     call.failIfGracePeriodElapsed(now);
+    call.releaseCallerIfLate(STILL_WAITING, now);
     straggler |=
         call.binding.serviceTime.isFarExceededBy(call.serviceNanos(call.arrivedNanos(), now));
     if (call.isExpired(now)) {

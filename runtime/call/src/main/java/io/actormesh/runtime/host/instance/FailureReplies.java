@@ -11,15 +11,25 @@ final class FailureReplies {
 
   static void send(HostedCall<?> call, Throwable sent) {
     Throwable cause = RelayedFailures.restore(sent);
-    if (RelayedFailures.isRejection(cause) || call.binding.replySender().declares(cause)) {
-      call.reply(RelayedFailures.toErrorReply(cause));
-      return;
-    }
     // The client has already recorded the failure of a nested call.
-    if (!(cause instanceof MeshFailure) && StatusError.of(cause) == null) {
+    if (!isRejection(call, cause)
+        && !(cause instanceof MeshFailure)
+        && StatusError.of(cause) == null) {
       String target = call.context().service() + "/" + call.operation();
       call.instance.exceptions().log("A call to " + target + " failed", cause);
     }
-    call.relay(RelayedFailures.ofException(cause, call.handlesEvent()));
+    sendWithoutLog(call, cause);
+  }
+
+  static void sendWithoutLog(HostedCall<?> call, Throwable cause) {
+    if (isRejection(call, cause)) {
+      call.reply(RelayedFailures.toErrorReply(cause));
+    } else {
+      call.relay(RelayedFailures.ofException(cause, call.handlesEvent()));
+    }
+  }
+
+  private static boolean isRejection(HostedCall<?> call, Throwable cause) {
+    return RelayedFailures.isRejection(cause) || call.binding.replySender().declares(cause);
   }
 }

@@ -21,7 +21,9 @@ import io.netty.buffer.ByteBuf;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.concurrent.Future;
+import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
+import org.apache.pekko.pattern.StatusReply;
 import org.apache.pekko.stream.javadsl.Source;
 import org.jspecify.annotations.Nullable;
 
@@ -36,10 +38,12 @@ import org.jspecify.annotations.Nullable;
 public final class HostedCall<C> extends AdmittedCall<C> implements Runnable, RequestOrigin {
 
   private static final VarHandle STATE;
+  private static final VarHandle ANSWERED;
 
   static {
     try {
       STATE = MethodHandles.lookup().findVarHandle(HostedCall.class, "state", CallState.class);
+      ANSWERED = MethodHandles.lookup().findVarHandle(HostedCall.class, "answered", boolean.class);
     } catch (ReflectiveOperationException e) {
       throw new ExceptionInInitializerError(e);
     }
@@ -296,6 +300,10 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable, Re
    * only releases its permit.
    */
   public void fail(Refusal refusal, Limiter.Outcome outcome) {
+    if (oneWay()) {
+      // The guard may delay the failure, and the end of the handler must not acknowledge the call.
+      answered = true;
+    }
     if (guard != null && guard.onFailure(refusal)) {
       return;
     }
@@ -447,7 +455,7 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable, Re
     if (!STATE.compareAndSet(this, CallState.STARTED, CallState.COMPLETED)) {
       boolean duplicate = state == CallState.COMPLETED;
       instance.onExtraReply(duplicate);
-      if (duplicate) {
+      if (duplicate && !oneWay()) {
         binding.replySender().warnOfDuplicateReply(instance.service());
       }
       StreamReplies.discard(message, instance.streams());
@@ -476,6 +484,10 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable, Re
   }
 
   private SendResult send(Object reply) {
+    if (oneWay() && !(reply instanceof StatusReply<?> status && status.isError())) {
+      accept();
+      return SendResult.REPLY;
+    }
     try {
       SendResult sent =
           binding
@@ -501,11 +513,31 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable, Re
    */
   public void completeOneWay() {
     Future<?> pending = pendingReply;
-    if ((pending == null || pending.isDone())
-        && STATE.compareAndSet(this, CallState.STARTED, CallState.COMPLETED)) {
+    if (pending != null && !pending.isDone()) {
+      return;
+    }
+    if (promised() && guard == null) {
+      completeAccepted();
+    } else if (ANSWERED.compareAndSet(this, false, true)) {
+      reply(Done.getInstance());
+    }
+  }
+
+  private void completeAccepted() {
+    if (STATE.compareAndSet(this, CallState.STARTED, CallState.COMPLETED)) {
       instance.observer().onReplied(recordServiceTime(), false);
       ServeSpan.end(span, null, false);
       release(Limiter.Outcome.SUCCESS);
+    }
+  }
+
+  /** Ends a one-way call with its function's exception, which the caller has logged. */
+  public void failOneWay(Throwable cause) {
+    answered = true;
+    if (promised() && guard == null) {
+      fail(RefusalMessages.failed(cause), Limiter.Outcome.IGNORED);
+    } else {
+      FailureReplies.sendWithoutLog(this, cause);
     }
   }
 

@@ -168,7 +168,7 @@ public final class Instance<C> {
   }
 
   /**
-   * Returns whether a one-way call is acknowledged when it is delivered to its entity, rather than
+   * Returns whether a one-way call can be accepted when it is routed to its entity, rather than
    * when it enters the queue.
    */
   boolean acceptsOnDelivery() {
@@ -297,6 +297,8 @@ public final class Instance<C> {
   }
 
   private void enqueue(HostedCall<C> call, long now) {
+    // The sweep also sets this flag, as soon as it can see the call.
+    boolean accepted = call.promised();
     if (call.reentrant) {
       load.addReentrant(1);
       openCalls.add(call);
@@ -313,9 +315,9 @@ public final class Instance<C> {
     if (unavailable != null && call.rejectIfQueued(CallState.REJECTED, unavailable)) {
       return;
     }
-    if (call.promised()) {
+    if (accepted) {
       call.accept();
-    } else {
+    } else if (!call.isRetained()) {
       call.listenForCancellation();
     }
     armSweeper(call, now);

@@ -24,7 +24,7 @@ final class MutualWait<C> implements Consumer<HostedCall<C>> {
   @Override
   public void accept(HostedCall<C> call) {
     CallState state = call.state();
-    if (state == CallState.QUEUED && !call.oneWay() && !call.reentrant && !call.offered) {
+    if (state == CallState.QUEUED && !call.promised() && !call.reentrant && !call.offered) {
       queued.add(call);
     } else if (state == CallState.STARTED || state == CallState.OVERDUE) {
       onRunning(call);

@@ -16,6 +16,14 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  */
 public final class ServiceContext {
+  /** The kind of behavior that the service's actors are known to have. */
+  private enum Storage {
+    /** The service is keyed, and no entity has started on this node. */
+    UNKNOWN,
+    MEMORY,
+    DURABLE
+  }
+
   /** The lease check of a stateless service, which may always run. */
   public static final BooleanSupplier NO_LEASE = () -> true;
 
@@ -29,6 +37,7 @@ public final class ServiceContext {
   private final boolean keyed;
   private final PersistenceStats persistence;
   private final ExceptionLog exceptions;
+  private volatile Storage storage;
   private volatile boolean draining;
   private volatile @Nullable Refusal suspension;
 
@@ -49,6 +58,7 @@ public final class ServiceContext {
       boolean keyed) {
     this.leaseCheck = leaseCheck;
     this.keyed = keyed;
+    this.storage = keyed ? Storage.UNKNOWN : Storage.MEMORY;
     this.persistence = new PersistenceStats(name, host.ticker());
     this.exceptions = new ExceptionLog(host.ticker());
     this.name = name;
@@ -100,6 +110,34 @@ public final class ServiceContext {
 
   public boolean keyed() {
     return keyed;
+  }
+
+  /** Returns whether the acknowledgement of a one-way call may have to wait for a commit. */
+  boolean mayBeDurable() {
+    return storage != Storage.MEMORY;
+  }
+
+  /** Records that the service declares stored types or has a persistent actor. */
+  public void markDurable() {
+    if (storage != Storage.DURABLE) {
+      synchronized (this) {
+        storage = Storage.DURABLE;
+      }
+    }
+  }
+
+  /** Records that an actor is not persistent. Returns true if no actor had started before. */
+  public boolean tryMarkInMemory() {
+    if (storage != Storage.UNKNOWN) {
+      return false;
+    }
+    synchronized (this) {
+      boolean first = storage == Storage.UNKNOWN;
+      if (first) {
+        storage = Storage.MEMORY;
+      }
+      return first;
+    }
   }
 
   /**

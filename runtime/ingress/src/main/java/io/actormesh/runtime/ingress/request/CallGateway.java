@@ -37,7 +37,7 @@ public interface CallGateway {
    * @param options the deadline, priority, caller and trace context; {@code inline} is set so that
    *     the stage completes on the thread that delivers the reply
    * @return a stage that completes with the reply (unwrapped if it is a {@code StatusReply}) or
-   *     with {@code Done} once a one-way message is accepted, or that fails with a {@link
+   *     with {@code Done} once a one-way message is acknowledged, or that fails with a {@link
    *     io.actormesh.runtime.failure.MeshFailure}
    */
   <C> CompletionStage<Object> call(
