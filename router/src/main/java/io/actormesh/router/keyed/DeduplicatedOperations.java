@@ -1,12 +1,13 @@
 package io.actormesh.router.keyed;
 
+import io.actormesh.router.EndpointSet;
 import java.util.Collection;
 import java.util.Map;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * The instance label that lists the operations that a host deduplicates. A host whose version of
- * the contract does not deduplicate an operation ignores its idempotency keys and lacks the entry.
+ * The instance label that lists the operations that a host deduplicates. A host ignores the
+ * idempotency keys of any other operation.
  *
  * @hidden
  */
@@ -22,8 +23,15 @@ public final class DeduplicatedOperations {
     return String.join(",", operations);
   }
 
+  /** Returns whether any of the endpoints deduplicates the operation. */
+  public static boolean isInAny(EndpointSet endpoints, String operation) {
+    return endpoints.endpoints().stream()
+        .anyMatch(each -> contains(each.info().labels(), operation));
+  }
+
   /** Returns whether an instance with the given labels deduplicates the operation. */
   public static boolean contains(Map<String, String> labels, String operation) {
-    return ("," + labels.getOrDefault(LABEL, "") + ",").contains("," + operation + ",");
+    String names = labels.get(LABEL);
+    return names != null && ("," + names + ",").contains("," + operation + ",");
   }
 }

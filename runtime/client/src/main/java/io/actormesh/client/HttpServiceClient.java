@@ -157,7 +157,9 @@ public final class HttpServiceClient<C> {
 
   /**
    * Returns a client whose calls have the given idempotency key instead of a generated one, which
-   * protects only the attempts of one call.
+   * protects only the attempts of one call to a declared operation. A call with a key is retried
+   * even if it may have started, and fails with {@code MESH-BAD-REQUEST} if its service cannot
+   * honor the key.
    *
    * @param key 1 to 255 printable ASCII characters, such as a UUID
    */
@@ -211,14 +213,6 @@ public final class HttpServiceClient<C> {
     Operation<C> operation = contract.operationOf(message);
     checkCallable(operation, oneWay);
     var replies = new Replies(contract.name(), operation, transport.json);
-    if (idempotencyKey != null && !operation.acceptsIdempotencyKey()) {
-      return CompletableFuture.failedFuture(
-          replies.failure(
-              FailureCode.BAD_REQUEST,
-              Started.NO,
-              "The call has an idempotency key, but the operation is not deduplicated",
-              "Declare it with deduplicated(retention) or forwardIdempotencyKey(), or omit the key."));
-    }
     byte[] body;
     try {
       body = transport.json.writeMessage(operation, message);

@@ -94,7 +94,7 @@ final class ErasureSteps {
     deleted +=
         entities.erase(transaction, id)
             + reminders.deleteAll(transaction)
-            + keys.erase(transaction, id, keysAfter, null);
+            + keys.erase(transaction, database, id, keysAfter, null);
     consumers.requireNoEvents(transaction, id);
     ErasureMarkers.remove(transaction, erasure);
     return true;
@@ -116,7 +116,7 @@ final class ErasureSteps {
     }
     byte[] lastKey = keys.endOfStep(transaction, database, id, keysAfter);
     if (lastKey != null) {
-      deleted += keys.erase(transaction, id, keysAfter, lastKey);
+      deleted += keys.erase(transaction, database, id, keysAfter, lastKey);
       keysAfter = lastKey;
       return true;
     }

@@ -6,14 +6,12 @@ import java.math.BigDecimal;
 
 /**
  * The schema and the statements of the table of idempotency keys. In a PostgreSQL statement that
- * handles several entries, each parameter is an array; H2 runs its statement once per entry.
+ * handles several entries, each parameter is an array; the other databases run their statement once
+ * per entry.
  */
 final class IdempotencySql {
 
   static final String TABLE = "actormesh_idempotency_key";
-
-  static final String EXPIRED =
-      "SELECT 1 FROM " + TABLE + " WHERE expires <= CURRENT_TIMESTAMP ORDER BY expires";
 
   /** The earliest format whose readers can use a row; see {@link KeyRows}. */
   static final int FORMAT = 1;
@@ -36,6 +34,25 @@ final class IdempotencySql {
       );
       CREATE INDEX actormesh_idempotency_key_expires ON actormesh_idempotency_key (expires);
       """;
+
+  /** The schema for MariaDB and MySQL. A time is in UTC, whatever the session's time zone is. */
+  private static final String MARIADB_SCHEMA =
+      """
+      CREATE TABLE actormesh_idempotency_key (
+        persistence_id VARCHAR(255) NOT NULL,
+        key_hash VARBINARY(17) NOT NULL,
+        format INTEGER NOT NULL,
+        owner BIGINT NOT NULL,
+        fingerprint VARBINARY(16) NOT NULL,
+        status INTEGER NOT NULL,
+        reply LONGBLOB NOT NULL,
+        expires DATETIME(3) NOT NULL,
+        PRIMARY KEY (persistence_id, key_hash),
+        INDEX actormesh_idempotency_key_expires (expires)
+      ) CHARACTER SET utf8mb4 COLLATE @collation;
+      """;
+
+  private static final String MARIADB_EXPIRES = "UTC_TIMESTAMP(3) + INTERVAL ? * 1000 MICROSECOND";
 
   private static final String BY_ID = " WHERE persistence_id = ? AND key_hash BETWEEN ? AND ?";
   private static final String COLUMNS =
@@ -69,52 +86,38 @@ final class IdempotencySql {
               DATEADD(MILLISECOND, e.millis, CURRENT_TIMESTAMP))
           """;
 
-  /**
-   * The statement that commits a key with events. If another execution owns the key, it sets the
-   * owner to null, so that the whole write fails with a constraint violation.
-   */
-  static final ExtraRow.Statement WRITE =
-      new ExtraRow.Statement(
-          POSTGRESQL_INSERT
-              + " DO UPDATE SET format = excluded.format, status = excluded.status, reply = excluded.reply,"
-              + " owner = CASE WHEN t.owner ="
-              + " excluded.owner THEN t.owner END",
-          H2_MERGE
-              + " WHEN MATCHED THEN UPDATE SET format = e.format, status = e.status, reply = e.reply,"
-              + " owner = CASE WHEN t.owner ="
-              + " e.owner THEN t.owner END");
+  private static final String MARIADB_INSERT =
+      "INSERT INTO "
+          + TABLE
+          + " "
+          + COLUMNS
+          + " VALUES (?, ?, ?, ?, ?, ?, ?, "
+          + MARIADB_EXPIRES
+          + ")";
+
+  private static final String POSTGRESQL_WRITE =
+      POSTGRESQL_INSERT
+          + " DO UPDATE SET format = excluded.format, status = excluded.status, reply = excluded.reply,"
+          + " owner = CASE WHEN t.owner = excluded.owner THEN t.owner END";
+
+  private static final String H2_WRITE =
+      H2_MERGE
+          + " WHEN MATCHED THEN UPDATE SET format = e.format, status = e.status, reply = e.reply,"
+          + " owner = CASE WHEN t.owner = e.owner THEN t.owner END";
+
+  private static final String MARIADB_WRITE =
+      MARIADB_INSERT
+          + " ON DUPLICATE KEY UPDATE format = VALUES(format), status = VALUES(status),"
+          + " reply = VALUES(reply), owner = CASE WHEN owner = VALUES(owner) THEN owner END";
 
   private static final String EXTENSION_BYTES =
       "(CASE WHEN owner BETWEEN "
           + KeyEntry.MIN_OWNER
           + " AND "
           + KeyEntry.MAX_OWNER
-          + " THEN CAST(MOD(owner, "
+          + " THEN MOD(owner, "
           + KeyEntry.OWNER_STEP
-          + ") AS INT) ELSE 0 END)";
-
-  /**
-   * The statement that erases all keys except those of deliveries, whose redelivery would otherwise
-   * write the erased data again. They have a long extension, or no fingerprint and a long
-   * retention.
-   */
-  static final String ERASE =
-      "DELETE FROM "
-          + TABLE
-          + " WHERE persistence_id = ? AND "
-          + EXTENSION_BYTES
-          + " <= 16 AND (octet_length(fingerprint) > 0"
-          + " OR expires < CURRENT_TIMESTAMP + INTERVAL '2' HOUR)";
-
-  /** The statement that removes the replies of the remaining keys, and keeps their extensions. */
-  static final String ERASE_REPLIES =
-      "UPDATE "
-          + TABLE
-          + " SET reply = CASE WHEN "
-          + EXTENSION_BYTES
-          + " = 0 THEN ? ELSE substring(reply FROM CAST(octet_length(reply) AS INT) - 2 * "
-          + EXTENSION_BYTES
-          + ") END WHERE persistence_id = ?";
+          + ") ELSE 0 END)";
 
   static final String RELEASE_POSSIBLY_APPLIED =
       "DELETE FROM " + TABLE + " WHERE persistence_id = ? AND status = 0 AND format = " + FORMAT;
@@ -126,15 +129,29 @@ final class IdempotencySql {
 
   static final String DELETE = "DELETE FROM " + TABLE + BY_ID + " AND owner = ?";
 
-  private static final String SELECT =
-      "SELECT persistence_id, key_hash, format, owner, fingerprint, status, reply, expires <="
-          + " CURRENT_TIMESTAMP FROM "
-          + TABLE;
+  /** The query for the key hashes of an entity, given its ID and a limit. */
+  static final String HASHES =
+      "SELECT key_hash FROM "
+          + TABLE
+          + " WHERE persistence_id = ? ORDER BY persistence_id, key_hash LIMIT ?";
+
+  private static final String FIND_FROM =
+      SqlTemplate.expandArrays(
+          "SELECT t.* FROM unnest([varchar], [bytea], [bytea]) AS e(id, hash, long_hash)"
+              + " CROSS JOIN LATERAL (");
 
   private final boolean postgresql;
+  private final boolean mariadb;
+  private final ApplicationClock clock;
 
-  IdempotencySql(Database database) {
+  IdempotencySql(Database database, ApplicationClock clock) {
     this.postgresql = database == Database.POSTGRESQL;
+    this.mariadb = database.isMySqlDialect();
+    this.clock = clock;
+  }
+
+  static boolean supports(Database database) {
+    return !schema(database).isEmpty();
   }
 
   /** Returns the script that creates the table, or an empty string for an unsupported database. */
@@ -142,22 +159,60 @@ final class IdempotencySql {
     return switch (database) {
       case POSTGRESQL -> SCHEMA;
       case H2 -> SCHEMA.replace("BYTEA", "VARBINARY");
-      default -> "";
+      case MARIADB, MYSQL -> MARIADB_SCHEMA.replace("@collation", Schema.binaryCollation(database));
+      case ORACLE, SQLSERVER -> "";
     };
   }
 
   /**
-   * Returns a statement that compares expiry times with the database's time plus the offset of the
-   * application clock. The statements that store an expiry time get the offset in their retention
-   * parameter instead.
+   * Returns the expression for the database's time plus the offset of the application clock. The
+   * statements that store an expiry time get the offset in their retention parameter instead.
    */
-  static String shifted(String statement, ApplicationClock clock) {
+  private String now() {
+    String now = mariadb ? "UTC_TIMESTAMP(3)" : "CURRENT_TIMESTAMP";
     long offset = clock.offsetMillis();
     return offset == 0
-        ? statement
-        : statement.replace(
-            "CURRENT_TIMESTAMP",
-            "(CURRENT_TIMESTAMP + INTERVAL '" + BigDecimal.valueOf(offset, 3) + "' SECOND)");
+        ? now
+        : "(" + now + " + INTERVAL '" + BigDecimal.valueOf(offset, 3) + "' SECOND)";
+  }
+
+  /**
+   * Returns the statement that commits a key with events. If another execution owns the key, it
+   * sets the owner to null, so that the whole write fails with a constraint violation.
+   */
+  ExtraRow.Statement write() {
+    return new ExtraRow.Statement(POSTGRESQL_WRITE, mariadb ? MARIADB_WRITE : H2_WRITE);
+  }
+
+  String expired() {
+    return "SELECT 1 FROM " + TABLE + " WHERE expires <= " + now() + " ORDER BY expires";
+  }
+
+  /**
+   * Returns the statement that erases all keys except those of deliveries, whose redelivery would
+   * otherwise write the erased data again. They have a long extension, or no fingerprint and a long
+   * retention.
+   */
+  String erase() {
+    return "DELETE FROM "
+        + TABLE
+        + " WHERE persistence_id = ? AND "
+        + EXTENSION_BYTES
+        + " <= 16 AND (octet_length(fingerprint) > 0 OR expires < "
+        + now()
+        + " + INTERVAL '2' HOUR)";
+  }
+
+  /** Returns the statement that removes the remaining keys' replies, and keeps their extensions. */
+  String eraseReplies() {
+    return "UPDATE "
+        + TABLE
+        + " SET reply = CASE WHEN "
+        + EXTENSION_BYTES
+        + " = 0 THEN ? ELSE substring(reply FROM CAST(octet_length(reply) - 2 * "
+        + EXTENSION_BYTES
+        + (mariadb ? " AS SIGNED" : " AS INT")
+        + ")) END WHERE persistence_id = ?";
   }
 
   /** Returns whether the statements take arrays. */
@@ -166,23 +221,29 @@ final class IdempotencySql {
   }
 
   String find() {
+    String select =
+        "SELECT persistence_id, key_hash, format, owner, fingerprint, status, reply, expires <= "
+            + now()
+            + " FROM "
+            + TABLE;
     // The LIMIT makes PostgreSQL use the primary key for each ID, even if it planned the query
     // while the table was empty.
     return postgresql
-        ? SqlTemplate.expandArrays(
-            "SELECT t.* FROM unnest([varchar], [bytea], [bytea]) AS e(id, hash, long_hash)"
-                + " CROSS JOIN LATERAL ("
-                + SELECT
-                + " WHERE persistence_id = e.id AND key_hash BETWEEN e.hash AND e.long_hash"
-                + " ORDER BY key_hash LIMIT 1) t")
-        : SELECT + BY_ID + " ORDER BY persistence_id, key_hash LIMIT 1";
+        ? FIND_FROM
+            + select
+            + " WHERE persistence_id = e.id AND key_hash BETWEEN e.hash AND e.long_hash"
+            + " ORDER BY key_hash LIMIT 1) t"
+        : select + BY_ID + " ORDER BY persistence_id, key_hash LIMIT 1";
   }
 
-  /** Returns the statement that inserts absent entries. PostgreSQL's returns their owners. */
+  /**
+   * Returns the statement that inserts absent entries. PostgreSQL's returns their owners, and
+   * MariaDB's violates the primary key if one exists.
+   */
   String insert() {
     return postgresql
         ? SqlTemplate.expandArrays(POSTGRESQL_INSERT + " DO NOTHING RETURNING owner")
-        : H2_MERGE;
+        : mariadb ? MARIADB_INSERT : H2_MERGE;
   }
 
   /**
@@ -208,17 +269,20 @@ final class IdempotencySql {
     String expires =
         postgresql
             ? "now() + ? * INTERVAL '1 ms'"
-            : "DATEADD(MILLISECOND, CAST(? AS BIGINT), CURRENT_TIMESTAMP)";
+            : mariadb
+                ? MARIADB_EXPIRES
+                : "DATEADD(MILLISECOND, CAST(? AS BIGINT), CURRENT_TIMESTAMP)";
     return "UPDATE " + TABLE + " SET expires = " + expires + BY_ID;
   }
 
   String deleteExpired() {
-    return postgresql
-        ? """
-        DELETE FROM actormesh_idempotency_key WHERE ctid = ANY (ARRAY(
-          SELECT ctid FROM actormesh_idempotency_key WHERE expires <= CURRENT_TIMESTAMP
-            ORDER BY expires LIMIT ? FOR UPDATE SKIP LOCKED))
-        """
-        : "DELETE FROM " + TABLE + " WHERE expires <= CURRENT_TIMESTAMP FETCH FIRST ? ROWS ONLY";
+    String expired = " FROM " + TABLE + " WHERE expires <= " + now();
+    if (postgresql) {
+      return ("DELETE FROM " + TABLE + " WHERE ctid = ANY (ARRAY(SELECT ctid")
+          + (expired + " ORDER BY expires LIMIT ? FOR UPDATE SKIP LOCKED))");
+    }
+    return "DELETE"
+        + expired
+        + (mariadb ? " ORDER BY expires LIMIT ?" : " FETCH FIRST ? ROWS ONLY");
   }
 }

@@ -29,14 +29,14 @@ final class IdempotencyTable {
 
   private final ApplicationClock clock;
   private final boolean batches;
-  private final String find;
+  private final IdempotencySql sql;
   private final String insert;
   private final String update;
 
   IdempotencyTable(IdempotencySql sql, ApplicationClock clock) {
     this.clock = clock;
     this.batches = sql.batches();
-    this.find = sql.find();
+    this.sql = sql;
     this.insert = sql.insert();
     this.update = sql.update();
   }
@@ -70,8 +70,7 @@ final class IdempotencyTable {
             .toList();
     Map<KeyId, Found> found = new HashMap<>();
     for (Object[] parameters : parameters(connection, rows)) {
-      Jdbc.query(
-              connection, IdempotencySql.shifted(find, clock), IdempotencyTable::read, parameters)
+      Jdbc.query(connection, sql.find(), IdempotencyTable::read, parameters)
           .forEach(each -> found.put(each.entry().id(), each));
     }
     return groups.stream()
@@ -116,15 +115,23 @@ final class IdempotencyTable {
               connection, insert, row -> row.getLong(1), parameters(connection, rows).get(0));
       return entries.stream().map(each -> owners.contains(each.entry().owner())).toList();
     }
-    return Connections.inTransaction(
-        connection,
-        transaction -> {
-          List<Boolean> inserted = new ArrayList<>();
-          for (List<Object> row : rows) {
-            inserted.add(Jdbc.update(transaction, insert, row.toArray()) > 0);
-          }
-          return inserted;
-        });
+    List<Boolean> inserted = new ArrayList<>();
+    for (List<Object> row : rows) {
+      inserted.add(insertOne(connection, row));
+    }
+    return inserted;
+  }
+
+  private boolean insertOne(Connection connection, List<Object> row) throws SQLException {
+    try {
+      return Jdbc.update(connection, insert, row.toArray()) > 0;
+    } catch (SQLException e) {
+      // MariaDB reports an existing key in this way, and H2 a concurrent insert.
+      if (SqlErrors.violatesConstraint(e)) {
+        return false;
+      }
+      throw e;
+    }
   }
 
   /** Stores the replies of existing entries, and returns the entries. */

@@ -1,7 +1,6 @@
 package io.actormesh.state;
 
 import io.actormesh.runtime.state.ApplicationClock;
-import io.actormesh.runtime.state.IdempotencyStore.Write;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -34,7 +33,7 @@ final class IdempotencyWrites implements Extension {
       };
 
   /** The actors that have unanswered deduplicated calls. */
-  private final Map<ActorRef, Supplier<CompletionStage<List<Write>>>> sources =
+  private final Map<ActorRef, Supplier<CompletionStage<List<ExtraRow>>>> sources =
       new ConcurrentHashMap<>();
 
   private final ApplicationClock clock;
@@ -47,7 +46,7 @@ final class IdempotencyWrites implements Extension {
     return ID.get(system);
   }
 
-  void attach(ActorRef actor, Supplier<CompletionStage<List<Write>>> source) {
+  void attach(ActorRef actor, Supplier<CompletionStage<List<ExtraRow>>> source) {
     sources.put(actor, source);
   }
 
@@ -57,18 +56,9 @@ final class IdempotencyWrites implements Extension {
 
   /** Returns the rows to commit with a write. Runs on any thread, and must not block. */
   CompletionStage<List<ExtraRow>> extraRows(ActorRef actor) {
-    Supplier<CompletionStage<List<Write>>> source = sources.isEmpty() ? null : sources.get(actor);
-    return source == null
-        ? CompletableFuture.completedFuture(List.of())
-        : source.get().thenApply(writes -> writes.stream().map(this::toRow).toList());
-  }
-
-  private ExtraRow toRow(Write write) {
-    return new ExtraRow(
-        IdempotencySql.WRITE,
-        IdempotencyTable.values(
-            write.entry(), write.entry().id().digest().toArray(), write.retention(), clock),
-        write.onOutcome());
+    Supplier<CompletionStage<List<ExtraRow>>> source =
+        sources.isEmpty() ? null : sources.get(actor);
+    return source == null ? CompletableFuture.completedFuture(List.of()) : source.get();
   }
 
   /** Returns the last key of an erasure's step, or null if one step covers all remaining keys. */
@@ -109,23 +99,25 @@ final class IdempotencyWrites implements Extension {
    *
    * @param last the last key, or null for all keys that follow {@code after}
    */
-  int erase(Connection transaction, String persistenceId, byte[] after, byte @Nullable [] last)
+  int erase(
+      Connection transaction,
+      Database database,
+      String persistenceId,
+      byte[] after,
+      byte @Nullable [] last)
       throws SQLException {
     if (!Tables.existsInTransaction(transaction, IdempotencySql.TABLE)) {
       return 0;
     }
+    IdempotencySql sql = new IdempotencySql(database, clock);
     String range = " AND key_hash > ?" + (last == null ? "" : " AND key_hash <= ?");
     List<Object> values = new ArrayList<>(List.of(persistenceId, after));
     if (last != null) {
       values.add(last);
     }
-    int deleted =
-        Jdbc.update(
-            transaction,
-            IdempotencySql.shifted(IdempotencySql.ERASE, clock) + range,
-            values.toArray());
+    int deleted = Jdbc.update(transaction, sql.erase() + range, values.toArray());
     values.add(0, new byte[0]);
-    Jdbc.update(transaction, IdempotencySql.ERASE_REPLIES + range, values.toArray());
+    Jdbc.update(transaction, sql.eraseReplies() + range, values.toArray());
     return deleted;
   }
 }

@@ -1,7 +1,5 @@
 package io.actormesh.state;
 
-import static java.util.Objects.requireNonNull;
-
 import io.actormesh.runtime.config.StateSettings;
 import io.actormesh.runtime.state.ApplicationClock;
 import io.actormesh.runtime.state.IdempotencyStore;
@@ -17,6 +15,7 @@ import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.persistence.jdbc.db.SlickExtension;
 import org.apache.pekko.persistence.jdbc.db.SlickExtensionImpl;
+import org.apache.pekko.util.ByteString;
 
 /** An {@link IdempotencyStore} that uses the journal's connection pool. Thread-safe. */
 final class JdbcIdempotencyStore implements IdempotencyStore {
@@ -25,6 +24,7 @@ final class JdbcIdempotencyStore implements IdempotencyStore {
   private final Database database;
   private final Signals signals;
   private final IdempotencySql sql;
+  private final ExtraRow.Statement write;
   private final ApplicationClock clock;
   private final IdempotencyWrites writes;
   private final PooledStatements statements;
@@ -38,8 +38,9 @@ final class JdbcIdempotencyStore implements IdempotencyStore {
     this.signals = signals;
     this.tables = tables;
     this.database = database;
-    this.sql = new IdempotencySql(database);
     this.clock = ApplicationClock.of(system);
+    this.sql = new IdempotencySql(database, clock);
+    this.write = sql.write();
     this.writes = IdempotencyWrites.get(system.classicSystem());
     this.statements =
         new PooledStatements(
@@ -56,11 +57,11 @@ final class JdbcIdempotencyStore implements IdempotencyStore {
   static IdempotencyStore open(
       ActorSystem<?> system, String url, StateSettings settings, Signals signals) {
     Database database = Database.of(url).orElseThrow();
-    if (IdempotencySql.schema(database).isEmpty()) {
+    if (!IdempotencySql.supports(database)) {
       throw new IllegalStateException(
           "Deduplicated operations are not supported on the database "
               + settings
-              + " (expected: PostgreSQL or H2). Change actormesh.state.url, or remove"
+              + " (expected: PostgreSQL, MariaDB, MySQL or H2). Change actormesh.state.url, or remove"
               + " deduplicated(...) from the contract");
     }
     JdbcIdempotencyStore store =
@@ -114,7 +115,16 @@ final class JdbcIdempotencyStore implements IdempotencyStore {
 
   @Override
   public void attach(ActorRef actor, Supplier<CompletionStage<List<Write>>> source) {
-    writes.attach(actor, source);
+    writes.attach(
+        actor, () -> source.get().thenApply(all -> all.stream().map(this::toRow).toList()));
+  }
+
+  private ExtraRow toRow(Write key) {
+    return new ExtraRow(
+        write,
+        IdempotencyTable.values(
+            key.entry(), key.entry().id().digest().toArray(), key.retention(), clock),
+        key.onOutcome());
   }
 
   @Override
@@ -128,15 +138,24 @@ final class JdbcIdempotencyStore implements IdempotencyStore {
   }
 
   @Override
+  public CompletionStage<List<ByteString>> digests(String persistenceId, int limit) {
+    return statements.run(
+        connection ->
+            withTable(
+                connection,
+                checked ->
+                    Jdbc.query(
+                        checked,
+                        IdempotencySql.HASHES,
+                        row ->
+                            ByteString.fromArrayUnsafe(row.getBytes(1)).take(KeyEntry.HASH_BYTES),
+                        persistenceId,
+                        limit)));
+  }
+
+  @Override
   public CompletionStage<Boolean> insert(KeyEntry entry, Duration retention) {
-    // H2 reports a concurrent insert of the same key as a constraint violation.
-    return inserts
-        .get(entry.id().persistenceId(), new NewEntry(entry, retention))
-        .exceptionallyCompose(
-            failure ->
-                SqlErrors.violatesConstraint(requireNonNull(failure.getCause()))
-                    ? CompletableFuture.completedFuture(false)
-                    : CompletableFuture.failedFuture(failure));
+    return inserts.get(entry.id().persistenceId(), new NewEntry(entry, retention));
   }
 
   @Override
@@ -179,9 +198,9 @@ final class JdbcIdempotencyStore implements IdempotencyStore {
 
   @Override
   public CompletionStage<Integer> deleteExpired(int limit) {
-    if (ready && signals.isEmpty(IdempotencySql.shifted(IdempotencySql.EXPIRED, clock))) {
+    if (ready && signals.isEmpty(sql.expired())) {
       return CompletableFuture.completedFuture(0);
     }
-    return run(IdempotencySql.shifted(sql.deleteExpired(), clock), limit);
+    return run(sql.deleteExpired(), limit);
   }
 }

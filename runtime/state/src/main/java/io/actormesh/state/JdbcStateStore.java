@@ -227,6 +227,11 @@ public final class JdbcStateStore implements StateStore {
   }
 
   @Override
+  public boolean supportsIdempotencyKeys(StateSettings settings) {
+    return Database.of(url(settings)).filter(IdempotencySql::supports).isPresent();
+  }
+
+  @Override
   public StoreMarkers markers(StateSettings settings, String node) {
     return JdbcStoreMarkers.open(id, url(settings), settings, node, history);
   }

@@ -46,7 +46,7 @@ public final class PrintTables {
     if (ConsumerSchema.supports(database) && args[1].equals("consumers") && args.length == 2) {
       return ConsumerSchema.script(database, ConsumerSchema.journal(ConfigFactory.load()));
     }
-    if (ConsumerSchema.supports(database)
+    if (IdempotencySql.supports(database)
         && args[1].equals("idempotency-keys")
         && args.length == 2) {
       return withGrants(IdempotencySql.schema(database), database);
@@ -72,7 +72,7 @@ public final class PrintTables {
         "Usage: PrintTables <database>, where <database> is one of: "
             + Database.names()
             + "\n   or: PrintTables <postgresql or h2> consumers"
-            + "\n   or: PrintTables <postgresql or h2> idempotency-keys"
+            + "\n   or: PrintTables <postgresql, mariadb, mysql or h2> idempotency-keys"
             + "\n   or: PrintTables <postgresql or h2> views <class>..."
             + "\n   or: PrintTables postgresql indexes"
             + "\n   or: PrintTables postgresql arbiter");

@@ -89,6 +89,7 @@ enum ActorProtocol implements TargetProtocol {
   public boolean mayLeaveCluster(Call<?> call) {
     return call.target.operation().canCrossClusters()
         && !call.target.operation().acceptsIdempotencyKey()
+        && (call.idempotency == null || call.idempotency.mayLeaveCluster())
         && !MeshCaller.isRemote(call.caller)
         && !MeshCaller.isMirror(call.caller);
   }

@@ -180,7 +180,7 @@ final class CallFactory<C> {
         }
       }
     }
-    if (explicitKey != null || (operation.deduplicated() && scope != null)) {
+    if (explicitKey != null || scope != null) {
       call.idempotency = new CallIdempotency(call, explicitKey);
     } else if (operation.deduplicated()) {
       RandomGenerator random = environment.node().random();

@@ -72,7 +72,7 @@ public record CallOptions(
     if (identity != null) {
       Identity.require(identity);
     }
-    if (idempotencyKey != null) {
+    if (idempotencyKey != null && !IdempotencyKeys.isForDelivery(idempotencyKey)) {
       IdempotencyKeys.require(idempotencyKey);
     }
   }
@@ -105,7 +105,12 @@ public record CallOptions(
    *     ServiceClient#withIdempotencyKey}
    */
   public CallOptions withIdempotencyKey(String key) {
-    return copy(deadline, entityKey, key);
+    return copy(deadline, entityKey, IdempotencyKeys.require(key));
+  }
+
+  /** Returns a copy with the key of a reminder's occurrence, given its hash. */
+  public CallOptions withReminderKey(String occurrenceHash) {
+    return copy(deadline, entityKey, IdempotencyKeys.forReminder(occurrenceHash));
   }
 
   /** Returns the options of a call for which the caller sets only the given values. */

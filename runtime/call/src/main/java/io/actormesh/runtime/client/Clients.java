@@ -1,6 +1,7 @@
 package io.actormesh.runtime.client;
 
 import io.actormesh.router.cluster.ServiceRoute;
+import io.actormesh.router.keyed.DeduplicatedOperations;
 import io.actormesh.router.resilience.BudgetSettings;
 import io.actormesh.router.resilience.RetryBudget;
 import io.actormesh.runtime.call.Authorities;
@@ -195,6 +196,12 @@ public final class Clients implements AutoCloseable {
   public Priority priority(String service, String operation, CallOptions options) {
     ServicePolicy policy = environment.routing().policies().of(service).current();
     return priority(policy, operation, options, environment);
+  }
+
+  /** Returns whether any host of a service deduplicates an operation. */
+  public boolean deduplicates(String service, String operation) {
+    return DeduplicatedOperations.isInAny(
+        environment.routing().routes().apply(service).endpoints(), operation);
   }
 
   /** Returns the deadline of a call whose caller sets none. */

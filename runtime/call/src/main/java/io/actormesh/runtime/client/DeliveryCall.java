@@ -67,17 +67,22 @@ public record DeliveryCall(DeliveryScope scope, ScopedCall scoped, @Nullable Str
     return new DeliveryCall(scope, scoped, null);
   }
 
+  /** Returns whether the step was looked up before its service had shown its key field. */
+  boolean lacksEntity(Call<?> call) {
+    return entity != null && entity.isEmpty() && call.resolveEntityKey() != null;
+  }
+
   /** Identifies the call. Returns whether it may be sent, and fails it otherwise. */
   public boolean admit(Call<?> call, Endpoint endpoint) {
     if (scope.isAbandoned()) {
       call.fail(FailureCode.STATE_UNAVAILABLE, Started.NO, DeliveryScope.ABANDONED, null);
       return false;
     }
-    if (entity != null && entity.isEmpty() && call.resolveEntityKey() != null) {
+    if (lacksEntity(call)) {
       call.fail(
           FailureCode.NO_ROUTE,
           Started.NO,
-          "The step could not be looked up, because its keyed service had no endpoints.",
+          "The step is looked up again, because its keyed service had no endpoints.",
           null);
       return false;
     }

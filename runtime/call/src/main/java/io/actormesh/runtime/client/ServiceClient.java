@@ -152,9 +152,13 @@ public interface ServiceClient<C> {
    * to the same operation and entity receives the first reply instead of running again. The
    * returned client is cheap to create. Downstream calls do not inherit the key.
    *
-   * <p>A call fails with {@code MESH-BAD-REQUEST} unless its operation is {@linkplain
-   * io.actormesh.runtime.contract.OperationBuilder#deduplicated deduplicated}, and with {@code
-   * MESH-IDEMPOTENCY-KEY-REUSED} if the key was used with a different message.
+   * <p>A call fails with {@code MESH-BAD-REQUEST} unless its service is a {@code DurableEntity}, or
+   * its operation is {@linkplain io.actormesh.runtime.contract.OperationBuilder#deduplicated
+   * deduplicated} or idempotent, or forwards the key. It fails with {@code
+   * MESH-IDEMPOTENCY-KEY-REUSED} if the key was used with a different message. Messages are
+   * compared by value, across transports and including the components that are bound to headers.
+   * The order of fields, map entries and set elements is irrelevant, and an absent component equals
+   * an empty one.
    *
    * @param key 1 to 255 printable ASCII characters, such as a UUID
    * @throws IllegalArgumentException if the key is invalid
@@ -167,10 +171,10 @@ public interface ServiceClient<C> {
   /**
    * Returns a client whose call is the named step of an event handler or a message handler. A step
    * takes effect once per event, operation and entity, and each redelivery receives its first
-   * outcome, even if the message, the order of the calls or the handler has changed. Unless the
-   * operation is deduplicated, the calling node stores the outcome after the call, which is
-   * repeated if it fails or if the node crashes first. The deadline does not limit that database
-   * access.
+   * outcome, even if the message, the order of the calls or the handler has changed. A {@code
+   * DurableEntity} or a deduplicated operation stores the step with its events. For any other
+   * target, the calling node stores the outcome after the call, which is repeated if it fails or if
+   * the node crashes first. The deadline does not limit that database access.
    *
    * @param name 1 to 255 characters, such as {@code refund}. The name {@code #n} stands for the
    *     n-th unnamed call to the operation and entity

@@ -74,7 +74,7 @@ record StepResult(Kind kind, Outcome outcome) {
     boolean malformed = error != null && MALFORMED.contains(error.status());
     boolean conclusive =
         earlier == EarlierAttempts.NONE
-            || (sent.idempotency != null && sent.target.operation().deduplicated())
+            || (sent.idempotency != null && sent.idempotency.protectsRetry())
             || (malformed && !rules.limited() && !rules.inWorkflow())
             || (!rules.limited()
                 && (earlier == EarlierAttempts.UNRECORDED || replies.isIdempotent(sent)));

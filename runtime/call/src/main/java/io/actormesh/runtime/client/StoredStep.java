@@ -93,16 +93,32 @@ record StoredStep<C>(
     }
     CompletionStage<?> announced =
         isAnnounced() ? row.write(counted(stored).beforeCall()) : completedFuture(true);
+    StepRecord before =
+        found.isEmpty() && ranWithoutRecord() ? stored.with(EarlierAttempts.UNRECORDED) : stored;
     return announced
         .thenComposeAsync(done -> send(), executor)
         .thenComposeAsync(
             sent ->
-                store(
-                    found.isEmpty() && ranWithoutRecord()
-                        ? stored.with(EarlierAttempts.UNRECORDED)
-                        : stored,
-                    sent),
+                delivery().lacksEntity(call) && sent.history.attempts() == 0
+                    ? restart()
+                    : store(before, sent),
             executor);
+  }
+
+  /**
+   * Runs the step under the ID that includes its entity, which has become known in the meantime.
+   */
+  private CompletionStage<Outcome> restart() {
+    CompletableFuture<Outcome> result = new CompletableFuture<>();
+    Call<C> again =
+        call.copy(
+            call.message,
+            call.given,
+            call.startedNanos,
+            call.deadlineNanos,
+            (completed, outcome) -> result.complete(outcome));
+    steps.start(again, step, replies, executor);
+    return result;
   }
 
   private boolean isAnnounced() {

@@ -128,10 +128,12 @@ final class StoredSteps {
     return scope == null ? null : scope.workflowStep();
   }
 
-  /** Warns that a step's outcome is not stored, unless a workflow stores it. */
+  /** Warns that a step's outcome is not stored, unless a workflow or the target stores it. */
   void warn(Call<?> call, String reason) {
     String service = call.target.key().service();
-    if (workflowStepOf(call) == null && warned.add(service + reason)) {
+    if (workflowStepOf(call) == null
+        && !CallIdempotency.isHonoredBySomeEndpoint(call)
+        && warned.add(service + reason)) {
       LOG.warn(
           "The outcome of a step that calls {} is not stored, so a redelivery repeats the call: {}.",
           service,

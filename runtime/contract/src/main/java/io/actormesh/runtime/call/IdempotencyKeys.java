@@ -1,5 +1,6 @@
 package io.actormesh.runtime.call;
 
+import java.time.Duration;
 import java.util.Locale;
 import java.util.UUID;
 import org.jetbrains.annotations.ApiStatus;
@@ -16,6 +17,9 @@ public final class IdempotencyKeys {
 
   /** The maximum length of a key, in characters. */
   public static final int MAX_LENGTH = 255;
+
+  /** The retention of the keys of an operation that declares none. */
+  public static final Duration DEFAULT_RETENTION = Duration.ofDays(1);
 
   private static final String RESERVED = "actormesh:";
   private static final String CALL = RESERVED + "call:";
@@ -76,6 +80,11 @@ public final class IdempotencyKeys {
     return DELIVERY + deliveryId + ":step:" + nameHash;
   }
 
+  /** Returns the key of one occurrence of a reminder, given its hash. */
+  public static String forReminder(String occurrenceHash) {
+    return DELIVERY + "reminder:" + occurrenceHash;
+  }
+
   /** Returns whether the mesh supplied the key. */
   public static boolean isSupplied(String key) {
     return key.startsWith(RESERVED);
@@ -86,7 +95,7 @@ public final class IdempotencyKeys {
     return key.startsWith(CALL);
   }
 
-  /** Returns whether the key was created by {@link #forDelivery}. */
+  /** Returns whether the key belongs to the delivery of an event or a reminder. */
   public static boolean isForDelivery(String key) {
     return key.startsWith(DELIVERY);
   }

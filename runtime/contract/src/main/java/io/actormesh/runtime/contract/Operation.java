@@ -153,7 +153,10 @@ public final class Operation<C> {
     return settings.idempotent();
   }
 
-  /** Returns whether calls with the same idempotency key persist their events only once. */
+  /**
+   * Returns whether the contract declares that calls with the same idempotency key persist their
+   * events only once. A {@code DurableEntity} needs no such declaration.
+   */
   public boolean deduplicated() {
     return settings.retention() != null;
   }
@@ -169,7 +172,7 @@ public final class Operation<C> {
   }
 
   /**
-   * Returns whether an idempotency key has an effect.
+   * Returns whether an idempotency key has an effect however the service is implemented.
    *
    * @hidden
    */

@@ -54,10 +54,17 @@ public final class OperationBuilder {
    * Idempotency-Key} header or from the client. A call without a key gets one from the mesh, so
    * that the mesh can retry it after a lost connection.
    *
-   * <p>The operation must have a reply, and must not use streams or other actor references. Its
-   * service must be keyed and event-sourced, and must store its events in PostgreSQL or H2.
+   * <p>A {@code DurableEntity} deduplicates all its operations without this declaration, and
+   * retains keys for one day. For such a service, the declaration adds the generated keys, sets the
+   * retention, and also stores a delivery's replies that follow no event.
    *
-   * @param retention the minimum time for which a key is remembered, from 1 second to 3,650 days
+   * <p>The operation must have a reply, and must not use streams or other actor references. Its
+   * service must be keyed and event-sourced, and must store its events in PostgreSQL, MariaDB,
+   * MySQL or H2.
+   *
+   * @param retention the minimum time for which a key is remembered, from 1 second to 3,650 days. A
+   *     key is retained at least until 5 s after its first call's deadline, and a generated key for
+   *     about a minute after it
    */
   @CanIgnoreReturnValue
   public OperationBuilder deduplicated(Duration retention) {

@@ -7,6 +7,7 @@ import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.failure.StageFailures;
+import io.actormesh.runtime.keyed.KeyedDefinition;
 import io.actormesh.runtime.keyed.PersistenceIds;
 import io.actormesh.runtime.keyed.dedup.Deduplication;
 import io.actormesh.runtime.replay.StepRow;
@@ -86,10 +87,25 @@ public final class NodeDeduplication {
         .toList();
   }
 
+  /**
+   * Returns the operations that a service deduplicates: all those of a {@code DurableEntity} whose
+   * journal can store keys, and otherwise the declared ones.
+   */
+  private List<? extends Operation<?>> operationsOf(KeyedDefinition<?> service) {
+    boolean all =
+        service.deduplicatesAll()
+            && node.state()
+                .store()
+                .filter(store -> store.supportsIdempotencyKeys(node.settings().state()))
+                .isPresent();
+    return service.contract().operations().stream()
+        .filter(operation -> operation.deduplicated() || (all && !operation.streamsArgument()))
+        .toList();
+  }
+
   /** Returns the labels of a service's instance, extended by its deduplicated operations. */
-  public static Map<String, String> withLabel(
-      ServiceContract<?> contract, Map<String, String> labels) {
-    List<String> operations = operations(contract);
+  public Map<String, String> withLabel(KeyedDefinition<?> service, Map<String, String> labels) {
+    List<String> operations = operationsOf(service).stream().map(Operation::name).toList();
     if (operations.isEmpty()) {
       return labels;
     }
@@ -103,23 +119,27 @@ public final class NodeDeduplication {
    * if the database or the behavior is unsupported.
    */
   public <C> CompletionStage<Optional<Deduplication>> prepare(
-      ServiceContract<C> contract, Function<String, Behavior<C>> factory) {
-    if (operations(contract).isEmpty()) {
+      KeyedDefinition<C> service, Function<String, Behavior<C>> factory) {
+    List<? extends Operation<?>> operations = operationsOf(service);
+    if (operations.isEmpty()) {
       return CompletableFuture.completedFuture(Optional.empty());
     }
-    return environment()
-        .thenApply(opened -> new Deduplication(contract, opened))
-        .thenCompose(
-            deduplication ->
-                PersistenceIds.testSample(node.system(), factory, deduplication::supports)
-                    .thenApply(
-                        supported -> {
-                          if (!supported) {
-                            throw new IllegalStateException(
-                                Deduplication.notEventSourced(contract.name()));
-                          }
-                          return Optional.of(deduplication);
-                        }));
+    CompletionStage<Deduplication> prepared =
+        environment().thenApply(opened -> new Deduplication(service.name(), operations, opened));
+    if (service.deduplicatesAll()) {
+      return prepared.thenApply(Optional::of);
+    }
+    return prepared.thenCompose(
+        deduplication ->
+            PersistenceIds.testSample(node.system(), factory, deduplication::supports)
+                .thenApply(
+                    supported -> {
+                      if (!supported) {
+                        throw new IllegalStateException(
+                            Deduplication.notEventSourced(service.name()));
+                      }
+                      return Optional.of(deduplication);
+                    }));
   }
 
   /** Returns the row of a step whose outcome this node stores. */

@@ -9,6 +9,9 @@ import io.actormesh.runtime.keyed.dedup.Deduplication;
 import io.actormesh.runtime.keyed.dedup.EntityCalls;
 import io.actormesh.runtime.keyed.dedup.IncomingCall;
 import io.actormesh.throttle.Limiter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.TypedActorContext;
@@ -29,6 +32,9 @@ final class DeduplicatingInterceptor<C> extends KeyInterceptor<C> {
   private enum Lookup {
     COMPLETED
   }
+
+  /** The maximum number of deferred calls whose keys share the lookup of an earlier call. */
+  private static final int MAX_READ_AHEAD = 128;
 
   private final Deduplication deduplication;
 
@@ -65,20 +71,38 @@ final class DeduplicatingInterceptor<C> extends KeyInterceptor<C> {
       return skip(delivery);
     }
     ActorRef<Object> self = context.asJava().getSelf().unsafeUpcast();
-    if (incoming.needsLookup()) {
-      lookedUp = incoming;
-      paused = true;
-      if (group != null) {
-        group.onLookup();
-      }
-      deferFirst(delivery);
-      incoming.lookUp(() -> self.tell(Lookup.COMPLETED));
-      return Behaviors.same();
-    }
     if (calls == null) {
       calls = deduplication.newEntity(Adapter.toClassic(self), group != null);
     }
+    while (incoming.needsLookup()) {
+      CompletableFuture<?> lookup = incoming.lookUp(calls, this::identifyDeferred);
+      if (!lookup.isDone()) {
+        lookedUp = incoming;
+        paused = true;
+        if (group != null) {
+          group.onLookup();
+        }
+        deferFirst(delivery);
+        var unused = lookup.whenComplete((found, failure) -> self.tell(Lookup.COMPLETED));
+        return Behaviors.same();
+      }
+      if (incoming.answerIfRepeat()) {
+        return skip(delivery);
+      }
+    }
     return incoming.begin(calls) ? super.start(delivery, context, target) : skip(delivery);
+  }
+
+  /** Returns the identities of the next deferred calls that are deduplicated. */
+  private List<IncomingCall> identifyDeferred() {
+    List<IncomingCall> identified = new ArrayList<>();
+    for (Delivery<C> next : deferred().limit(MAX_READ_AHEAD).toList()) {
+      IncomingCall incoming = deduplication.appliesTo(next.call()) ? identify(next) : null;
+      if (incoming != null) {
+        identified.add(incoming);
+      }
+    }
+    return identified;
   }
 
   /** Ends the delivery of a call that the behavior does not receive. */

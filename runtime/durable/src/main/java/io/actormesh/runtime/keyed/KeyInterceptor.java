@@ -12,6 +12,7 @@ import io.actormesh.throttle.Limiter;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.TypedActorContext;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -228,6 +229,11 @@ sealed class KeyInterceptor<C> extends ServiceInterceptor<C> permits Deduplicati
       deferred.removeFirst();
     }
     deferred.addLast(cast(message));
+  }
+
+  /** Returns the deferred calls, oldest first. */
+  final Stream<Delivery<C>> deferred() {
+    return deferred == null ? Stream.empty() : deferred.stream();
   }
 
   /** Defers a call ahead of all other deferred calls. */

@@ -11,6 +11,7 @@ import org.apache.pekko.actor.typed.Behavior;
  *
  * @param field the message field that contains the key, or {@link HeldPartitions#NO_FIELD}
  * @param stored the types that the entities store
+ * @param deduplicatesAll whether operations are deduplicated without a declaration
  * @param behavior creates the behavior of a key
  * @param probe creates a behavior whose clients have no side effects, for inspection
  */
@@ -18,6 +19,7 @@ public record KeyedDefinition<C>(
     ServiceContract<C> contract,
     String field,
     List<Class<?>> stored,
+    boolean deduplicatesAll,
     Function<String, Behavior<C>> behavior,
     Function<String, Behavior<C>> probe) {
 

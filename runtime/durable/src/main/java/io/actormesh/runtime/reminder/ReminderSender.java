@@ -5,11 +5,14 @@ import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.CallOptions;
 import io.actormesh.runtime.client.ServiceClient;
+import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.Rejected;
 import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.fault.FaultSource;
 import io.actormesh.runtime.fault.FaultSource.Point;
 import io.actormesh.runtime.reminder.SendWindow.Lane;
+import io.actormesh.runtime.replay.DerivedIds;
 import io.actormesh.runtime.state.LifecycleStore;
 import io.actormesh.runtime.state.ReminderStore;
 import io.actormesh.runtime.state.ReminderStore.StoredReminder;
@@ -22,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -39,7 +43,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Sends the due reminders of a keyed service as ordinary calls, which are routed to their entities.
  * One node does this for the whole mesh: the owner of the service's first partition. While that
- * partition is moving, two nodes may send, so a reminder can be delivered twice.
+ * partition is moving, two nodes may send, so a reminder can be delivered twice, with the same
+ * idempotency key.
  *
  * @hidden
  */
@@ -325,7 +330,7 @@ public final class ReminderSender<C> {
       ReminderMessages.Decoded<C> stored = messages.decode(reminder.type(), reminder.message());
       CompletableFuture<?> call =
           (hasKeyField ? client : client.forKey(reminder.key()))
-              .call(stored.operation(), stored.message(), callOptions());
+              .call(stored.operation(), stored.message(), callOptions(reminder));
       calls.add(call);
       if (window.isDiscarded(reminder.key(), reminder.name())) {
         // A concurrent discard may have missed this call.
@@ -353,9 +358,25 @@ public final class ReminderSender<C> {
             Point.REMINDER, client.contract().name(), reminder.name(), reminder.key());
   }
 
-  /** Names the caller, so that a reminder is not reported as a call that has lost its request. */
-  private CallOptions callOptions() {
-    return CallOptions.of(null, null, client.contract().name(), Baggage.EMPTY);
+  /**
+   * Names the caller, so that a reminder is not reported as a call that has lost its request. The
+   * key omits the attempts, so it is the same for a retry and for an equal reminder that a
+   * redelivery has scheduled again.
+   */
+  private CallOptions callOptions(StoredReminder reminder) {
+    UUID occurrence =
+        DerivedIds.of(
+            reminder.name(),
+            Long.toString(reminder.dueMillis()),
+            reminder.message().encodeBase64().utf8String());
+    return CallOptions.of(null, null, client.contract().name(), Baggage.EMPTY)
+        .withReminderKey(occurrence.toString());
+  }
+
+  /** Returns whether a failure shows that the entity has handled the reminder. */
+  private static boolean wasHandled(Throwable failure) {
+    return failure instanceof Rejected
+        || (failure instanceof MeshFailure mesh && mesh.code() == FailureCode.REPLY_LOST);
   }
 
   private void onDeliveryCompleted(
@@ -389,7 +410,7 @@ public final class ReminderSender<C> {
       StoredReminder reminder, @Nullable Throwable failure) {
     long now = clock.millis();
     Throwable cause = StageFailures.unwrapOrNull(failure);
-    if (cause != null && !(cause instanceof Rejected)) {
+    if (cause != null && !wasHandled(cause)) {
       long backoffMillis = backoff(reminder.failures()).toMillis();
       failures.add(reminder, cause);
       return reminder.rescheduled(

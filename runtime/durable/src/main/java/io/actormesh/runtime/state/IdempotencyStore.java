@@ -106,6 +106,9 @@ public interface IdempotencyStore {
   /** Returns the existing entries among the given ones, which must belong to one entity. */
   CompletionStage<List<Found>> find(List<KeyId> ids);
 
+  /** Returns the digests of at most {@code limit} entries of an entity. */
+  CompletionStage<List<ByteString>> digests(String persistenceId, int limit);
+
   /** Inserts an entry without events. The result is false if the ID already exists. */
   CompletionStage<Boolean> insert(KeyEntry entry, Duration retention);
 

@@ -99,4 +99,7 @@ public interface StateStore {
    *     message includes the fix
    */
   IdempotencyStore idempotencyKeys(ActorSystem<?> system, StateSettings settings);
+
+  /** Returns whether the database supports {@link #idempotencyKeys}. Does not access it. */
+  boolean supportsIdempotencyKeys(StateSettings settings);
 }

@@ -59,7 +59,7 @@ final class ContractMethod<C> implements Consumer<GrpcCall> {
   @Override
   public void accept(GrpcCall call) {
     String key = readEntityKey(call);
-    call.request.readIdempotencyKey(operation);
+    call.request.readIdempotencyKey();
     if (!operation.streamsArgument()) {
       if (operation.streamsReply()) {
         var unused = call.openStream();

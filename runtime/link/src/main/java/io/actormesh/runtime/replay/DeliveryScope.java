@@ -234,7 +234,7 @@ public final class DeliveryScope implements DeliveryContext {
       targets
           .computeIfAbsent(
               each.operation + " " + each.entity.apply(keyField),
-              target -> new TargetCalls(this, target))
+              target -> new TargetCalls(this, target, !keyField.isEmpty()))
           .identify(each);
     }
     unidentified.remove(call.operation);

@@ -3,8 +3,8 @@ package io.actormesh.runtime.replay;
 /**
  * The place of a call in a delivery, which is sent with the call.
  *
- * @param deliveryId the ID from which keys are derived. If the operation is not deduplicated, it is
- *     the ID for the calls that the receiving service makes
+ * @param deliveryId the ID from which keys are derived. If the target is not an entity, it is the
+ *     ID for the calls that the receiving service makes
  * @param call a hash that identifies the handler's call in error messages
  * @param nested whether a service makes this call on behalf of the handler's call
  * @param named whether a step name or an explicit key identifies the call

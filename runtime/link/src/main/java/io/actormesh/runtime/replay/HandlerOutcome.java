@@ -185,6 +185,6 @@ public final class HandlerOutcome {
    * failure must not discard a rejection from which an earlier attempt has recovered.
    */
   private static boolean isInconclusive(ScopedCall call) {
-    return call.recordFailed || (call.deduplicated && call.unanswered);
+    return call.recordFailed || ((call.deduplicated || call.honored) && call.unanswered);
   }
 }

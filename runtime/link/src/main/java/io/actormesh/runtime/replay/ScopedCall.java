@@ -25,6 +25,9 @@ public final class ScopedCall {
    */
   volatile boolean recordFailed;
 
+  /** Whether the call has been sent to a host that deduplicates it. */
+  volatile boolean honored;
+
   /** The operation and the entity, once the call has been identified. */
   String target = "";
 
@@ -49,6 +52,7 @@ public final class ScopedCall {
    * Describes a call.
    *
    * @param operation the names of the service and the operation
+   * @param deduplicated whether the contract declares the operation deduplicated
    * @param entity returns the key of the target entity, given the service's key field
    */
   public ScopedCall(
@@ -91,6 +95,10 @@ public final class ScopedCall {
   /** Sets the function that hashes the part of the request that the content does not cover. */
   public void setStreamedBody(@Nullable Supplier<CompletionStage<String>> hash) {
     streamedBody = hash;
+  }
+
+  public void onDeduplicated() {
+    honored = true;
   }
 
   public void onRecordFailed() {

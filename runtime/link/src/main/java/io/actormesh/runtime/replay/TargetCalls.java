@@ -11,11 +11,16 @@ import java.util.UUID;
 final class TargetCalls {
   private final DeliveryScope scope;
   private final String target;
+
+  /** Whether the target is an entity, which may deduplicate calls without a declaration. */
+  private final boolean keyed;
+
   private final Map<String, ScopedCall> named = new HashMap<>();
   private final Map<String, ScopedCall> lastByContent = new HashMap<>();
   private int unnamed;
 
-  TargetCalls(DeliveryScope scope, String target) {
+  TargetCalls(DeliveryScope scope, String target, boolean keyed) {
+    this.keyed = keyed;
     this.scope = scope;
     this.target = target;
   }
@@ -61,7 +66,7 @@ final class TargetCalls {
     UUID id = DerivedIds.of(scope.id(), target, identity);
     DeliveryTag parent = scope.parent();
     return new DeliveryTag(
-        call.deduplicated ? scope.id() : id.toString(),
+        call.deduplicated || keyed ? scope.id() : id.toString(),
         scope.attempt(),
         parent == null ? (int) id.getLeastSignificantBits() : parent.call(),
         parent != null,
@@ -74,7 +79,7 @@ final class TargetCalls {
 
   private String unnamedId(ScopedCall call, int occurrence) {
     DeliveryTag parent = scope.parent();
-    if (call.deduplicated) {
+    if (call.deduplicated || keyed) {
       return parent == null || parent.unnamedId().isEmpty()
           ? ""
           : DerivedIds.of(parent.unnamedId()).toString();

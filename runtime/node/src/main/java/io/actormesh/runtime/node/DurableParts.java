@@ -119,6 +119,7 @@ final class DurableParts {
         hosting.contract(),
         hosting.keyed().orElseThrow().field(),
         hosting.stored(),
+        hosting.deduplicatesAll(),
         key -> hosting.create(clientsOf.apply(name), key),
         key -> hosting.create(new ProbeClients(clientsOf.apply(name), system.ignoreRef()), key));
   }

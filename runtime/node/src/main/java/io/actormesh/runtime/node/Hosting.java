@@ -19,7 +19,16 @@ record Hosting<C>(
     ServiceContract<C> contract,
     Placement placement,
     Optional<KeyedPlacement> keyed,
-    BiFunction<ServiceClients, String, Behavior<C>> behavior) {
+    BiFunction<ServiceClients, String, Behavior<C>> behavior,
+    boolean deduplicatesAll) {
+
+  Hosting(
+      ServiceContract<C> contract,
+      Placement placement,
+      Optional<KeyedPlacement> keyed,
+      BiFunction<ServiceClients, String, Behavior<C>> behavior) {
+    this(contract, placement, keyed, behavior, false);
+  }
 
   Hosting(
       ServiceContract<C> contract,

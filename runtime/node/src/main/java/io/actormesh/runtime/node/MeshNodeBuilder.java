@@ -211,13 +211,27 @@ public final class MeshNodeBuilder {
 
   /**
    * Hosts a keyed service whose entities are pure functions. The placement needs no {@link
-   * KeyedPlacement#storing}, because the entity declares its types.
+   * KeyedPlacement#storing}, because the entity declares its types. A call that has an idempotency
+   * key, or that belongs to a delivery or a reminder, persists its events only once.
    */
   @CanIgnoreReturnValue
   public <C> MeshNodeBuilder host(DurableEntity<C, ?, ?> entity, KeyedPlacement placement) {
+    return hostEntity(entity, placement, true);
+  }
+
+  @CanIgnoreReturnValue
+  private <C> MeshNodeBuilder hostEntity(
+      DurableEntity<C, ?, ?> entity, KeyedPlacement placement, boolean deduplicatesAll) {
     entities.forEach(entity::requireDistinctIds);
     entities.add(entity);
-    return host(entity.contract(), entity.storedIn(placement), key -> entity.behavior(key, true));
+    hostings.add(
+        new Hosting<>(
+            entity.contract(),
+            Placement.everywhere(),
+            Optional.of(entity.storedIn(placement)),
+            (clients, key) -> entity.behavior(key, true),
+            deduplicatesAll));
+    return this;
   }
 
   /**
@@ -229,7 +243,8 @@ public final class MeshNodeBuilder {
     HostedWorkflow hosted = new HostedWorkflow(Objects.requireNonNull(workflow, "workflow"));
     workflows.add(workflow.plan());
     consumers.add(hosted.consumer());
-    return host(hosted.entity(), Placement.keyed("id"));
+    // Each operation of a workflow is idempotent, so it needs no stored key.
+    return hostEntity(hosted.entity(), Placement.keyed("id"), false);
   }
 
   /**

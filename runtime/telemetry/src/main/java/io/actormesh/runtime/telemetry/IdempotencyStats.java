@@ -65,7 +65,6 @@ public final class IdempotencyStats {
   }
 
   private final Map<String, Counters> operations = new ConcurrentHashMap<>();
-  private final ReasonCounters ignoredKeys = new ReasonCounters();
 
   /** Returns the counters of a hosted operation. */
   public Counters of(String service, String operation) {
@@ -75,16 +74,6 @@ public final class IdempotencyStats {
 
   public List<Counters> operations() {
     return List.copyOf(operations.values());
-  }
-
-  /** Counts a request whose key was ignored, because its operation is not deduplicated. */
-  public void recordIgnoredKey(String route) {
-    ignoredKeys.count(route);
-  }
-
-  /** Returns the number of ignored keys by ingress route. */
-  public Map<String, Long> ignoredKeys() {
-    return ignoredKeys.sums();
   }
 
   void writeMetrics(MetricWriter node) {
@@ -102,10 +91,5 @@ public final class IdempotencyStats {
           "Number of first replies that could not be stored for repeated calls.",
           each.unstoredReplies());
     }
-    node.counters(
-        "mesh_ingress_idempotency_keys_ignored",
-        "Number of requests with an idempotency key whose operation is not deduplicated.",
-        "route",
-        ignoredKeys());
   }
 }

@@ -91,7 +91,7 @@ final class SampleMetrics {
     metrics.ingressRejected("expired");
     metrics.ingressConnectionAborted("flood");
     metrics.idempotency().of("cart", "add").record(IdempotencyStats.Result.REPLAYED);
-    metrics.idempotency().recordIgnoredKey("POST /cart/get");
+
     metrics.output("spans").written(3);
     IngressStats route = metrics.ingress("POST /stock/reserve");
     route.recordStart();

@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tests a database that supports neither consumers nor idempotency keys. */
+/** Tests a database that does not support consumers. */
 @Tag("full")
 class MariaDbDeletionTest {
 

@@ -18,7 +18,6 @@ import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.Started;
 import io.actormesh.runtime.node.MeshNode;
-import io.actormesh.test.CapturedLogs;
 import io.actormesh.test.Stages;
 import io.actormesh.test.database.Sql;
 import io.actormesh.testkit.MeshCluster;
@@ -253,14 +252,10 @@ abstract class IdempotencyContract {
 
   @Tag("full")
   @Test
-  void keyForAnOrdinaryOperationIsReportedOverHttpAndRejectedInJava() {
-    try (CapturedLogs log = CapturedLogs.root().start()) {
-      assertThat(post("open", "{\"id\":\"" + id + "\"}", "x".repeat(300)).statusCode())
-          .isEqualTo(200);
-      log.awaitMessage("Ignoring the Idempotency-Key header");
-    }
-    assertThat(metrics(0))
-        .containsPattern("mesh_ingress_idempotency_keys_ignored_total\\{.*/purse/open.*} 1");
+  void keyForAnOrdinaryOperationIsRejected() {
+    HttpResponse<String> response = post("open", "{\"id\":\"" + id + "\"}", "k");
+    assertThat(response.statusCode()).isEqualTo(400);
+    assertThat(response.body()).contains("not deduplicated");
 
     MeshFailure failure = failure(keyed("k").<Long>ask(replyTo -> new Purse.Open(id, replyTo)));
     assertThat(failure.code()).isEqualTo(FailureCode.BAD_REQUEST);

@@ -73,7 +73,7 @@ final class Purses {
   }
 
   /** Returns a client whose calls belong to a new attempt of a delivery. */
-  static ServiceClient<Purse.Command> inDelivery(ServiceClient<Purse.Command> client, String id) {
+  static <C> ServiceClient<C> inDelivery(ServiceClient<C> client, String id) {
     DeliveryScope scope = DeliveryScope.of(new DeliveryAttempt(1, 0, "", false, false), id);
     CallContext delivery =
         new CallContext(

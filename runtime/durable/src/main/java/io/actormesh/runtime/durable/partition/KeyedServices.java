@@ -238,7 +238,7 @@ public final class KeyedServices {
             persistence.lifecycleTasks(entities));
     persistence.serveEntities(
         definition, ownership, entities, () -> LocalPartitions.nodeName(registry.snapshot()));
-    labels.accept(() -> NodeDeduplication.withLabel(contract, labels(name, local)));
+    labels.accept(() -> deduplication.withLabel(definition, labels(name, local)));
     // Only the mesh's journal is known to reject a former owner, and it does not see consumers.
     boolean journaled = definition.stores() && node.state().store().isPresent();
     lease.add(new LeasedEntities(ownership, () -> journaled && !consumers.isSource(name)));
@@ -261,7 +261,8 @@ public final class KeyedServices {
                     () -> {
                       var unused = publish.get();
                     }))
-        .thenCompose(prepared -> deduplication.prepare(contract, factory(name, definition.probe())))
+        .thenCompose(
+            prepared -> deduplication.prepare(definition, factory(name, definition.probe())))
         .thenCompose(
             deduplicated ->
                 KeyedActors.host(

@@ -19,6 +19,7 @@ import io.actormesh.runtime.state.IdempotencyStore.Status;
 import io.actormesh.runtime.telemetry.IdempotencyStats.Counters;
 import java.time.Duration;
 import java.util.Map;
+import org.apache.pekko.Done;
 import org.apache.pekko.pattern.StatusReply;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
@@ -39,11 +40,17 @@ final class DeduplicatedOperation {
   private static final Duration MIN_DELIVERY_RETENTION = Duration.ofDays(7);
 
   private final String name;
+  private final boolean declared;
+  private final boolean idempotent;
+  private final boolean oneWay;
   private final Duration retention;
   private final boolean statusReply;
   private final Map<String, CompositeShape> errors;
   private final MessageFingerprint fingerprint;
-  private final StoredCodec replies;
+
+  /** The codec of the replies, or null if there are none or they cannot be stored. */
+  private final @Nullable StoredCodec replies;
+
   private final Counters counters;
 
   /** The only value of the reply type, such as {@code Done}, or null if there are several. */
@@ -52,15 +59,19 @@ final class DeduplicatedOperation {
   DeduplicatedOperation(Operation<?> operation, Counters counters) {
     this.name = operation.name();
     this.errors = operation.errors();
-    this.retention = operation.idempotencyKeyRetention().orElseThrow();
+    this.declared = operation.deduplicated();
+    this.idempotent = operation.idempotent();
+    this.oneWay = operation.oneWay();
+    this.retention = operation.idempotencyKeyRetention().orElse(IdempotencyKeys.DEFAULT_RETENTION);
     this.statusReply = operation.replyKind() == ReplyKind.STATUS;
     this.fingerprint = new MessageFingerprint(operation.message());
-    this.replies = new StoredCodec(operation.reply().orElseThrow());
+    this.replies =
+        operation.streamsReply() || operation.usesReferences()
+            ? null
+            : operation.reply().map(StoredCodec::new).orElse(null);
     this.counters = counters;
     this.onlyReply =
-        operation.reply().orElseThrow() instanceof Shape.Nothing nothing
-            ? nothing.instance()
-            : null;
+        operation.reply().orElse(null) instanceof Shape.Nothing nothing ? nothing.instance() : null;
   }
 
   Counters counters() {
@@ -69,7 +80,13 @@ final class DeduplicatedOperation {
 
   KeyedRequest request(
       HostedCall<?> call, Object message, String persistenceId, long owner, long nowNanos) {
-    String key = requireNonNull(call.idempotencyKey());
+    DeliveryTag tag = call.delivery();
+    // A caller that relies on the contract alone sends no key, but an ID that is unique to its
+    // call.
+    String key =
+        call.idempotencyKey() != null
+            ? call.idempotencyKey()
+            : IdempotencyKeys.forDelivery(requireNonNull(tag).deliveryId(), 0);
     String scope = KeyOwners.scope(call.context());
     ByteString empty = ByteString.emptyByteString();
     // A retry by the mesh has the same message, and a redelivery is compared by its CallContent.
@@ -79,12 +96,12 @@ final class DeduplicatedOperation {
             : fingerprint.of(message, scoped(scope, key)).concat(KeyOwners.suffix(call, key));
     KeyEntry entry =
         new KeyEntry(id(persistenceId, scope, key), owner, hash, Status.APPLIED, empty);
-    DeliveryTag tag = call.delivery();
     return new KeyedRequest(
         call,
         this,
         key,
         (tag == null ? entry : RecordedCall.of(tag, false).addTo(entry)).inCurrentFormat(),
+        null,
         retention(call, key, nowNanos));
   }
 
@@ -94,6 +111,17 @@ final class DeduplicatedOperation {
 
   private String scoped(String scope, String key) {
     return name + "\n" + scope + "\n" + key;
+  }
+
+  /**
+   * Returns whether the outcome of a call without events is stored. Without a declaration or a key
+   * from the caller, a successful call is a read, which must stay current and cost no write. A
+   * rejection is stored, because a handler may have compensated for it.
+   */
+  boolean storesWithoutEvents(KeyedRequest request, Status status) {
+    return declared
+        || !IdempotencyKeys.isSupplied(request.key())
+        || (status == Status.REJECTED && !idempotent && request.call().delivery() != null);
   }
 
   /** Returns whether a key of the given age has outlived the declared retention. */
@@ -115,15 +143,20 @@ final class DeduplicatedOperation {
   }
 
   /**
-   * Returns a copy of an entry that contains the message that the service sent as its reply.
+   * Returns a copy of an entry that contains the message that the service sent as its reply, or
+   * null if the operation's replies have no stored form.
    *
    * @throws RuntimeException if the reply cannot be encoded or exceeds {@code maxBytes}
    */
-  KeyEntry withReply(KeyEntry entry, Object message, int maxBytes) {
+  @Nullable KeyEntry withReply(KeyEntry entry, Object message, int maxBytes) {
     KeyEntry replied;
     if (message instanceof StatusReply<?> status && status.isError()) {
       String text = DeclaredErrors.textOf(errors, status.getError());
       replied = entry.with(Status.REJECTED, ByteString.fromString(text));
+    } else if (oneWay) {
+      return entry;
+    } else if (replies == null) {
+      return null;
     } else {
       Object value = statusReply ? ((StatusReply<?>) message).getValue() : message;
       replied = entry.with(Status.REPLIED, ByteString.fromArrayUnsafe(replies.encode(value)));
@@ -144,10 +177,16 @@ final class DeduplicatedOperation {
    * version of the operation can send.
    */
   @Nullable Object reply(KeyEntry entry) {
+    if (oneWay && entry.status() == Status.APPLIED) {
+      return Done.getInstance();
+    }
     try {
       return switch (entry.status()) {
         case REPLIED -> {
-          Object value = entry.isErased() ? onlyReply : replies.decode(entry.reply().toArray());
+          Object value =
+              entry.isErased() || replies == null
+                  ? onlyReply
+                  : replies.decode(entry.reply().toArray());
           yield statusReply && value != null ? StatusReply.success(value) : value;
         }
         case REJECTED -> DeclaredErrors.toReply(errors, entry.reply().utf8String());

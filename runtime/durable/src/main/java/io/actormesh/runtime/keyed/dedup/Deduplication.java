@@ -3,7 +3,6 @@ package io.actormesh.runtime.keyed.dedup;
 import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.contract.Operation;
-import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.host.actor.PersistenceSetup;
 import io.actormesh.runtime.host.instance.HostedCall;
 import io.actormesh.runtime.host.refusal.StoreFailures;
@@ -55,16 +54,14 @@ public final class Deduplication {
    */
   private final ConcurrentMap<KeyId, FirstCall> inProgress = new ConcurrentHashMap<>();
 
-  public Deduplication(ServiceContract<?> contract, Environment environment) {
-    this.service = contract.name();
+  public Deduplication(
+      String service, List<? extends Operation<?>> deduplicated, Environment environment) {
+    this.service = service;
     this.environment = environment;
-    for (Operation<?> operation : contract.operations()) {
-      if (operation.deduplicated()) {
-        operations.put(
-            operation.name(),
-            new DeduplicatedOperation(
-                operation, environment.stats().of(service, operation.name())));
-      }
+    for (Operation<?> operation : deduplicated) {
+      operations.put(
+          operation.name(),
+          new DeduplicatedOperation(operation, environment.stats().of(service, operation.name())));
     }
   }
 
@@ -85,7 +82,8 @@ public final class Deduplication {
 
   /** Returns whether a call is deduplicated. */
   public boolean appliesTo(HostedCall<?> call) {
-    return call.idempotencyKey() != null && operations.containsKey(call.operation());
+    return (call.idempotencyKey() != null || call.delivery() != null)
+        && operations.containsKey(call.operation());
   }
 
   /** Computes the identity of a call to which deduplication {@linkplain #appliesTo applies}. */

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.runtime.host.actor.ActorPhase;
 import io.actormesh.runtime.host.instance.ReplyRef;
 import io.actormesh.runtime.state.IdempotencyStore;
+import io.actormesh.runtime.state.IdempotencyStore.KeyEntry;
 import io.actormesh.runtime.state.IdempotencyStore.KeyId;
 import io.actormesh.runtime.state.IdempotencyStore.Status;
 import io.actormesh.runtime.state.IdempotencyStore.Write;
@@ -49,6 +50,7 @@ public final class EntityCalls {
   private final boolean groups;
   private final IdempotencyStore store;
   private final Timers timers;
+  private final KnownKeys knownKeys;
 
   /** The calls, oldest first. The actor is attached to the store while there are any. */
   @GuardedBy("this") private final Set<FirstCall> open = new LinkedHashSet<>(2);
@@ -73,6 +75,7 @@ public final class EntityCalls {
 
   EntityCalls(ActorRef actor, boolean groups, IdempotencyStore store, Timers timers) {
     this.groups = groups;
+    this.knownKeys = new KnownKeys(groups);
     this.actor = actor;
     this.store = store;
     this.timers = timers;
@@ -160,6 +163,15 @@ public final class EntityCalls {
     }
   }
 
+  /** Returns the IDs of the entries that the actor may still store. */
+  List<KeyId> pendingIds() {
+    return snapshot().stream().flatMap(call -> call.entries().stream()).map(KeyEntry::id).toList();
+  }
+
+  KnownKeys knownKeys() {
+    return knownKeys;
+  }
+
   boolean isFull() {
     return abandoned >= MAX_ABANDONED;
   }
@@ -191,8 +203,8 @@ public final class EntityCalls {
     for (FirstCall call : open) {
       // A failed call that has resumed can share its key with its repeat. The row of either one
       // prevents further repeats.
-      call.takeWrite()
-          .ifPresent(write -> writes.merge(write.entry().id(), write, EntityCalls::prefer));
+      call.takeWrites()
+          .forEach(write -> writes.merge(write.entry().id(), write, EntityCalls::prefer));
     }
     return List.copyOf(writes.values());
   }

@@ -14,7 +14,6 @@ import io.actormesh.runtime.state.IdempotencyStore.Write;
 import io.actormesh.throttle.Limiter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.apache.pekko.actor.typed.Behavior;
 import org.jspecify.annotations.Nullable;
@@ -88,8 +87,9 @@ final class FirstCall implements ReplyGuard {
     this.request = request;
   }
 
-  KeyEntry entry() {
-    return request.entry();
+  /** Returns the entries that the call may store. */
+  List<KeyEntry> entries() {
+    return request.entries();
   }
 
   /** Returns whether the loss of the reply would park a key, so that it commits with the events. */
@@ -155,11 +155,11 @@ final class FirstCall implements ReplyGuard {
     storeIfReady();
   }
 
-  /** Returns the entry to commit with the actor's next write, if any. */
-  synchronized Optional<Write> takeWrite() {
+  /** Returns the entries to commit with the actor's next write. */
+  synchronized List<Write> takeWrites() {
     Status status = handling ? Status.APPLIED : Status.POSSIBLY_APPLIED;
     if (withoutEvents || (!handling && !isUnwritten())) {
-      return Optional.empty();
+      return List.of();
     }
     handling = false;
     staged = false;
@@ -172,7 +172,11 @@ final class FirstCall implements ReplyGuard {
             ? replied
             : request.entry().with(status, request.entry().reply());
     impliesSuccess = entry.status() == Status.APPLIED || entry.status() == Status.REPLIED;
-    return Optional.of(new Write(entry, request.retention(), success -> onWritten(entry, success)));
+    Write own = new Write(entry, request.retention(), success -> onWritten(entry, success));
+    KeyEntry pointer = request.pointer();
+    return pointer == null
+        ? List.of(own)
+        : List.of(own, new Write(pointer, request.retention(), success -> {}));
   }
 
   /** Returns whether the key is neither in the database nor on its way there. */
@@ -340,7 +344,7 @@ final class FirstCall implements ReplyGuard {
   /** Removes this call from the calls in progress, and returns the repeats that wait for it. */
   private synchronized List<KeyedRequest> release() {
     forgotten = true;
-    service.inProgress().remove(request.entry().id(), this);
+    request.entries().forEach(entry -> service.inProgress().remove(entry.id(), this));
     List<KeyedRequest> waiting = List.copyOf(repeats);
     repeats.clear();
     return waiting;

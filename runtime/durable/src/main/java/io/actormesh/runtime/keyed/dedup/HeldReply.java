@@ -107,13 +107,18 @@ final class HeldReply {
           ? CompletableFuture.completedFuture(Optional.empty())
           : store.update(entry).thenApply(updated -> Optional.empty());
     }
-    if (entry == null) {
+    if (entry == null || !request.operation().storesWithoutEvents(request, entry.status())) {
       return CompletableFuture.completedFuture(Optional.empty());
     }
     DeliveryTag tag = request.call().delivery();
     KeyEntry replied = tag == null ? entry : RecordedCall.of(tag, true).addTo(entry);
-    return store
-        .insert(replied, request.retention())
+    KeyEntry pointer = request.pointer();
+    CompletionStage<?> pointed =
+        pointer == null
+            ? CompletableFuture.completedFuture(true)
+            : store.insert(pointer, request.retention());
+    return pointed
+        .thenCompose(done -> store.insert(replied, request.retention()))
         .thenCompose(
             inserted ->
                 inserted

@@ -10,8 +10,10 @@ import io.actormesh.runtime.link.RefusalReason;
 import io.actormesh.runtime.state.IdempotencyStore.KeyEntry;
 import io.actormesh.runtime.telemetry.IdempotencyStats.Result;
 import io.actormesh.throttle.Limiter;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -111,11 +113,20 @@ public final class IncomingCall {
     return lookup == null && !(isNew && service.store().isReady());
   }
 
-  /** Starts the lookup, and runs {@code onCompleted} on any thread when it has ended. */
-  public void lookUp(Runnable onCompleted) {
-    entries = new KeyLookup(service, original);
+  /**
+   * Starts the lookup, and returns its end. It ends immediately if it needs no query.
+   *
+   * @param following returns the calls that wait behind this one, whose keys share its query
+   */
+  public CompletableFuture<?> lookUp(EntityCalls entity, Supplier<List<IncomingCall>> following) {
+    entries =
+        new KeyLookup(
+            service,
+            entity,
+            original,
+            () -> following.get().stream().map(call -> call.original).toList());
     lookup = entries.run().toCompletableFuture();
-    var unused = lookup.whenComplete((found, failure) -> onCompleted.run());
+    return lookup;
   }
 
   /**
@@ -135,7 +146,10 @@ public final class IncomingCall {
     FirstCall first = new FirstCall(service, entity, request);
     request.operation().counters().record(Result.EXECUTED);
     request.call().setGuard(first);
-    service.inProgress().put(request.entry().id(), first);
+    for (KeyEntry entry : request.entries()) {
+      service.inProgress().put(entry.id(), first);
+      entity.knownKeys().add(entry.id());
+    }
     entity.handle(first);
     return true;
   }

@@ -10,11 +10,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,19 +35,29 @@ final class KeyLookup {
   record Match(KeyedRequest request, @Nullable KeyEntry first, @Nullable String conflict) {}
 
   private final Deduplication service;
+  private final EntityCalls entity;
   private final KeyedRequest request;
   private final Map<KeyId, KeyEntry> entries = new HashMap<>();
   private final Set<KeyId> loaded = new HashSet<>();
   private final Set<KeyId> inProgress = new HashSet<>();
 
-  KeyLookup(Deduplication service, KeyedRequest request) {
+  /** The requests that wait behind this one. Only the first load runs on the entity's thread. */
+  private Supplier<List<KeyedRequest>> following;
+
+  KeyLookup(
+      Deduplication service,
+      EntityCalls entity,
+      KeyedRequest request,
+      Supplier<List<KeyedRequest>> following) {
+    this.entity = entity;
+    this.following = following;
     this.service = service;
     this.request = request;
   }
 
   CompletionStage<Match> run() {
-    DeliveryTag tag = request.call().delivery();
-    if (tag == null || tag.position() == 0) {
+    DeliveryTag tag = positionOf(request);
+    if (tag == null) {
       return byKey();
     }
     if (IdempotencyKeys.isSupplied(request.key())) {
@@ -57,6 +69,14 @@ final class KeyLookup {
                 match.first() != null
                     ? CompletableFuture.completedFuture(match)
                     : new StepLookup(this, service.store(), match.request(), tag).run());
+  }
+
+  /** Returns the tag of a request that has a position in its delivery, or else null. */
+  private static @Nullable DeliveryTag positionOf(KeyedRequest request) {
+    DeliveryTag tag = request.call().delivery();
+    return tag == null || tag.position() == 0 || request.call().idempotencyKey() == null
+        ? null
+        : tag;
   }
 
   private CompletionStage<Match> byKey() {
@@ -95,16 +115,85 @@ final class KeyLookup {
         continue;
       }
       FirstCall running = service.inProgress().get(id);
-      if (running == null) {
-        missing.add(id);
-      } else {
+      if (running != null) {
         inProgress.add(id);
-        entries.put(id, running.entry());
+        running.entries().stream()
+            .filter(entry -> entry.id().equals(id))
+            .forEach(entry -> entries.put(id, entry));
+      } else if (entity.knownKeys().mayExist(id) || !service.store().isReady()) {
+        missing.add(id);
       }
     }
-    return missing.isEmpty()
-        ? CompletableFuture.completedFuture(true)
-        : service.store().find(missing).thenCompose(this::keepCurrent);
+    Supplier<List<KeyedRequest>> waiting = following;
+    following = List::of;
+    if (missing.isEmpty()) {
+      return CompletableFuture.completedFuture(true);
+    }
+    return query(missing, idsOf(entity.knownKeys().readsAhead() ? waiting.get() : List.of()));
+  }
+
+  /** Inserts an entry that belongs to no call. */
+  CompletionStage<?> insert(KeyEntry entry) {
+    entity.knownKeys().add(entry.id());
+    return service.store().insert(entry, request.retention());
+  }
+
+  private CompletionStage<?> query(List<KeyId> missing, Set<KeyId> ahead) {
+    KnownKeys known = entity.knownKeys();
+
+    Set<KeyId> all = new LinkedHashSet<>(missing);
+    all.addAll(ahead);
+    return service
+        .store()
+        .find(List.copyOf(all))
+        .thenCompose(
+            found -> {
+              found.forEach(each -> ahead.remove(each.entry().id()));
+              if (!ahead.isEmpty()) {
+                known.setAbsent(ahead);
+              }
+              return keepCurrent(
+                  found.stream().filter(each -> missing.contains(each.entry().id())).toList());
+            })
+        .thenCompose(done -> readDigestsIfDue(known));
+  }
+
+  /** Returns the IDs that the given requests will look up first. */
+  private Set<KeyId> idsOf(List<KeyedRequest> requests) {
+    Set<KeyId> ids = new HashSet<>();
+    if (requests.isEmpty()) {
+      return ids;
+    }
+    for (KeyedRequest next : requests) {
+      DeliveryTag tag = positionOf(next);
+      ids.add(next.entry().id());
+      ids.add(next.privateId());
+      if (tag != null) {
+        ids.addAll(new StepLookup(this, service.store(), next, tag).candidates());
+      }
+    }
+    // The query could miss the entry of a call in progress.
+    ids.removeIf(service.inProgress()::containsKey);
+    entity.pendingIds().forEach(ids::remove);
+    return ids;
+  }
+
+  private CompletionStage<?> readDigestsIfDue(KnownKeys known) {
+    int limit = known.onQuery();
+    if (limit == 0) {
+      return CompletableFuture.completedFuture(true);
+    }
+    List<KeyId> pending = entity.pendingIds();
+    return service
+        .store()
+        .digests(request.entry().id().persistenceId(), limit)
+        .thenAccept(
+            digests -> {
+              if (digests.size() < limit) {
+                known.setAll(digests);
+                pending.forEach(known::add);
+              }
+            });
   }
 
   private CompletionStage<Void> keepCurrent(List<Found> all) {

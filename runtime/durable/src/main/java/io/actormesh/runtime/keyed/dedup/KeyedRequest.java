@@ -10,18 +10,23 @@ import io.actormesh.runtime.state.IdempotencyStore.Status;
 import io.actormesh.runtime.telemetry.IdempotencyStats.Result;
 import io.actormesh.throttle.Limiter;
 import java.time.Duration;
+import java.util.List;
 import org.apache.pekko.util.ByteString;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A call with an idempotency key.
  *
  * @param entry the entry that represents the call if it is the first one with its key
+ * @param pointer the entry that is stored only together with {@code entry}, or null; see {@link
+ *     StepLookup}
  */
 record KeyedRequest(
     HostedCall<?> call,
     DeduplicatedOperation operation,
     String key,
     KeyEntry entry,
+    @Nullable KeyEntry pointer,
     Duration retention) {
 
   private static final int MAX_FAILURE_BYTES = 1024;
@@ -49,7 +54,17 @@ record KeyedRequest(
         operation,
         key,
         new KeyEntry(id, entry.owner(), entry.fingerprint(), entry.status(), entry.reply()),
+        pointer,
         retention);
+  }
+
+  KeyedRequest withPointer(KeyEntry newPointer) {
+    return new KeyedRequest(call, operation, key, entry, newPointer, retention);
+  }
+
+  /** Returns the entries that the call may store. */
+  List<KeyEntry> entries() {
+    return pointer == null ? List.of(entry) : List.of(entry, pointer);
   }
 
   /** Fails the call if the first call had a different message. Returns whether it was failed. */

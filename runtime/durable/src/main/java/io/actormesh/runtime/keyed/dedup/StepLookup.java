@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * owner column, make that possible:
  *
  * <ul>
- *   <li>A pointer leads from a content to its position. The first position needs none, because it
- *       is always looked up.
+ *   <li>A pointer leads from a content to its position. It is stored together with the call. The
+ *       first position needs none, because it is always looked up.
  *   <li>A claim records that a named step has taken over an unnamed call with the same content.
  * </ul>
  */
@@ -62,7 +62,7 @@ record StepLookup(
     KeyId own = request.entry().id();
     KeyId pointer = auxiliary("pointer", occurrence);
     return entries
-        .load(List.of(own, slot(1), slot(tag.position()), pointer))
+        .load(candidates(pointer))
         .thenCompose(done -> entries.load(List.of(target(pointer))))
         .thenCompose(
             done -> {
@@ -79,6 +79,15 @@ record StepLookup(
               }
               return withoutEqualCall(pointer);
             });
+  }
+
+  /** Returns the IDs that the first query needs. */
+  List<KeyId> candidates() {
+    return candidates(auxiliary("pointer", tag.occurrence()));
+  }
+
+  private List<KeyId> candidates(KeyId pointer) {
+    return List.of(request.entry().id(), slot(1), slot(tag.position()), pointer);
   }
 
   private CompletionStage<Match> withoutEqualCall(KeyId pointer) {
@@ -103,9 +112,8 @@ record StepLookup(
     KeyEntry stale = entries.get(pointer);
     CompletionStage<?> cleared =
         stale == null ? CompletableFuture.completedFuture(true) : store.delete(stale);
-    return cleared
-        .thenCompose(done -> insert(pointer, tag.position()))
-        .thenCompose(done -> matchAt(slot));
+    KeyedRequest first = request.at(slot).withPointer(auxiliaryEntry(pointer, tag.position()));
+    return cleared.thenApply(done -> new Match(first, null, null));
   }
 
   private CompletionStage<Match> replay(KeyId id, RecordedCall recorded) {
@@ -132,7 +140,8 @@ record StepLookup(
     }
     KeyId claim = auxiliary("claim", occurrence);
     long step = DerivedIds.of(request.key()).getLeastSignificantBits();
-    return insert(claim, step)
+    return entries
+        .insert(auxiliaryEntry(claim, step))
         .thenCompose(done -> entries.load(List.of(claim)))
         .thenCompose(done -> renew(claim))
         .thenCompose(done -> renew(auxiliary("pointer", occurrence)))
@@ -165,9 +174,9 @@ record StepLookup(
     return CompletableFuture.completedFuture(entries.matchAt(id));
   }
 
-  private CompletionStage<?> insert(KeyId id, long value) {
+  private static KeyEntry auxiliaryEntry(KeyId id, long value) {
     ByteString empty = ByteString.emptyByteString();
-    return store.insert(new KeyEntry(id, value, empty, Status.APPLIED, empty), request.retention());
+    return new KeyEntry(id, value, empty, Status.APPLIED, empty);
   }
 
   private CompletionStage<?> renew(KeyId id) {

@@ -12,7 +12,6 @@ import io.actormesh.runtime.ingress.openapi.OpenApi;
 import io.actormesh.runtime.ingress.request.ApiSettings;
 import io.actormesh.runtime.ingress.request.IngressSettings;
 import io.actormesh.runtime.ingress.request.IngressWiring;
-import io.actormesh.runtime.ingress.route.RequestMapping;
 import io.actormesh.runtime.ingress.route.Route;
 import io.actormesh.runtime.ingress.route.RouteMethod;
 import io.actormesh.runtime.ingress.route.RouteStream;
@@ -78,8 +77,10 @@ public final class ApiDocumentRoutes {
               OpenApi.document(
                   info,
                   routes.all().stream()
-                      .map(r -> toApiRoute(r, r.request(), streams.get(r)))
+                      .map(r -> toApiRoute(r, streams.get(r), isDeduplicatedByHost(r, wiring)))
                       .toList()),
+          // A host may start after the first request for the document.
+          () -> routes.all().stream().map(r -> isDeduplicatedByHost(r, wiring)).toList(),
           List.of());
     }
     if (api.docs()) {
@@ -124,6 +125,15 @@ public final class ApiDocumentRoutes {
 
   private void add(
       String path, ContentType type, Supplier<byte[]> content, List<HttpHeader> headers) {
+    add(path, type, content, List::of, headers);
+  }
+
+  private void add(
+      String path,
+      ContentType type,
+      Supplier<byte[]> content,
+      Supplier<List<?>> inputs,
+      List<HttpHeader> headers) {
     boolean overridden =
         routes.all().stream()
             .anyMatch(r -> r.method() == RouteMethod.GET && r.template().text().equals(path));
@@ -136,7 +146,8 @@ public final class ApiDocumentRoutes {
     String label = path.startsWith("/docs/") ? "GET /docs" : "GET " + path;
     pages.put(
         path,
-        new StaticPage(type, content, headers, !path.equals(DOCUMENT), observer.route(label)));
+        new StaticPage(
+            type, content, inputs, headers, !path.equals(DOCUMENT), observer.route(label)));
   }
 
   private static List<ApiSecurity> securitySchemes(
@@ -163,11 +174,16 @@ public final class ApiDocumentRoutes {
   }
 
   public static ApiRoute toApiRoute(Route<?> route, @Nullable RouteStream stream) {
-    return toApiRoute(route, route.request(), stream);
+    return toApiRoute(route, stream, false);
+  }
+
+  private static boolean isDeduplicatedByHost(Route<?> route, IngressWiring wiring) {
+    return route.method() != RouteMethod.GET
+        && wiring.gateway().deduplicates(route.contract().name(), route.operation().name());
   }
 
   private static ApiRoute toApiRoute(
-      Route<?> route, RequestMapping request, @Nullable RouteStream stream) {
+      Route<?> route, @Nullable RouteStream stream, boolean deduplicatedByHost) {
     return new ApiRoute(
         route.method().name(),
         route.template().text(),
@@ -178,9 +194,10 @@ public final class ApiDocumentRoutes {
         List.copyOf(route.query()),
         route.method().takesBody(),
         stream == null ? Optional.empty() : stream.lastEventId(),
-        request,
+        route.request(),
         route.response(),
-        route.operationId());
+        route.operationId(),
+        deduplicatedByHost || route.operation().deduplicated());
   }
 
   private static List<HttpHeader> docsHeaders(IngressSecurity.Auth auth) {

@@ -8,6 +8,7 @@ import io.actormesh.runtime.ingress.problem.Responses;
 import io.actormesh.runtime.ingress.request.CallHeaderParser;
 import io.actormesh.runtime.ingress.request.ClientByteLimit;
 import io.actormesh.runtime.ingress.request.HttpSession;
+import io.actormesh.runtime.ingress.request.IdempotencyKeyHeader;
 import io.actormesh.runtime.ingress.request.IngressContext;
 import io.actormesh.runtime.ingress.request.IngressSettings;
 import io.actormesh.runtime.ingress.request.IngressWiring;
@@ -69,7 +70,7 @@ final class ContractCalls {
     RequestedOptions requested =
         new RequestedOptions(
             headerParser.deadline(head.deadline()), headerParser.priority(head.priority()));
-    context.idempotencyKeys.apply(exchange, route);
+    IdempotencyKeyHeader.apply(exchange, route);
     ClientByteLimit.check(
         exchange, route.contract().name(), requested.priority(), wiring.gateway());
     checkPriorityReserve(exchange, route, requested);

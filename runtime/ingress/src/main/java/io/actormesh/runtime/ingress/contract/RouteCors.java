@@ -5,6 +5,7 @@ import io.actormesh.runtime.ingress.ExposedRoutes;
 import io.actormesh.runtime.ingress.request.IdempotencyKeyHeader;
 import io.actormesh.runtime.ingress.route.HeaderParameter;
 import io.actormesh.runtime.ingress.route.HeaderTemplate;
+import io.actormesh.runtime.ingress.route.RouteMethod;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -32,7 +33,10 @@ public final class RouteCors {
             .flatMap(response -> response.headers().stream())
             .map(HeaderTemplate::name)
             .filter(name -> !name.equalsIgnoreCase("Set-Cookie") && !name.equalsIgnoreCase("Vary"));
-    if (routes.all().stream().anyMatch(route -> route.operation().acceptsIdempotencyKey())) {
+    if (routes.all().stream()
+        .anyMatch(
+            route ->
+                route.operation().acceptsIdempotencyKey() || route.method() != RouteMethod.GET)) {
       allowed = Stream.concat(allowed, Stream.of(IdempotencyKeyHeader.NAME));
       exposed = Stream.concat(exposed, Stream.of(IdempotencyKeyHeader.REPLAYED));
     }

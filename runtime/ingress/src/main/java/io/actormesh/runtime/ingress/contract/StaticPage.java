@@ -26,30 +26,36 @@ import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A static page that the ingress itself serves. Its response is created on first use and cached.
+ * A static page that the ingress itself serves. Its response is created on first use, and cached
+ * until its inputs change.
  */
 public final class StaticPage implements IngressRoute {
 
+  private record Cached(List<?> inputs, HttpResponse response) {}
+
   private final ContentType type;
   private final Supplier<byte[]> content;
+  private final Supplier<List<?>> inputs;
   private final List<HttpHeader> headers;
 
   /** Whether the page reveals nothing about the application, and needs no credentials. */
   private final boolean isPublic;
 
   private final RouteObserver observer;
-  private volatile @Nullable HttpResponse cachedResponse;
+  private volatile @Nullable Cached cached;
   private @Nullable HttpResponse redirectResponse;
 
   StaticPage(
       ContentType type,
       Supplier<byte[]> content,
+      Supplier<List<?>> inputs,
       List<HttpHeader> headers,
       boolean isPublic,
       RouteObserver observer) {
     this.isPublic = isPublic;
     this.type = type;
     this.content = content;
+    this.inputs = inputs;
     this.headers = List.copyOf(headers);
     this.observer = observer;
   }
@@ -60,7 +66,8 @@ public final class StaticPage implements IngressRoute {
    */
   static StaticPage redirect(String location, RouteObserver observer) {
     StaticPage page =
-        new StaticPage(ContentTypes.TEXT_HTML_UTF8, () -> new byte[0], List.of(), true, observer);
+        new StaticPage(
+            ContentTypes.TEXT_HTML_UTF8, () -> new byte[0], List::of, List.of(), true, observer);
     page.redirectResponse =
         HttpResponse.create()
             .withStatus(StatusCodes.MOVED_PERMANENTLY)
@@ -96,14 +103,15 @@ public final class StaticPage implements IngressRoute {
   }
 
   private HttpResponse response() {
-    HttpResponse response = cachedResponse;
-    if (response == null) {
+    List<?> current = inputs.get();
+    Cached last = cached;
+    if (last == null || !last.inputs().equals(current)) {
       // Concurrent first requests may each create the response, which is harmless because the
       // results are equal.
-      response = createResponse();
-      cachedResponse = response;
+      last = new Cached(current, createResponse());
+      cached = last;
     }
-    return response;
+    return last.response();
   }
 
   private HttpResponse createResponse() {

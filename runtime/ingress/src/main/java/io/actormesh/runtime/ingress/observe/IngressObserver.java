@@ -63,9 +63,6 @@ public interface IngressObserver {
    */
   default void onConnectionAborted(String reason) {}
 
-  /** Called when a request has an idempotency key although its operation is not deduplicated. */
-  default void onIdempotencyKeyIgnored(String route) {}
-
   /**
    * Registers the supplier of information about the server certificate. This method is called once,
    * and only if TLS is enabled.
@@ -101,11 +98,6 @@ public interface IngressObserver {
       @Override
       public void onConnectionAborted(String reason) {
         metrics.ingressConnectionAborted(reason);
-      }
-
-      @Override
-      public void onIdempotencyKeyIgnored(String route) {
-        metrics.idempotency().recordIgnoredKey(route);
       }
 
       @Override

@@ -24,6 +24,7 @@ import java.util.Optional;
  * @param request the components that are bound to the whole body, to headers and to cookies
  * @param response the declared statuses and response headers
  * @param id the declared operation ID
+ * @param deduplicated whether the contract or a host deduplicates the requests
  */
 public record ApiRoute(
     String method,
@@ -37,7 +38,8 @@ public record ApiRoute(
     Optional<String> lastEventId,
     RequestMapping request,
     ResponseMapping response,
-    Optional<String> id) {
+    Optional<String> id,
+    boolean deduplicated) {
   /** Creates an instance with defensive copies of the lists. */
   public ApiRoute {
     pathParameters = List.copyOf(pathParameters);
@@ -67,7 +69,8 @@ public record ApiRoute(
         lastEventId,
         RequestMapping.DEFAULT,
         ResponseMapping.DEFAULT,
-        Optional.empty());
+        Optional.empty(),
+        operation.deduplicated());
   }
 
   /** Returns whether the component is bound to a path or query parameter, a header or a cookie. */

@@ -2,6 +2,7 @@ package io.actormesh.runtime.ingress.openapi;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.actormesh.runtime.call.IdempotencyKeys;
 import java.time.Duration;
 import java.util.Map;
 
@@ -79,14 +80,15 @@ final class OpenApiHeaders {
                     "description",
                     "A unique value, such as a UUID, that makes it safe to repeat the request."));
       }
-      route
-          .operation()
-          .idempotencyKeyRetention()
-          .ifPresent(
-              retention ->
-                  parameters.add(
-                      idempotencyKey(retention)
-                          .put("required", route.operation().requiresIdempotencyKey())));
+      if (route.deduplicated()) {
+        parameters.add(
+            idempotencyKey(
+                    route
+                        .operation()
+                        .idempotencyKeyRetention()
+                        .orElse(IdempotencyKeys.DEFAULT_RETENTION))
+                .put("required", route.operation().requiresIdempotencyKey()));
+      }
     }
   }
 

@@ -200,7 +200,7 @@ final class ProblemResponses {
       return secured;
     }
     if (DEDUPLICATION_CODES.contains(code)) {
-      return route.operation().deduplicated();
+      return route.deduplicated();
     }
     return switch (code.httpStatus()) {
       case 401 -> secured;

@@ -116,10 +116,10 @@ public final class AttachedRequest {
   /**
    * Applies the request's idempotency key, if any, to the call of an operation.
    *
-   * @throws InvalidRequestException if the operation is deduplicated and the key is invalid
+   * @throws InvalidRequestException if the key is invalid
    */
-  public void readIdempotencyKey(Operation<?> operation) {
-    context.idempotencyKeys.apply(exchange, operation);
+  public void readIdempotencyKey() {
+    IdempotencyKeyHeader.apply(exchange);
   }
 
   /**

@@ -106,6 +106,11 @@ public interface CallGateway {
     return false;
   }
 
+  /** Returns whether any host of a service deduplicates an operation. */
+  default boolean deduplicates(String service, String operation) {
+    return false;
+  }
+
   /** Returns the deadline of a call whose client sets none, or zero if it is unknown. */
   default Duration deadline(String service, String operation) {
     return Duration.ZERO;

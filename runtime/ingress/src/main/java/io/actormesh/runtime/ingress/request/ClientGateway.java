@@ -76,6 +76,11 @@ record ClientGateway(Clients clients, BooleanSupplier nodeReady) implements Call
   }
 
   @Override
+  public boolean deduplicates(String service, String operation) {
+    return clients.deduplicates(service, operation);
+  }
+
+  @Override
   public Duration deadline(String service, String operation) {
     return clients.deadline(service, operation);
   }

@@ -1,20 +1,12 @@
 package io.actormesh.runtime.ingress.request;
 
-import static java.util.Objects.requireNonNull;
-
 import io.actormesh.runtime.call.IdempotencyKeys;
-import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.failure.FailureCode;
-import io.actormesh.runtime.ingress.observe.IngressObserver;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.route.Route;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** Applies the {@code Idempotency-Key} header of HTTP and gRPC requests. Thread-safe. */
+/** Applies the {@code Idempotency-Key} header of HTTP and gRPC requests. */
 public final class IdempotencyKeyHeader {
 
   public static final String NAME = "Idempotency-Key";
@@ -22,20 +14,17 @@ public final class IdempotencyKeyHeader {
   /** The response header that marks the reply of an earlier request with the same key. */
   public static final String REPLAYED = "Idempotent-Replayed";
 
-  private static final Logger LOG = LoggerFactory.getLogger(IdempotencyKeyHeader.class);
+  private IdempotencyKeyHeader() {}
 
-  private final IngressObserver observer;
-  private final Set<String> warnedRoutes = ConcurrentHashMap.newKeySet();
-
-  IdempotencyKeyHeader(IngressObserver observer) {
-    this.observer = observer;
-  }
-
-  /** Applies the header, which a route may also bind to a component for the service's own use. */
-  public void apply(RequestExchange exchange, Route<?> route) {
+  /**
+   * Applies the header, unless the route binds it for the service's own use or only reads. The call
+   * fails if its host cannot honor the key.
+   */
+  public static void apply(RequestExchange exchange, Route<?> route) {
     if (exchange.head.idempotencyKey() != null
-        && (route.operation().acceptsIdempotencyKey() || !bindsHeader(route))) {
-      apply(exchange, route.operation());
+        && (route.operation().acceptsIdempotencyKey()
+            || !(bindsHeader(route) || exchange.request.method().isSafe()))) {
+      apply(exchange);
     }
   }
 
@@ -45,30 +34,14 @@ public final class IdempotencyKeyHeader {
   }
 
   /**
-   * Sets the key of a request to a deduplicated operation. For any other operation, the header is
-   * reported but not rejected, because many HTTP clients add it to every POST request.
+   * Sets the key of a request.
    *
-   * @throws InvalidRequestException if the operation is deduplicated and the key is invalid
+   * @throws InvalidRequestException if the key is invalid
    */
-  void apply(RequestExchange exchange, Operation<?> operation) {
+  static void apply(RequestExchange exchange) {
     String header = exchange.head.idempotencyKey();
-    if (header == null) {
-      return;
-    }
-    if (operation.acceptsIdempotencyKey()) {
+    if (header != null) {
       exchange.idempotencyKey = parse(header);
-      return;
-    }
-    String route = requireNonNull(exchange.routeLabel());
-    observer.onIdempotencyKeyIgnored(route);
-    if (warnedRoutes.add(route)) {
-      LOG.warn(
-          "Ignoring the {} header of requests to {}: operation {} of {} is not deduplicated, so a"
-              + " repeated request runs again. In an event-sourced service, declare it with deduplicated(retention). In a stateless or singleton service, declare it with forwardIdempotencyKey(). Any service can also bind the header with requestHeader. See docs/how-to/idempotency-keys.md",
-          NAME,
-          route,
-          operation.name(),
-          exchange.service());
     }
   }
 

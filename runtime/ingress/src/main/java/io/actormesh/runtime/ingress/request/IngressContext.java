@@ -45,7 +45,7 @@ public final class IngressContext {
   public final OpenStreams streams;
   public final PriorityReserve reserve;
   public final CallHeaderParser headerParser;
-  public final IdempotencyKeyHeader idempotencyKeys;
+
   public final String caller;
 
   public IngressContext(
@@ -76,7 +76,7 @@ public final class IngressContext {
     this.streams = streams;
     this.reserve = new PriorityReserve(limiter);
     this.headerParser = new CallHeaderParser(settings);
-    this.idempotencyKeys = new IdempotencyKeyHeader(wiring.observer());
+
     this.caller = MeshCaller.ingress(wiring.node());
   }
 
