@@ -41,6 +41,8 @@ final class JdbcStoreMarkers implements StoreMarkers {
   /** The action for a lost marker, or null while the database is not trusted. */
   private final AtomicReference<@Nullable Runnable> trusted = new AtomicReference<>();
 
+  private final RevocableConnections connections = new RevocableConnections();
+
   private volatile long renewedMillis;
   private volatile @Nullable RecentCommits commits;
 
@@ -115,6 +117,11 @@ final class JdbcStoreMarkers implements StoreMarkers {
     trusted.set(onMarkerLost);
   }
 
+  @Override
+  public void revoke() {
+    connections.revoke();
+  }
+
   /** Returns a query that has a row if this node's marker exists. */
   String markerQuery() {
     return table.query(node);
@@ -126,6 +133,7 @@ final class JdbcStoreMarkers implements StoreMarkers {
 
   /** Fails unless the database is trusted. Does not access the database. */
   void requireTrusted() throws SQLException {
+    connections.requireNotRevoked();
     if (trusted.get() == null) {
       throw notVerified();
     }
@@ -138,6 +146,7 @@ final class JdbcStoreMarkers implements StoreMarkers {
         session == null ? StateDriver.open(url, properties) : session.connection();
     try {
       requireMarker(connection);
+      connections.add(connection.unwrap(Connection.class));
       if (session == null) {
         return connection;
       }

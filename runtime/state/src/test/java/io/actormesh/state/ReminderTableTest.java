@@ -77,8 +77,13 @@ class ReminderTableTest {
           assertThat(others(first, store, 3)).containsExactly("shop");
           assertThat(others(second, store, 3)).containsExactly("shop");
 
-          assertThat(others(new MeshMarkers("staging", "n3"), store, 4)).containsExactly("shop");
-          assertThat(others(second, store, 5)).containsExactly("staging");
+          // A mesh with another name has stopped unless it renews its marker.
+          MeshMarkers staging = new MeshMarkers("staging", "n3");
+          assertThat(others(staging, store, 4)).isEmpty();
+          assertThat(others(staging, store, 4)).isEmpty();
+          assertThat(others(second, store, 5)).isEmpty();
+          assertThat(others(staging, store, 6)).containsExactly("shop");
+          assertThat(others(second, store, 7)).containsExactly("staging");
           assertThat(others(second, store, 100_000)).isEmpty();
         });
   }

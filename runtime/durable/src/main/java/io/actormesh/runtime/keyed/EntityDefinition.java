@@ -3,9 +3,11 @@ package io.actormesh.runtime.keyed;
 import io.actormesh.runtime.fault.FaultSource;
 import io.actormesh.runtime.host.instance.Instance;
 import io.actormesh.runtime.keyed.dedup.Deduplication;
+import io.actormesh.runtime.link.Refusal;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
@@ -22,12 +24,14 @@ import org.jspecify.annotations.Nullable;
  * @param faults the faults of the test kit, or null on any other node and for entities that are not
  *     persistent
  * @param limits the node's limits, or null for entities that are not persistent
+ * @param gate returns the rejection for all new calls, or null while the entities may run them
  */
 public record EntityDefinition<C>(
     Function<String, Behavior<C>> behavior,
     @Nullable Deduplication deduplication,
     @Nullable FaultSource faults,
-    @Nullable DurableLimits limits) {
+    @Nullable DurableLimits limits,
+    Supplier<@Nullable Refusal> gate) {
 
   private static final Props PROPS =
       DispatcherSelector.sameAsParent().withMailboxFromConfig(KeyMailbox.PATH);

@@ -144,7 +144,10 @@ public final class KeyedActors<C> {
       Function<String, Behavior<C>> behavior,
       @Nullable Deduplication deduplication) {
     return host(
-        host, contract, ownership, new EntityDefinition<>(behavior, deduplication, null, null));
+        host,
+        contract,
+        ownership,
+        new EntityDefinition<>(behavior, deduplication, null, null, () -> null));
   }
 
   /** Starts hosting a keyed service whose entities may be durable. */
@@ -269,8 +272,9 @@ public final class KeyedActors<C> {
   private void admit(String key, int partition, Delivery<C> delivery, long now) {
     HostedCall<C> call = delivery.call();
     Refusal notOwned = checkOwnership(key, partition);
-    if (notOwned != null) {
-      reject(call, notOwned);
+    Refusal unavailable = notOwned == null ? definition.gate().get() : notOwned;
+    if (unavailable != null) {
+      reject(call, unavailable);
       return;
     }
     if (suspensions.isSuspended(key)) {

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.pekko.util.ByteString;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -43,6 +44,15 @@ public final class MeshMarkers {
   /** The number of consecutive updates that found another node's marker, by service. */
   private final Map<String, Integer> overwrites = new HashMap<>();
 
+  /** The time at which each other mesh had written its marker when this node first saw it. */
+  private final Map<Source, Long> firstSeen = new HashMap<>();
+
+  private record Source(String service, String mesh) {
+    static Source of(StoredReminder marker) {
+      return new Source(marker.key(), marker.name());
+    }
+  }
+
   /**
    * Creates the markers of one node.
    *
@@ -57,7 +67,8 @@ public final class MeshMarkers {
    * Updates this mesh's markers for the services, and discards the counts of other services. This
    * method blocks.
    *
-   * @return the names of the other meshes that have a recent marker, for each service in order
+   * @return the names of the other meshes that have recently renewed their marker, for each service
+   *     in order
    */
   public Map<String, List<String>> update(
       ReminderStore store, Set<String> services, long nowMillis) {
@@ -71,12 +82,14 @@ public final class MeshMarkers {
     markers.stream()
         .filter(marker -> marker.dueMillis() < oldest)
         .forEach(marker -> store.compareAndSet(marker, null));
+    firstSeen.keySet().retainAll(markers.stream().map(Source::of).collect(Collectors.toSet()));
     Map<String, List<String>> result = new LinkedHashMap<>();
     for (String service : sorted) {
       List<String> others =
           markers.stream()
               .filter(marker -> marker.key().equals(service))
               .filter(marker -> marker.dueMillis() >= oldest && !marker.message().equals(writer))
+              .filter(marker -> marker.name().equals(mesh) || isRenewed(marker))
               .map(StoredReminder::name)
               .toList();
       // The first update finds the marker of the previous sender.
@@ -88,6 +101,12 @@ public final class MeshMarkers {
           others.stream().filter(name -> !name.equals(mesh) || count >= MIN_OVERWRITES).toList());
     }
     return result;
+  }
+
+  /** Returns whether a marker has changed, unlike that of a mesh that had already stopped. */
+  private boolean isRenewed(StoredReminder marker) {
+    return firstSeen.computeIfAbsent(Source.of(marker), any -> marker.dueMillis())
+        != marker.dueMillis();
   }
 
   private StoredReminder marker(String service, long nowMillis) {

@@ -2,6 +2,7 @@ package io.actormesh.runtime.node;
 
 import io.actormesh.membership.formation.JoinFailedException;
 import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.durable.store.StoreVerifier;
 import io.actormesh.runtime.node.NodeState.Phase;
 import java.time.Duration;
 import java.util.List;
@@ -22,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 final class Lifecycle {
 
   private static final NonBlockingLogger LOG = NonBlockingLogger.of(Lifecycle.class);
+
+  /** The time for which an unresponsive database can delay the shutdown of a rejected node. */
+  private static final Duration REVOCATION_WAIT = Duration.ofSeconds(1);
 
   /** The shutdown reason of a regular drain. */
   private enum Reason implements CoordinatedShutdown.Reason {
@@ -65,6 +69,9 @@ final class Lifecycle {
   private final StartedParts started;
   private final AtomicBoolean drainRequested = new AtomicBoolean();
   private final CompletableFuture<Done> terminated = new CompletableFuture<>();
+
+  /** The reason why this node may not use its database, with the fix, or null. */
+  private volatile @Nullable String rejection;
 
   Lifecycle(NodeParts parts, FeatureHooks hooks, ConsulRegistrations registrations) {
     this.parts = parts;
@@ -147,17 +154,35 @@ final class Lifecycle {
     var unused = shutDown(cause == null ? Reason.GUARDIAN_STOPPED : GuardianFailed.GUARDIAN_FAILED);
   }
 
-  /** Drains and stops the node, so that the other hosts take over its partitions. */
+  /** Ends the node's access to its database, and then drains and stops the node. */
   void onDatabaseRejected(String problem) {
-    LOG.error(
-        "Node {} is shutting down, so that the other nodes take over its partitions", parts.name());
-    ExitLogLine.logAfter(
-        "Node "
-            + parts.name()
-            + " terminated because it cannot use the state database of its mesh. "
-            + problem,
-        terminated);
+    rejection = problem;
+    CompletableFuture<Done> revoked =
+        parts
+            .durable()
+            .verifier
+            .map(StoreVerifier::revoke)
+            .orElseGet(() -> CompletableFuture.completedFuture(Done.getInstance()));
+    var unused =
+        parts
+            .timers()
+            .completeOnTimeout(revoked, Done.getInstance(), REVOCATION_WAIT)
+            .whenComplete((done, failure) -> stopAfterRejection(problem));
+  }
+
+  private void stopAfterRejection(String problem) {
+    String cause = "because it cannot use the state database of its mesh. " + problem;
+    LOG.error("Node {} is shutting down {}", parts.name(), cause);
+    ExitLogLine.logAfter("Node " + parts.name() + " terminated " + cause, terminated);
     var unused = shutDown(DatabaseRejected.DATABASE_REJECTED);
+  }
+
+  /** Returns the cause of a failed start, which is the node's rejection if there has been one. */
+  Throwable causeOfFailedStart(Throwable failure) {
+    String problem = rejection;
+    return problem == null
+        ? failure
+        : new StartException("Node " + parts.name() + " failed to start.", List.of(problem), null);
   }
 
   /** Drains and stops the node, because a step of its startup has failed after a late join. */

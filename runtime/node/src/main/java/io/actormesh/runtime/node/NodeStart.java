@@ -309,7 +309,12 @@ final class NodeStart {
 
   private CompletionStage<MeshNode> onStartFailed(Throwable failure) {
     Throwable cause = StartFailures.unwrap(failure);
-    RuntimeException reason = StartFailures.of(node.name(), node.settings(), currentStep, cause);
+    RuntimeException reason =
+        StartFailures.of(
+            node.name(),
+            node.settings(),
+            currentStep,
+            assembly.lifecycle().causeOfFailedStart(cause));
     if (node.settings().profile() == Profile.PROD && cause instanceof JoinFailedException) {
       consoleFallback.reportFailure(reason);
     }

@@ -1,5 +1,9 @@
 package io.actormesh.durable.databases;
 
+import java.sql.Connection;
+import io.actormesh.test.database.Sql;
+import io.actormesh.test.CapturedLogs;
+import io.actormesh.runtime.client.ServiceClient;
 import static io.actormesh.test.Stages.get;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -145,6 +149,34 @@ class OneMeshPerServiceTest {
 
     laptop.whenTerminated().toCompletableFuture().get(90, SECONDS);
     assertThat(append(production)).isEqualTo(1);
+  }
+
+  @Tag("full")
+  @Test
+  void rejectedNodeDoesNotCommitAWriteInFlight() throws Exception {
+    MeshNode first = get(start(diaries("diary"), ""));
+    assertThat(append(first)).isEqualTo(1);
+    String user = database.name() + "_rejected";
+    MeshNode laptop = get(start(diaries("diary"), "state.user = " + user));
+
+    try (Connection lock = Sql.connect(database.url());
+        CapturedLogs log = CapturedLogs.root().start()) {
+      lock.setAutoCommit(false);
+      Sql.execute(lock, "lock table event_journal in share mode");
+      database.execute("create user " + user + " superuser");
+      ServiceClient<Diary.Command> client = laptop.asService().client(Diary.CONTRACT);
+      await()
+          .atMost(90, SECONDS)
+          .until(
+              () -> {
+                var unused = client.<Integer>ask(to -> new Diary.Append("bob", "text", to));
+                return log.messages().stream().anyMatch(line -> line.contains("is shutting down"));
+              });
+      log.awaitMessage("is shutting down because", "already runs diary");
+    }
+
+    get(laptop.whenTerminated());
+    assertThat(database.count("event_journal")).isOne();
   }
 
   @Tag("full")

@@ -273,7 +273,8 @@ public final class KeyedServices {
                         factory(name, definition.behavior()),
                         deduplicated.orElse(null),
                         definition.stores() ? FaultSetup.sourceOf(node.system()) : null,
-                        definition.stores() ? limits() : null)))
+                        definition.stores() ? limits() : null,
+                        consumers.registrationCheck(name))))
         .thenApplyAsync(
             hosted -> {
               KeyedCompatibilityCheck.check(

@@ -103,6 +103,12 @@ public final class StoreVerifier implements AutoCloseable {
     return rejected;
   }
 
+  /** Keeps this node from committing anything more. The stage completes when that holds. */
+  public CompletableFuture<Done> revoke() {
+    return CompletableFuture.runAsync(markers::revoke, node.blocking())
+        .thenApply(revoked -> Done.getInstance());
+  }
+
   private void attempt() {
     if (closed || node.leaving().getAsBoolean()) {
       return;

@@ -34,6 +34,7 @@ final class LocalConsumer {
   private final EventProcessor processor;
   private final DeliveryEnvironment environment;
   private final Executor blocking;
+  private final RegistrationGate gate;
   private final CompletableFuture<Done> registered = new CompletableFuture<>();
   private volatile @Nullable ConsumedService service;
   private volatile @Nullable DeliveryEngine engine;
@@ -47,11 +48,13 @@ final class LocalConsumer {
       ConsumerSettings settings,
       EventProcessor processor,
       DeliveryEnvironment environment,
-      Executor blocking) {
+      Executor blocking,
+      RegistrationGate gate) {
     this.settings = settings;
     this.processor = processor;
     this.environment = environment;
     this.blocking = blocking;
+    this.gate = gate;
   }
 
   ConsumerSettings settings() {
@@ -97,6 +100,7 @@ final class LocalConsumer {
       } else {
         registerLater(source, STEP_INTERVAL);
       }
+      gate.open(settings.name());
       registered.complete(Done.done());
     } catch (StoreUnavailableException e) {
       onRegistrationFailed(source, e);
@@ -125,6 +129,12 @@ final class LocalConsumer {
       LOG.warn("{}", warning);
     }
     problem = warning;
+    if (!settings.fromBeginning() && !registered.isDone()) {
+      gate.close(settings.name(), warning);
+      if (stopped) {
+        gate.open(settings.name());
+      }
+    }
     registerLater(source, RETRY_INTERVAL);
   }
 
@@ -271,6 +281,7 @@ final class LocalConsumer {
   /** Stops the consumer after its deliveries in flight, or after the timeout. */
   synchronized CompletionStage<Done> stop(Duration timeout) {
     stopped = true;
+    gate.open(settings.name());
     registered.completeExceptionally(
         new IllegalStateException("The consumer '" + settings.name() + "' has been stopped"));
     DeliveryEngine running = engine;

@@ -18,6 +18,7 @@ import io.actormesh.runtime.fault.FaultSetup;
 import io.actormesh.runtime.fault.FaultSource;
 import io.actormesh.runtime.keyed.KeyedDefinition;
 import io.actormesh.runtime.keyed.PartitionOwnership;
+import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.state.ConsumerStore;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.ScheduledTask;
@@ -37,6 +38,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
@@ -58,6 +60,7 @@ public final class NodeConsumers implements Consumers {
   private final ConsumerSources sources;
   private final PrefixOverlap overlap;
   private final Map<String, LocalConsumer> consumers = new ConcurrentSkipListMap<>();
+  private final Map<String, RegistrationGate> gates = new ConcurrentHashMap<>();
   private final ConsumerWatch watch;
   private final ConsumerOperations operations;
   private final Registry registry;
@@ -118,6 +121,15 @@ public final class NodeConsumers implements Consumers {
         waiting.stream().map(starting::remove).toArray(CompletableFuture<?>[]::new));
   }
 
+  /** Returns the rejection for calls to a service whose events a consumer would miss, or null. */
+  public Supplier<@Nullable Refusal> registrationCheck(String service) {
+    return gateOf(service)::check;
+  }
+
+  private RegistrationGate gateOf(String service) {
+    return gates.computeIfAbsent(service, any -> new RegistrationGate());
+  }
+
   private synchronized void openStore(StateDatabase database) {
     if (store.isEmpty()) {
       try {
@@ -144,7 +156,8 @@ public final class NodeConsumers implements Consumers {
     FaultSource faults = FaultSetup.sourceOf(system);
     EventProcessor receiver =
         faults == null ? processor : new RepeatingProcessor(processor, settings.service(), faults);
-    LocalConsumer consumer = new LocalConsumer(settings, receiver, environment, blocking);
+    LocalConsumer consumer =
+        new LocalConsumer(settings, receiver, environment, blocking, gateOf(settings.service()));
     if (closed) {
       var unused = consumer.stop(Duration.ZERO);
       return consumer.registered();

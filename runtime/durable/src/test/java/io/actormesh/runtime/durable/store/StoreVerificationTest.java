@@ -123,6 +123,9 @@ class StoreVerificationTest {
     }
 
     @Override
+    public void revoke() {}
+
+    @Override
     public void trust(Runnable onMarkerLost) {}
 
     @Override

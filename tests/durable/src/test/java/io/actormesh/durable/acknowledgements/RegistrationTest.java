@@ -1,0 +1,64 @@
+package io.actormesh.durable.acknowledgements;
+
+import static io.actormesh.test.Stages.failure;
+import static io.actormesh.test.Stages.succeeds;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.actormesh.durable.acknowledgements.Notebooks.Line;
+import io.actormesh.durable.acknowledgements.Notebooks.Write;
+import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.events.EventConsumer;
+import io.actormesh.runtime.failure.MeshFailure;
+import io.actormesh.runtime.failure.Started;
+import io.actormesh.runtime.node.Placement;
+import io.actormesh.test.database.PostgresDatabase;
+import io.actormesh.testkit.MeshCluster;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Tests a source whose new consumer cannot register at first. */
+@Tag("extended")
+class RegistrationTest {
+  private static final ServiceContract<Write> SOURCE = Notebooks.contract(Notebooks.FUNCTIONS);
+
+  private final List<String> received = new CopyOnWriteArrayList<>();
+
+  @Test
+  void sourceStoresNoEventBeforeItsConsumerIsRegistered() throws Exception {
+    try (PostgresDatabase database = PostgresDatabase.create()) {
+      start(database, "earlier").close();
+      database.execute("alter table actormesh_consumer add constraint refuse check (name <> 'mail')");
+
+      try (MeshCluster mesh = start(database, "mail")) {
+        MeshFailure failure = failure(mesh.client(SOURCE).tell(new Write("ann", "first")));
+        assertThat(failure.started()).isEqualTo(Started.NO);
+        assertThat(failure).hasMessageContaining("Failed to register the consumer 'mail'");
+
+        database.execute("alter table actormesh_consumer drop constraint refuse");
+        await()
+            .atMost(60, SECONDS)
+            .until(() -> succeeds(mesh.client(SOURCE).tell(new Write("ann", "second"))));
+        await().atMost(60, SECONDS).until(() -> received.contains("second"));
+        assertThat(database.count("event_journal")).isEqualTo(received.size());
+      }
+    }
+  }
+
+  private MeshCluster start(PostgresDatabase database, String consumer) {
+    return MeshCluster.builder()
+        .nodes(1)
+        .config(database.settings())
+        .each(
+            (node, index) ->
+                node.host(Notebooks.entity(), Placement.keyed("id"))
+                    .consume(
+                        EventConsumer.fromNow(consumer, SOURCE, Line.class),
+                        (event, clients) -> completedFuture(received.add(event.value().text()))))
+        .start();
+  }
+}
