@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,7 +23,8 @@ import java.util.stream.Stream;
  *       of the previous mesh, because the other members cannot keep that mesh running without them.
  *       A node that failed to save its member list does not count.
  *   <li>Nodes that left their mesh gracefully, or never had a mesh, form a new mesh only if every
- *       seed node, discovered node and former member either responds or refuses the connection.
+ *       seed node, discovered node and former member either responds or refuses the connection, and
+ *       only with a {@link SeedMajority}.
  *   <li>Among the eligible nodes, the first in the list forms the mesh, and only after all other
  *       reachable nodes have promised to join it. A node gives its promise to one candidate at a
  *       time.
@@ -104,6 +106,7 @@ final class FormationRule {
           "no existing mesh is reachable, and actormesh.discovery.forms-new is off",
           known.anyCrashed());
     }
+    List<String> order = order(candidates, known);
     List<String> unaccountedFor = unaccountedFor(candidates, known, nodes, allLost);
     if (known.anyCrashed()) {
       if (!known.hasQuorum(majority)) {
@@ -122,8 +125,14 @@ final class FormationRule {
           !known.missing().isEmpty());
     } else if (!candidates.complete()) {
       return waitBecause(candidates.incompleteReason());
+    } else if (order.contains(self)) {
+      Optional<String> shortfall =
+          new SeedMajority(self, nodes).shortfall(candidates.nodes(), allLost);
+      if (shortfall.isPresent()) {
+        return waitBecause(shortfall.get());
+      }
     }
-    return decideByPrecedence(self, candidates, order(candidates, known), nodes, stableFor);
+    return decideByPrecedence(self, candidates, order, nodes, stableFor);
   }
 
   private static Verdict joinOrWait(List<String> members, Map<String, ProbeResult> nodes) {
