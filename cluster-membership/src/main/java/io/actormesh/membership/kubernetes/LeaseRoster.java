@@ -121,7 +121,7 @@ public final class LeaseRoster implements Roster {
         .thenApply(response -> parse(response, own))
         .thenCompose(
             lease ->
-                withStatus && !lease.members().isEmpty()
+                (withStatus || lease.isCopy()) && !lease.members().isEmpty()
                     ? statuses
                         .of(lease.members(), own.mesh())
                         .thenApply(known -> snapshot(lease, known, own))
@@ -142,10 +142,14 @@ public final class LeaseRoster implements Roster {
 
   private Snapshot snapshot(MeshLease lease, Map<String, Status> known, Pod own) {
     List<Entry> entries = new ArrayList<>();
+    boolean isCopy = lease.isCopy();
     for (Member member : lease.members()) {
       boolean replaced = member.uid().equals(own.uid()) && !member.process().equals(self);
       Status status = replaced ? Status.REPLACED : known.getOrDefault(member.uid(), Status.UNKNOWN);
-      entries.add(new Entry(member.process(), member.name(), status));
+      // The pods of a copy count only if they exist here, as when only the Lease was replaced.
+      if (status != Status.UNKNOWN || !isCopy) {
+        entries.add(new Entry(member.process(), member.name(), status));
+      }
     }
     return new Snapshot(
         lease.uid(), entries, lease.founder().orElse(null), change -> write(lease, change, own));
@@ -161,16 +165,30 @@ public final class LeaseRoster implements Roster {
     MeshLease next =
         lease.with(members, Optional.of(self).filter(any -> change.role() == Role.FOUNDER));
     CompletableFuture<HttpResponse<String>> sent =
-        lease.exists()
-            ? api.request("PUT", leases().named(MeshLease.name(own.mesh())), next.json(), TIMEOUT)
-            : api.request("POST", leases(), next.json(), TIMEOUT);
-    return sent.thenApply(
+        lease.exists() ? replace(next, own) : api.request("POST", leases(), next.json(), TIMEOUT);
+    return sent.thenCompose(
         response ->
             switch (response.statusCode()) {
-              case HTTP_OK, HTTP_CREATED -> true;
-              case HTTP_CONFLICT -> false;
+              case HTTP_OK, HTTP_CREATED ->
+                  lease.exists() ? completedFuture(true) : recordUid(response, own);
+              case HTTP_CONFLICT -> completedFuture(false);
               default -> throw error(response, own);
             });
+  }
+
+  /** Records the UID that a new Lease has received. If that fails, the next change records it. */
+  private CompletableFuture<Boolean> recordUid(HttpResponse<String> response, Pod own) {
+    return completedFuture(response)
+        .thenCompose(
+            created -> {
+              MeshLease lease = new MeshLease((ObjectNode) KubernetesApi.parseJson(created.body()));
+              return replace(lease.with(lease.members(), Optional.empty()), own);
+            })
+        .handle((replaced, failure) -> true);
+  }
+
+  private CompletableFuture<HttpResponse<String>> replace(MeshLease next, Pod own) {
+    return api.request("PUT", leases().named(MeshLease.name(own.mesh())), next.json(), TIMEOUT);
   }
 
   private ResourceQuery leases() {

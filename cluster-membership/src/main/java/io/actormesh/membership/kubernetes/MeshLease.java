@@ -23,7 +23,12 @@ record MeshLease(ObjectNode json) {
   /** A recorded process. The component names are part of the stored format. */
   record Member(NodeId process, String name, String pod, String uid, Pod.@Nullable Owner owner) {}
 
-  private record Content(int format, @Nullable List<Member> members) {}
+  /**
+   * The annotation. A node that does not know {@code lease} drops it when it records itself.
+   *
+   * @param lease the UID of the Lease to which the members were written, or null if it is unknown
+   */
+  private record Content(int format, @Nullable List<Member> members, @Nullable String lease) {}
 
   private static final String ANNOTATION = "actormesh.io/members";
   private static final int FORMAT = 1;
@@ -63,16 +68,26 @@ record MeshLease(ObjectNode json) {
    * @throws MembershipException if the annotation is unreadable
    */
   List<Member> members() {
+    return Objects.requireNonNull(content().members());
+  }
+
+  /**
+   * Returns whether the members were written to another Lease, as after the restore of a backup.
+   */
+  boolean isCopy() {
+    String original = content().lease();
+    return original != null && !original.equals(uid());
+  }
+
+  private Content content() {
     JsonNode text = json.at("/metadata/annotations").path(ANNOTATION);
     if (text.isMissingNode()) {
-      return List.of();
+      return new Content(FORMAT, List.of(), null);
     }
     try {
       Content content = JSON.readValue(text.asText(), Content.class);
-      List<Member> members =
-          content == null || content.format() != FORMAT ? null : content.members();
-      if (members != null) {
-        return members;
+      if (content != null && content.format() == FORMAT && content.members() != null) {
+        return content;
       }
     } catch (JsonProcessingException e) {
       // The next message has the same fix.
@@ -96,7 +111,10 @@ record MeshLease(ObjectNode json) {
     ObjectNode metadata = next.withObjectProperty("metadata");
     metadata
         .withObjectProperty("annotations")
-        .put(ANNOTATION, JSON.valueToTree(new Content(FORMAT, members)).toString());
+        .put(
+            ANNOTATION,
+            JSON.valueToTree(new Content(FORMAT, members, uid().isEmpty() ? null : uid()))
+                .toString());
     if (!members.isEmpty()) {
       metadata.set("ownerReferences", JSON.valueToTree(owners(members)));
     }

@@ -20,12 +20,15 @@ import java.util.Objects;
 final class MemberTable implements ArbiterStore {
 
   /**
-   * The test whether a process wrote its bound {@code b} to this table. The bound is a second row.
-   * It records the table and the transaction that wrote it, which a standby and {@code pg_upgrade}
-   * preserve, but a dump and logical replication do not.
+   * The test whether a process wrote its bound {@code b} to this table. The bound is a second row,
+   * which records the object IDs of the table. Another server can assign the same IDs to a restored
+   * dump, so the row also records the server's system identifier, which {@code pg_repack}
+   * preserves, and the writing transaction, which {@code pg_upgrade} preserves. An unknown
+   * identifier is 0, and matches, because taking a running process for a copy would run its
+   * singletons twice.
    */
   private static final String IS_ORIGINAL =
-      "(b.address = (@table) AND b.renewal = b.xmin::text::bigint)";
+      "(b.address = (@table) AND (b.renewal = b.xmin::text::bigint OR b.token IN (0, ?10) OR ?10 = 0))";
 
   /**
    * The same test for a row without a bound, which a backup may contain. No process writes its row
@@ -52,11 +55,13 @@ final class MemberTable implements ArbiterStore {
             WHERE m.renewal < excluded.renewal AND (m.state < @REVOKED OR excluded.state = @STOPPED)
             RETURNING *),
           declared AS (
-            INSERT INTO actormesh_member AS b (mesh, incarnation, address, state, renewal, hold)
-            SELECT '$bound', incarnation, @table, @STOPPED, txid_current() % 4294967296, ?9 FROM renewed
+            INSERT INTO actormesh_member AS b (mesh, incarnation, format, address, state, renewal, hold, token)
+            SELECT '$bound', incarnation, 2, @table, @STOPPED, txid_current() % 4294967296, ?9, ?10 FROM renewed
             ON CONFLICT (mesh, incarnation) DO UPDATE
-            SET address = excluded.address, renewal = excluded.renewal, hold = excluded.hold, changed = now()
-            WHERE b.hold <> excluded.hold OR NOT @original),
+            SET address = excluded.address, renewal = excluded.renewal, hold = excluded.hold,
+              token = excluded.token, changed = now()
+            WHERE (b.hold, b.address, b.token, b.renewal)
+              <> (excluded.hold, excluded.address, excluded.token, b.xmin::text::bigint)),
           everyone AS (
             SELECT * FROM renewed UNION ALL SELECT * FROM actormesh_member
             WHERE mesh = ?1 AND incarnation NOT IN (SELECT incarnation FROM renewed))
@@ -234,7 +239,8 @@ final class MemberTable implements ArbiterStore {
                 own.hold(),
                 request.token(),
                 incarnations(request.watched()),
-                own.bound()));
+                own.bound(),
+                systemIdentifier()));
     Result first =
         results.stream()
             .findFirst()
@@ -242,6 +248,11 @@ final class MemberTable implements ArbiterStore {
     database.requireSameServer(first.history());
     return new ArbiterReply(
         results.stream().map(Result::row).toList(), first.token(), first.history());
+  }
+
+  private long systemIdentifier() {
+    String system = Objects.requireNonNull(database.history()).system();
+    return system.isEmpty() ? 0 : Long.parseLong(system);
   }
 
   private static Result read(ResultSet row) throws SQLException {

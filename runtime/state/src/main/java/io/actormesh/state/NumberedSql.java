@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  */
 final class NumberedSql {
 
-  private static final Pattern PARAMETER = Pattern.compile("\\?(\\d)");
+  private static final Pattern PARAMETER = Pattern.compile("\\?(\\d+)");
 
   private final String text;
   private final int[] indexes;

@@ -193,10 +193,37 @@ class MemberTableTest {
     database.execute("VACUUM (FULL, FREEZE) actormesh_member");
     assertThat(reader.rowOf(member).copied()).isFalse();
 
-    reload();
+    // The dump comes from another server, on which the table had the same object IDs.
+    database.execute("UPDATE actormesh_member SET token = token + 1 WHERE mesh = '$bound'");
     assertThat(reader.rowOf(member).copied()).isTrue();
 
     member.renew();
+    assertThat(reader.rowOf(member).copied()).isFalse();
+  }
+
+  @Test
+  void rowInAnotherTableIsACopy() throws Exception {
+    Client member = new Client("shop");
+    member.claim();
+
+    database.execute(
+        "CREATE TABLE restored (LIKE actormesh_member INCLUDING ALL);"
+            + " INSERT INTO restored TABLE actormesh_member; DROP TABLE actormesh_member;"
+            + " ALTER TABLE restored RENAME TO actormesh_member");
+
+    assertThat(new Client("shop").rowOf(member).copied()).isTrue();
+  }
+
+  @Test
+  void rowOfARepackedTableIsNoCopyWhicheverReleaseHasWrittenIt() throws Exception {
+    Client member = new Client("shop");
+    Client reader = new Client("shop");
+    member.claim();
+
+    reload();
+    assertThat(reader.rowOf(member).copied()).isFalse();
+
+    database.execute("UPDATE actormesh_member SET format = 1, token = 0 WHERE mesh = '$bound'");
     assertThat(reader.rowOf(member).copied()).isFalse();
   }
 
@@ -213,7 +240,7 @@ class MemberTableTest {
     assertThat(reader.rowOf(member).copied()).isTrue();
   }
 
-  /** Replaces all rows in one transaction, as the restore of a dump does. */
+  /** Replaces all rows in one transaction, as {@code pg_repack} and the restore of a dump do. */
   private void reload() throws Exception {
     database.execute(
         "CREATE TABLE dump AS TABLE actormesh_member; TRUNCATE actormesh_member;"

@@ -9,6 +9,7 @@ import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNode;
 import io.actormesh.testkit.jvm.JvmNodeBuilder;
+import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.rbac.RoleBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
@@ -183,6 +184,25 @@ class MeshLeaseTest {
     pods.delete("killed", 1);
     pods.reportTermination("killed");
     pods.delete("killed", 0);
+
+    awaitMesh(launch(mesh, "next", "greeter"), 1);
+
+    awaitRecorded("next");
+  }
+
+  @Tag("full")
+  @Test
+  void podsInALeaseThatWasRestoredFromABackupDelayNobody(JvmMesh mesh) throws IOException {
+    JvmNode former = launch(mesh, "former", "greeter");
+    awaitMesh(former, 1);
+    // A paused process is as silent as the address of a deleted pod.
+    former.sigstop();
+    pods.delete("former", 0);
+    Lease backup = client.leases().inNamespace(SHOP).withName("actormesh-greeter").get();
+    client.resource(backup).delete();
+    backup.getMetadata().setUid(null);
+    backup.getMetadata().setResourceVersion(null);
+    client.resource(backup).create();
 
     awaitMesh(launch(mesh, "next", "greeter"), 1);
 
