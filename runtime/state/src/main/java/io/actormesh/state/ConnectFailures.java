@@ -1,34 +1,27 @@
 package io.actormesh.state;
 
 import io.actormesh.runtime.config.DatabaseUrl;
+import io.actormesh.runtime.config.StateSettings;
 import java.io.EOFException;
 import java.io.InterruptedIOException;
 import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 
-/** Distinguishes an outage from a server that does not meet the security parameters of the URL. */
+/** Distinguishes an outage from an {@link UnmetRequirement}. */
 final class ConnectFailures {
 
   private static final int MAX_CAUSES = 20;
 
   /** The states with which PostgreSQL's driver itself refuses a server or a parameter. */
   private static final Set<String> REFUSED = Set.of("08004", "08006", "08P01", "22023");
-
-  /** A failure that no retry resolves. */
-  private static final class Unmet extends SQLException {
-    private static final long serialVersionUID = 1;
-
-    Unmet(String message, SQLException driver) {
-      super(message, driver.getSQLState(), driver.getErrorCode(), driver.getCause());
-    }
-  }
 
   private ConnectFailures() {}
 
@@ -45,12 +38,18 @@ final class ConnectFailures {
             .toList();
     if (!requested.isEmpty() && isRefusal(failure)) {
       String reason = redacted.lines().findFirst().orElse("");
-      return new Unmet(
+      return new UnmetRequirement(
           "The server does not meet the URL's parameters "
               + String.join(", ", requested)
               + ": "
-              + reason,
+              + reason.replaceFirst("\\.$", ""),
+          "Correct actormesh.state.url, or the server's TLS and authentication settings",
           failure);
+    }
+    Optional<UnmetRequirement> rejection =
+        SearchPath.rejection(DatabaseUrl.parameters(url), message);
+    if (rejection.isPresent()) {
+      return rejection.get();
     }
     return redacted.equals(message)
         ? failure
@@ -82,16 +81,32 @@ final class ConnectFailures {
     }
   }
 
-  /** Returns the problem and its fix if a failure is due to an unmet security parameter. */
+  /**
+   * Returns the problem and its fix if the database refuses a test connection for a reason that no
+   * retry resolves. Connects only if the URL has such a reason. Blocks.
+   */
+  static Optional<String> unmetRequirement(String url, StateSettings settings) {
+    Map<String, String> parameters = DatabaseUrl.parameters(url);
+    if (parameters.keySet().stream().noneMatch(DatabaseUrl::isSecurityParameter)
+        && SearchPath.requested(parameters).isEmpty()
+        && !DurableCommits.mayRefuse(url)) {
+      return Optional.empty();
+    }
+    try {
+      Connections.open(url, settings).close();
+      return Optional.empty();
+    } catch (SQLException e) {
+      return unmet(e);
+    }
+  }
+
+  /** Returns the problem and its fix if a failure is due to an {@link UnmetRequirement}. */
   static Optional<String> unmet(Throwable failure) {
     return causes(failure)
         .flatMap(cause -> Stream.concat(Stream.of(cause), Stream.of(cause.getSuppressed())))
-        .filter(Unmet.class::isInstance)
+        .filter(UnmetRequirement.class::isInstance)
         .findFirst()
-        .map(
-            cause ->
-                String.valueOf(cause.getMessage()).replaceFirst("\\.$", "")
-                    + ". Correct actormesh.state.url, or the server's TLS and authentication settings");
+        .map(Throwable::getMessage);
   }
 
   private static Stream<Throwable> causes(Throwable failure) {

@@ -5,9 +5,7 @@ import io.actormesh.runtime.state.HistoryGate;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.sql.SQLFeatureNotSupportedException;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -25,18 +23,15 @@ final class HistoryConnection implements InvocationHandler {
   private final Connection connection;
   private final DatabaseHistory history;
   private final HistoryGate gate;
-  private final String guard;
-  private final boolean pooled;
 
   private HistoryConnection(Primaries.Session session, HistoryGate gate) {
     this.connection = session.connection();
     this.history = session.history();
     this.gate = gate;
-    this.guard = PostgresHistory.guard(history);
-    this.pooled = PostgresSession.isPooled(connection);
   }
 
   static Connection wrap(Primaries.Session session, HistoryGate gate) {
+    PoolerConnection.guard(session.connection(), PostgresHistory.guard(session.history()));
     return Proxies.of(Connection.class, new HistoryConnection(session, gate));
   }
 
@@ -61,13 +56,6 @@ final class HistoryConnection implements InvocationHandler {
       case "isValid" -> {
         return isCurrent() && (!VALIDATES.get() || connection.isValid((Integer) arguments[0]));
       }
-      case "setAutoCommit" -> {
-        connection.setAutoCommit((Boolean) arguments[0]);
-        if (pooled && !connection.getAutoCommit()) {
-          requireUnchanged();
-        }
-        return null;
-      }
       default -> {
         return Proxies.invoke(connection, method, arguments);
       }
@@ -91,44 +79,6 @@ final class HistoryConnection implements InvocationHandler {
               : "The database's history has changed, and the mesh is discarding its outdated state",
           "55000");
     }
-    if (!pooled || !connection.getAutoCommit()) {
-      return Proxies.invoke(connection, method, arguments);
-    }
-    // Both statements share one round trip and one transaction.
-    arguments[0] = guard + "; " + arguments[0];
-    var statement = (PreparedStatement) Proxies.invoke(connection, method, arguments);
-    return Proxies.of(
-        PreparedStatement.class,
-        (proxy, called, values) -> invokeGuarded(statement, called, values));
-  }
-
-  private Object invokeGuarded(PreparedStatement statement, Method method, Object[] arguments)
-      throws Throwable {
-    if (!method.getName().startsWith("execute")) {
-      return Proxies.invoke(statement, method, arguments);
-    }
-    if (method.getName().endsWith("Batch")) {
-      throw new SQLFeatureNotSupportedException("Behind a pooler, a batch requires a transaction");
-    }
-    try {
-      statement.execute();
-    } catch (SQLException e) {
-      throw PostgresHistory.translate(e);
-    }
-    boolean hasRows = statement.getMoreResults();
-    return switch (method.getName()) {
-      case "executeQuery" -> statement.getResultSet();
-      case "executeUpdate" -> statement.getUpdateCount();
-      case "executeLargeUpdate" -> statement.getLargeUpdateCount();
-      default -> hasRows;
-    };
-  }
-
-  private void requireUnchanged() throws SQLException {
-    try {
-      Jdbc.execute(connection, guard);
-    } catch (SQLException e) {
-      throw PostgresHistory.translate(e);
-    }
+    return Proxies.invoke(connection, method, arguments);
   }
 }

@@ -56,7 +56,7 @@ final class Jdbc {
       return new int[0];
     }
     if (connection.getAutoCommit()) {
-      // HistoryConnection cannot add its guard to the statements of a batch.
+      // PoolerConnection cannot add its preamble to the statements of a batch.
       return Connections.inTransaction(
           connection, transaction -> batch(transaction, sql, parameters));
     }

@@ -6,7 +6,6 @@ import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import io.actormesh.membership.arbiter.ArbiterStore;
 import io.actormesh.membership.database.AnnouncementStore;
-import io.actormesh.runtime.config.DatabaseUrl;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.StateSettings;
 import io.actormesh.runtime.controller.PolicyArchive;
@@ -17,7 +16,6 @@ import io.actormesh.runtime.state.StateDatabase;
 import io.actormesh.runtime.state.StateStore;
 import io.actormesh.runtime.state.StoreMarkers;
 import java.sql.Driver;
-import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -120,16 +118,7 @@ public final class JdbcStateStore implements StateStore {
 
   @Override
   public Optional<String> unmetRequirement(StateSettings settings) {
-    String url = url(settings);
-    if (DatabaseUrl.parameters(url).keySet().stream().noneMatch(DatabaseUrl::isSecurityParameter)) {
-      return Optional.empty();
-    }
-    try {
-      Connections.open(url, settings).close();
-      return Optional.empty();
-    } catch (SQLException e) {
-      return ConnectFailures.unmet(e);
-    }
+    return ConnectFailures.unmetRequirement(url(settings), settings);
   }
 
   @Override
@@ -258,8 +247,10 @@ public final class JdbcStateStore implements StateStore {
   }
 
   @Override
-  public PolicyArchive policies(StateSettings settings, String mesh) {
-    return new PolicyCopies(ArbiterSchema.connection(settings, history), mesh);
+  public PolicyArchive policies(StateSettings settings, String mesh, boolean arbiter) {
+    return arbiter
+        ? new PolicyCopies(ArbiterSchema.connection(settings, history), mesh)
+        : new PolicyRows(url(settings), settings, history, mesh);
   }
 
   @Override

@@ -2,15 +2,19 @@ package io.actormesh.state;
 
 import io.actormesh.runtime.controller.OtherMesh;
 import io.actormesh.runtime.controller.PolicyArchive;
+import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The {@link PolicyArchive} on PostgreSQL, with one row for each policy. */
+/** The {@link PolicyArchive} in the arbiter's table, with one row for each policy. */
 record PolicyCopies(DedicatedConnection database, String mesh) implements PolicyArchive {
+
+  private static final Duration INTERVAL = Duration.ofSeconds(10);
 
   private static final String WRITE =
       """
@@ -41,6 +45,24 @@ record PolicyCopies(DedicatedConnection database, String mesh) implements Policy
         connection -> Jdbc.first(connection, sql, row -> row.getString(1), mesh, name));
   }
 
+  /** Returns the JSON of all policies of a mesh, or none if the table is not readable. */
+  static List<String> readAll(Connection connection, String mesh) throws SQLException {
+    String readable = "SELECT 1 WHERE has_table_privilege(to_regclass(?), 'SELECT')";
+    String sql = "SELECT content FROM actormesh_policy WHERE mesh = ? AND format = ?";
+    return Jdbc.exists(connection, readable, ArbiterSchema.POLICIES)
+        ? Jdbc.strings(connection, sql, mesh, ArbiterSchema.FORMAT)
+        : List.of();
+  }
+
+  @Override
+  public List<String> inherited() {
+    return database.run(
+        connection ->
+            PostgresHistory.canReadMarkers(connection)
+                ? PolicyRows.readAll(connection, mesh)
+                : List.of());
+  }
+
   @Override
   public void write(String name, long order, String json) {
     var unused =
@@ -51,6 +73,14 @@ record PolicyCopies(DedicatedConnection database, String mesh) implements Policy
   public List<OtherMesh> otherMeshes() {
     return database.run(connection -> OtherMeshRows.find(connection, this));
   }
+
+  @Override
+  public Duration interval() {
+    return INTERVAL;
+  }
+
+  @Override
+  public void onExchangeEnded() {}
 
   @Override
   public void close() {

@@ -31,12 +31,9 @@ final class PostgresHistory {
           + " THEN '0' ELSE left(pg_walfile_name(pg_current_wal_lsn()), 8) END, "
           + RECOVERY;
 
-  /**
-   * The end of a crash recovery, if there was one. Asynchronous commits may be lost in any crash.
-   */
+  /** The end of a crash recovery, if there was one, and the flushed position. */
   private static final String POSITIONS =
-      ", CASE current_setting('synchronous_commit') WHEN 'off' THEN 0"
-          + " ELSE coalesce(pg_last_wal_replay_lsn(), pg_current_wal_lsn()) - '0/0'::pg_lsn END,"
+      ", coalesce(pg_last_wal_replay_lsn(), pg_current_wal_lsn()) - '0/0'::pg_lsn,"
           + " pg_current_wal_flush_lsn() - '0/0'::pg_lsn";
 
   private static final String NO_POSITIONS = ", 0, 0";

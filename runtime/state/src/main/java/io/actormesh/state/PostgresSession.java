@@ -1,10 +1,8 @@
 package io.actormesh.state;
 
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Set;
+import java.util.Map;
 
 /**
  * The settings of connections to PostgreSQL. Each timeout is a maximum, so a shorter timeout of the
@@ -73,7 +71,7 @@ final class PostgresSession {
           + " ('idle_session_timeout', 35 * 60000)) AS limits(name, maximum) USING (name)"
           + " WHERE CASE vartype WHEN 'integer' THEN setting::int END NOT BETWEEN 1 AND maximum";
 
-  private static final String TRANSACTION_LIMITS =
+  static final String TRANSACTION_LIMITS =
       limit("idle_in_transaction_session_timeout", IDLE_TRANSACTION_TIMEOUT_MILLIS, true)
           + "; "
           + limit("statement_timeout", STATEMENT_TIMEOUT_MILLIS, true);
@@ -81,25 +79,31 @@ final class PostgresSession {
   private PostgresSession() {}
 
   /**
-   * Returns a connection whose transactions the server ends if this node is lost. Behind a pooler,
-   * a session setting would apply to other clients and miss this one, so the limits are set in each
-   * transaction instead, at the cost of one round trip. Closes the connection if it fails.
+   * Returns a connection that uses the URL's schema and commits durably, and whose transactions the
+   * server ends if this node is lost. Behind a pooler, a session setting would apply to other
+   * clients and miss this one, so a {@link PoolerConnection} repeats them in each transaction.
    */
-  static Connection withLimits(Connection connection, Set<String> urlParameters)
+  static Connection configure(Connection connection, Map<String, String> urlParameters)
       throws SQLException {
-    try {
-      if (!isDirect(connection)) {
-        if (!urlParameters.contains("prepareThreshold")) {
-          disableNamedStatements(connection);
-        }
-        return withTransactionLimits(connection);
-      }
-      Jdbc.execute(connection, SESSION_LIMITS);
-      return connection;
-    } catch (SQLException e) {
-      connection.close();
-      throw e;
+    boolean direct = isDirect(connection);
+    if (!direct && !urlParameters.containsKey("prepareThreshold")) {
+      disableNamedStatements(connection);
     }
+    SearchPath.verify(connection, urlParameters);
+    if (!direct) {
+      return PoolerConnection.wrap(connection);
+    }
+    Jdbc.execute(connection, SESSION_LIMITS + " UNION ALL SELECT " + durableCommit(false));
+    return connection;
+  }
+
+  /**
+   * Returns an expression that raises {@code synchronous_commit} from {@code off} to {@code on}. It
+   * sets any other value again, so that a reload of the server's configuration cannot lower it.
+   */
+  static String durableCommit(boolean local) {
+    return "set_config('synchronous_commit',"
+        + (" coalesce(nullif(current_setting('synchronous_commit'), 'off'), 'on'), " + local + ")");
   }
 
   /** Returns whether the process ID of the handshake is the server's. A pooler generates an ID. */
@@ -121,24 +125,6 @@ final class PostgresSession {
     } catch (ReflectiveOperationException otherDriver) {
       // Only PostgreSQL's own driver has this setting.
     }
-  }
-
-  /** Intercepts the start of transactions, because the JDBC plugin also starts some. */
-  private static Connection withTransactionLimits(Connection connection) {
-    InvocationHandler handler =
-        (proxy, method, arguments) -> {
-          Object result = Proxies.invoke(connection, method, arguments);
-          if (method.getName().equals("setAutoCommit") && !connection.getAutoCommit()) {
-            Jdbc.execute(connection, TRANSACTION_LIMITS);
-          }
-          return result;
-        };
-    return Proxies.of(Connection.class, handler);
-  }
-
-  /** Returns whether a result of {@link #withLimits} is a connection to a pooler. */
-  static boolean isPooled(Connection connection) {
-    return Proxy.isProxyClass(connection.getClass());
   }
 
   /** Returns a statement that sets a timeout if it is disabled or exceeds the maximum. */

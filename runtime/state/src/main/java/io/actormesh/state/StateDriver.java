@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A JDBC driver that delegates to the real driver. For every new connection, it reads the password
- * file, sets the {@link PostgresSession#withLimits limits} of PostgreSQL and verifies the node's
- * marker. It is implemented as a driver because the JDBC plugin's connection pool offers no other
- * hook. It accepts only the URLs that {@link #wrap} returns, so it never handles the application's
+ * file, {@link PostgresSession#configure configures} the session and verifies the node's marker. It
+ * is implemented as a driver because the JDBC plugin's connection pool offers no other hook. It
+ * accepts only the URLs that {@link #wrap} returns, so it never handles the application's
  * connections.
  */
 public final class StateDriver implements Driver {
@@ -75,17 +75,33 @@ public final class StateDriver implements Driver {
     if (properties.remove(PASSWORD_FILE) instanceof String file) {
       properties.setProperty("password", readPassword(Path.of(file)));
     }
+    String durable = DurableCommits.withoutDelay(url);
     Connection connection;
     try {
       connection =
           UntracedConnection.wrap(
-              Untraced.call(() -> DriverManager.getConnection(url, properties)));
+              Untraced.call(() -> DriverManager.getConnection(durable, properties)));
     } catch (SQLException e) {
-      throw ConnectFailures.translate(url, e);
+      throw ConnectFailures.translate(durable, e);
     }
-    return Database.of(url).equals(Optional.of(Database.POSTGRESQL))
-        ? PostgresSession.withLimits(connection, DatabaseUrl.parameters(url).keySet())
-        : connection;
+    try {
+      return configure(connection, url);
+    } catch (SQLException | RuntimeException e) {
+      connection.close();
+      throw e;
+    }
+  }
+
+  private static Connection configure(Connection connection, String url) throws SQLException {
+    switch (Database.of(url).orElseThrow()) {
+      case POSTGRESQL -> {
+        return PostgresSession.configure(connection, DatabaseUrl.parameters(url));
+      }
+      case H2 -> DurableCommits.requireOnH2(connection, url);
+      case MARIADB, MYSQL -> DurableCommits.requireOnMariaDb(connection);
+      case SQLSERVER, ORACLE -> {}
+    }
+    return connection;
   }
 
   static ReloadingFile<String> passwordFile(Path file) {

@@ -23,8 +23,8 @@ public interface StateStore {
   List<Finding> validate(StateSettings settings);
 
   /**
-   * Returns the reason why the database does not meet a security parameter of its URL, or empty if
-   * it does or is unreachable. This method blocks.
+   * Returns the reason why the database does not meet a security parameter or the schema of its
+   * URL, or cannot commit durably. Returns empty if it is unreachable. This method blocks.
    */
   Optional<String> unmetRequirement(StateSettings settings);
 
@@ -85,8 +85,12 @@ public interface StateStore {
   /** Returns the storage of the announcements of meshes, without accessing the database. */
   AnnouncementStore announcements(StateSettings settings);
 
-  /** Returns the copies of a mesh's policies in the arbiter's tables, without accessing them. */
-  PolicyArchive policies(StateSettings settings, String mesh);
+  /**
+   * Returns the copies of a mesh's policies, without accessing the database.
+   *
+   * @param arbiter whether the node has an arbiter, whose tables then hold the copies
+   */
+  PolicyArchive policies(StateSettings settings, String mesh, boolean arbiter);
 
   /** Returns the reminder store, which opens no connection until it is first used. */
   ReminderStore reminders(StateSettings settings);

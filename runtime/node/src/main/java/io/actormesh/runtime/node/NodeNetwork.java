@@ -20,6 +20,7 @@ import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.config.StateSettings;
 import io.actormesh.runtime.controller.FormerPolicies;
 import io.actormesh.runtime.controller.MeshMember;
+import io.actormesh.runtime.controller.PolicyArchive;
 import io.actormesh.runtime.controller.PolicyController;
 import io.actormesh.runtime.host.Host;
 import io.actormesh.runtime.host.instance.HostStreams;
@@ -141,12 +142,13 @@ final class NodeNetwork {
             node.timers);
     node.files.setLinks(links::linkTo);
     events.setReceivers(links, outliers, authorization);
+    Optional<Supplier<PolicyArchive>> archive = PolicyLocations.archive(plan, arbiter);
     this.controller =
         PolicyController.start(
             node.actors,
             plan.policies(),
-            plan.settings().policies().directory(),
-            arbiter.map(store -> store.policies(database, mesh)),
+            PolicyLocations.directory(plan),
+            archive.map(Supplier::get),
             membership.registry()::snapshot,
             () -> policyValidators(membership),
             membership::missingMajority,
@@ -155,7 +157,7 @@ final class NodeNetwork {
         new FormerPolicies(
             plan.settings(),
             plan.contracts().keySet(),
-            arbiter.map(store -> () -> store.policies(database, mesh)),
+            archive,
             controller::state,
             node.timers,
             node.actors.dispatchers().lookup(DispatcherSelector.blocking()));

@@ -87,7 +87,7 @@ final class NodeParts {
    */
   NodeParts(NodePlan plan, StartedParts started) {
     this.plan = plan;
-    requireSecureDatabase(plan);
+    requireUsableDatabase(plan);
     List<String> warnings = new ArrayList<>(NodeDirectories.takeOver(plan.settings()));
     Stream.concat(
             PortMappingCheck.check(plan.settings()).stream(),
@@ -149,12 +149,13 @@ final class NodeParts {
             plan, host(), registry(), nodeClients, singletons, durable, health, state::isLeaving);
   }
 
-  /** Fails if the database is reachable, but does not meet a security parameter of its URL. */
-  private static void requireSecureDatabase(NodePlan plan) {
+  /** Fails if the database is reachable, but does not meet its URL or cannot commit durably. */
+  private static void requireUsableDatabase(NodePlan plan) {
     Optional<String> unmet =
         plan.state()
             .store()
             .or(() -> ArbiterFeature.store(plan))
+            .or(() -> PolicyLocations.storeWithoutArbiter(plan))
             .flatMap(store -> store.unmetRequirement(plan.settings().state()));
     if (unmet.isPresent()) {
       throw new StartRejectedException(

@@ -474,12 +474,30 @@ public record NodeSettings(
   /**
    * The settings for policies that are changed at runtime.
    *
-   * @param directory the directory in which the node stores the policies, or empty if it does not
-   *     store them
+   * @param directory the directory in which the node stores the policies and the member list, or
+   *     empty if it stores no member list
    * @param warnAfter how long a joining node waits for the policies before it logs a warning
    * @hidden
    */
-  public record PolicyStorage(Optional<Path> directory, Duration warnAfter) {}
+  public record PolicyStorage(Mode mode, Optional<Path> directory, Duration warnAfter) {
+
+    /**
+     * The kinds of value of {@code policies.directory}.
+     *
+     * @hidden
+     */
+    public enum Mode {
+      /** The node chooses the directory. */
+      AUTO,
+      /** A path, or an empty value for no directory. */
+      EXPLICIT,
+      /**
+       * The node stores the policies neither in a directory nor, without an arbiter, in its
+       * database.
+       */
+      NONE
+    }
+  }
 
   /**
    * The settings for draining a node before it leaves the cluster.

@@ -3,6 +3,7 @@ package io.actormesh.runtime.config;
 import com.typesafe.config.Config;
 import io.actormesh.membership.cluster.ClusterProfile;
 import io.actormesh.membership.formation.HostPort;
+import io.actormesh.runtime.config.NodeSettings.PolicyStorage.Mode;
 import io.actormesh.runtime.memory.DefaultLimits;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -112,25 +113,30 @@ final class NodeSettingsReader {
       NodeSettings.Cluster cluster,
       NodeSettings.Node node,
       NodeSettings.Profile profile) {
+    Optional<String> configured = policies.optionalString("directory", TextRule.PATH);
+    Mode mode =
+        switch (configured.orElse("")) {
+          case "auto" -> Mode.AUTO;
+          case "none" -> Mode.NONE;
+          default -> Mode.EXPLICIT;
+        };
     return new NodeSettings.PolicyStorage(
-        directory(policies, cluster, node, profile),
+        mode,
+        switch (mode) {
+          case AUTO -> defaultDirectory(cluster, node, profile);
+          case EXPLICIT -> configured.map(Path::of);
+          case NONE -> Optional.empty();
+        },
         policies.duration("tell-after", Duration.ofSeconds(1), Duration.ofHours(1)));
   }
 
   /**
-   * Returns the directory in which policies are stored. The value {@code auto} selects a directory
-   * only in the {@code prod} profile, and only if the node has a name or a fixed port. The
-   * directory is named after the node, so a node with neither could not find it after a restart.
+   * Returns the default directory of the policies and the member list. There is one only in the
+   * {@code prod} profile, and only if the node has a name or a fixed port. The directory is named
+   * after the node, so a node with neither could not find it after a restart.
    */
-  private static Optional<Path> directory(
-      StrictConfig policies,
-      NodeSettings.Cluster cluster,
-      NodeSettings.Node node,
-      NodeSettings.Profile profile) {
-    Optional<Path> configured = policies.optionalString("directory", TextRule.PATH).map(Path::of);
-    if (!configured.equals(Optional.of(Path.of("auto")))) {
-      return configured;
-    }
+  private static Optional<Path> defaultDirectory(
+      NodeSettings.Cluster cluster, NodeSettings.Node node, NodeSettings.Profile profile) {
     boolean hasStableName = node.name().isPresent() || cluster.port() != 0;
     return profile == NodeSettings.Profile.PROD && hasStableName
         ? Optional.of(

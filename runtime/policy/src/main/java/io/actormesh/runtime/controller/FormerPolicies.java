@@ -56,7 +56,7 @@ public final class FormerPolicies {
    * Creates the check without running it.
    *
    * @param services the services that this node hosts or exposes
-   * @param archive opens the arbiter's archive, if the node has an arbiter
+   * @param archive opens the archive, if the node has a database
    */
   public FormerPolicies(
       NodeSettings settings,
@@ -101,7 +101,7 @@ public final class FormerPolicies {
         runLater(completed + 1);
       }
     } catch (RuntimeException e) {
-      // The arbiter reports the outage.
+      // PolicyMirror reports the outage.
       LOG.debug("Failed to look for the policies of a former mesh name", e);
       runLater(completed);
     }

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.controller;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,11 +21,22 @@ public interface PolicyArchive extends AutoCloseable {
   /** Returns the JSON of a policy. */
   Optional<String> read(String name);
 
+  /**
+   * Returns the JSON of the policies that the mesh stored before it switched its arbiter on or off.
+   */
+  List<String> inherited();
+
   /** Stores a policy, unless the same or a later revision is stored. */
   void write(String name, long order, String json);
 
   /** Returns the other meshes that have policies in the database. */
   List<OtherMesh> otherMeshes();
+
+  /** Returns the time between two comparisons while no policy changes. */
+  Duration interval();
+
+  /** Releases the resources that only an exchange needs. */
+  void onExchangeEnded();
 
   @Override
   void close();

@@ -78,6 +78,15 @@ public final class PolicyController implements MeshPolicies {
       PolicyKeepers keepers,
       ActorRef<PolicyWriter.Command> writer) {
     this.catchUp = new PolicyCatchUp(system);
+    this.mirror =
+        archive.map(
+            copies ->
+                new PolicyMirror(
+                    copies,
+                    () -> state.policies(),
+                    this::restore,
+                    Timers.of(system),
+                    system.dispatchers().lookup(DISPATCHER)));
     String self = hostPort(Cluster.get(system).selfMember().address());
     PolicyKeeper.Dependencies dependencies =
         new PolicyKeeper.Dependencies(
@@ -90,7 +99,7 @@ public final class PolicyController implements MeshPolicies {
             mesh,
             missingMajority,
             FILE_RETRY_INTERVAL,
-            changed -> state = changed);
+            this::onChanged);
     this.keeper =
         system.systemActorOf(
             Behaviors.supervise(PolicyKeeper.create(dependencies))
@@ -98,17 +107,16 @@ public final class PolicyController implements MeshPolicies {
             NAME,
             DISPATCHER);
     this.mesh = mesh;
-    this.mirror =
-        archive.map(
-            copies ->
-                new PolicyMirror(
-                    copies,
-                    () -> state.policies(),
-                    policy -> keeper.tell(new PolicyMessage.Revision(policy)),
-                    Timers.of(system),
-                    system.dispatchers().lookup(DISPATCHER)));
     archive.ifPresent(copies -> system.getWhenTerminated().thenRun(copies::close));
-    mirror.ifPresent(PolicyMirror::start);
+  }
+
+  private void restore(StoredPolicy policy) {
+    keeper.tell(new PolicyMessage.Revision(policy));
+  }
+
+  private void onChanged(PolicyState changed) {
+    state = changed;
+    mirror.ifPresent(PolicyMirror::onLocalChange);
   }
 
   /**
@@ -116,7 +124,7 @@ public final class PolicyController implements MeshPolicies {
    *
    * @param directory the directory for this node's copies of the policies, which survive a restart
    *     of the whole mesh; if empty, no copies are stored
-   * @param archive the copies in the arbiter's database, which the controller closes
+   * @param archive the copies in the database, which the controller closes
    * @param mesh supplies the current registry snapshot
    * @param nodes supplies the nodes that validate a change, including this node
    * @param missingMajority supplies the reason why this node has no majority, if it has none

@@ -5,11 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.actormesh.runtime.time.Timers;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -25,7 +27,6 @@ final class PolicyMirror {
 
   private static final Logger LOG = LoggerFactory.getLogger(PolicyMirror.class);
 
-  private static final Duration INTERVAL = Duration.ofSeconds(10);
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
   private final PolicyArchive archive;
@@ -35,6 +36,14 @@ final class PolicyMirror {
   private final Executor blocking;
   private volatile Optional<String> problem = Optional.empty();
   private volatile boolean hasRead;
+  private volatile boolean started;
+
+  /** The sort keys that the archive had after the last exchange. */
+  private volatile Map<String, Long> archived = Map.of();
+
+  /** The number of exchanges, by which a timer finds that a later exchange has replaced it. */
+  private final AtomicLong exchanges = new AtomicLong();
+
   private CompletableFuture<Optional<String>> last =
       CompletableFuture.completedFuture(Optional.empty());
   private boolean lastHasStarted = true;
@@ -57,13 +66,18 @@ final class PolicyMirror {
     this.blocking = blocking;
   }
 
-  /** Synchronizes now, and then periodically until the timers stop. */
-  void start() {
-    var unused =
-        synchronize()
-            .thenAccept(
-                failure ->
-                    timers.schedule(failure.isPresent() ? RETRY_INTERVAL : INTERVAL, this::start));
+  /**
+   * Stores the policies immediately if one is newer than its copy, whichever node has changed it.
+   */
+  void onLocalChange() {
+    Map<String, Long> stored = archived;
+    if (started && local.get().values().stream().anyMatch(policy -> isNewer(policy, stored))) {
+      var unused = synchronize();
+    }
+  }
+
+  private static boolean isNewer(StoredPolicy policy, Map<String, Long> stored) {
+    return policy.order() > stored.getOrDefault(policy.name(), Long.MIN_VALUE);
   }
 
   /** Runs an exchange that starts after this call, and returns its problem. Callers share one. */
@@ -76,9 +90,12 @@ final class PolicyMirror {
   }
 
   /**
-   * Waits until the archive has been read, or has failed while the policies have another source.
+   * Starts the periodic exchanges, and waits until the archive has been read, or has failed while
+   * the policies have another source. A node that has yet to find its mesh must not call this,
+   * because its database may be the wrong one.
    */
   CompletionStage<Void> whenRead(BooleanSupplier hasOtherSource) {
+    started = true;
     CompletableFuture<Void> read = new CompletableFuture<>();
     awaitRead(hasOtherSource, read);
     return read;
@@ -117,37 +134,57 @@ final class PolicyMirror {
       }
       problem = Optional.of(message);
     }
+    archive.onExchangeEnded();
+    scheduleNext();
     return problem;
   }
 
+  private void scheduleNext() {
+    long current = exchanges.incrementAndGet();
+    timers.schedule(
+        problem.isPresent() ? RETRY_INTERVAL : archive.interval(),
+        () -> {
+          if (exchanges.get() == current) {
+            var unused = synchronize();
+          }
+        });
+  }
+
+  /** Reads before it writes, so that a database that rejects writes still supplies its policies. */
   private void exchange() {
     Map<String, StoredPolicy> own = local.get();
-    Map<String, Long> stored = archive.orders();
-    for (StoredPolicy policy : own.values()) {
-      if (policy.order() > stored.getOrDefault(policy.name(), Long.MIN_VALUE)) {
-        archive.write(policy.name(), policy.order(), new String(PolicyJson.write(policy), UTF_8));
-      }
-    }
+    Map<String, Long> stored = new HashMap<>(archive.orders());
     stored.forEach(
         (name, order) -> {
           StoredPolicy known = own.get(name);
           if (known == null || known.order() < order) {
-            archive.read(name).map(json -> parse(name, json)).ifPresent(restore);
+            archive.read(name).map(json -> parse("the policy " + name, json)).ifPresent(restore);
           }
         });
-    hasRead = true;
+    if (!hasRead) {
+      archive.inherited().forEach(json -> restore.accept(parse("a former policy", json)));
+      hasRead = true;
+    }
+    for (StoredPolicy policy : own.values()) {
+      if (isNewer(policy, stored)) {
+        archive.write(policy.name(), policy.order(), new String(PolicyJson.write(policy), UTF_8));
+        stored.put(policy.name(), policy.order());
+      }
+    }
+    archived = stored;
   }
 
-  private static StoredPolicy parse(String name, String json) {
+  private static StoredPolicy parse(String subject, String json) {
     try {
       return PolicyJson.read(json.getBytes(UTF_8));
     } catch (IOException e) {
       throw new IllegalStateException(
-          "Failed to read the policy "
-              + name
+          "Failed to read "
+              + subject
               + ": "
               + e.getMessage()
-              + ". Repair or delete its row in the table actormesh_policy",
+              + ". Repair or delete its row in the table actormesh_policy, or its row with the service"
+              + " $policy in actormesh_reminder",
           e);
     }
   }

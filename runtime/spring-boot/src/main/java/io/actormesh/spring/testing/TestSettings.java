@@ -40,7 +40,7 @@ record TestSettings(boolean keepPorts, ClassLoader loader) {
         admin.bind-host = ""
         discovery { method = self, seeds = [], forms-new = on }
         consul.publish = off
-        policies.directory = ""
+        policies.directory = none
         state.replay-check = always
         drain.quiet-period = 100 ms
       }

@@ -123,7 +123,9 @@ public final class JvmMesh implements AutoCloseable {
   synchronized JvmNode launch(JvmNodeBuilder builder) {
     Map<String, String> environment = new TreeMap<>(commonEnvironment);
     environment.put("MESH_PORT", Integer.toString(clusterPort()));
-    JvmNode node = builder.fork(environment, logs.resolve(launched + "-" + builder.name()));
+    JvmNode node =
+        builder.fork(
+            environment, logs.resolve("state"), logs.resolve(launched + "-" + builder.name()));
     launched++;
     nodes.add(node);
     network.onLaunched(node);

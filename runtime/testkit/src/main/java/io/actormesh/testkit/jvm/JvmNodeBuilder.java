@@ -104,8 +104,8 @@ public final class JvmNodeBuilder {
     return name;
   }
 
-  JvmNode fork(Map<String, String> common, Path log) {
-    ProcessBuilder process = new ProcessBuilder(command());
+  JvmNode fork(Map<String, String> common, Path state, Path log) {
+    ProcessBuilder process = new ProcessBuilder(command(state));
     // The forked JVM must not inherit the mesh settings of the test JVM.
     process.environment().keySet().removeIf(variable -> variable.startsWith("MESH_"));
     process.environment().putAll(common);
@@ -120,11 +120,13 @@ public final class JvmNodeBuilder {
     }
   }
 
-  private List<String> command() {
+  private List<String> command(Path state) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(
         ClassArchive.options(DEFAULT_JVM_OPTIONS, System.getProperty("java.class.path")));
+    // Other test meshes have the same names, and must not inherit policies or entities.
+    command.add("-Dactormesh.state.directory=" + state);
     command.addAll(jvm);
     command.add(ChildMain.class.getName());
     command.add(main.getName());

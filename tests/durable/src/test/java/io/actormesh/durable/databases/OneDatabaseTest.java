@@ -289,7 +289,7 @@ class OneDatabaseTest {
 
   @Tag("full")
   @Test
-  void duringAnOutageOnlyTheFirstHostStartsAndAWrongSecondOneFailsAfterward() throws Exception {
+  void hostsWaitForTheEndOfAnOutageAndAWrongSecondOneFailsAfterward() throws Exception {
     PostgresDatabase production = own(PostgresDatabase.create());
     PostgresDatabase other = own(PostgresDatabase.create());
     String user = production.name() + "_late";
@@ -300,7 +300,8 @@ class OneDatabaseTest {
     Node wrong = start("wrong", other.url(), settings + "r", "127.0.0.1:" + port, diaryHost());
     wrong.awaitAdmin("/health/ready", 503, "Failed to access the state database");
     assertThat(wrong.started()).isNotDone();
-    assertThat(right.running()).isNotNull();
+    // The database may hold the only copy of the access rules.
+    assertThat(right.started()).isNotDone();
 
     production.execute("create user " + user + " superuser");
     right.awaitAdmin("/health/ready", 200, "ready");

@@ -143,7 +143,8 @@ class OneMeshPerServiceTest {
   void meshThatHasFormedWithoutItsDatabaseStopsWhenItFindsTheOtherMesh() throws Exception {
     MeshNode production = get(start(diaries("diary"), ""));
     String user = database.name() + "_late";
-    MeshNode laptop = get(start(diaries("diary"), "state.user = " + user));
+    MeshNode laptop =
+        get(start(diaries("diary"), "policies.directory = none, state.user = " + user));
 
     database.execute("create user " + user + " superuser");
 

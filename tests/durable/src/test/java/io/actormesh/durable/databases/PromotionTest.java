@@ -259,7 +259,7 @@ class PromotionTest {
 
   @Tag("full")
   @Test
-  void asynchronousCommitsThatTheCrashOfOneBackendLosesAreDetected() throws Exception {
+  void crashOfOneBackendLosesNoCommitAlthoughTheDefaultIsAsynchronous() throws Exception {
     try (PostgresServer server = startPrimary()) {
       server.execute("ALTER ROLE app SET synchronous_commit = off");
       try (MeshCluster mesh = start(server.url())) {
@@ -269,14 +269,13 @@ class PromotionTest {
         // A stopped log writer flushes nothing, however long the test takes.
         server.runScript(
             "kill -STOP $(psql -Atc \"SELECT pid FROM pg_stat_activity WHERE backend_type = 'walwriter'\" postgres)");
-        bookOnAll(mesh, "lost");
+        bookOnAll(mesh, "unflushed");
 
         server.runScript(
             "kill -KILL $(psql -Atc \"SELECT pid FROM pg_stat_activity WHERE backend_type = 'walwriter'\" postgres)");
 
-        awaitHealth(mesh, "may have lost commits");
-        bookOnAll(mesh, "lost");
-        awaitStored(server, "accounts|", "lost");
+        awaitStored(server, "accounts|", "unflushed");
+        bookOnAll(mesh, "later");
         assertConsistent(mesh, server);
       }
     }

@@ -30,8 +30,9 @@ public record PgBouncer(RunningProgram process, String url, Path settings)
     return start(database, folder, poolSize, "shop");
   }
 
-  /** Starts PgBouncer, which connects to the server as the given user. */
-  public static PgBouncer start(PostgresDatabase database, Path folder, int poolSize, String user)
+  /** Starts PgBouncer, which connects to the server as the given user, with further settings. */
+  public static PgBouncer start(
+      PostgresDatabase database, Path folder, int poolSize, String user, String... options)
       throws IOException {
     Optional<Path> program = InstalledServers.findExecutable("pgbouncer", "pgbouncer/usr/sbin");
     Prerequisites.require(program.isPresent(), "PgBouncer");
@@ -50,6 +51,7 @@ public record PgBouncer(RunningProgram process, String url, Path settings)
                 "pool_mode = transaction",
                 "default_pool_size = " + poolSize,
                 DatabasesPage.find("```ini\n([^`]+)```")));
+    lines.addAll(List.of(options));
     if (System.getProperty("user.name").equals("root")) {
       // PgBouncer refuses to run as root.
       lines.add("user = nobody");

@@ -1,0 +1,155 @@
+package io.actormesh.state;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.actormesh.runtime.config.StateSettings;
+import io.actormesh.runtime.controller.OtherMesh;
+import io.actormesh.runtime.controller.PolicyArchive;
+import io.actormesh.runtime.state.HistoryGate;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * The {@link PolicyArchive} of a mesh without an arbiter, on any database. Each policy is a row of
+ * the reminder table under a reserved service name, so it needs no table of its own. The archive is
+ * connected only during an exchange.
+ */
+final class PolicyRows implements PolicyArchive {
+
+  /** The condition that selects the policies of all meshes. */
+  static final String ALL = " WHERE service = '$policy'";
+
+  private static final String OF_MESH = ALL + " AND name = ?";
+  private static final String OF_POLICY = OF_MESH + " AND actor_key = ?";
+  private static final String TYPE = "1/policy";
+
+  /** Each exchange opens a connection, and a periodic one only repairs a restored database. */
+  private static final Duration INTERVAL = Duration.ofMinutes(5);
+
+  private final DedicatedConnection database;
+  private final Tables tables;
+  private final String mesh;
+
+  PolicyRows(String url, StateSettings settings, HistoryGate gate, String mesh) {
+    this.database =
+        new DedicatedConnection(
+            "state database", url, settings, gate, Map.of(), (connection, history) -> {});
+    this.tables = new Tables(url, settings);
+    this.mesh = mesh;
+  }
+
+  @Override
+  public Map<String, Long> orders() {
+    String sql = "SELECT actor_key, due, message_type FROM " + ReminderTable.NAME + OF_MESH;
+    return database.run(
+        connection ->
+            Tables.exists(connection, ReminderTable.NAME)
+                ? Jdbc.query(connection, sql, PolicyRows::readOrder, mesh).stream()
+                    .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue))
+                : Map.of());
+  }
+
+  private static Map.Entry<String, Long> readOrder(ResultSet row) throws SQLException {
+    if (!row.getString(3).equals(TYPE)) {
+      throw new SQLException(
+          ("The policy " + row.getString(1) + " has the format " + row.getString(3))
+              + (" (expected: " + TYPE + "). Upgrade this node"));
+    }
+    return Map.entry(row.getString(1), row.getLong(2));
+  }
+
+  @Override
+  public Optional<String> read(String name) {
+    return read(mesh, name);
+  }
+
+  /** Returns the JSON of a policy of any mesh. */
+  Optional<String> read(String owner, String name) {
+    String sql = "SELECT message FROM " + ReminderTable.NAME + OF_POLICY;
+    return database.run(connection -> Jdbc.first(connection, sql, PolicyRows::json, owner, name));
+  }
+
+  /** Returns the JSON of all policies of a mesh. The table must exist. */
+  static List<String> readAll(Connection connection, String mesh) throws SQLException {
+    String sql = "SELECT message FROM " + ReminderTable.NAME + OF_MESH + " AND message_type = ?";
+    return Jdbc.query(connection, sql, PolicyRows::json, mesh, TYPE);
+  }
+
+  private static String json(ResultSet row) throws SQLException {
+    return new String(row.getBytes(1), UTF_8);
+  }
+
+  @Override
+  public List<String> inherited() {
+    return database.run(
+        connection ->
+            database.database() == Database.POSTGRESQL
+                ? PolicyCopies.readAll(connection, mesh)
+                : List.of());
+  }
+
+  @Override
+  public void write(String name, long order, String json) {
+    byte[] content = json.getBytes(UTF_8);
+    var unused =
+        database.run(
+            connection -> {
+              // A mesh without persistent services has not needed the tables before.
+              if (!Tables.exists(connection, ReminderTable.NAME)) {
+                tables.ensure(connection);
+              }
+              insertIfAbsent(connection, name, order, content);
+              String update =
+                  ("UPDATE " + ReminderTable.NAME + " SET due = ?, message = ?")
+                      + (OF_POLICY + " AND due < ?");
+              return Jdbc.update(connection, update, order, content, mesh, name, order);
+            });
+  }
+
+  private void insertIfAbsent(Connection connection, String name, long order, byte[] content)
+      throws SQLException {
+    if (Jdbc.exists(connection, "SELECT 1 FROM " + ReminderTable.NAME + OF_POLICY, mesh, name)) {
+      return;
+    }
+    String insert =
+        ("INSERT INTO " + ReminderTable.NAME)
+            + " (service, name, actor_key, due, message_type, message, every, next_try, failures)"
+            + (" VALUES ('$policy', ?, ?, ?, ?, ?, 0, " + Long.MAX_VALUE + ", 0)")
+            + (database.database() == Database.POSTGRESQL ? " ON CONFLICT DO NOTHING" : "");
+    try {
+      Jdbc.update(connection, insert, mesh, name, order, TYPE, content);
+    } catch (SQLException e) {
+      // Every node stores a change, so another one may have inserted the row.
+      if (!SqlErrors.violatesConstraint(e)) {
+        throw e;
+      }
+    }
+  }
+
+  @Override
+  public List<OtherMesh> otherMeshes() {
+    return database.run(
+        connection -> OtherPolicyRows.find(connection, database.database(), this, mesh));
+  }
+
+  @Override
+  public Duration interval() {
+    return INTERVAL;
+  }
+
+  @Override
+  public void onExchangeEnded() {
+    database.disconnect();
+  }
+
+  @Override
+  public void close() {
+    database.close();
+  }
+}
