@@ -6,11 +6,11 @@ import static java.util.Objects.requireNonNull;
 import com.typesafe.config.Config;
 import io.actormesh.runtime.codec.Drift;
 import io.actormesh.runtime.state.EntityFunctions;
+import io.actormesh.runtime.state.StoredSnapshots.Candidate;
 import io.actormesh.state.JournalRow.Value;
 import io.actormesh.state.SnapshotTable.Row;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.persistence.SelectedSnapshot;
@@ -19,14 +19,26 @@ import org.apache.pekko.serialization.Serialization;
 import scala.Option;
 
 /**
- * The snapshots of entities that are pure functions. Their metadata states the version of the fold.
- * They are only a cache, because such an entity deletes only the events before a deletion marker.
- * Thread-safe; the methods with a connection block.
+ * The snapshots of entities that are pure functions. Their metadata states the version of the fold,
+ * and the code that has computed or verified them. They are only a cache, because such an entity
+ * deletes only the events before a deletion marker. Thread-safe; the methods with a connection
+ * block.
  */
 final class FoldSnapshots {
 
   /** The start of the metadata in format 1, which the version of the fold follows. */
   private static final String MARK = "fold/1/";
+
+  /** The start of format 2, which the version of the fold, a slash and the code follow. */
+  private static final String MARK_WITH_CODE = "fold/2/";
+
+  /**
+   * The start of the metadata that a verification adds to the snapshot of an {@code
+   * EventSourcedBehavior}. It is a string instead of bytes, so the behavior keeps its snapshot.
+   */
+  private static final String VERIFIED = "verified/1/";
+
+  private static final int STRING_SERIALIZER = 20;
 
   private static final int MAX_CANDIDATES = 16;
 
@@ -40,7 +52,12 @@ final class FoldSnapshots {
       "DELETE FROM {snapshot} WHERE {persistenceId} = ? AND {sequenceNumber} < ? AND {metaSerId} = "
           + JournalRow.BYTE_ARRAY_SERIALIZER;
 
+  private static final String SET_METADATA =
+      "UPDATE {snapshot} SET {metaSerId} = ?, {metaSerManifest} = '', {metaPayload} = ?"
+          + " WHERE {persistenceId} = ? AND {sequenceNumber} = ? AND {created} = ?";
+
   private final SnapshotTable table;
+  private final LazySql setMetadata;
   private final SqlTemplate journal;
   private final LazySql selectEvent;
   private final LazySql deleteEarlier;
@@ -59,19 +76,64 @@ final class FoldSnapshots {
     this.selectEvent = new LazySql(journal, SELECT_EVENT);
     this.deleteEarlier =
         new LazySql(new SqlTemplate(snapshotTables, List.of("snapshot")), DELETE_EARLIER);
+    this.setMetadata =
+        new LazySql(new SqlTemplate(snapshotTables, List.of("snapshot")), SET_METADATA);
     this.serialization = serialization;
   }
 
-  static SnapshotMetadata mark(SnapshotMetadata metadata, EntityFunctions<?> functions) {
+  /** Adds the mark of a fold. The code is empty if the state continues an unverified snapshot. */
+  static SnapshotMetadata mark(
+      SnapshotMetadata metadata, EntityFunctions<?> functions, String code) {
     return new SnapshotMetadata(
         metadata.persistenceId(),
         metadata.sequenceNr(),
         metadata.timestamp(),
-        Option.apply(markOf(functions)));
+        Option.apply(markOf(functions, code).getBytes(US_ASCII)));
   }
 
-  private static byte[] markOf(EntityFunctions<?> functions) {
-    return (MARK + functions.foldVersion()).getBytes(US_ASCII);
+  private static String markOf(EntityFunctions<?> functions, String code) {
+    return code.isEmpty()
+        ? MARK + functions.foldVersion()
+        : MARK_WITH_CODE + functions.foldVersion() + "/" + code;
+  }
+
+  /** Returns the code that has computed or verified a snapshot, or an empty string. */
+  static String codeOf(SnapshotMetadata snapshot) {
+    Object metadata = snapshot.metadata().isEmpty() ? "" : snapshot.metadata().get();
+    return codeOf(
+        metadata instanceof byte[] bytes ? new String(bytes, US_ASCII) : metadata.toString());
+  }
+
+  private static String codeOf(String mark) {
+    return mark.startsWith(MARK_WITH_CODE) || mark.startsWith(VERIFIED)
+        ? mark.substring(mark.lastIndexOf('/') + 1)
+        : "";
+  }
+
+  /** Adds the code to the metadata of a snapshot, unless that belongs to somebody else. */
+  int markVerified(Connection connection, Candidate snapshot, String code) throws SQLException {
+    String id = snapshot.functions().idPrefix() + snapshot.key();
+    Row row = table.latest(connection, id, snapshot.sequenceNumber(), Long.MAX_VALUE).orElse(null);
+    if (row == null) {
+      return 0;
+    }
+    boolean own = isMarked(row);
+    if (!own && row.metadata() != null && snapshot.code().isEmpty()) {
+      return 0;
+    }
+    return Jdbc.update(
+        connection,
+        setMetadata.on(connection),
+        own ? JournalRow.BYTE_ARRAY_SERIALIZER : STRING_SERIALIZER,
+        (own ? markOf(snapshot.functions(), code) : VERIFIED + code).getBytes(US_ASCII),
+        id,
+        snapshot.sequenceNumber(),
+        snapshot.created());
+  }
+
+  private static boolean hasFoldOf(Value metadata, EntityFunctions<?> functions) {
+    String mark = new String(metadata.bytes(), US_ASCII);
+    return mark.equals(markOf(functions, codeOf(mark)));
   }
 
   static boolean isMarked(Row row) {
@@ -110,7 +172,7 @@ final class FoldSnapshots {
     // The first version continues the event handler of an EventSourcedBehavior.
     boolean sameFold =
         isMarked(row)
-            ? Arrays.equals(requireNonNull(row.metadata()).bytes(), markOf(functions))
+            ? hasFoldOf(requireNonNull(row.metadata()), functions)
             : functions.foldVersion() == 1;
     try {
       return sameFold

@@ -1,5 +1,7 @@
 package io.actormesh.state;
 
+import static java.util.concurrent.CompletableFuture.completedStage;
+
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.host.actor.SupervisorNames;
@@ -8,14 +10,23 @@ import io.actormesh.runtime.state.EntityFunctions;
 import io.actormesh.runtime.state.ProbedFunctions;
 import io.actormesh.runtime.state.ReplayCheck;
 import io.actormesh.runtime.state.StoredSnapshots;
+import io.actormesh.runtime.state.StoredSnapshots.Candidate;
+import io.actormesh.runtime.state.StoredSnapshots.Clearance;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.Map;
+import java.util.Optional;
+import java.util.WeakHashMap;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.pekko.actor.AbstractExtensionId;
 import org.apache.pekko.actor.ActorPath;
+import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.Extension;
+import org.apache.pekko.persistence.SelectedSnapshot;
+import org.apache.pekko.persistence.SnapshotMetadata;
 import org.apache.pekko.persistence.jdbc.snapshot.dao.DefaultSnapshotDao;
 import org.jspecify.annotations.Nullable;
 
@@ -41,17 +52,23 @@ final class FoldVersions implements Extension {
   private final boolean versionsSnapshots;
   private final ReplayCheck replayCheck;
   private final InstantSource clock;
-  private volatile StoredSnapshots.Listener listener = (service, key, sequenceNumber) -> {};
+  private final boolean hasOwnJournal;
+
+  /** The clearance of each actor that has recovered from a snapshot. */
+  private final Map<ActorRef, Clearance> clearances =
+      Collections.synchronizedMap(new WeakHashMap<>());
+
+  private volatile StoredSnapshots.@Nullable Listener listener;
 
   private FoldVersions(Config config, InstantSource clock) {
     this.clock = clock;
     replayCheck = ReplayCheck.of(config);
     Config journal = plugin(config, "journal");
     Config snapshots = plugin(config, "snapshot-store");
+    hasOwnJournal =
+        hasClass(journal, PostgresJournal.class) || hasClass(journal, PortableJournal.class);
     // An event adapter is selected by the class of the event, and must see it before its encoding.
-    preparesEvents =
-        (hasClass(journal, PostgresJournal.class) || hasClass(journal, PortableJournal.class))
-            && !BatchingJournal.hasEventAdapters(journal);
+    preparesEvents = hasOwnJournal && !BatchingJournal.hasEventAdapters(journal);
     versionsSnapshots =
         hasClass(snapshots, SnapshotPlugin.class)
             && snapshots.getString("dao").equals(DefaultSnapshotDao.class.getName());
@@ -94,13 +111,55 @@ final class FoldVersions implements Extension {
   }
 
   void listen(StoredSnapshots.Listener newListener) {
-    listener = newListener;
+    // A verification reads the events with the queries of that journal.
+    listener = hasOwnJournal ? newListener : null;
   }
 
-  /** Reports the snapshot that an entity has saved or recovers from, or 0 if there is none. */
+  /** Returns the snapshot from which an entity recovers, which is empty if it is wrong. */
+  CompletionStage<Optional<SelectedSnapshot>> verify(
+      ActorRef actor, EntityFunctions<?> functions, String id, Optional<SelectedSnapshot> found) {
+    StoredSnapshots.Listener verifier = listener;
+    if (found.isEmpty()) {
+      clearances.remove(actor);
+      onSnapshot(actor.path(), functions, id, 0);
+      return completedStage(found);
+    }
+    SnapshotMetadata snapshot = found.get().metadata();
+    Candidate candidate =
+        new Candidate(
+            functions,
+            id.substring(functions.idPrefix().length()),
+            snapshot.sequenceNr(),
+            snapshot.timestamp(),
+            FoldSnapshots.codeOf(snapshot));
+    CompletionStage<Optional<Clearance>> cleared =
+        verifier == null
+            ? completedStage(Optional.of(() -> ""))
+            : verifier.onRecovery(SupervisorNames.serviceOf(actor.path()), candidate);
+    return cleared.thenApply(
+        clearance -> {
+          clearances.compute(actor, (same, earlier) -> clearance.orElse(null));
+          return clearance.flatMap(granted -> found);
+        });
+  }
+
+  /** Returns the code to name in an entity's snapshot, or an empty string if it is unverified. */
+  CompletionStage<String> codeOf(ActorRef actor, EntityFunctions<?> functions) {
+    StoredSnapshots.Listener verifier = listener;
+    Clearance clearance = clearances.get(actor);
+    if (clearance != null || verifier == null) {
+      return completedStage(clearance == null ? "" : clearance.code());
+    }
+    return verifier.code(SupervisorNames.serviceOf(actor.path()), functions);
+  }
+
+  /** Reports the snapshot that an entity has saved, or 0 if it recovers without one. */
   void onSnapshot(ActorPath actor, EntityFunctions<?> functions, String id, long sequenceNumber) {
-    String key = id.substring(functions.idPrefix().length());
-    listener.onSnapshot(SupervisorNames.serviceOf(actor), key, sequenceNumber);
+    StoredSnapshots.Listener verifier = listener;
+    if (verifier != null) {
+      String key = id.substring(functions.idPrefix().length());
+      verifier.onSnapshot(SupervisorNames.serviceOf(actor), key, sequenceNumber);
+    }
   }
 
   /** Returns the functions of the actor with a persistence ID, or null if it has none. */

@@ -25,7 +25,7 @@ public final class FunctionBehaviors implements EntityFunctions.Behaviors {
           GroupCommit link =
               hosted && folds.preparesEvents() ? GroupCommit.connect().orElse(null) : null;
           return Reloader.of(
-              () -> new FunctionEntity<>(context, functions, key, preparer, link), link != null);
+              new FunctionEntity<>(context, functions, key, preparer, link), link != null);
         });
   }
 }

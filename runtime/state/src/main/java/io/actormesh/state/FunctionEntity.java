@@ -55,6 +55,9 @@ final class FunctionEntity<S> extends EventSourcedBehavior<Object, Object, S> {
   /** The empty state, until the recovery has started from it or from a snapshot. */
   private @Nullable S empty;
 
+  /** The outdated behavior that this one replaces, until the recovery has ended. */
+  private @Nullable FunctionEntity<S> predecessor;
+
   /** The state after all staged commands, or null during the recovery. */
   private @Nullable CheckedState<S> current;
 
@@ -93,6 +96,13 @@ final class FunctionEntity<S> extends EventSourcedBehavior<Object, Object, S> {
         folds.versionsSnapshots()
             ? new SnapshotRule(functions, key, preparer, SnapshotObstacles.of(system))
             : null;
+  }
+
+  /** Returns a behavior that recovers the state again. */
+  FunctionEntity<S> successor() {
+    FunctionEntity<S> next = new FunctionEntity<>(context, functions, key, preparer, link);
+    next.predecessor = this;
+    return next;
   }
 
   /** Returns the commands that this behavior must not decide, or null while its state is valid. */
@@ -175,9 +185,21 @@ final class FunctionEntity<S> extends EventSourcedBehavior<Object, Object, S> {
             state -> {
               startRecovery(state);
               sequenceNumber = lastSequenceNumber(context);
-              current = new CheckedState<>(functions, state, CheckedState.VALUES_PER_COMMAND);
+              current = checked(state);
+              predecessor = null;
             })
         .build();
+  }
+
+  private CheckedState<S> checked(S recovered) {
+    if (predecessor != null) {
+      CheckedState<S> outdated = requireNonNull(predecessor.current);
+      outdated.onRecovered(recovered, predecessor.sequenceNumber == sequenceNumber);
+      return outdated;
+    }
+    SnapshotObstacles findings = SnapshotObstacles.of(context.getSystem().classicSystem());
+    return new CheckedState<>(
+        functions, recovered, checksReplay, findings.receiverFor(functions.service(), key));
   }
 
   @Override
@@ -238,7 +260,7 @@ final class FunctionEntity<S> extends EventSourcedBehavior<Object, Object, S> {
       sequenceNumber += written.size();
       deleted = written.isEmpty() ? deleted : step.ending() instanceof Ending.Deletion;
       group.add(written, inCurrentScope(() -> responder.complete(reply)));
-      return new GroupCommit.Staged(!events.isEmpty(), reply);
+      return new GroupCommit.Staged(!written.isEmpty(), reply);
     } catch (Throwable failure) {
       if (failure instanceof VirtualMachineError fatal && !(fatal instanceof StackOverflowError)) {
         throw fatal;
@@ -285,7 +307,7 @@ final class FunctionEntity<S> extends EventSourcedBehavior<Object, Object, S> {
     for (Prepared event : events) {
       replayed.add(event.stored());
     }
-    if (events.isEmpty() || !state.wasCheckedCompletely()) {
+    if (events.isEmpty()) {
       return;
     }
     try {

@@ -2,12 +2,14 @@ package io.actormesh.state;
 
 import com.typesafe.config.Config;
 import io.actormesh.runtime.state.EntityFunctions;
+import io.actormesh.runtime.state.StateComparison.Scope;
 import io.actormesh.runtime.state.StoredSnapshots;
 import io.actormesh.runtime.telemetry.NodeWarning;
 import io.actormesh.state.SnapshotTable.Row;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.serialization.Serialization;
 import org.apache.pekko.serialization.SerializationExtension;
@@ -49,6 +51,7 @@ final class JdbcSnapshots implements StoredSnapshots {
     Config snapshots = system.settings().config().getConfig("jdbc-snapshot-store.tables");
     Config journal = system.settings().config().getConfig("jdbc-journal.tables");
     this.database = database;
+
     serialization = SerializationExtension.get(system);
     versions = FoldVersions.of(system);
     obstacles = SnapshotObstacles.of(system);
@@ -86,12 +89,26 @@ final class JdbcSnapshots implements StoredSnapshots {
   }
 
   @Override
-  public Comparison compare(EntityFunctions<?> functions, String key) {
-    return new SnapshotComparison<>(this, functions, key);
+  public Comparison compare(EntityFunctions<?> functions, String key, Scope scope) {
+    return new SnapshotComparison<>(this, functions, key, scope);
   }
 
   @Override
   public int discard(Verdict verdict) {
+    return discard(verdict, true);
+  }
+
+  @Override
+  public void discardOwn(Verdict verdict) {
+    var unused = discard(verdict, false);
+  }
+
+  @Override
+  public void markVerified(Candidate snapshot, String code) {
+    var unused = database.run(connection -> folds.markVerified(connection, snapshot, code));
+  }
+
+  private int discard(Verdict verdict, boolean includesBehaviors) {
     String id = verdict.persistenceId();
     if (events(id, 1, 1, 1).isEmpty() && !deletionFollows(id, 0) && latest(id) > 0) {
       throw new IllegalStateException("The entity's first event has been deleted");
@@ -100,14 +117,33 @@ final class JdbcSnapshots implements StoredSnapshots {
     for (long number : verdict.wrong()) {
       deleted +=
           database.run(
-              connection -> Jdbc.update(connection, names.expand(DISCARD), id, number, number));
+              connection ->
+                  Jdbc.update(
+                      connection,
+                      names.expand(DISCARD),
+                      id,
+                      number,
+                      includesBehaviors ? number : 0));
     }
     return deleted;
   }
 
   @Override
   public List<NodeWarning> warnings() {
-    return obstacles.current().stream().map(JdbcSnapshots::toWarning).toList();
+    return Stream.concat(
+            obstacles.current().stream().map(JdbcSnapshots::toWarning),
+            obstacles.modifications().stream().map(JdbcSnapshots::toWarning))
+        .toList();
+  }
+
+  private static NodeWarning toWarning(SnapshotObstacles.Modification modification) {
+    String summary =
+        "An entity of "
+            + modification.service()
+            + " has served a state that differs from its events.";
+    String details = " Key '" + modification.key() + "': " + modification.difference() + ".";
+    return NodeWarning.of(
+        NodeWarning.Kind.MODIFIED_STATE, modification.service(), summary, summary + details);
   }
 
   private static NodeWarning toWarning(SnapshotObstacles.Obstacle obstacle) {

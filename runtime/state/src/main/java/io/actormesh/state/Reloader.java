@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.keyed.GroupCommit;
 import java.util.List;
-import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.BehaviorInterceptor;
 import org.apache.pekko.actor.typed.TypedActorContext;
@@ -16,24 +15,20 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  */
 final class Reloader extends BehaviorInterceptor<Object, Object> {
 
-  private final Supplier<FunctionEntity<?>> entities;
-
   /** Whether the mesh requests the replacement, so that it does not mistake it for a failure. */
   private final boolean onRequest;
 
   private FunctionEntity<?> entity;
 
-  private Reloader(
-      Supplier<FunctionEntity<?>> entities, FunctionEntity<?> first, boolean onRequest) {
+  private Reloader(FunctionEntity<?> first, boolean onRequest) {
     super(Object.class);
-    this.entities = entities;
+
     this.entity = first;
     this.onRequest = onRequest;
   }
 
-  static Behavior<Object> of(Supplier<FunctionEntity<?>> entities, boolean onRequest) {
-    FunctionEntity<?> first = entities.get();
-    return Behaviors.intercept(() -> new Reloader(entities, first, onRequest), first);
+  static Behavior<Object> of(FunctionEntity<?> first, boolean onRequest) {
+    return Behaviors.intercept(() -> new Reloader(first, onRequest), first);
   }
 
   @Override
@@ -50,7 +45,7 @@ final class Reloader extends BehaviorInterceptor<Object, Object> {
 
   private Behavior<Object> reload() {
     List<Object> skipped = requireNonNull(entity.skippedCommands());
-    FunctionEntity<?> next = entities.get();
+    FunctionEntity<?> next = entity.successor();
     entity = next;
     return skipped.isEmpty()
         ? next

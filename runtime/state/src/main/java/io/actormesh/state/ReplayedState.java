@@ -60,7 +60,8 @@ final class ReplayedState<S> {
 
   /** Describes the problem if the events do not yield the given state. */
   Optional<String> difference(S state) {
-    return StateComparison.difference(replay(), state, StateComparison.Scope.STORED)
+    return StateComparison.difference(
+            functions.layouts(), replay(), state, StateComparison.Scope.STORED)
         .map(
             difference ->
                 "The fold or the emptyState function of service "

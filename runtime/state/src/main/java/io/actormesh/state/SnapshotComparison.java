@@ -3,6 +3,7 @@ package io.actormesh.state;
 import io.actormesh.runtime.codec.Drift;
 import io.actormesh.runtime.state.EntityFunctions;
 import io.actormesh.runtime.state.StateComparison;
+import io.actormesh.runtime.state.StateComparison.Scope;
 import io.actormesh.runtime.state.StoredSnapshots;
 import io.actormesh.runtime.state.StoredSnapshots.Outcome;
 import io.actormesh.runtime.state.StoredSnapshots.Verdict;
@@ -32,6 +33,7 @@ final class SnapshotComparison<S> implements StoredSnapshots.Comparison {
   private final EntityFunctions<S> functions;
   private final String key;
   private final String id;
+  private final Scope scope;
   private final List<Long> wrong = new ArrayList<>();
 
   /** The latest snapshot at the start, or 0 before it. A busy entity keeps saving later ones. */
@@ -43,11 +45,18 @@ final class SnapshotComparison<S> implements StoredSnapshots.Comparison {
   private @Nullable S state;
   private long folded;
   private String difference = "";
+  private boolean latestIsWrong;
+  private boolean repeatable = true;
+
+  /** Whether {@link #pending} holds the result of the first replay, instead of a snapshot. */
+  private boolean repeating;
+
   private @Nullable String obstacle;
   private @Nullable Verdict verdict;
 
-  SnapshotComparison(JdbcSnapshots store, EntityFunctions<S> functions, String key) {
+  SnapshotComparison(JdbcSnapshots store, EntityFunctions<S> functions, String key, Scope scope) {
     this.store = store;
+    this.scope = scope;
     this.functions = functions;
     this.key = key;
     this.id = functions.idPrefix() + key;
@@ -95,14 +104,14 @@ final class SnapshotComparison<S> implements StoredSnapshots.Comparison {
     if (page.isEmpty() && store.deletionFollows(id, folded)) {
       // The snapshot precedes a deletion, and is about to be erased like its events.
       pending = null;
+      repeating = false;
+      latestIsWrong = false;
       return 0;
     }
     try {
       obstacle = fold(page);
       if (obstacle == null && folded == target && state != null) {
-        pending = null;
-        StateComparison.difference(state, snapshot.snapshot())
-            .ifPresent(path -> onDifference(target, path));
+        compare(state, snapshot);
       }
     } catch (Throwable failure) {
       // The message of an application's exception can contain its data.
@@ -144,24 +153,43 @@ final class SnapshotComparison<S> implements StoredSnapshots.Comparison {
         + " has been deleted, so a snapshot is the only copy of the state";
   }
 
-  private void onDifference(long sequenceNumber, String path) {
-    if (wrong.isEmpty()) {
-      difference = "Snapshot " + sequenceNumber + " differs from its events: " + path;
+  private void compare(S replayed, SelectedSnapshot snapshot) {
+    Optional<String> path =
+        StateComparison.difference(functions.layouts(), replayed, snapshot.snapshot(), scope);
+    pending = null;
+    if (repeating) {
+      repeating = false;
+      repeatable = path.isEmpty();
+      difference += repeatable ? "" : ". Two replays differ too, so the fold is not deterministic";
+      return;
     }
-    wrong.add(sequenceNumber);
+    latestIsWrong = path.isPresent();
+    if (path.isEmpty()) {
+      return;
+    }
+    wrong.add(folded);
+    if (wrong.size() == 1) {
+      difference = "Snapshot " + folded + " differs from its events: " + path.get();
+      // A second replay tells a changed fold from one that is not deterministic.
+      pending = new SelectedSnapshot(snapshot.metadata(), replayed);
+      repeating = true;
+      state = null;
+      folded = 0;
+    }
   }
 
   private Verdict conclude() {
     if (obstacle == null && wrong.isEmpty()) {
-      return new Verdict(id, folded == 0 ? Outcome.NO_SNAPSHOT : Outcome.EQUAL, List.of(), "");
+      return Verdict.of(id, folded == 0 ? Outcome.NO_SNAPSHOT : Outcome.EQUAL, "");
     }
     if (!readFirstWriter().equals(firstWriter)) {
-      return new Verdict(id, Outcome.NO_SNAPSHOT, List.of(), "");
+      return Verdict.of(id, Outcome.NO_SNAPSHOT, "");
     }
     // Without a complete replay, a later snapshot may be the only way to recover.
     return obstacle == null
-        ? new Verdict(id, Outcome.DIFFERENT, List.copyOf(wrong), difference)
-        : new Verdict(id, Outcome.UNVERIFIABLE, List.of(), obstacle);
+        ? new Verdict(
+            id, Outcome.DIFFERENT, List.copyOf(wrong), difference, latestIsWrong, repeatable)
+        : Verdict.of(id, Outcome.UNVERIFIABLE, obstacle);
   }
 
   private static long cost(Value value) {

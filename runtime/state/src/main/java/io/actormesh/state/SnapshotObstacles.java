@@ -3,6 +3,7 @@ package io.actormesh.state;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.AbstractExtensionId;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.ExtendedActorSystem;
@@ -10,7 +11,7 @@ import org.apache.pekko.actor.Extension;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The reasons for which entities of an actor system save no snapshots. Thread-safe. */
+/** The reasons for which entities of an actor system have not saved their states. Thread-safe. */
 final class SnapshotObstacles implements Extension {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotObstacles.class);
 
@@ -24,6 +25,12 @@ final class SnapshotObstacles implements Extension {
 
   /** A reason, with the first key that it has affected. */
   record Obstacle(String service, String key, String problem, String fix) {}
+
+  /** A state that has differed from its events, although all commands have succeeded. */
+  record Modification(String service, String key, String difference) {}
+
+  /** The first modification for each service. It lasts until the code changes. */
+  private final Map<String, Modification> modifications = new ConcurrentHashMap<>();
 
   /** The first obstacle for each service and fix. It lasts until the code changes. */
   private final Map<List<String>, Obstacle> first = new ConcurrentHashMap<>();
@@ -42,6 +49,27 @@ final class SnapshotObstacles implements Extension {
           obstacle.problem(),
           obstacle.fix());
     }
+  }
+
+  /** Returns the receiver of the differences that one entity finds. */
+  Consumer<String> receiverFor(String service, String key) {
+    return difference -> report(new Modification(service, key, difference));
+  }
+
+  private void report(Modification modification) {
+    if (modifications.putIfAbsent(modification.service(), modification) == null) {
+      LOG.warn(
+          "Entity {} of service {} has discarded a state that differs from its events: {}. Either a"
+              + " decision has modified the state, or the fold is not deterministic. A test with"
+              + " the test kit names the function. Further occurrences are not logged.",
+          modification.key(),
+          modification.service(),
+          modification.difference());
+    }
+  }
+
+  List<Modification> modifications() {
+    return List.copyOf(modifications.values());
   }
 
   List<Obstacle> current() {

@@ -8,6 +8,7 @@ import java.io.NotSerializableException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.ActorPath;
 import org.apache.pekko.actor.ActorRef;
@@ -79,11 +80,28 @@ public final class SnapshotPlugin extends JdbcSnapshotStore {
   @Override
   public Future<Option<SelectedSnapshot>> loadAsync(String id, SnapshotSelectionCriteria criteria) {
     ActorRef actor = context().sender();
-    return breaker.run(() -> load(actor, id, criteria));
+    EntityFunctions<?> entity = customDao ? null : functions.find(actor.path(), id);
+    Future<Option<SelectedSnapshot>> loaded = breaker.run(() -> load(actor, id, entity, criteria));
+    // A verification can take longer than the breaker allows a statement.
+    return entity == null
+        ? loaded
+        : loaded.flatMap(found -> verify(actor, id, entity, found), ec());
+  }
+
+  private Future<Option<SelectedSnapshot>> verify(
+      ActorRef actor, String id, EntityFunctions<?> entity, Option<SelectedSnapshot> found) {
+    return PooledStatements.asScala(
+        functions
+            .verify(actor, entity, id, OptionConverters.toJava(found))
+            .thenApply(OptionConverters::toScala)
+            .toCompletableFuture());
   }
 
   private Future<Option<SelectedSnapshot>> load(
-      ActorRef actor, String id, SnapshotSelectionCriteria criteria) {
+      ActorRef actor,
+      String id,
+      @Nullable EntityFunctions<?> entity,
+      SnapshotSelectionCriteria criteria) {
     if (customDao) {
       return super.loadAsync(id, criteria);
     }
@@ -94,7 +112,6 @@ public final class SnapshotPlugin extends JdbcSnapshotStore {
                 connection ->
                     table.latest(
                         connection, id, criteria.maxSequenceNr(), criteria.maxTimestamp()));
-    EntityFunctions<?> entity = functions.find(actor.path(), id);
     return PooledStatements.asScala(row)
         .flatMap(
             found ->
@@ -103,15 +120,7 @@ public final class SnapshotPlugin extends JdbcSnapshotStore {
                     : convert(
                         () -> PooledStatements.asScala(select(entity, found.get(), criteria))),
             ec())
-        .map(
-            selected -> {
-              if (entity != null) {
-                long number = selected.map(found -> found.metadata().sequenceNr()).orElse(0L);
-                functions.onSnapshot(actor.path(), entity, id, number);
-              }
-              return OptionConverters.toScala(selected);
-            },
-            ec());
+        .map(OptionConverters::toScala, ec());
   }
 
   private CompletableFuture<Optional<SnapshotTable.Row>> readLatest(
@@ -185,10 +194,17 @@ public final class SnapshotPlugin extends JdbcSnapshotStore {
 
   @Override
   public Future<BoxedUnit> saveAsync(SnapshotMetadata metadata, Object snapshot) {
-    ActorPath actor = context().sender().path();
-    return convert(
-        () ->
-            breaker.run(() -> StoringService.runAs(actor, () -> save(actor, metadata, snapshot))));
+    ActorRef sender = context().sender();
+    ActorPath actor = sender.path();
+    EntityFunctions<?> entity = functions.find(actor, metadata.persistenceId());
+    CompletionStage<String> code =
+        entity == null ? CompletableFuture.completedStage("") : functions.codeOf(sender, entity);
+    return PooledStatements.<String>asScala(code.toCompletableFuture())
+        .flatMap(
+            name ->
+                breaker.run(
+                    () -> StoringService.runAs(actor, () -> save(actor, metadata, snapshot, name))),
+            conversions);
   }
 
   /** Runs a step that calls a serializer, which must not block a database thread or an entity. */
@@ -196,7 +212,8 @@ public final class SnapshotPlugin extends JdbcSnapshotStore {
     return Future.unit().flatMap(unit -> step.get(), conversions);
   }
 
-  private Future<BoxedUnit> save(ActorPath actor, SnapshotMetadata metadata, Object snapshot) {
+  private Future<BoxedUnit> save(
+      ActorPath actor, SnapshotMetadata metadata, Object snapshot, String code) {
     // Pekko only logs a failed snapshot and does not report it to any caller, so the exception
     // message must explain the fix.
     if (Try.apply(() -> serialization.findSerializerFor(snapshot)).isFailure()) {
@@ -210,7 +227,7 @@ public final class SnapshotPlugin extends JdbcSnapshotStore {
     if (entity == null || !entity.stateType().isInstance(snapshot)) {
       return super.saveAsync(metadata, snapshot);
     }
-    return super.saveAsync(FoldSnapshots.mark(metadata, entity), snapshot)
+    return super.saveAsync(FoldSnapshots.mark(metadata, entity, code), snapshot)
         .flatMap(
             saved ->
                 PooledStatements.asScala(
@@ -220,7 +237,10 @@ public final class SnapshotPlugin extends JdbcSnapshotStore {
             ec())
         .map(
             saved -> {
-              functions.onSnapshot(actor, entity, metadata.persistenceId(), metadata.sequenceNr());
+              if (!code.isEmpty()) {
+                functions.onSnapshot(
+                    actor, entity, metadata.persistenceId(), metadata.sequenceNr());
+              }
               return saved;
             },
             ec());

@@ -74,7 +74,7 @@ final class SnapshotRule {
     }
     if (!state.isVerified() && !obstructed) {
       // The first write after the recovery saves a state that only the events have determined.
-      state.invalidate();
+      state.requestProof();
       return false;
     }
     unsavedEvents = 0;
@@ -99,7 +99,8 @@ final class SnapshotRule {
     try {
       // Two references to one object become two objects, which matters if the fold modifies it.
       Scope scope = functions.foldsInPlace().get() ? Scope.REFERENCES : Scope.FIELDS;
-      return StateComparison.difference(state, codec.copiesOf(state).get(), scope)
+      return StateComparison.difference(
+              functions.layouts(), state, codec.copiesOf(state).get(), scope)
           .map(difference -> obstacle("in a restored state, " + difference, fix));
     } catch (Exception | StackOverflowError | LinkageError | AssertionError e) {
       // The exception's message can contain application data.

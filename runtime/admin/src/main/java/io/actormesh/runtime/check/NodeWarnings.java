@@ -72,9 +72,9 @@ final class NodeWarnings {
           ofService(
               FindingCode.SNAPSHOTS,
               Severity.WARNING,
-              "If the fold has changed, increase foldVersion and deploy. Otherwise, run 'meshctl entities verify "
+              "Make the fold depend only on its arguments, and run 'meshctl entities verify "
                   + reported.warning().service()
-                  + "', which discards the wrong snapshots. If they return, make the fold depend only on its arguments.");
+                  + "', which discards the wrong snapshots. ");
       // The application's former version ignores the new fields of events until the update has
       // replaced it.
       case UNSAVED_SNAPSHOTS ->
@@ -82,6 +82,11 @@ final class NodeWarnings {
               FindingCode.SNAPSHOTS,
               VersionSkew.of(snapshot).findAny().isPresent() ? Severity.INFO : Severity.WARNING,
               "The states are right, but recoveries become slower. Deploy a release that avoids the cause.");
+      case MODIFIED_STATE ->
+          ofService(
+              FindingCode.SNAPSHOTS,
+              Severity.WARNING,
+              "The entity has recovered from its events. Let only the fold modify the state, and make it depend only on its arguments. A test with the test kit names the function.");
       case EXPIRING_CERTIFICATE, EXPIRING_AUTHORITY, OTHER -> Symptom.of(ofCheck(reported.check()));
     };
   }

@@ -3,8 +3,10 @@ package io.actormesh.runtime.state;
 import io.actormesh.runtime.state.EntityFunctions.Decided;
 import io.actormesh.runtime.state.EntityFunctions.Handler;
 import io.actormesh.runtime.state.EntityFunctions.Step;
+import io.actormesh.runtime.state.StateComparison.Scope;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -15,28 +17,37 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CheckedState<S> {
 
-  /**
-   * The number of mutable values that each command checks. A larger state is checked completely by
-   * every nth command, so that the average cost of a command does not grow with the state.
-   */
-  public static final int VALUES_PER_COMMAND = 4_000;
-
-  /** The limit of a complete check, which ends the traversal of a cyclic state. */
-  public static final int MAX_VALUES = 2_000_000;
-
   private final EntityFunctions<S> functions;
-  private final int valuesPerCommand;
+  private final StateWatch watch;
+  private final Consumer<String> onLateFinding;
   private S state;
-  private StateWatch watch;
-  private boolean checkedCompletely;
-  private boolean large;
+  private boolean expensive;
   private boolean outdated;
 
-  public CheckedState(EntityFunctions<S> functions, S state, int valuesPerCommand) {
+  /** Whether the state is outdated only because the checks could have missed a modification. */
+  private boolean unproven;
+
+  /** Creates a state that every command checks completely, as in a test. */
+  public CheckedState(EntityFunctions<S> functions, S state) {
+    this(functions, state, true, problem -> {});
+  }
+
+  /**
+   * Creates a state.
+   *
+   * @param checksEveryCommand false to give the checks of a large state a fixed share of the time
+   * @param onLateFinding receives a modification that is found after its command has succeeded. The
+   *     text contains no values.
+   */
+  public CheckedState(
+      EntityFunctions<S> functions,
+      S state,
+      boolean checksEveryCommand,
+      Consumer<String> onLateFinding) {
     this.functions = functions;
     this.state = state;
-    this.valuesPerCommand = valuesPerCommand;
-    this.watch = new StateWatch(valuesPerCommand);
+    this.watch = new StateWatch(functions.layouts().any, checksEveryCommand);
+    this.onLateFinding = onLateFinding;
   }
 
   /** Returns the state after the last successful command. */
@@ -52,7 +63,7 @@ public final class CheckedState<S> {
   /** Replaces the state after a deletion. */
   public void reset(S empty) {
     state = empty;
-    watch = new StateWatch(valuesPerCommand);
+    watch.reset();
   }
 
   /** Gives up the state, because it may differ from the events. */
@@ -60,14 +71,35 @@ public final class CheckedState<S> {
     outdated = true;
   }
 
-  /** Returns whether the last command has checked the whole state. */
-  public boolean wasCheckedCompletely() {
-    return checkedCompletely;
+  /** Gives up a state that is not {@linkplain #isVerified verified}, until a recovery checks it. */
+  public void requestProof() {
+    outdated = true;
+    unproven = true;
+  }
+
+  /**
+   * Replaces an outdated state with the one that its events yield.
+   *
+   * @param sameEvents whether the recovery has ended at the last event of the outdated state
+   */
+  public void onRecovered(S recovered, boolean sameEvents) {
+    if (unproven && sameEvents) {
+      StateComparison.difference(functions.layouts(), recovered, state, Scope.STORED)
+          .ifPresent(this::onMissed);
+    }
+    reset(recovered);
+    outdated = false;
+    unproven = false;
+  }
+
+  private void onMissed(String difference) {
+    watch.distrustAll();
+    onLateFinding.accept(difference);
   }
 
   /** Returns whether the last command has checked the whole of a large state. */
   public boolean wasExpensive() {
-    return checkedCompletely && large;
+    return expensive;
   }
 
   /**
@@ -92,24 +124,22 @@ public final class CheckedState<S> {
       Function<List<?>, List<Supplier<Object>>> store,
       BooleanSupplier needsSnapshot,
       @Nullable String key) {
-    StateFingerprint before = watch.before(handler, state);
-    onChecking(before);
-    Decided<S> decided = callReadOnly(handler, "decision", decide, state, before);
+    // Only a complete check can prove a state immutable, which saves a stream the recovery.
+    StateFingerprint before = watch.before(handler, state, handler.streamsReply());
+    expensive = watch.isSampled() && !before.isOutline();
+    Decided<S> decided = call(handler, "decision", decide, state, before);
     if (decided.events().isEmpty()) {
-      return finish(handler, decided, state, before);
+      // One check covers both functions of a read.
+      return finish(handler, "decision", decided, state, before);
     }
-    StateFingerprint proof = checkedCompletely ? null : watch.proof();
+    requireUnchanged(handler, "decision", state, before, null);
+    StateFingerprint proof = before.isOutline() ? watch.proof() : null;
     if (proof != null && needsSnapshot.getAsBoolean()) {
-      onChecking(proof);
+      expensive = true;
       requireUnchanged(handler, "decision", state, proof, null);
       before = proof;
     }
     return write(handler, decided, store.apply(decided.events()), before, key);
-  }
-
-  private void onChecking(StateFingerprint fingerprint) {
-    checkedCompletely = StateWatch.isComplete(fingerprint);
-    large = fingerprint.values() > valuesPerCommand;
   }
 
   private Step<S> write(
@@ -128,13 +158,12 @@ public final class CheckedState<S> {
       if (!functions.foldsInPlace().get() && before.hasChanged(previous)) {
         functions.foldsInPlace().set(true);
       }
-      StateFingerprint after =
-          StateFingerprint.of(next, Math.max(before.limit(), valuesPerCommand));
+      StateFingerprint after = watch.after(before, next);
       if (before.isImmutable()) {
         probeFold(after, decided, events, key);
       }
-      Step<S> step = finish(handler, decided, next, after);
-      watch.onWritten(before, after);
+      Step<S> step = finish(handler, "reply function", decided, next, after);
+      watch.onWritten(after);
       return step;
     } catch (Throwable failure) {
       outdated |= !before.isExact() || before.hasChanged(previous);
@@ -164,15 +193,17 @@ public final class CheckedState<S> {
               () -> {
                 S empty = functions.emptyState().apply(key);
                 Object copy = copies.get();
-                return copy == event && !StateLayout.of(copy.getClass()).immutable
+                return copy == event && !Immutability.ofClass(copy.getClass())
                     ? empty
                     : functions.fold().apply(empty, copy);
               });
     }
   }
 
-  private Step<S> finish(Handler<S> handler, Decided<S> decided, S next, StateFingerprint after) {
-    Object reply = callReadOnly(handler, "reply function", decided.reply(), next, after);
+  private Step<S> finish(
+      Handler<S> handler, String kind, Decided<S> decided, S next, StateFingerprint after) {
+    Object reply = call(handler, kind, decided.reply(), next, after);
+    requireUnchanged(handler, kind, next, after, null);
     Object message = handler.toMessage(after.isImmutable() ? reply : handler.copyReply(reply));
     functions.emptyState().shared().requireUnchanged();
     // A stream reads the state later, so it keeps this instance.
@@ -181,8 +212,8 @@ public final class CheckedState<S> {
     return new Step<>(decided.events(), next, message, decided.ending());
   }
 
-  /** Calls a function that must not modify the state. */
-  private <R> R callReadOnly(
+  /** Calls a function that must not modify the state, and checks the state if it throws. */
+  private <R> R call(
       Handler<S> handler,
       String kind,
       Function<S, R> function,
@@ -191,9 +222,8 @@ public final class CheckedState<S> {
     if (before.isImmutable()) {
       return function.apply(argument);
     }
-    R result;
     try {
-      result = function.apply(argument);
+      return function.apply(argument);
     } catch (RuntimeException failure) {
       requireUnchanged(handler, kind, argument, before, failure);
       throw handler.copyError(failure);
@@ -201,8 +231,6 @@ public final class CheckedState<S> {
       requireUnchanged(handler, kind, argument, before, failure);
       throw failure;
     }
-    requireUnchanged(handler, kind, argument, before, null);
-    return result;
   }
 
   private void requireUnchanged(
@@ -212,7 +240,14 @@ public final class CheckedState<S> {
       StateFingerprint before,
       @Nullable Throwable cause) {
     if (!before.hasChangedExceptCaches(argument)) {
+      watch.onUnchanged(before);
       return;
+    }
+    boolean late = watch.spansCommands(before);
+    if (late) {
+      onMissed("it has changed without an event");
+    } else {
+      watch.distrust(handler);
     }
     String problem =
         "The "
@@ -223,7 +258,7 @@ public final class CheckedState<S> {
             + functions.service()
             + " has modified the state (expected: only the fold changes it). Return an event for"
             + " the change, or work on a copy"
-            + (large ? ". In a state of this size, the cause can also be an earlier read" : "");
+            + (late ? ". In a state of this size, the cause can also be an earlier read" : "");
     outdated = true;
     throw new IllegalStateException(problem, cause);
   }

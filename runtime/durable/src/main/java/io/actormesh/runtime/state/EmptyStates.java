@@ -12,15 +12,15 @@ public final class EmptyStates<S> implements Function<String, S> {
   private final Function<String, S> function;
   private final SharedObjects shared;
 
-  public EmptyStates(String service, Function<String, S> function) {
+  public EmptyStates(String service, StateLayouts layouts, Function<String, S> function) {
     this.function = function;
-    this.shared = new SharedObjects(service);
+    this.shared = new SharedObjects(service, layouts);
   }
 
   @Override
   public S apply(String key) {
     S state = create(key);
-    if (!StateLayout.of(state.getClass()).immutable) {
+    if (!Immutability.ofClass(state.getClass())) {
       shared.probe("emptyState function", this, () -> create(key));
     }
     return state;

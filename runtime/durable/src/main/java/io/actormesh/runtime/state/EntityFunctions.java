@@ -21,6 +21,7 @@ public record EntityFunctions<S>(
     String service,
     String idPrefix,
     Class<S> stateType,
+    StateLayouts layouts,
     int foldVersion,
     EmptyStates<S> emptyState,
     BiFunction<S, Object, S> fold,
@@ -77,7 +78,7 @@ public record EntityFunctions<S>(
     /** Returns a reply that shares no mutable object with the given one. */
     Object copyReply(Object reply);
 
-    /** Returns an exception that shares no collection with the given one, if it is declared. */
+    /** Returns an exception that shares no mutable object with the given one, if it is declared. */
     RuntimeException copyError(RuntimeException error);
 
     /** Returns the message for the reply reference, or null if the command is one-way. */

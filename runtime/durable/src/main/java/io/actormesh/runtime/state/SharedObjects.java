@@ -1,5 +1,6 @@
 package io.actormesh.runtime.state;
 
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -15,11 +16,13 @@ final class SharedObjects {
   private record Shared(String function, Object value, StateFingerprint fingerprint) {}
 
   private final String service;
+  private final StateLayouts layouts;
   private final List<Shared> shared = new CopyOnWriteArrayList<>();
   private final Set<Object> probed = ConcurrentHashMap.newKeySet();
 
-  SharedObjects(String service) {
+  SharedObjects(String service, StateLayouts layouts) {
     this.service = service;
+    this.layouts = layouts;
   }
 
   /**
@@ -33,19 +36,27 @@ final class SharedObjects {
     synchronized (this) {
       if (!probed.contains(kind)) {
         try {
-          Set<Object> common = StateFingerprint.mutablePartsOf(call.get());
-          common.retainAll(StateFingerprint.mutablePartsOf(call.get()));
-          for (Object value : common) {
-            shared.add(
-                new Shared(
-                    function, value, StateFingerprint.of(value, CheckedState.VALUES_PER_COMMAND)));
-          }
+          IdentityHashMap<Object, StateLayout> common =
+              StateFingerprint.mutablePartsOf(layouts.any, call.get());
+          common
+              .keySet()
+              .retainAll(StateFingerprint.mutablePartsOf(layouts.any, call.get()).keySet());
+          common.forEach(
+              (value, layout) ->
+                  shared.add(new Shared(function, value, fingerprint(layout, value))));
         } catch (RuntimeException | AssertionError notApplicable) {
           // A fold need not accept every event for the empty state.
         }
         probed.add(kind);
       }
     }
+  }
+
+  private static StateFingerprint fingerprint(StateLayout layout, Object value) {
+    StateFingerprint whole = StateFingerprint.of(layout, value);
+    return whole.values() <= StateWatch.SMALL_VALUES
+        ? whole
+        : StateFingerprint.outlineOf(layout, value);
   }
 
   /** Throws an {@link IllegalStateException} if a change of one state has reached the others. */

@@ -1,68 +1,106 @@
 package io.actormesh.runtime.state;
 
+import io.actormesh.runtime.state.StateLayout.Kind;
+import io.actormesh.runtime.state.StateLayout.Slot;
 import java.lang.reflect.Array;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A hash of the parts of an object that can change in place. It is comparable only with another
- * fingerprint of the same instance. Immutable parts cost nothing, and transient fields are skipped
- * because they may be caches. Not thread-safe while it is computed, and immutable afterward.
+ * The sequence of the stored values in an object, which reveals whether that instance has since
+ * been modified. It holds references instead of a hash, so two strings cannot collide. An immutable
+ * part counts as one value. Not thread-safe while it is computed, and immutable afterward.
  */
 final class StateFingerprint {
 
-  private static final StateFingerprint IMMUTABLE =
-      new StateFingerprint(StateLayout.of(String.class), 0);
+  /** The number of elements that an outline reads from each collection. */
+  private static final int OUTLINE_ELEMENTS = 3;
 
-  /** Ends cycles, and protects the stack. */
-  private static final int MAX_DEPTH = 200;
+  private static final int OUTLINE_VALUES = 200;
+
+  /** Protects the stack. A deeper value cannot be stored. */
+  private static final int MAX_DEPTH = 500;
+
+  /** The depth from which visited objects are remembered, which ends a cycle. */
+  private static final int TRACKED_DEPTH = 6;
+
+  /** The number of array elements or characters that cost as much as one other value. */
+  private static final int ELEMENTS_PER_VALUE = 8;
 
   private final StateLayout root;
-  private final int limit;
-  private long hash;
+  private final boolean outline;
+  private final List<@Nullable Object> recorded;
+
+  /** Whether this walk compares with {@link #recorded}, instead of adding to it. */
+  private final boolean comparing;
+
+  private int position;
   private int values;
+  private boolean differs;
   private boolean mutable;
   private boolean truncated;
 
-  /** Whether the object contains a value whose modification the hash can miss. */
+  /** Whether the object contains a value whose modification this class can miss. */
   private boolean opaque;
 
+  /** The number of enclosing conversions, whose results are new objects in each walk. */
+  private int conversions;
+
+  private @Nullable Set<Object> visited;
+
   /** The number of objects in which each transient field has a value, or null if there is none. */
-  private @Nullable IdentityHashMap<StateLayout.Slot, Integer> transientFields;
+  private @Nullable IdentityHashMap<Slot, Integer> transientFields;
 
-  /** The receiver of the mutable objects, or null. */
-  private @Nullable Set<Object> mutableParts;
+  /** The receiver of the mutable objects and their layouts, or null. */
+  private @Nullable IdentityHashMap<Object, StateLayout> mutableParts;
 
-  private StateFingerprint(StateLayout root, int limit) {
+  private StateFingerprint(
+      StateLayout root, boolean outline, @Nullable List<@Nullable Object> expected) {
     this.root = root;
-    this.limit = limit;
+    this.outline = outline;
+    this.comparing = expected != null;
+    this.recorded = expected != null ? expected : new ArrayList<>();
+  }
+
+  /** Returns the fingerprint of all values of an object. */
+  static StateFingerprint of(StateLayout layout, Object object) {
+    return new StateFingerprint(layout, false, null).walk(object);
   }
 
   /**
-   * Returns the fingerprint of an object.
-   *
-   * @param limit the number of values after which collections contribute only their size
+   * Returns a fingerprint whose cost is bounded. Of each collection, it has only the size and the
+   * first elements.
    */
-  static StateFingerprint of(Object object, int limit) {
-    StateLayout layout = StateLayout.of(object.getClass());
-    if (layout.immutable) {
-      return IMMUTABLE;
-    }
-    StateFingerprint fingerprint = new StateFingerprint(layout, limit);
-    fingerprint.add(object, false, 0);
-    return fingerprint;
+  static StateFingerprint outlineOf(StateLayout layout, Object object) {
+    return new StateFingerprint(layout, true, null).walk(object);
+  }
+
+  /** Returns the objects within a state that can be modified, with their layouts. */
+  static IdentityHashMap<Object, StateLayout> mutablePartsOf(StateLayout layout, Object state) {
+    IdentityHashMap<Object, StateLayout> parts = new IdentityHashMap<>();
+    StateFingerprint walk = new StateFingerprint(layout, false, null);
+    walk.mutableParts = parts;
+    var unused = walk.walk(state);
+    return parts;
+  }
+
+  private StateFingerprint walk(Object object) {
+    add(object, root, 0);
+    differs |= comparing && position != recorded.size();
+    return this;
   }
 
   /** Returns whether the object, from which this fingerprint was taken, now has another one. */
   boolean hasChanged(Object object) {
-    return !isImmutable() && of(object, limit).hash != hash;
+    return !isImmutable() && new StateFingerprint(root, outline, recorded).walk(object).differs;
   }
 
   /** Compares like {@link #hasChanged}, and marks the newly filled transient fields as caches. */
@@ -70,9 +108,9 @@ final class StateFingerprint {
     if (isImmutable()) {
       return false;
     }
-    StateFingerprint now = of(object, limit);
-    if (now.hash == hash && now.transientFields != null && transientFields != null) {
-      IdentityHashMap<StateLayout.Slot, Integer> before = transientFields;
+    StateFingerprint now = new StateFingerprint(root, outline, recorded).walk(object);
+    if (!now.differs && now.transientFields != null && transientFields != null) {
+      IdentityHashMap<Slot, Integer> before = transientFields;
       now.transientFields.forEach(
           (slot, filled) -> {
             if (filled > before.getOrDefault(slot, 0)) {
@@ -80,32 +118,15 @@ final class StateFingerprint {
             }
           });
     }
-    return now.hash != hash;
-  }
-
-  /** Returns the objects within a state that can be modified, as an identity set. */
-  static Set<Object> mutablePartsOf(Object state) {
-    StateFingerprint walk =
-        new StateFingerprint(StateLayout.of(state.getClass()), CheckedState.VALUES_PER_COMMAND);
-    Set<Object> parts = Collections.newSetFromMap(new IdentityHashMap<>());
-    walk.mutableParts = parts;
-    walk.add(state, false, 0);
-    return parts;
-  }
-
-  private void onMutable(Object value) {
-    mutable = true;
-    if (mutableParts != null) {
-      mutableParts.add(value);
-    }
+    return now.differs;
   }
 
   boolean isImmutable() {
     return !mutable && !truncated;
   }
 
-  boolean isTruncated() {
-    return truncated;
+  boolean isOutline() {
+    return outline;
   }
 
   /** Returns whether every modification of the object changes its fingerprint. */
@@ -116,98 +137,139 @@ final class StateFingerprint {
             || transientFields.keySet().stream().allMatch(slot -> slot.cache().get()));
   }
 
-  int limit() {
-    return limit;
-  }
-
+  /** Returns the cost of a comparison. */
   int values() {
     return values;
   }
 
-  private void add(@Nullable Object value, boolean fixedContent, int depth) {
-    values++;
-    if (value == null || value instanceof String || value instanceof Integer) {
-      mix(Objects.hashCode(value));
+  private void add(@Nullable Object value, StateLayout declared, int depth) {
+    if (value == null || declared.kind == Kind.VALUE) {
+      addValue(value, declared);
       return;
     }
-    StateLayout layout = StateLayout.of(value.getClass());
-    if (layout.immutable || (fixedContent && layout.fixedCollection)) {
-      addImmutable(value, layout);
-    } else if (depth > MAX_DEPTH || values - limit > limit) {
+    StateLayout layout = declared.resolve(value);
+    if (layout.kind == Kind.VALUE || (conversions == 0 && layout.isImmutable(value))) {
+      addValue(value, layout);
+    } else if (depth > MAX_DEPTH || (outline && values > OUTLINE_VALUES)) {
       truncated = true;
-    } else if (value instanceof Collection<?> items) {
-      onCollection(value, layout);
-      addAll(items, depth);
-    } else if (value instanceof Map<?, ?> entries) {
-      onCollection(value, layout);
-      addAll(entries.keySet(), depth);
-      addAll(entries.values(), depth);
-    } else if (value instanceof Optional<?> optional) {
-      add(optional.orElse(null), false, depth + 1);
-    } else if (value.getClass().isArray()) {
-      onMutable(value);
-      addArray(value, depth);
-    } else if (layout.isPartOf(root)) {
-      addFields(value, layout, depth);
-    } else {
-      onMutable(value);
-      opaque = true;
-      mix(StateLayout.comparable(value).hashCode());
+    } else if (depth < TRACKED_DEPTH || outline || isFirstVisit(value, layout)) {
+      addParts(value, layout, depth + 1);
     }
   }
 
-  /** Adds a value that can only be replaced. The hash code of a large one would be expensive. */
-  private void addImmutable(Object value, StateLayout layout) {
-    if (value instanceof Long || value instanceof Double) {
-      // Their hash codes have only 32 bits, and are equal for 0 and -1.
-      mix(value instanceof Double real ? Double.doubleToLongBits(real) : (Long) value);
-    } else {
-      mix(
-          layout.readable || layout.fixedCollection
-              ? System.identityHashCode(value)
-              : value.hashCode());
+  private boolean isFirstVisit(Object value, StateLayout layout) {
+    if (visited == null) {
+      visited = Collections.newSetFromMap(new IdentityHashMap<>());
+    }
+    // A conversion can return the collection that it has received.
+    return layout.kind == Kind.CONVERTED || visited.add(value);
+  }
+
+  private void addParts(Object value, StateLayout layout, int depth) {
+    switch (layout.kind) {
+      case ITEMS -> {
+        onContainer(value, layout);
+        addAll((Collection<?>) value, layout.elements, depth);
+      }
+      case ENTRIES -> {
+        onContainer(value, layout);
+        addEntries((Map<?, ?>) value, layout, depth);
+      }
+      case OPTIONAL -> add(((Optional<?>) value).orElse(null), layout.elements, depth);
+      case ARRAY -> {
+        onMutable(value, layout);
+        addArray(value, layout, depth);
+      }
+      case FIELDS -> addFields(value, layout, depth);
+      case CONVERTED -> {
+        onMutable(value, layout);
+        addConverted(value, layout, depth);
+      }
+      default -> {
+        onMutable(value, layout);
+        opaque = true;
+        addMark(StateLayout.comparable(value).hashCode());
+      }
     }
   }
 
-  private void addAll(Collection<?> items, int depth) {
-    mix(items.size());
+  private void addAll(Collection<?> items, StateLayout layout, int depth) {
+    addMark(items.size());
+    int count = 0;
     for (Object item : items) {
-      if (isFull()) {
+      if (skips(count++)) {
         return;
       }
-      add(item, false, depth + 1);
+      add(item, layout, depth);
     }
   }
 
-  private void addArray(Object array, int depth) {
-    if (array instanceof byte[] bytes) {
-      values += bytes.length / 32;
-      mix(isFull() ? bytes.length : Arrays.hashCode(bytes));
+  private void addEntries(Map<?, ?> entries, StateLayout layout, int depth) {
+    addMark(entries.size());
+    int count = 0;
+    for (Map.Entry<?, ?> entry : entries.entrySet()) {
+      if (skips(count++)) {
+        return;
+      }
+      add(entry.getKey(), layout.keys, depth);
+      add(entry.getValue(), layout.elements, depth);
+    }
+  }
+
+  private boolean skips(int index) {
+    boolean skips = outline && index >= OUTLINE_ELEMENTS;
+    truncated |= skips;
+    return skips;
+  }
+
+  private void addArray(Object array, StateLayout layout, int depth) {
+    if (array instanceof Object[] objects) {
+      addAll(Arrays.asList(objects), layout.elements, depth);
       return;
     }
     int length = Array.getLength(array);
-    mix(length);
-    for (int i = 0; i < length && !isFull(); i++) {
-      add(Array.get(array, i), false, depth + 1);
-    }
+    int count = outline ? Math.min(length, OUTLINE_ELEMENTS * ELEMENTS_PER_VALUE) : length;
+    truncated |= count < length;
+    values += count / ELEMENTS_PER_VALUE;
+    addMark(PrimitiveArrays.hash(array, count));
   }
 
   private void addFields(Object owner, StateLayout layout, int depth) {
-    for (StateLayout.Slot slot : layout.slots) {
+    addMark(layout);
+    for (Slot slot : layout.slots) {
       Object value = slot.read(owner);
-      if (slot.isFinal() && isFixed(value, slot)) {
-        continue;
-      }
-      if (!slot.isFinal() || !slot.stored()) {
-        onMutable(owner);
-      }
       if (slot.stored()) {
-        add(value, slot.fixedContent(), depth + 1);
-      } else {
+        if (!slot.isFinal()) {
+          onMutable(owner, layout);
+        }
+        add(value, slot.layout(), depth);
+      } else if (!slot.isFinal() || (value != null && !Immutability.ofClass(value.getClass()))) {
+        onMutable(owner, layout);
         transientFields = transientFields == null ? new IdentityHashMap<>(2) : transientFields;
         transientFields.merge(slot, isDefault(value) ? 0 : 1, Integer::sum);
       }
     }
+  }
+
+  private void addConverted(Object value, StateLayout layout, int depth) {
+    // The cost of a conversion is unbounded, unless it returns a number or a time.
+    if (outline && !layout.hasSmallForm) {
+      truncated = true;
+      if (value instanceof Collection<?> items) {
+        addMark(items.size());
+      } else if (value instanceof Map<?, ?> entries) {
+        addMark(entries.size());
+      }
+      return;
+    }
+    Object form = layout.formOf(value);
+    if (form == null) {
+      add(value, layout.unconverted(value), depth);
+      return;
+    }
+    conversions++;
+    add(form, layout.elements, depth);
+    conversions--;
   }
 
   private static boolean isDefault(@Nullable Object value) {
@@ -216,26 +278,52 @@ final class StateFingerprint {
         || (value instanceof Number number && number.doubleValue() == 0);
   }
 
-  private void onCollection(Object collection, StateLayout layout) {
-    if (!layout.fixedCollection) {
-      onMutable(collection);
+  private void onContainer(Object container, StateLayout layout) {
+    if ((!mutable || mutableParts != null) && !Immutability.isFixed(container)) {
+      onMutable(container, layout);
     }
   }
 
-  private static boolean isFixed(@Nullable Object value, StateLayout.Slot slot) {
-    if (value == null) {
-      return true;
+  private void onMutable(Object value, StateLayout layout) {
+    mutable = true;
+    if (mutableParts != null) {
+      mutableParts.put(value, layout);
     }
-    StateLayout layout = StateLayout.of(value.getClass());
-    return layout.immutable || (slot.fixedContent() && layout.fixedCollection);
   }
 
-  private boolean isFull() {
-    truncated |= values >= limit;
-    return values >= limit;
+  /** Adds a size, a hash or the layout of a class. */
+  private void addMark(Object mark) {
+    values++;
+    if (comparing) {
+      differs |= position >= recorded.size() || !mark.equals(recorded.get(position++));
+    } else {
+      recorded.add(mark);
+    }
   }
 
-  private void mix(long value) {
-    hash = Long.rotateLeft((hash + value + 1) * 0x9E3779B97F4A7C15L, 29);
+  private void addValue(@Nullable Object value, StateLayout layout) {
+    values++;
+    if (conversions > 0 && value instanceof String text) {
+      values += text.length() / ELEMENTS_PER_VALUE;
+    }
+    if (!comparing) {
+      recorded.add(value);
+    } else if (differs || position >= recorded.size()) {
+      differs = true;
+    } else {
+      Object expected = recorded.get(position++);
+      differs = value != expected && !isEqual(expected, value, layout);
+    }
+  }
+
+  private static boolean isEqual(
+      @Nullable Object expected, @Nullable Object value, StateLayout layout) {
+    if (expected == null || value == null) {
+      return false;
+    }
+    return layout.kind == Kind.VALUE
+        ? value.equals(expected)
+        : value.getClass() == expected.getClass()
+            && StateComparison.haveSameStoredValues(layout, expected, value);
   }
 }

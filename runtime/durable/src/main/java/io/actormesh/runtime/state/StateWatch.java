@@ -6,52 +6,105 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Provides the fingerprints of one entity's state at a bounded average cost. Most commands check
- * only a part of a large state, so this class also tracks whether a modification could have been
- * missed. Not thread-safe.
+ * only the outline of a large state, so this class also tracks whether a modification could have
+ * been missed. Not thread-safe.
  */
 final class StateWatch {
+
+  /** The number of values up to which every command checks the whole state. */
+  static final int SMALL_VALUES = 256;
+
+  /** The average number of values that the complete checks of a large state cost per command. */
+  static final int VALUES_PER_COMMAND = 16;
 
   /** The number of complete checks with which each function starts on a large state. */
   private static final int FIRST_CHECKS = 8;
 
-  private final int valuesPerCommand;
+  private final StateLayout layout;
+  private final boolean checksEveryCommand;
 
-  /** The fingerprint within the usual limit, or null if it has not been computed. */
-  private @Nullable StateFingerprint usual;
-
-  /** The complete fingerprint of a large state, or null if a write has not renewed it. */
+  /** The fingerprint of the whole state, or null if a write has not renewed it. */
   private @Nullable StateFingerprint complete;
 
-  private @Nullable Map<Object, Integer> checksByFunction;
+  private @Nullable StateFingerprint outline;
+
+  /** The number of complete checks that each function is still due. */
+  private @Nullable Map<Object, Integer> dueChecks;
+
+  /** The number of values in the last complete fingerprint. */
+  private int values;
+
   private int commandsUntilComplete;
+  private boolean missedCommands;
   private boolean verified = true;
 
-  StateWatch(int valuesPerCommand) {
-    this.valuesPerCommand = valuesPerCommand;
+  StateWatch(StateLayout layout, boolean checksEveryCommand) {
+    this.layout = layout;
+    this.checksEveryCommand = checksEveryCommand;
   }
 
-  /** Returns the fingerprint with which to check the next call of a function. */
-  StateFingerprint before(Object function, Object state) {
-    StateFingerprint known = usual == null ? StateFingerprint.of(state, valuesPerCommand) : usual;
-    usual = known;
-    if (!known.isTruncated()) {
-      return known;
+  /** Starts again with a state that only the events have determined. */
+  void reset() {
+    complete = null;
+    outline = null;
+    values = 0;
+    missedCommands = false;
+    verified = true;
+  }
+
+  /**
+   * Returns the fingerprint with which to check the next call of a function.
+   *
+   * @param whole whether the call needs a complete one
+   */
+  StateFingerprint before(Object function, Object state, boolean whole) {
+    StateFingerprint known = complete;
+    if (known == null && values == 0) {
+      known = renew(state);
     }
-    if (checksByFunction == null) {
-      checksByFunction = new HashMap<>();
+    if (!isSampled() || whole || isFirstCall(function) || --commandsUntilComplete < 0) {
+      commandsUntilComplete = values / VALUES_PER_COMMAND;
+      // An earlier fingerprint also reveals the modifications of partially checked reads.
+      return known != null ? known : renew(state);
     }
-    boolean first =
-        checksByFunction.merge(function, 1, (n, one) -> Math.min(n, FIRST_CHECKS) + 1)
-            <= FIRST_CHECKS;
-    if (!first && --commandsUntilComplete >= 0) {
-      return known;
+    missedCommands = true;
+    if (outline == null) {
+      outline = StateFingerprint.outlineOf(layout, state);
     }
-    // An earlier fingerprint also reveals the modifications of partially checked reads.
-    StateFingerprint whole =
-        complete == null ? StateFingerprint.of(state, CheckedState.MAX_VALUES) : complete;
-    complete = whole;
-    commandsUntilComplete = whole.values() / valuesPerCommand;
+    return outline;
+  }
+
+  private StateFingerprint renew(Object state) {
+    StateFingerprint whole = StateFingerprint.of(layout, state);
+    keep(whole);
     return whole;
+  }
+
+  private void keep(StateFingerprint whole) {
+    complete = whole;
+    values = whole.values();
+    missedCommands = false;
+  }
+
+  /** Returns whether the state is so large that most commands check only its outline. */
+  boolean isSampled() {
+    return values > SMALL_VALUES && !checksEveryCommand;
+  }
+
+  private boolean isFirstCall(Object function) {
+    Map<Object, Integer> due = dueChecks();
+    int remaining = due.getOrDefault(function, FIRST_CHECKS);
+    if (remaining > 0) {
+      due.put(function, remaining - 1);
+    }
+    return remaining > 0;
+  }
+
+  private Map<Object, Integer> dueChecks() {
+    if (dueChecks == null) {
+      dueChecks = new HashMap<>();
+    }
+    return dueChecks;
   }
 
   /** Returns the complete fingerprint if a write that checks it keeps the state verified. */
@@ -59,20 +112,47 @@ final class StateWatch {
     return verified ? complete : null;
   }
 
+  /** Returns the fingerprint of the state after a fold, with the same extent as the earlier one. */
+  StateFingerprint after(StateFingerprint before, Object next) {
+    return before.isOutline()
+        ? StateFingerprint.outlineOf(layout, next)
+        : StateFingerprint.of(layout, next);
+  }
+
   /** Records the fingerprint after a write. */
-  void onWritten(StateFingerprint before, StateFingerprint after) {
-    boolean whole = after.limit() > valuesPerCommand;
-    verified &= isComplete(before) && isComplete(after);
-    usual = whole ? null : after;
-    complete = whole && after.values() > valuesPerCommand ? after : null;
+  void onWritten(StateFingerprint after) {
+    if (after.isOutline()) {
+      verified = false;
+      complete = null;
+      outline = after;
+    } else {
+      outline = null;
+      keep(after);
+    }
   }
 
-  static boolean isComplete(StateFingerprint fingerprint) {
-    return !fingerprint.isTruncated() || fingerprint.limit() == CheckedState.MAX_VALUES;
+  /** Records that a fingerprint still describes the state. */
+  void onUnchanged(StateFingerprint fingerprint) {
+    missedCommands &= fingerprint.isOutline();
   }
 
-  /** Returns whether only the fold can have changed the state up to the last write. */
+  /** Returns whether a difference from a fingerprint can stem from an earlier command. */
+  boolean spansCommands(StateFingerprint fingerprint) {
+    return missedCommands && !fingerprint.isOutline();
+  }
+
+  /** Checks all further calls of a function completely, because it has modified the state. */
+  void distrust(Object function) {
+    dueChecks().put(function, Integer.MAX_VALUE);
+  }
+
+  /** Repeats the first checks of all functions, because an unknown one has modified the state. */
+  void distrustAll() {
+    dueChecks().replaceAll((function, remaining) -> Math.max(remaining, FIRST_CHECKS));
+  }
+
+  /** Returns whether only the fold can have changed the state. */
   boolean isVerified() {
-    return verified;
+    return verified && !missedCommands;
   }
 }

@@ -1,6 +1,5 @@
 package io.actormesh.runtime.workflow;
 
-import io.actormesh.runtime.state.StateComparison;
 import io.actormesh.runtime.workflow.PlannedStep.Delay;
 import io.actormesh.runtime.workflow.PlannedStep.Wait;
 import io.actormesh.runtime.workflow.WorkflowEvent.Noted;
@@ -38,7 +37,7 @@ public record Transitions(
       return finish(move().start(origin));
     }
     Object input = instance.origin().orElseThrow().input().value();
-    StateComparison.difference(plan.asStored(input), plan.asStored(origin.input().value()))
+    plan.difference(plan.asStored(input), plan.asStored(origin.input().value()))
         .ifPresent(
             difference -> {
               throw new StatusReply.ErrorMessage(
@@ -87,7 +86,7 @@ public record Transitions(
     ByteString earlier = instance.signals().get(step);
     if (earlier != null) {
       return unchanged(
-          StateComparison.difference(
+          plan.difference(
                       plan.decodeSignal(step, earlier), plan.decodeSignal(step, received.value()))
                   .isEmpty()
               ? new SignalReply.Accepted()

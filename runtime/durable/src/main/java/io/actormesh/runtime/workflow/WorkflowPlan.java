@@ -7,6 +7,8 @@ import io.actormesh.runtime.codec.StoredCodec;
 import io.actormesh.runtime.contract.Shape;
 import io.actormesh.runtime.contract.StoredType;
 import io.actormesh.runtime.contract.TypeConversion;
+import io.actormesh.runtime.state.StateComparison;
+import io.actormesh.runtime.state.StateLayouts;
 import io.actormesh.runtime.workflow.PlannedStep.Call;
 import io.actormesh.runtime.workflow.PlannedStep.Wait;
 import io.actormesh.runtime.workflow.WorkflowInstance.Task;
@@ -16,6 +18,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.pekko.util.ByteString;
@@ -148,6 +151,12 @@ public final class WorkflowPlan {
   /** Returns a state as a recovery would read it, without its transient fields. */
   Object asStored(Object state) {
     return stateCodec.decode(stateCodec.encode(state));
+  }
+
+  /** Returns the first difference between two states or two signals, without values. */
+  Optional<String> difference(Object expected, Object actual) {
+    return StateComparison.difference(
+        StateLayouts.of(stateType, conversions), expected, actual, StateComparison.Scope.STORED);
   }
 
   String toJson(Object state) {

@@ -1,13 +1,14 @@
 package io.actormesh.runtime.state;
 
-import static io.actormesh.runtime.state.StateComparison.difference;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.runtime.state.StateComparison.Scope;
 import java.math.BigDecimal;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Date;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeMap;
@@ -25,11 +27,54 @@ import org.junit.jupiter.api.Test;
 
 class StateComparisonTest {
 
-  record State(Object value) {}
+  /** A state without a stored shape, in which the class of the value selects its layout. */
+  record State(Comparable<?> unsupported, Object value) {
+    State(Object value) {
+      this("", value);
+    }
+  }
+
+  static final class Converted {
+    final TreeMap<String, Line> lines;
+    final Line[] array;
+    final Date at;
+
+    Converted(Map<String, Line> lines, Line[] array, Date at) {
+      this.lines = new TreeMap<>(lines);
+      this.array = array;
+      this.at = at;
+    }
+  }
+
+  static final class Account {
+    String id = "a";
+    long balance;
+
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof Account account && id.equals(account.id);
+    }
+
+    @Override
+    public int hashCode() {
+      return id.hashCode();
+    }
+  }
+
+  record Bank(TreeMap<String, Account> accounts) {}
 
   static final class Line {
     int quantity = 1;
     transient @Nullable String index;
+  }
+
+  private static Optional<String> difference(Object expected, Object actual) {
+    return difference(expected, actual, Scope.FIELDS);
+  }
+
+  private static Optional<String> difference(Object expected, Object actual, Scope scope) {
+    return StateComparison.difference(
+        StateLayouts.of(State.class, List.of()), expected, actual, scope);
   }
 
   private static String compare(Object expected, Object actual) {
@@ -70,6 +115,34 @@ class StateComparisonTest {
     assertThat(compare(new LinkedHashMap<>(4, 1, true), Map.of())).contains("access order");
     assertThat(compare(new PriorityQueue<>(), new ArrayDeque<>())).contains("PriorityQueue");
     assertThat(compare(EnumSet.of(Scope.FIELDS), Set.of(Scope.FIELDS))).contains("enum");
+  }
+
+  @Test
+  void storedFieldsCountWhateverEqualsSays() {
+    Account rich = new Account();
+    rich.balance = 1;
+
+    assertThat(compare(rich, new Account())).isEqualTo("State.value.balance has another value");
+    assertThat(
+            difference(
+                new Bank(new TreeMap<>(Map.of("a", rich))),
+                new Bank(new TreeMap<>(Map.of("a", new Account())))))
+        .contains("Bank.accounts[*].balance has another value");
+  }
+
+  private static Converted converted(Line line) {
+    return new Converted(Map.of("a", new Line()), new Line[] {line}, Date.from(Instant.EPOCH));
+  }
+
+  @Test
+  void convertedValuesAreComparedByTheirContent() {
+    Line other = new Line();
+    other.quantity = 2;
+
+    assertThat(difference(converted(new Line()), converted(new Line()), Scope.REFERENCES))
+        .isEmpty();
+    assertThat(difference(converted(new Line()), converted(other)))
+        .contains("Converted.array[0].quantity has another value");
   }
 
   @Test

@@ -106,7 +106,7 @@ public final class DurableEntity<C, E, S> {
               + ")");
     }
     Step<S> step =
-        new CheckedState<>(functions, requireNonNull(state, "state"), CheckedState.MAX_VALUES)
+        new CheckedState<>(functions, requireNonNull(state, "state"))
             .run(
                 handler,
                 current -> handler.decide(current, command, () -> context),

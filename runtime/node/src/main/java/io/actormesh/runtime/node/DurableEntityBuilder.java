@@ -9,6 +9,7 @@ import io.actormesh.runtime.node.EntityHandler.Decider;
 import io.actormesh.runtime.state.EmptyStates;
 import io.actormesh.runtime.state.EntityFunctions;
 import io.actormesh.runtime.state.EntityFunctions.Responder;
+import io.actormesh.runtime.state.StateLayouts;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -254,6 +255,7 @@ public final class DurableEntityBuilder<C, E, S> {
     }
     operations.requireComplete();
     Map<Class<?>, EntityHandler<E, S>> byClass = Map.copyOf(handlers);
+    StateLayouts layouts = StateLayouts.of(stateType, contract.conversions());
     return new DurableEntity<>(
         contract,
         eventType,
@@ -262,8 +264,9 @@ public final class DurableEntityBuilder<C, E, S> {
             contract.name(),
             idPrefix,
             stateType,
+            layouts,
             foldVersion,
-            new EmptyStates<>(contract.name(), emptyState),
+            new EmptyStates<>(contract.name(), layouts, emptyState),
             checked(fold),
             command -> byClass.get(command.getClass()),
             new AtomicBoolean()));

@@ -51,7 +51,7 @@ final class EntityHandler<E, S> implements Handler<S> {
     operation
         .errors()
         .values()
-        .forEach(error -> errorCopiers.put(error.rawType(), LocalCopies.of(error)));
+        .forEach(error -> errorCopiers.put(error.rawType(), LocalCopies.ofMutable(error)));
   }
 
   @Override

@@ -36,6 +36,7 @@ public record NodeWarning(
     EXPIRING_AUTHORITY,
     WRONG_SNAPSHOT,
     UNSAVED_SNAPSHOTS,
+    MODIFIED_STATE,
     OTHER
   }
 

@@ -167,22 +167,6 @@ class ModifiedStateTest {
   }
 
   @Test
-  void modificationThatThePartialChecksMissReachesNoSnapshot() {
-    get(add(BAG, "preview"));
-    get(add(BAG, Bags.MANY));
-    for (int i = 0; i < 9; i++) {
-      get(add(BAG, "filler"));
-      get(preview(0));
-    }
-    assertThat(get(preview(39_000)).items().get(39_000)).isEqualTo("preview");
-    // So many events make a snapshot due regardless of the time.
-    get(add(BAG, items(5_000)));
-    get(add(BAG, "last"));
-
-    assertThat(recover(BAG)).containsOnlyOnce("preview").endsWith("last");
-  }
-
-  @Test
   void sharedEmptyStateIsNamedAndReachesNoOtherKey() {
     assertThatThrownBy(() -> get(add(SHARED, "of ann")))
         .hasMessageContaining("emptyState function of service shared");

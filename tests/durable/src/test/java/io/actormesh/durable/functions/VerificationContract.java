@@ -30,6 +30,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -109,31 +110,46 @@ abstract class VerificationContract {
   }
 
   @Test
-  void checkReportsAForgottenFoldVersionUntilItIsIncreased() {
+  void changedFoldNeverServesItsEarlierSnapshot() throws Exception {
     BiFunction<Balance, Posted, Balance> doubling =
         (state, event) -> state.after(new Posted(event.name(), 2 * event.cents()));
     try (MeshCluster mesh = start(1, "sample", host(1, Balance::after))) {
       assertThat(fill(mesh, "ann", 250)).isEqualTo(250);
       awaitAdmin(mesh, "/metrics", "result=\"equal\",service=\"ledger\"} 1");
     }
+    // The class path is the same, as if the fold depended on a setting.
     try (MeshCluster mesh = start(1, "sample", host(1, doubling))) {
-      assertThat(read(mesh, "ann")).isEqualTo(250);
-      awaitAdmin(
-          mesh, "/mesh/v1/check", "CHECK-SNAPSHOTS", "'ann'", "Balance.cents", "foldVersion");
-      awaitAdmin(mesh, "/metrics", "result=\"different\",service=\"ledger\"} 1");
-      assertThat(Diaries.admin(mesh.node(0), "GET", "/health/ready").body())
-          .doesNotContain("'ann'");
-    }
-    try (MeshCluster mesh = start(1, "sample", host(2, doubling))) {
       assertThat(read(mesh, "ann")).isEqualTo(500);
-      assertThat(get(mesh.entities("ledger").verify("ann"))).isEmpty();
+      assertThat(snapshots("ann")).isZero();
+      awaitAdmin(mesh, "/metrics", "result=\"different\",service=\"ledger\"} 1");
       assertThat(check(mesh)).doesNotContain("CHECK-SNAPSHOTS");
     }
   }
 
   @Test
-  void anyNodeDiscardsAWrongSnapshotOfABusyEntityAndTheFindingEnds() throws Exception {
-    try (MeshCluster mesh = start(3, "sample", host(1, Balance::after));
+  void foldThatIsNotDeterministicIsReportedAndKeepsItsSnapshot() throws Exception {
+    AtomicLong calls = new AtomicLong();
+    BiFunction<Balance, Posted, Balance> counting =
+        (state, event) -> new Balance(state.cents() + 1, 0, calls.incrementAndGet());
+    try (MeshCluster mesh = start(1, "sample", host(1, counting))) {
+      assertThat(fill(mesh, "ann", 250)).isEqualTo(250);
+
+      awaitAdmin(
+          mesh,
+          "/mesh/v1/check",
+          "CHECK-SNAPSHOTS",
+          "'ann'",
+          "Balance.digest",
+          "not deterministic");
+      assertThat(snapshots("ann")).isOne();
+      assertThat(Diaries.admin(mesh.node(0), "GET", "/health/ready").body())
+          .doesNotContain("'ann'");
+    }
+  }
+
+  @Test
+  void anyNodeDiscardsAWrongSnapshotOfABusyEntity() throws Exception {
+    try (MeshCluster mesh = start(3, "off", host(1, Balance::after));
         Connection connection = Sql.connect(url())) {
       assertThat(fill(mesh, "ann", 1200) + fill(mesh, "bob", 250)).isEqualTo(1450);
       await().atMost(60, SECONDS).until(() -> snapshots("ann") + snapshots("bob") == 2);
@@ -154,7 +170,6 @@ abstract class VerificationContract {
             "ledger|a" + i);
       }
       assertThat(read(mesh, "ann")).isEqualTo(250);
-      awaitAdmin(mesh, "/mesh/v1/check", "meshctl entities verify ledger");
 
       CompletableFuture<Boolean> verified = new CompletableFuture<>();
       CompletableFuture<Long> written =
@@ -178,7 +193,6 @@ abstract class VerificationContract {
       assertThat(read(mesh, "ann")).isEqualTo(expected);
       assertThat(get(mesh.entities("ledger").verify("ann"))).isEmpty();
       assertThat(snapshots("bob") + snapshots("a599")).isEqualTo(2);
-      await().atMost(60, SECONDS).until(() -> !check(mesh).contains("CHECK-SNAPSHOTS"));
     }
   }
 

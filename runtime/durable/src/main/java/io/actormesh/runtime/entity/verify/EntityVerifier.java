@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.supplyAsync;
 
 import io.actormesh.runtime.entity.verify.VerificationPage.Result;
 import io.actormesh.runtime.failure.StageFailures;
+import io.actormesh.runtime.state.StateComparison.Scope;
 import io.actormesh.runtime.state.StoredSnapshots.Comparison;
 import io.actormesh.runtime.state.StoredSnapshots.Outcome;
 import io.actormesh.runtime.state.StoredSnapshots.Verdict;
@@ -70,7 +71,9 @@ final class EntityVerifier {
       return service.idPrefix().get().thenAcceptAsync(this::listKeys, service.blocking());
     }
     if (comparison == null) {
-      return service.compare(key).handle((started, failure) -> onStart(key, started, failure));
+      return service
+          .compare(key, Scope.FIELDS)
+          .handle((started, failure) -> onStart(key, started, failure));
     }
     Optional<Verdict> verdict = comparison.verdict();
     return verdict.isPresent()

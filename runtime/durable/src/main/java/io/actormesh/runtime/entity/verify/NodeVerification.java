@@ -6,12 +6,15 @@ import io.actormesh.runtime.state.EntityFunctions;
 import io.actormesh.runtime.state.ProbedFunctions;
 import io.actormesh.runtime.state.ReplayCheck;
 import io.actormesh.runtime.state.StoredSnapshots;
+import io.actormesh.runtime.state.StoredSnapshots.Candidate;
+import io.actormesh.runtime.state.StoredSnapshots.Clearance;
 import io.actormesh.runtime.telemetry.MetricWriter;
 import io.actormesh.runtime.telemetry.NodeWarning;
 import io.actormesh.runtime.time.Timers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,7 +24,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.jspecify.annotations.Nullable;
 
 /** The verification of all keyed services that this node hosts. Thread-safe. */
-public final class NodeVerification {
+public final class NodeVerification implements StoredSnapshots.Listener {
 
   private final ActorSystem<?> system;
   private final Executor blocking;
@@ -35,15 +38,33 @@ public final class NodeVerification {
     this.timers = timers;
   }
 
-  /** Starts the sample, unless it is switched off. */
+  /** Starts to verify the snapshots that entities use, unless that is switched off. */
   public void start(StoredSnapshots stored) {
     snapshots = stored;
     if (ReplayCheck.of(system.settings().config()) != ReplayCheck.OFF) {
-      stored.listen(this::onSnapshot);
+      stored.listen(this);
+      blocking.execute(CodeDigests::ofProcess);
     }
   }
 
-  private void onSnapshot(String service, String key, long sequenceNumber) {
+  @Override
+  public CompletionStage<Optional<Clearance>> onRecovery(String service, Candidate snapshot) {
+    ServiceVerification verification = services.get(service);
+    return verification == null
+        ? CompletableFuture.completedStage(Optional.of(() -> ""))
+        : verification.recoveries().clear(snapshot);
+  }
+
+  @Override
+  public CompletionStage<String> code(String service, EntityFunctions<?> functions) {
+    ServiceVerification verification = services.get(service);
+    return verification == null
+        ? CompletableFuture.completedStage("")
+        : verification.recoveries().code(functions.stateType());
+  }
+
+  @Override
+  public void onSnapshot(String service, String key, long sequenceNumber) {
     ServiceVerification verification = services.get(service);
     if (verification != null) {
       verification.onSnapshot(key, sequenceNumber);

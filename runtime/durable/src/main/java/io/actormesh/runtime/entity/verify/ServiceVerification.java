@@ -1,6 +1,8 @@
 package io.actormesh.runtime.entity.verify;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.actormesh.runtime.state.StateComparison.Scope;
+import io.actormesh.runtime.state.StoredSnapshots.Comparison;
 import io.actormesh.runtime.state.StoredSnapshots.Verdict;
 import io.actormesh.runtime.telemetry.MetricWriter;
 import io.actormesh.runtime.telemetry.NodeWarning;
@@ -29,6 +31,7 @@ public final class ServiceVerification {
   private final VerifiedService service;
   private final String address;
   private final SnapshotFindings findings;
+  private final RecoveryVerifier recoveries;
   private final SampleQueue shortHistories;
   private final SampleQueue longHistories;
   private final AtomicBoolean recheckScheduled = new AtomicBoolean();
@@ -40,10 +43,22 @@ public final class ServiceVerification {
     this.service = service;
     this.address = address;
     this.findings = new SnapshotFindings(service.name(), this::scheduleRecheck);
+    this.recoveries =
+        new RecoveryVerifier(
+            service, findings, snapshot -> onSnapshot(snapshot.key(), snapshot.sequenceNumber()));
     this.shortHistories =
-        new SampleQueue(service::compare, findings::record, service.blocking(), service.timers());
+        new SampleQueue(this::sample, recoveries::onSampled, service.blocking(), service.timers());
     this.longHistories =
-        new SampleQueue(service::compare, findings::record, service.blocking(), service.timers());
+        new SampleQueue(this::sample, recoveries::onSampled, service.blocking(), service.timers());
+  }
+
+  /** Compares only stored fields, because this code has checked the others before it saved them. */
+  private CompletionStage<Comparison> sample(String key) {
+    return service.compare(key, Scope.STORED);
+  }
+
+  RecoveryVerifier recoveries() {
+    return recoveries;
   }
 
   /** Starts or continues the verification of a key, or of all keys if the key is empty. */

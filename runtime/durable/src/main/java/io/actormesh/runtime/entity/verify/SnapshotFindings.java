@@ -29,6 +29,8 @@ final class SnapshotFindings {
 
   @GuardedBy("this") private final Map<Outcome, Long> counts = new EnumMap<>(Outcome.class);
 
+  @GuardedBy("this") private long discarded;
+
   /** Creates an instance that runs {@code onOpened} whenever it reports a further key. */
   SnapshotFindings(String service, Runnable onOpened) {
     this.service = service;
@@ -49,8 +51,8 @@ final class SnapshotFindings {
     } else if (open.replace(key, verdict) == null && open.size() < MAX_KEYS) {
       open.put(key, verdict);
       LOG.warn(
-          "Entity '{}' of {} has a wrong snapshot. {}. If the fold has changed, increase"
-              + " foldVersion. Otherwise, run 'meshctl entities verify {}'.",
+          "Entity '{}' of {} has a wrong snapshot. {}. Make the fold depend only on its arguments,"
+              + " and run 'meshctl entities verify {}'.",
           key,
           service,
           verdict.detail(),
@@ -62,7 +64,16 @@ final class SnapshotFindings {
   synchronized void recordDiscarded(String key, Verdict verdict) {
     counts.merge(Outcome.DIFFERENT, 1L, Long::sum);
     open.remove(key);
-    LOG.info("Discarded the snapshots of entity '{}' of {}. {}.", key, service, verdict.detail());
+    if (++discarded <= MAX_KEYS) {
+      LOG.warn(
+          "Discarded the snapshots of entity '{}' of {}, which replays its events. {}. If the fold"
+              + " has not changed on purpose, check the decisions that used this state. Only the"
+              + " first {} entities are logged.",
+          key,
+          service,
+          verdict.detail(),
+          MAX_KEYS);
+    }
   }
 
   /** Stops reporting a key whose wrong snapshot is no longer in use. */

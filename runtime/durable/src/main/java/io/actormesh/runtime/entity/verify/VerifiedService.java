@@ -1,6 +1,7 @@
 package io.actormesh.runtime.entity.verify;
 
 import io.actormesh.runtime.state.EntityFunctions;
+import io.actormesh.runtime.state.StateComparison.Scope;
 import io.actormesh.runtime.state.StoredSnapshots;
 import io.actormesh.runtime.time.Timers;
 import java.util.concurrent.CompletionStage;
@@ -26,7 +27,7 @@ public record VerifiedService(
     Executor blocking,
     Timers timers) {
 
-  CompletionStage<StoredSnapshots.Comparison> compare(String key) {
-    return functions.apply(key).thenApply(found -> snapshots.get().compare(found, key));
+  CompletionStage<StoredSnapshots.Comparison> compare(String key, Scope scope) {
+    return functions.apply(key).thenApply(found -> snapshots.get().compare(found, key, scope));
   }
 }

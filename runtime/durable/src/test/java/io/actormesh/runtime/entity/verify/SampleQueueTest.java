@@ -48,8 +48,7 @@ class SampleQueueTest {
 
     @Override
     public Optional<Verdict> verdict() {
-      return Optional.of(new Verdict("", Outcome.EQUAL, List.of(), ""))
-          .filter(any -> remaining == 0);
+      return Optional.of(Verdict.of("", Outcome.EQUAL, "")).filter(any -> remaining == 0);
     }
   }
 
