@@ -100,7 +100,7 @@ class OneWayCommitTest {
     try (Connection lock = Sql.connect(database.url())) {
       holdBackWrites(lock);
       told = client(service, node).tell(new Write(id, "text"));
-      awaitBlockedWrite();
+      await().atMost(30, SECONDS).until(() -> told.isDone() || database.blockedSessions() > 0);
       assertThat(told).isNotDone();
     }
     get(told);

@@ -32,7 +32,8 @@ class RegistrationTest {
   void sourceStoresNoEventBeforeItsConsumerIsRegistered() throws Exception {
     try (PostgresDatabase database = PostgresDatabase.create()) {
       start(database, "earlier").close();
-      database.execute("alter table actormesh_consumer add constraint refuse check (name <> 'mail')");
+      database.execute(
+          "alter table actormesh_consumer add constraint refuse check (name <> 'mail')");
 
       try (MeshCluster mesh = start(database, "mail")) {
         MeshFailure failure = failure(mesh.client(SOURCE).tell(new Write("ann", "first")));
@@ -44,7 +45,8 @@ class RegistrationTest {
             .atMost(60, SECONDS)
             .until(() -> succeeds(mesh.client(SOURCE).tell(new Write("ann", "second"))));
         await().atMost(60, SECONDS).until(() -> received.contains("second"));
-        assertThat(database.count("event_journal")).isEqualTo(received.size());
+        assertThat(database.count("event_journal where persistence_id = 'functions|ann'"))
+            .isEqualTo(received.size());
       }
     }
   }

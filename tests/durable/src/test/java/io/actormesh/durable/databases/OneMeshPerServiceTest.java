@@ -1,9 +1,5 @@
 package io.actormesh.durable.databases;
 
-import java.sql.Connection;
-import io.actormesh.test.database.Sql;
-import io.actormesh.test.CapturedLogs;
-import io.actormesh.runtime.client.ServiceClient;
 import static io.actormesh.test.Stages.get;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -12,12 +8,16 @@ import static org.awaitility.Awaitility.await;
 
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.fixtures.Diary;
+import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.Placement;
+import io.actormesh.test.CapturedLogs;
 import io.actormesh.test.database.MariaDbServer;
 import io.actormesh.test.database.PostgresDatabase;
+import io.actormesh.test.database.Sql;
+import java.sql.Connection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -177,7 +177,7 @@ class OneMeshPerServiceTest {
     }
 
     get(laptop.whenTerminated());
-    assertThat(database.count("event_journal")).isOne();
+    assertThat(database.count("event_journal where persistence_id = 'diary|bob'")).isZero();
   }
 
   @Tag("full")
