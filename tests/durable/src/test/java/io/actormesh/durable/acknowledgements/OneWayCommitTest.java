@@ -113,6 +113,9 @@ class OneWayCommitTest {
     MeshFailure refused = failure(client(service, node).tell(new Write(id, "refused")));
     MeshFailure thrown = failure(client(service, node).tell(new Write(id + 2, "throw")));
 
+    // Three consecutive failures would open the journal's circuit breaker.
+    get(client(service, node).tell(new Write(id + 3, "text")));
+
     assertThat(refused.code()).isEqualTo(FailureCode.STATE_UNAVAILABLE);
     assertThat(refused.started()).isEqualTo(Started.MAYBE);
     assertThat(thrown.code()).isEqualTo(FailureCode.SERVICE_FAILED);
