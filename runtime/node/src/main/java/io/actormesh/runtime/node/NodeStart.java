@@ -78,9 +78,24 @@ final class NodeStart {
         .lifecycle()
         .whenTerminated()
         .thenRun(() -> run.completeExceptionally(StartFailures.terminatedDuringStart(start.node)));
-    return run.handle(
-            (done, failure) -> failure == null ? start.onStarted() : start.onStartFailed(failure))
-        .thenCompose(stage -> stage);
+    CompletionStage<MeshNode> started =
+        run.handle(
+                (done, failure) ->
+                    failure == null ? start.onStarted() : start.onStartFailed(failure))
+            .thenCompose(stage -> stage);
+    if (run.isCompletedExceptionally()) {
+      var unused = run.whenComplete((done, failure) -> restoreInterrupt(failure));
+    }
+    return started;
+  }
+
+  /**
+   * Sets the caller's interrupt status again if a step has consumed it. Scala throws it unchecked.
+   */
+  private static void restoreInterrupt(Throwable failure) {
+    if (StartFailures.unwrap(failure) instanceof InterruptedException) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   private static void checkStartupCache(NodePlan plan) {
@@ -95,10 +110,15 @@ final class NodeStart {
   @SuppressForbidden("blocking is acceptable because newly started components stop quickly")
   private static NodeAssembly assemble(NodePlan plan, StartedParts parts) {
     try {
-      return new NodeAssembly(plan, parts);
+      NodeAssembly assembly = new NodeAssembly(plan, parts);
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+      return assembly;
     } catch (Throwable e) {
       // Throwable is caught because incompatible library versions cause a LinkageError.
       parts.stop().toCompletableFuture().join();
+      restoreInterrupt(e);
       throw StartFailures.of(NodeSystem.threadNamePrefix(plan.settings()), plan.settings(), "", e);
     }
   }

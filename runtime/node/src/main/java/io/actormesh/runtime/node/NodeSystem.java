@@ -21,11 +21,13 @@ import io.actormesh.runtime.tap.CallTap;
 import io.actormesh.runtime.telemetry.CallMetrics;
 import io.actormesh.runtime.telemetry.TelemetrySettings;
 import io.actormesh.runtime.telemetry.prometheus.PrometheusExporter;
+import io.actormesh.runtime.time.Threads;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.Done;
@@ -96,7 +98,8 @@ final class NodeSystem {
         started.add(
             "actor system",
             StopPhase.ACTOR_SYSTEM,
-            IndexedProperties.hideDuring(config.system(), () -> create(plan, config)),
+            IndexedProperties.hideDuring(
+                config.system(), () -> createUninterruptibly(threadPrefix, plan, config)),
             NodeSystem::terminate);
     this.timers = Timers.of(actors);
     this.applicationClock = ApplicationClock.of(actors);
@@ -125,7 +128,20 @@ final class NodeSystem {
             : Optional.empty();
   }
 
-  private ActorSystem<Void> create(NodePlan plan, NodeConfig config) {
+  /**
+   * Creates the actor system on another thread, and preserves the caller's interrupt status. Pekko
+   * neither returns nor stops a system whose creation is interrupted, so its threads would leak.
+   */
+  @SuppressForbidden("the caller would otherwise do the same work itself")
+  private static ActorSystem<Void> createUninterruptibly(
+      String threadPrefix, NodePlan plan, NodeConfig config) {
+    return CompletableFuture.supplyAsync(
+            () -> create(plan, config),
+            task -> Threads.daemon(threadPrefix + "-start", task).start())
+        .join();
+  }
+
+  private static ActorSystem<Void> create(NodePlan plan, NodeConfig config) {
     return ActorSystem.create(
         plan.system().guardian().isPresent() ? Guardian.waiting() : Behaviors.empty(),
         plan.system().name(),

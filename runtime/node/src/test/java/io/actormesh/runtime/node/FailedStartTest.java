@@ -19,6 +19,11 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.apache.pekko.actor.AbstractExtensionId;
+import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.actor.Extension;
+import org.apache.pekko.actor.Props;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,6 +48,7 @@ class FailedStartTest {
   private static final List<String> STEPS = new CopyOnWriteArrayList<>();
   private static List<Integer> ports = List.of();
   private static Set<Thread> earlierThreads = Set.of();
+  private static volatile Thread interrupted = Thread.currentThread();
 
   /** Starts a node successfully to record the names of all startup steps. */
   @BeforeAll
@@ -77,6 +83,29 @@ class FailedStartTest {
     // timeout would hide it.
     await().atMost(5, TimeUnit.SECONDS).until(() -> !isWarmingUp());
     assertNoLeaks();
+  }
+
+  @Test
+  void interruptWhileTheActorSystemStartsLeaksNoThreadsOrPorts() {
+    interrupted = Thread.currentThread();
+    Config interrupting =
+        ConfigFactory.parseMap(Map.of("pekko.extensions", List.of(Interrupting.class.getName())));
+
+    assertThatThrownBy(node().config(interrupting.withFallback(SETTINGS))::start)
+        .isInstanceOf(StartException.class);
+
+    assertThat(Thread.interrupted()).isTrue();
+    assertNoLeaks();
+  }
+
+  /** An extension that interrupts the caller of {@code start} while Pekko creates the system. */
+  public static final class Interrupting extends AbstractExtensionId<Extension> {
+    @Override
+    public Extension createExtension(ExtendedActorSystem system) {
+      interrupted.interrupt();
+      system.systemActorOf(Props.empty(), "interrupted").tell("", ActorRef.noSender());
+      return new Extension() {};
+    }
   }
 
   private static boolean isWarmingUp() {
