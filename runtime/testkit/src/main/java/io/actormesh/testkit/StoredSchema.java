@@ -1,5 +1,6 @@
 package io.actormesh.testkit;
 
+import io.actormesh.runtime.codec.schema.SchemaLines;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.contract.StoredType;
 import io.actormesh.runtime.node.Workflow;

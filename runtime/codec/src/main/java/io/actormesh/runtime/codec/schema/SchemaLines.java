@@ -1,4 +1,4 @@
-package io.actormesh.testkit;
+package io.actormesh.runtime.codec.schema;
 
 import io.actormesh.runtime.codec.TypeChanges;
 import io.actormesh.runtime.contract.Aliases;
@@ -18,7 +18,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Flattens stored types into lines of the form {@code path: type}, and compares such lines. */
-final class SchemaLines {
+public final class SchemaLines {
   private static final String SEPARATOR = ": ";
   private static final String CONSTANT = "constant ";
   private static final String RECORD = "record";
@@ -42,21 +42,21 @@ final class SchemaLines {
   }
 
   /** Returns the schema with which the types write values. */
-  static SchemaLines current(List<StoredType> types) {
+  public static SchemaLines current(List<StoredType> types) {
     return new SchemaLines(types, false);
   }
 
   /** Returns the schema of all values that the types can read, including their aliases. */
-  static SchemaLines readable(List<StoredType> types) {
+  public static SchemaLines readable(List<StoredType> types) {
     return new SchemaLines(types, true);
   }
 
-  Set<String> all() {
+  public Set<String> all() {
     return lines;
   }
 
   /** Describes the lines of an earlier release whose data cannot be read. */
-  List<String> findProblems(List<String> stored) {
+  public List<String> findProblems(List<String> stored) {
     List<String> problems = new ArrayList<>();
     for (String line : stored) {
       String path = pathOf(line);
