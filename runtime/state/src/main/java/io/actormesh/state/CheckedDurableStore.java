@@ -80,7 +80,7 @@ final class CheckedDurableStore implements DurableStateUpdateStore<Object> {
       return new GetObjectResult<>(Option.empty(), 0);
     }
     Value value = row.get().state();
-    Drift drift = new Drift();
+    Drift drift = Drift.allowingUnknownFields();
     Object state = value.read(serialization, drift);
     if (drift.hasUnknownFields()) {
       stored = new Stored(id, new Serialized(value.manifest(), value.bytes()));

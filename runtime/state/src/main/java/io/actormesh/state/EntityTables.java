@@ -200,7 +200,8 @@ final class EntityTables {
     }
     List<Row> result = new ArrayList<>();
     for (String sql : readQueries) {
-      result.addAll(Jdbc.query(connection, sql, EntityTables::toRow, id, from, limit));
+      boolean isState = !sql.equals(readQueries.get(0));
+      result.addAll(Jdbc.query(connection, sql, row -> toRow(row, isState), id, from, limit));
     }
     return result;
   }
@@ -226,14 +227,15 @@ final class EntityTables {
     return List.copyOf(tables);
   }
 
-  private static Row toRow(ResultSet rows) throws SQLException {
+  private static Row toRow(ResultSet rows, boolean isState) throws SQLException {
     Value value = Value.from(rows, 3);
     return new Row(
         rows.getLong(1),
         Instant.ofEpochMilli(rows.getLong(2)),
         value.serializer(),
         value.manifest(),
-        ByteString.fromArrayUnsafe(value.bytes()));
+        ByteString.fromArrayUnsafe(value.bytes()),
+        isState);
   }
 
   int erase(Connection connection, String id) throws SQLException {

@@ -74,6 +74,32 @@ final class IncompleteSnapshots {
     return Optional.of(latest);
   }
 
+  /**
+   * Returns an earlier snapshot, or none, in place of one that has a field which this release would
+   * drop. This method blocks.
+   *
+   * @param loss the description of that field
+   * @throws IllegalArgumentException if the events cannot be replayed. {@link DatabaseBreaker} does
+   *     not count this type as an outage.
+   */
+  Optional<SelectedSnapshot> replace(Connection connection, Row latest, String loss)
+      throws SQLException {
+    String id = latest.persistenceId();
+    Optional<SelectedSnapshot> earlier = earlierComplete(connection, id, latest.sequenceNumber());
+    long start = earlier.map(snapshot -> snapshot.metadata().sequenceNr()).orElse(0L);
+    Optional<String> obstacle = findObstacle(connection, id, start, latest.sequenceNumber());
+    if (obstacle.isPresent()) {
+      throw new IllegalArgumentException(
+          "The snapshot of "
+              + id
+              + " cannot be skipped, because "
+              + obstacle.get()
+              + ", and cannot be read: "
+              + loss);
+    }
+    return earlier;
+  }
+
   /** Reports that a recovery uses a snapshot that lacks fields. */
   void warnOfDefaults(SelectedSnapshot snapshot, List<String> missing, String obstacle) {
     if (reported.add(List.of(missing, obstacle))) {

@@ -8,6 +8,7 @@ import io.actormesh.runtime.state.ConsumerStore;
 import io.actormesh.runtime.state.DatabaseClock;
 import io.actormesh.runtime.state.LifecycleStore;
 import io.actormesh.runtime.state.PrefixSample;
+import io.actormesh.runtime.state.SchemaStore;
 import io.actormesh.runtime.state.StateDatabase;
 import io.actormesh.runtime.state.StoredSnapshots;
 import io.actormesh.runtime.state.view.ViewStore;
@@ -293,6 +294,11 @@ final class JdbcStateDatabase implements StateDatabase {
   @Override
   public StoredSnapshots snapshots() {
     return snapshots;
+  }
+
+  @Override
+  public SchemaStore schemas() {
+    return new JdbcSchemaStore(this, database);
   }
 
   @Override

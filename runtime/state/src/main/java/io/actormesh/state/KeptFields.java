@@ -21,7 +21,6 @@ final class KeptFields {
 
   private final Serialization serialization;
   private final Set<String> reportedKept = ConcurrentHashMap.newKeySet();
-  private final Set<String> reportedDropped = ConcurrentHashMap.newKeySet();
 
   KeptFields(Serialization serialization) {
     this.serialization = serialization;
@@ -29,6 +28,8 @@ final class KeptFields {
 
   /**
    * Returns the state with the unknown fields of the stored one, or empty if none of them remain.
+   *
+   * @throws IllegalArgumentException if the write would erase an unknown field
    */
   Optional<Serialized> merge(String persistenceId, Serialized stored, Object state) {
     if (serialization.findSerializerFor(state).identifier() != StateSerializer.IDENTIFIER) {
@@ -40,12 +41,20 @@ final class KeptFields {
         codec(serializer, manifest)
             .keepUnknownFields(
                 codec(serializer, stored.manifest()), stored.bytes(), serializer.toBinary(state));
+    if (!result.dropped().isEmpty()) {
+      throw new IllegalArgumentException(
+          "Writing the state of "
+              + persistenceId
+              + " would erase the stored fields "
+              + result.dropped()
+              + ", which this release lacks, because the objects that contain them cannot be"
+              + " identified in the new state. Deploy the release that has the fields. To drop"
+              + " their values, name them in @JsonIgnoreProperties on their types");
+    }
     result.kept().stream()
         .filter(field -> reportedKept.add(manifest + " " + field))
         .forEach(field -> logKept(persistenceId, field));
-    result.dropped().stream()
-        .filter(field -> reportedDropped.add(manifest + " " + field))
-        .forEach(field -> logDropped(persistenceId, field));
+
     return result.hasUnknown()
         ? Optional.of(new Serialized(manifest, result.bytes()))
         : Optional.empty();
@@ -60,15 +69,6 @@ final class KeptFields {
         "Keeping the stored field {} of {}, which this release does not have. If it was removed permanently,"
             + " name it in @JsonIgnoreProperties on its type, so that the next write erases it."
             + " Further occurrences are not logged.",
-        field,
-        persistenceId);
-  }
-
-  private static void logDropped(String persistenceId, String field) {
-    LOG.warn(
-        "Erased the stored field {} of {}, which this release does not have, because the object"
-            + " that contained it cannot be identified in the new state. A release that has the field"
-            + " reads its default. Further occurrences are not logged.",
         field,
         persistenceId);
   }

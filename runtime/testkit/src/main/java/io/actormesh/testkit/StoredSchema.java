@@ -1,6 +1,7 @@
 package io.actormesh.testkit;
 
 import io.actormesh.runtime.codec.schema.SchemaLines;
+import io.actormesh.runtime.codec.schema.SchemaProblem;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.contract.StoredType;
 import io.actormesh.runtime.node.Workflow;
@@ -66,7 +67,10 @@ public final class StoredSchema {
         Files.readAllLines(file).stream()
             .filter(line -> !line.isBlank() && !steps.contains(line))
             .toList();
-    List<String> lost = SchemaLines.readable(types).findProblems(stored);
+    List<String> lost =
+        SchemaLines.readable(types).findProblems(stored).stream()
+            .map(SchemaProblem::entry)
+            .toList();
     if (!lost.isEmpty()) {
       throw new AssertionError(
           "Stored data with the following schema entries can no longer be read:\n  "

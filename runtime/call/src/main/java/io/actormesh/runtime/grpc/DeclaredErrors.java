@@ -2,6 +2,7 @@ package io.actormesh.runtime.grpc;
 
 import static java.util.Objects.requireNonNullElse;
 
+import io.actormesh.runtime.codec.Drift;
 import io.actormesh.runtime.codec.StoredCodec;
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.failure.FailureCode;
@@ -91,7 +92,9 @@ public final class DeclaredErrors {
     try {
       return shape == null
           ? null
-          : (Throwable) new StoredCodec(shape).decode(Base64.getDecoder().decode(head.group(2)));
+          : (Throwable)
+              new StoredCodec(shape)
+                  .decode(Base64.getDecoder().decode(head.group(2)), Drift.allowingUnknownFields());
     } catch (RuntimeException e) {
       LOG.warn(
           "Failed to decode the error {}, so the caller receives only its message: {}",

@@ -4,7 +4,10 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonStreamContext;
 import com.fasterxml.jackson.core.JsonToken;
+import io.actormesh.runtime.contract.Aliases;
+import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.Shape;
+import io.actormesh.runtime.contract.Shapes;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.Set;
@@ -18,11 +21,23 @@ final class JacksonCollection extends JacksonValue {
 
   private final AtomicBoolean duplicateLogged = new AtomicBoolean();
   private final boolean unique;
+
+  /** Whether the element type drops fields on purpose, which can make elements equal. */
+  private final boolean dropsFields;
+
   private final JacksonValue element;
   private final JacksonFormat format;
 
   JacksonCollection(Shape.Items shape, JacksonValue element, JacksonFormat format) {
     this.unique = shape.rawType() == Set.class;
+    this.dropsFields =
+        unique
+            && Shapes.parts(shape.element()).stream()
+                .anyMatch(
+                    part ->
+                        part instanceof CompositeShape type
+                            && (Aliases.ignoresUnknown(type)
+                                || !Aliases.removedFields(type).isEmpty()));
     this.element = element;
     this.format = format;
   }
@@ -55,6 +70,11 @@ final class JacksonCollection extends JacksonValue {
   private void onDuplicate(JsonParser in) {
     if (format == JacksonFormat.JSON) {
       throw FieldProblem.unreadable("duplicate element in a set");
+    }
+    if (format == JacksonFormat.STORED && !dropsFields) {
+      throw FieldProblem.unreadable(
+          "duplicate element in a set, which another release has stored as a list, or with"
+              + " elements that have more fields. Declare it as a List");
     }
     if (duplicateLogged.compareAndSet(false, true)) {
       JsonStreamContext field = in.getParsingContext().getParent();

@@ -10,6 +10,7 @@ import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.CompositeShape.Component;
 import io.actormesh.runtime.contract.WireNames;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -146,11 +147,39 @@ final class JacksonRecord extends JacksonValue {
       return true;
     }
     boolean wasContainer = in.nextToken() == JsonToken.VALUE_TRUE;
-    in.skipChildren();
+    boolean empty = skipValue(in);
+    Drift drift =
+        stored && !isNullMarker(name) && fields.isUnknown(tag, note) ? Drift.of(in) : null;
+    if (drift != null) {
+      drift.onSkippedValue(shape.toString(), name, empty || fields.ignoresUnknown());
+    }
     if (unread && AbsentValues.acceptsNull(shape, position, wasContainer)) {
       read[position] = null;
     }
     return position >= 0 ? unread : !fields.isUnknown(tag, note);
+  }
+
+  /** Skips the current value, and returns whether it is null, zero, false or an empty container. */
+  private static boolean skipValue(JsonParser in) throws IOException {
+    JsonToken first = in.currentToken();
+    if (first == null || !first.isStructStart()) {
+      return first == JsonToken.VALUE_NULL
+          || first == JsonToken.VALUE_FALSE
+          || (first != null && first.isNumeric() && isZero(in));
+    }
+    boolean empty = true;
+    for (JsonToken next = in.nextToken();
+        next != null && !next.isStructEnd();
+        next = in.nextToken()) {
+      empty = false;
+      in.skipChildren();
+    }
+    return empty;
+  }
+
+  private static boolean isZero(JsonParser in) throws IOException {
+    Number number = in.getNumberValue();
+    return number instanceof BigDecimal decimal ? decimal.signum() == 0 : number.doubleValue() == 0;
   }
 
   private int position(String name, int next) {

@@ -25,6 +25,7 @@ final class RecordFields {
   private final Map<Integer, Integer> byName = new HashMap<>();
   private final Map<Integer, Integer> byAlias = new HashMap<>();
   private final Set<Integer> removed;
+  private final boolean ignoresUnknown;
   private final FieldNote renames;
   private final byte[] completeNote;
   private final boolean hasNote;
@@ -44,6 +45,7 @@ final class RecordFields {
     }
     this.removed =
         Aliases.removedFields(shape).stream().map(WireNames::tag).collect(Collectors.toSet());
+    this.ignoresUnknown = Aliases.ignoresUnknown(shape);
     this.renames = note;
     this.completeNote = note.toBytes();
     // A record has no initial values, so its messages do not pay for a note unless they need one.
@@ -119,6 +121,11 @@ final class RecordFields {
     return position(tag, note) < 0 && !removed.contains(tag);
   }
 
+  /** Returns whether the type declares that the values of unknown fields may be dropped. */
+  boolean ignoresUnknown() {
+    return ignoresUnknown;
+  }
+
   /**
    * Replaces each unread value with a default. The default of a field that the writer's version
    * lacks is its initial value.
@@ -144,11 +151,13 @@ final class RecordFields {
       if (note.isPresent() && !lacked && isPrimitive(i)) {
         log.onNullAsZero(i);
       }
-      if (lacked && unknown != null) {
+      if (lacked && unknown != null && drift == null) {
         log.onPossibleRename(unknown, i);
       }
       if (lacked && drift != null) {
         drift.onMissingField(shape + "." + components[i].name());
+      } else if (!note.isPresent() && unknown != null && drift != null) {
+        drift.onPossiblyMissingField(shape + "." + components[i].name());
       }
     }
     if (ambiguous && shape.isPlainClass()) {

@@ -5,6 +5,7 @@ import io.actormesh.runtime.contract.Shape;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -35,15 +36,25 @@ public final class StoredCodec {
   /**
    * Decodes a stored value.
    *
-   * @throws CodecException if the bytes are not a valid value; the message names the field
+   * @throws CodecException if the bytes are not a valid value, or if the result would lack the
+   *     content of a stored field; the message names the field
    */
   public Object decode(byte[] bytes) {
-    return codec.decode(bytes);
+    return decode(bytes, new Drift());
   }
 
-  /** Decodes a stored value, and records how its writer's types differ from the current ones. */
+  /**
+   * Decodes a stored value, and records how its writer's types differ from the current ones.
+   *
+   * @throws CodecException if the bytes are not a valid value, or if {@code drift} finds a loss
+   */
   public Object decode(byte[] bytes, Drift drift) {
-    return codec.decode(bytes, drift);
+    Object value = codec.decode(bytes, drift);
+    Optional<String> loss = drift.findLoss();
+    if (loss.isPresent()) {
+      throw new CodecException(CodecException.Problem.NOT_READABLE, loss.get());
+    }
+    return value;
   }
 
   /**

@@ -52,6 +52,16 @@ public final class Aliases {
         .toList();
   }
 
+  /**
+   * Returns whether {@code JsonIgnoreProperties} declares that any unknown field may be dropped.
+   */
+  public static boolean ignoresUnknown(CompositeShape shape) {
+    return Annotations.attribute(
+            Annotations.of(shape.rawType()), JACKSON + "JsonIgnoreProperties", "ignoreUnknown")
+        .filter(Boolean.TRUE::equals)
+        .isPresent();
+  }
+
   private static Stream<String> names(List<Annotation> annotations) {
     Stream<String> declared =
         Stream.of(FormerName.class.getName(), Annotations.JSON_PROPERTY, JACKSON + "JsonAlias")

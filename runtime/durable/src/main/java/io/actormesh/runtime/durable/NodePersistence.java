@@ -44,6 +44,7 @@ public final class NodePersistence {
   private final Executor blocking;
   private final StateHealth health;
   private final NodeVerification verification;
+  private final StoredDataChecks dataChecks;
 
   @GuardedBy("this") private @Nullable CompletionStage<Done> prepared;
 
@@ -61,12 +62,14 @@ public final class NodePersistence {
       Host host,
       StoredDataAccess access,
       NodeReminders reminders,
+      DeclaredServices declared,
       Supplier<Optional<String>> unverified) {
     this.node = node;
     this.access = access;
     this.reminders = reminders;
     this.blocking = node.blocking();
     this.health = new StateHealth(host::persistenceStats, reminders, node, unverified);
+    this.dataChecks = new StoredDataChecks(node, health, reminders, declared);
     this.verification = new NodeVerification(node.system(), blocking, node.timers());
   }
 
@@ -104,14 +107,19 @@ public final class NodePersistence {
   }
 
   /**
-   * Checks that a service reaches the data that it has stored. Call it after {@link #prepare}.
+   * Checks that a service reaches and can read the data that it has stored. Call it after {@link
+   * #prepare}.
    *
    * @param isHosted tests whether any node of the mesh hosts a service
    * @return a stage that fails if the service must not start
    */
   public CompletionStage<Void> checkStoredData(
       KeyedDefinition<?> service, Predicate<String> isHosted) {
-    return new RenameCheck(node, health, reminders, service, isHosted).run();
+    return dataChecks.check(service, isHosted);
+  }
+
+  public StoredDataChecks dataChecks() {
+    return dataChecks;
   }
 
   /** Returns whether the database is prepared and healthy, so that an entity can recover. */

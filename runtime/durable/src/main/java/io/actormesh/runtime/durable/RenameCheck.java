@@ -2,18 +2,19 @@ package io.actormesh.runtime.durable;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.actormesh.runtime.codec.CodecException;
 import io.actormesh.runtime.codec.Drift;
+import io.actormesh.runtime.codec.StoredCodec;
 import io.actormesh.runtime.config.StartRejectedException;
 import io.actormesh.runtime.config.StateSettings.PrefixCheck;
 import io.actormesh.runtime.contract.FormerNames;
-import io.actormesh.runtime.events.topic.TopicProtocol;
+import io.actormesh.runtime.contract.StoredType;
+import io.actormesh.runtime.durable.schema.ReleaseSchema;
 import io.actormesh.runtime.keyed.KeyedDefinition;
 import io.actormesh.runtime.keyed.PersistenceIds;
 import io.actormesh.runtime.state.PrefixSample;
 import io.actormesh.runtime.state.StateDatabase;
-import io.actormesh.runtime.state.StateSerializer;
-import java.io.NotSerializableException;
-import java.time.Duration;
+import io.actormesh.runtime.workflow.WorkflowProtocol;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -31,7 +32,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Each manifest names the service that wrote it, so one entity of each prefix shows the prefixes
  * that a service has used. A service that has entities under its current prefix is never rejected,
- * because it may have left the others behind on purpose.
+ * because it may have left the others behind on purpose. Only at its first start is a service
+ * suspected of being another one under a new name.
  */
 final class RenameCheck {
 
@@ -40,28 +42,26 @@ final class RenameCheck {
   /** The maximum number of index lookups in a table, which IDs without a prefix can reach. */
   private static final int MAX_PREFIXES = 256;
 
-  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
-
   private final DurableNode node;
   private final StateHealth health;
   private final NodeReminders reminders;
   private final KeyedDefinition<?> service;
+  private final Set<String> declared;
   private final Predicate<String> isHosted;
   private final Set<String> formerNames = new TreeSet<>();
-
-  /** Whether the service has started during an outage, and can no longer be rejected. */
-  private volatile boolean postponed;
 
   RenameCheck(
       DurableNode node,
       StateHealth health,
       NodeReminders reminders,
       KeyedDefinition<?> service,
+      Set<String> declared,
       Predicate<String> isHosted) {
     this.node = node;
     this.health = health;
     this.reminders = reminders;
     this.service = service;
+    this.declared = declared;
     this.isHosted = isHosted;
     service.stored().stream()
         .flatMap(type -> FormerNames.qualified(service.name(), type).stream())
@@ -70,29 +70,36 @@ final class RenameCheck {
         .forEach(formerNames::add);
   }
 
+  /** Returns the undeclared services that the stored types name as their former service. */
+  Set<String> formerNames() {
+    return formerNames;
+  }
+
   /**
-   * Returns a stage that fails with a {@link StartRejectedException} if the service must not start.
+   * Returns one entity for each prefix that the service has used. The stage fails with a {@link
+   * StartRejectedException} if the service must not start.
+   *
+   * @param first whether the service has not recorded a schema yet
    */
-  CompletionStage<Void> run() {
-    StateDatabase database = health.database().orElse(null);
-    if (database == null
-        || !service.stores()
-        || service.contract().protocol().equals(TopicProtocol.Command.class)
-        || node.leaving().getAsBoolean()) {
-      return CompletableFuture.allOf();
-    }
-    if (health.notReadyReason().isPresent()) {
-      postponed = true;
-      node.timers()
-          .schedule(
-              RETRY_INTERVAL,
-              () -> {
-                var unused = run();
-              });
-      return CompletableFuture.allOf();
-    }
-    return CompletableFuture.supplyAsync(() -> findCandidates(database), node.blocking())
-        .thenCompose(candidates -> checkAll(database, candidates))
+  CompletionStage<List<PrefixSample>> run(
+      StateDatabase database, ReleaseSchema schema, boolean first) {
+    return CompletableFuture.supplyAsync(
+            () -> {
+              formerNames.forEach(this::checkReminders);
+              return database.samplePrefixes("", MAX_PREFIXES);
+            },
+            node.blocking())
+        .thenCompose(
+            samples -> {
+              List<PrefixSample> own = samples.stream().filter(this::isOwn).toList();
+              List<PrefixSample> candidates =
+                  own.isEmpty() && first
+                      ? samples.stream()
+                          .filter(sample -> hasSameType(database, schema, sample))
+                          .toList()
+                      : own;
+              return checkAll(database, candidates).thenApply(checked -> own);
+            })
         .exceptionally(
             failure -> {
               if (failure.getCause() instanceof StartRejectedException rejected) {
@@ -102,17 +109,8 @@ final class RenameCheck {
                   "Failed to check the persistence ID prefix of {}: {}",
                   service.name(),
                   failure.getMessage());
-              return null;
+              return List.of();
             });
-  }
-
-  private List<PrefixSample> findCandidates(StateDatabase database) {
-    formerNames.forEach(this::checkReminders);
-    List<PrefixSample> samples = database.samplePrefixes("", MAX_PREFIXES);
-    List<PrefixSample> own = samples.stream().filter(this::isOwn).toList();
-    return own.isEmpty()
-        ? samples.stream().filter(sample -> hasSameType(database, sample)).toList()
-        : own;
   }
 
   private boolean isOwn(PrefixSample sample) {
@@ -120,26 +118,35 @@ final class RenameCheck {
   }
 
   private boolean isDeclared(String name) {
-    return node.state().types().stream().anyMatch(type -> type.service().equals(name));
+    return declared.contains(name) || !node.state().typesOf(name).isEmpty();
   }
 
   /** Returns whether an unknown service has stored a value that fits a type of this service. */
-  private boolean hasSameType(StateDatabase database, PrefixSample sample) {
-    if (isDeclared(sample.service())) {
+  private boolean hasSameType(StateDatabase database, ReleaseSchema schema, PrefixSample sample) {
+    String other = sample.storedType().orElse(null);
+    if (other == null || isDeclared(sample.service())) {
       return false;
     }
-    String manifest = sample.manifestOf(service.name());
-    StateSerializer serializer = new StateSerializer(node.state().types());
-    if (serializer.findCodec(manifest).isEmpty()) {
-      return false;
+    for (StoredType type : node.state().typesOf(service.name())) {
+      String own = service.name() + "/" + type.name();
+      boolean sameName = other.endsWith("/" + type.name());
+      // One value is too little evidence against a service that is still running.
+      if (database.read(sample.persistenceId(), 0, 1).stream()
+              .anyMatch(row -> fits(row, type, sameName))
+          && (!isHosted.test(sample.service())
+              || schema.couldRead(database.schemas(), other, own))) {
+        return true;
+      }
     }
+    return false;
+  }
+
+  private static boolean fits(StateDatabase.Row row, StoredType type, boolean sameName) {
     Drift drift = new Drift();
     try {
-      for (StateDatabase.Row row : database.read(sample.persistenceId(), 0, 1)) {
-        var unused = serializer.fromBinary(row.bytes().toArray(), manifest, drift);
-      }
-      return !drift.hasUnknownFields();
-    } catch (NotSerializableException otherType) {
+      var unused = new StoredCodec(type.shape()).decode(row.bytes().toArray(), drift);
+      return !drift.hasUnknownFields() && (sameName || drift.missingFields().isEmpty());
+    } catch (CodecException otherType) {
       return false;
     }
   }
@@ -180,6 +187,17 @@ final class RenameCheck {
     boolean lacksSeparator = sample.prefix().equals(prefix + "|");
     if (sample.persistenceId().startsWith(prefix) && !lacksSeparator) {
       checkSecondWriter(sample.service());
+      if (!isOwn(sample)) {
+        reject(
+            service.name()
+                + " cannot read the entities under its persistence ID prefix '"
+                + prefix
+                + "', because "
+                + sample.service()
+                + " has stored them. If the service was renamed, "
+                + annotate(sample)
+                + ".");
+      }
       return CompletableFuture.allOf();
     }
     if (database.samplePrefixes(prefix, 2).stream()
@@ -258,26 +276,28 @@ final class RenameCheck {
             "add persistenceIdPrefix(\"%1$s\") to the DurableEntity, or give the behavior the ID"
                 + " PersistenceId.ofUniqueId(\"%1$s\" + key).",
             sample.prefix());
-    if (!isOwn(sample)) {
-      String guess =
-          String.format(
-              Locale.ROOT,
-              "%s They have the same type. If the service was renamed, annotate its stored types"
-                  + " with @FormerName(\"%s/<type>\"), and %s Otherwise, ignore this warning, which"
-                  + " ends at the first start with entities.",
-              problem,
-              writer,
-              fix);
-      if (isHosted.test(writer)) {
-        LOG.warn("{}", guess);
-      } else {
-        health.addStartWarning(guess);
-      }
-      return;
+    if (isOwn(sample)) {
+      reject(problem + " To use them, " + fix);
+    } else if (service.contract().protocol().equals(WorkflowProtocol.Command.class)) {
+      reject(problem + " They have the same type. If the workflow was renamed, restore its name.");
+    } else {
+      reject(
+          problem
+              + " They have the same type. If the service was renamed, "
+              + annotate(sample)
+              + ", and "
+              + fix);
     }
-    String advice = problem + " To use them, " + fix;
-    PrefixCheck mode = node.settings().state().prefixCheck();
-    if (!postponed && mode == PrefixCheck.STRICT) {
+  }
+
+  private static String annotate(PrefixSample sample) {
+    return "annotate each stored type with its former name, such as @FormerName(\""
+        + sample.storedType().orElseThrow()
+        + "\")";
+  }
+
+  private void reject(String advice) {
+    if (node.settings().state().prefixCheck() == PrefixCheck.STRICT) {
       throw new StartRejectedException(
           "The entities of " + service.name() + " would start without their stored data.",
           List.of(

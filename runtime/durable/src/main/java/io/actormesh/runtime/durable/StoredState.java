@@ -135,10 +135,14 @@ public record StoredState(List<StoredType> types, Optional<StateStore> store, bo
     findings.addAll(store.get().validate(settings.state()));
   }
 
+  /** Returns the stored types of a service. */
+  public List<StoredType> typesOf(String service) {
+    return types.stream().filter(type -> type.service().equals(service)).toList();
+  }
+
   /** Returns whether another service stores a class that this service stores. */
   public boolean sharesTypes(String service) {
-    return types.stream()
-        .filter(type -> type.service().equals(service))
+    return typesOf(service).stream()
         .anyMatch(
             type ->
                 types.stream()

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.state;
 
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -43,8 +44,13 @@ public record PrefixSample(String persistenceId, String manifest) {
     return written.matches() ? written.group(1) : prefix().replaceFirst("\\W$", "");
   }
 
-  /** Returns the manifest with which another service would store a type of the same name. */
-  public String manifestOf(String otherService) {
-    return manifest.replaceFirst("/[^/]+/", "/" + otherService + "/");
+  /**
+   * Returns the stored type, such as {@code cart/event}, unless another serializer has written it.
+   */
+  public Optional<String> storedType() {
+    Matcher written = MANIFEST.matcher(manifest);
+    return written.matches()
+        ? Optional.of(written.group(1) + "/" + written.group(2))
+        : Optional.empty();
   }
 }

@@ -27,7 +27,12 @@ public interface StateDatabase {
 
   /** A serialized event or durable state. */
   record Row(
-      long sequenceNumber, Instant time, int serializer, String manifest, ByteString bytes) {}
+      long sequenceNumber,
+      Instant time,
+      int serializer,
+      String manifest,
+      ByteString bytes,
+      boolean durableState) {}
 
   /**
    * The state of the connection pool.
@@ -84,6 +89,9 @@ public interface StateDatabase {
 
   /** Returns the snapshots of entities that are pure functions, without accessing the database. */
   StoredSnapshots snapshots();
+
+  /** Returns the stored schemas of the services, without accessing the database. */
+  SchemaStore schemas();
 
   /** Deletes an actor's idempotency keys whose outcome is unknown, and returns their number. */
   int releaseKeys(String persistenceId);

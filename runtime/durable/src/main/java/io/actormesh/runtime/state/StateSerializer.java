@@ -195,7 +195,7 @@ public final class StateSerializer extends SerializerWithStringManifest {
   public String toJson(byte[] bytes, String manifest) throws NotSerializableException {
     return manifest.equals(DeletionMarker.MANIFEST)
         ? "{}"
-        : codec(manifest).toJson(fromBinary(bytes, manifest));
+        : codec(manifest).toJson(fromBinary(bytes, manifest, Drift.allowingUnknownFields()));
   }
 
   private StoredCodec codec(String manifest) throws NotSerializableException {

@@ -2,6 +2,7 @@ package io.actormesh.runtime.view;
 
 import static java.util.Objects.requireNonNull;
 
+import io.actormesh.runtime.codec.Drift;
 import io.actormesh.runtime.codec.RoundTripWarnings;
 import io.actormesh.runtime.codec.StoredCodec;
 import io.actormesh.runtime.contract.CompositeShape;
@@ -213,7 +214,7 @@ record RowMapping<R>(
   }
 
   R decode(ByteString bytes) {
-    return type.cast(codec.decode(bytes.toArrayUnsafe()));
+    return type.cast(codec.decode(bytes.toArrayUnsafe(), Drift.allowingUnknownFields()));
   }
 
   private void requireIndexable(List<Column> index, List<@Nullable Object> values) {

@@ -3,6 +3,8 @@ package io.actormesh.runtime.node;
 import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.contract.StoredType;
+import io.actormesh.runtime.contract.WireNames;
 import io.actormesh.runtime.state.CheckedState;
 import io.actormesh.runtime.state.EntityFunctions;
 import io.actormesh.runtime.state.EntityFunctions.Step;
@@ -160,6 +162,13 @@ public final class DurableEntity<C, E, S> {
               others,
               own));
     }
+  }
+
+  /** Omits the type of the state, whose snapshots a replay of the events can replace. */
+  List<StoredType> withoutSnapshots(List<StoredType> types) {
+    Class<?> state = functions.stateType();
+    String name = WireNames.kebab(state.getSimpleName());
+    return types.stream().filter(type -> state == eventType || !type.name().equals(name)).toList();
   }
 
   /** Returns a placement that also declares the types of the events and the state. */

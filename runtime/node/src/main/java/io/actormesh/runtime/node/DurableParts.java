@@ -3,6 +3,8 @@ package io.actormesh.runtime.node;
 import io.actormesh.runtime.access.AccessGate;
 import io.actormesh.runtime.access.StoredDataAccess;
 import io.actormesh.runtime.client.Clients;
+import io.actormesh.runtime.contract.StoredType;
+import io.actormesh.runtime.durable.DeclaredServices;
 import io.actormesh.runtime.durable.DerivedState;
 import io.actormesh.runtime.durable.DurableNode;
 import io.actormesh.runtime.durable.NodeDeduplication;
@@ -15,10 +17,13 @@ import io.actormesh.runtime.events.consumer.NodeConsumers;
 import io.actormesh.runtime.events.delivery.DeliveryEnvironment;
 import io.actormesh.runtime.keyed.KeyedDefinition;
 import io.actormesh.runtime.view.LocalViews;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** The components of a node's keyed services, consumers and views. Thread-safe. */
@@ -76,6 +81,7 @@ final class DurableParts {
             network.host,
             new StoredDataAccess(network.accessGate, plan.policies()),
             new NodeReminders(node, NodeSystem.clock()),
+            declaredServices(plan),
             () -> verifier.flatMap(StoreVerifier::notReadyReason));
     consumers =
         new NodeConsumers(
@@ -110,6 +116,21 @@ final class DurableParts {
             node, network.host, network.membership, clients, persistence, deduplication, consumers);
     var derived = new DerivedState(system.timers, persistence, consumers, keyed::storingOwnerships);
     history = verifier.map(any -> new HistoryChanges(node, network.membership, derived));
+  }
+
+  private static DeclaredServices declaredServices(NodePlan plan) {
+    Map<String, List<StoredType>> essential = new HashMap<>();
+    // The mesh does not know the formats of the application's serializers.
+    for (Hosting<?> hosting :
+        plan.state().writesTypes() ? plan.hostings() : List.<Hosting<?>>of()) {
+      String name = hosting.contract().name();
+      essential.put(name, hosting.essential().apply(plan.state().typesOf(name)));
+    }
+    return new DeclaredServices(
+        plan.declared().stream()
+            .map(hosting -> hosting.contract().name())
+            .collect(Collectors.toSet()),
+        essential);
   }
 
   private static <C> KeyedDefinition<C> define(

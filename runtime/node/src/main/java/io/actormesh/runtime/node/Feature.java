@@ -56,7 +56,11 @@ interface Feature {
             node.metrics().limitHolders()),
         new StreamQuotaFeature(node.membership(), node.quotas(), node.nodeClients().throttles()),
         new StoreFeature(
-            node.plan(), node.durable().node, node.durable().verifier, node.durable().history),
+            node.plan(),
+            node.durable().node,
+            node.durable().verifier,
+            node.durable().history,
+            node.registry()::snapshot),
         new KeyedFeature(node.durable().persistence, node.durable().keyed),
         new ConsumerFeature(
             node.plan(),

@@ -1,10 +1,12 @@
 package io.actormesh.runtime.node;
 
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.contract.StoredType;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.actor.typed.Behavior;
 
 /**
@@ -14,20 +16,22 @@ import org.apache.pekko.actor.typed.Behavior;
  * @param keyed the placement of a keyed service, or empty if the service is not keyed
  * @param behavior creates the behavior of an instance or, for a keyed service, of the entity with
  *     the given key
+ * @param essential returns, for the stored types, those whose values cannot be derived again. A
+ *     later release must be able to read them
  */
 record Hosting<C>(
     ServiceContract<C> contract,
     Placement placement,
     Optional<KeyedPlacement> keyed,
     BiFunction<ServiceClients, String, Behavior<C>> behavior,
-    boolean deduplicatesAll) {
+boolean deduplicatesAll, UnaryOperator<List<StoredType>> essential) {
 
   Hosting(
       ServiceContract<C> contract,
       Placement placement,
       Optional<KeyedPlacement> keyed,
       BiFunction<ServiceClients, String, Behavior<C>> behavior) {
-    this(contract, placement, keyed, behavior, false);
+this(contract, placement, keyed, behavior, false, UnaryOperator.identity());
   }
 
   Hosting(

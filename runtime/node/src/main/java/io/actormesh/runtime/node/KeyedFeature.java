@@ -7,6 +7,7 @@ import io.actormesh.runtime.durable.NodeDeduplication;
 import io.actormesh.runtime.durable.NodePersistence;
 import io.actormesh.runtime.durable.NodeReminders;
 import io.actormesh.runtime.durable.partition.KeyedServices;
+import io.actormesh.runtime.node.FeatureHooks.Phase;
 import io.actormesh.runtime.node.StartedParts.StopPhase;
 
 /** The keyed services and their database. */
@@ -38,6 +39,9 @@ record KeyedFeature(NodePersistence persistence, KeyedServices keyed) implements
         "reminder store", StopPhase.DEFAULT, persistence.reminders(), NodeReminders::whenClosed);
     keyed.startReplicators();
     hooks.readiness("state", persistence.health()::notReadyReason);
+    hooks.readiness("stored data", persistence.dataChecks()::notReadyReason);
+    hooks.onStart(
+        Phase.CALLABLE, "record the stored schemas", persistence.dataChecks()::onNodeStarted);
     hooks.warnings("state", persistence.health()::warnings);
     hooks.databaseProblem = persistence.health()::outage;
     hooks.detailedWarnings("handoff", keyed::warnings);

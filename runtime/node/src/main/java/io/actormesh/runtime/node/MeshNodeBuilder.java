@@ -7,6 +7,7 @@ import io.actormesh.runtime.SuppressForbidden;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.VersionCheck;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.contract.StoredType;
 import io.actormesh.runtime.events.EventConsumer;
 import io.actormesh.runtime.events.MessageHandler;
 import io.actormesh.runtime.events.Subscription;
@@ -35,6 +36,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.actor.setup.Setup;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -216,12 +218,12 @@ public final class MeshNodeBuilder {
    */
   @CanIgnoreReturnValue
   public <C> MeshNodeBuilder host(DurableEntity<C, ?, ?> entity, KeyedPlacement placement) {
-    return hostEntity(entity, placement, true);
+return hostEntity(entity, placement, true, entity::withoutSnapshots);
   }
 
   @CanIgnoreReturnValue
   private <C> MeshNodeBuilder hostEntity(
-      DurableEntity<C, ?, ?> entity, KeyedPlacement placement, boolean deduplicatesAll) {
+DurableEntity<C, ?, ?> entity, KeyedPlacement placement, boolean deduplicatesAll, UnaryOperator<List<StoredType>> essential) {
     entities.forEach(entity::requireDistinctIds);
     entities.add(entity);
     hostings.add(
@@ -230,7 +232,7 @@ public final class MeshNodeBuilder {
             Placement.everywhere(),
             Optional.of(entity.storedIn(placement)),
             (clients, key) -> entity.behavior(key, true),
-            deduplicatesAll));
+deduplicatesAll, essential));
     return this;
   }
 
@@ -244,7 +246,7 @@ public final class MeshNodeBuilder {
     workflows.add(workflow.plan());
     consumers.add(hosted.consumer());
     // Each operation of a workflow is idempotent, so it needs no stored key.
-    return hostEntity(hosted.entity(), Placement.keyed("id"), false);
+return hostEntity(hosted.entity(), Placement.keyed("id"), false, events -> workflow.plan().storedTypes());
   }
 
   /**

@@ -25,6 +25,13 @@ final class NodeAssembly {
         .ifPresent(container -> hooks.readiness("application", container::notReadyReason));
     this.registrations = new ConsulRegistrations(parts);
     this.lifecycle = new Lifecycle(parts, hooks, registrations);
+    var unused =
+        parts
+            .durable()
+            .persistence
+            .dataChecks()
+            .whenRejected()
+            .thenAccept(lifecycle::onDatabaseRejected);
     this.periodicTasks =
         started.add("housekeeping", new PeriodicTasks(parts), PeriodicTasks::close);
     this.admin =

@@ -29,9 +29,8 @@ final class NodeDirectories {
               warnings.addAll(policies.warnings());
             });
     if (settings.state().embedded()) {
-      NodeDirectory database = new NodeDirectory(settings.state().directory(), settings);
-      var unused = database.takeOver();
-      warnings.addAll(database.warnings());
+      // If this fails, EmbeddedDatabaseCheck rejects the start.
+      var unused = new NodeDirectory(settings.state().directory(), settings).takeOver();
     }
     return List.copyOf(warnings);
   }

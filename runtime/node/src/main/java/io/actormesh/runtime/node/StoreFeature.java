@@ -1,5 +1,6 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.runtime.durable.DurableNode;
 import io.actormesh.runtime.durable.store.EmbeddedStoreCheck;
 import io.actormesh.runtime.durable.store.HistoryChanges;
@@ -7,6 +8,7 @@ import io.actormesh.runtime.durable.store.StoreVerifier;
 import io.actormesh.runtime.node.FeatureHooks.Phase;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The verification that the node has the same database as the other hosts of its services. */
@@ -14,7 +16,8 @@ record StoreFeature(
     NodePlan plan,
     DurableNode node,
     Optional<StoreVerifier> verifier,
-    Optional<HistoryChanges> history)
+    Optional<HistoryChanges> history,
+    Supplier<RegistrySnapshot> registry)
     implements Feature {
 
   /**
@@ -38,12 +41,26 @@ record StoreFeature(
         .toList();
   }
 
+  private void checkDirectory() {
+    RegistrySnapshot snapshot = registry.get();
+    EmbeddedDatabaseCheck.run(
+        plan.settings().state().directory(),
+        snapshot.entries().values().stream()
+            .filter(entry -> !entry.id().equals(snapshot.self()))
+            .map(entry -> entry.node().name())
+            .toList());
+  }
+
   @Override
   public void install(FeatureHooks hooks) {
     List<String> stored = storedServices(plan);
     if (verifier.isEmpty() && !stored.isEmpty()) {
       hooks.onStart(
-          Phase.JOINED, "verify the state database", () -> EmbeddedStoreCheck.run(node, stored));
+          Phase.JOINED,
+          "verify the state database",
+          () ->
+              EmbeddedStoreCheck.run(node, stored)
+                  .thenRunAsync(this::checkDirectory, node.blocking()));
     }
     verifier.ifPresent(
         store -> {

@@ -1,13 +1,16 @@
 package io.actormesh.runtime.codec.schema;
 
+import static io.actormesh.runtime.codec.schema.SchemaPaths.SEPARATOR;
+
 import io.actormesh.runtime.codec.TypeChanges;
+import io.actormesh.runtime.contract.AcceptedChange;
 import io.actormesh.runtime.contract.Aliases;
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.FormerNames;
 import io.actormesh.runtime.contract.Shape;
 import io.actormesh.runtime.contract.StoredType;
 import io.actormesh.runtime.contract.UnionShape;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -17,21 +20,37 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Flattens stored types into lines of the form {@code path: type}, and compares such lines. */
+/** Flattens stored types into lines of the form {@code path: type}. */
 public final class SchemaLines {
-  private static final String SEPARATOR = ": ";
-  private static final String CONSTANT = "constant ";
-  private static final String RECORD = "record";
+  static final String CONSTANT = "constant ";
+  static final String RECORD = "record";
+  static final String UNION = "sealed interface";
+  static final String LIST = "list";
 
-  private final boolean withAliases;
-  private final Set<String> lines = new TreeSet<>();
-  private final Set<Shape> enclosing = new HashSet<>();
+  /**
+   * The number of lines after which a type is described only once. Types that refer to each other
+   * have exponentially many paths.
+   */
+  private static final int MAX_EXPANDED_LINES = 10_000;
+
+  final Set<String> lines = new TreeSet<>();
+
+  /** The shape at each path, without {@code Optional}. */
+  final Map<String, Shape> shapes = new HashMap<>();
 
   /** The scalar type as which the value at each path is read. */
-  private final Map<String, String> scalars = new HashMap<>();
+  final Map<String, String> scalars = new HashMap<>();
 
-  private final Map<String, CompositeShape> records = new TreeMap<>();
-  private final Set<String> removedFields = new HashSet<>();
+  final Map<String, CompositeShape> records = new TreeMap<>();
+
+  /** The paths at which a type is not described again, each with the path of its description. */
+  final Map<String, String> references = new HashMap<>();
+
+  final Set<String> removedFields = new TreeSet<>();
+  final Set<String> accepted = new TreeSet<>();
+  private final boolean withAliases;
+  private final Map<Shape, String> enclosing = new HashMap<>();
+  private final Map<Shape, String> described = new HashMap<>();
 
   private SchemaLines(List<StoredType> types, boolean withAliases) {
     this.withAliases = withAliases;
@@ -51,82 +70,34 @@ public final class SchemaLines {
     return new SchemaLines(types, true);
   }
 
-  public Set<String> all() {
-    return lines;
+  /** Returns the lines in ascending order. */
+  public List<String> all() {
+    return List.copyOf(lines);
+  }
+
+  /** Returns the paths of the fields that are declared as removed, in ascending order. */
+  public List<String> removedFields() {
+    return List.copyOf(removedFields);
+  }
+
+  /** Returns the paths in the {@link AcceptedChange} annotations of the types. */
+  public Set<String> acceptedChanges() {
+    return Set.copyOf(accepted);
+  }
+
+  /** Returns whether these types read the stored type to which a line belongs. */
+  public boolean hasTypeOf(String line) {
+    return shapes.containsKey(storedTypeOf(line));
+  }
+
+  /** Returns the stored type to which a line or a path belongs, such as {@code account/event}. */
+  public static String storedTypeOf(String line) {
+    return SchemaPaths.segments(SchemaPaths.pathOf(line)).get(0);
   }
 
   /** Describes the lines of an earlier release whose data cannot be read. */
-  public List<String> findProblems(List<String> stored) {
-    List<String> problems = new ArrayList<>();
-    for (String line : stored) {
-      String path = pathOf(line);
-      String type = line.substring(Math.min(line.length(), path.length() + SEPARATOR.length()));
-      String now = scalars.get(path);
-      String before = type.startsWith(CONSTANT) ? "enum" : type;
-      boolean converts = now != null && isScalar(type) && TypeChanges.isLossless(before, now);
-      if (!lines.contains(line) && !converts && !isRemoved(path)) {
-        problems.add(now == null || !isScalar(type) ? line : line + " (now " + now + ")");
-      }
-    }
-    Set<String> storedLines = new HashSet<>(stored);
-    Set<String> paths = new HashSet<>();
-    stored.forEach(line -> paths.add(pathOf(line).replaceAll("(\\[]|\\{key}|\\{value})+$", "")));
-    records.forEach(
-        (path, shape) -> {
-          if (storedLines.contains(path + SEPARATOR + RECORD)) {
-            problems.addAll(rejectedDefaults(path, shape, paths));
-            problems.addAll(mergedFields(path, shape, paths));
-          }
-        });
-    return problems;
-  }
-
-  private static String pathOf(String line) {
-    int end = line.indexOf(SEPARATOR);
-    return end < 0 ? line : line.substring(0, end);
-  }
-
-  private static boolean isScalar(String type) {
-    return !type.equals(RECORD) && !type.equals("sealed interface");
-  }
-
-  private boolean isRemoved(String path) {
-    return removedFields.stream()
-        .anyMatch(
-            field ->
-                path.startsWith(field)
-                    && (path.length() == field.length()
-                        || !Character.isJavaIdentifierPart(path.charAt(field.length()))));
-  }
-
-  private List<String> rejectedDefaults(String path, CompositeShape shape, Set<String> stored) {
-    List<List<String>> aliases = Aliases.ofComponents(shape);
-    Map<Integer, String> added = new TreeMap<>();
-    for (int i = 0; i < aliases.size(); i++) {
-      String name = shape.components().get(i).name();
-      if (names(name, aliases.get(i)).noneMatch(each -> stored.contains(path + "." + each))) {
-        added.put(i, name);
-      }
-    }
-    return added.isEmpty() || TypeChanges.acceptsDefaults(shape, added::containsKey)
-        ? List.of()
-        : List.of(
-            path + ": the constructor rejects the defaults of the added fields " + added.values());
-  }
-
-  /** Finds the stored fields that one field with an alias would replace together. */
-  private List<String> mergedFields(String path, CompositeShape shape, Set<String> stored) {
-    List<List<String>> aliases = Aliases.ofComponents(shape);
-    List<String> problems = new ArrayList<>();
-    for (int i = 0; i < aliases.size(); i++) {
-      String name = shape.components().get(i).name();
-      List<String> merged =
-          names(name, aliases.get(i)).filter(each -> stored.contains(path + "." + each)).toList();
-      if (merged.size() > 1) {
-        problems.add(path + ": " + name + " can hold only one of the fields " + merged);
-      }
-    }
-    return problems;
+  public List<SchemaProblem> findProblems(Collection<String> stored) {
+    return new SchemaComparison(this, stored).findProblems();
   }
 
   private void add(String parent, String name, List<String> aliases, Shape shape) {
@@ -134,17 +105,27 @@ public final class SchemaLines {
   }
 
   private void add(String path, Shape shape) {
+    if (shape instanceof Shape.Maybe optional) {
+      add(path, optional.value());
+      return;
+    }
+    shapes.putIfAbsent(path, shape);
+    AcceptedChange change = shape.rawType().getAnnotation(AcceptedChange.class);
+    if (change != null) {
+      accepted.addAll(List.of(change.value()));
+    }
     if (shape instanceof Shape.Scalar scalar) {
       lines.add(path + SEPARATOR + scalar.name());
       scalars.put(path, scalar.name());
     } else if (shape instanceof Shape.Constants constants) {
       for (Enum<?> constant : constants.constants()) {
-        names(constant.name(), Aliases.ofConstant(constant))
+        names(constant.name(), withAliases ? Aliases.ofConstant(constant) : List.of())
             .forEach(name -> lines.add(path + SEPARATOR + CONSTANT + name));
       }
-    } else if (shape instanceof Shape.Maybe optional) {
-      add(path, optional.value());
     } else if (shape instanceof Shape.Items items) {
+      if (items.rawType() != Set.class) {
+        lines.add(path + SEPARATOR + LIST);
+      }
       add(path + "[]", items.element());
     } else if (shape instanceof Shape.Entries entries) {
       add(path + "{key}", entries.key());
@@ -155,16 +136,18 @@ public final class SchemaLines {
   }
 
   private void addStructure(String path, Shape shape) {
-    lines.add(path + SEPARATOR + (shape instanceof UnionShape ? "sealed interface" : RECORD));
+    lines.add(path + SEPARATOR + (shape instanceof UnionShape ? UNION : RECORD));
     Shape wrapped = TypeChanges.wrapped(shape);
     if (withAliases && wrapped != null) {
       add(path, wrapped);
     }
-    // Stop at a recursive reference, because the type has already been described at its first
-    // occurrence.
-    if (!enclosing.add(shape)) {
+    String earlier = (lines.size() > MAX_EXPANDED_LINES ? described : enclosing).get(shape);
+    if (earlier != null) {
+      references.put(path, earlier);
       return;
     }
+    described.putIfAbsent(shape, path);
+    enclosing.put(shape, path);
     if (shape instanceof UnionShape union) {
       for (UnionShape.Member member : union.members()) {
         add(
