@@ -137,7 +137,7 @@ class PlainClassesTest {
 
     assertThat(asRecord.decode(asClass.encode(Truck.of("B-2", 3))))
         .isEqualTo(new TruckRecord("B-2", 3, Optional.empty()));
-    assertThat(asClass.decode(asRecord.encode(new TruckRecord("B-2", 3, Optional.of("red")))))
+    assertThat(asClass.decode(asRecord.encode(new TruckRecord("B-2", 3, Optional.empty()))))
         .usingRecursiveComparison()
         .isEqualTo(Truck.of("B-2", 3));
   }

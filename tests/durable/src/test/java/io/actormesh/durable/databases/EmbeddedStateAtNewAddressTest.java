@@ -1,15 +1,19 @@
 package io.actormesh.durable.databases;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
 import io.actormesh.fixtures.Diary;
 import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.runtime.node.StartException;
 import io.actormesh.test.Prerequisites;
 import io.actormesh.test.Stages;
 import io.actormesh.test.UnusedPorts;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.apache.pekko.persistence.typed.PersistenceId;
@@ -28,12 +32,29 @@ class EmbeddedStateAtNewAddressTest {
   void unnamedNodeReusesItsDatabaseAfterAddressChange() {
     Prerequisites.requireLoopbackRange();
 
-    assertThat(appendAt("127.0.0.2")).isEqualTo(1);
-    assertThat(appendAt("127.0.0.3")).isEqualTo(2);
+    assertThat(appendAt("127.0.0.2", port)).isEqualTo(1);
+    assertThat(appendAt("127.0.0.3", port)).isEqualTo(2);
+  }
+
+  @Test
+  void nodeWithAnotherPortIsRejectedUntilItsDirectoryExists() throws IOException {
+    int moved = UnusedPorts.next();
+    int separate = UnusedPorts.next();
+    Path before = folder.resolve("actormesh/127.0.0.1-" + port);
+    assertThat(appendAt("127.0.0.1", port)).isEqualTo(1);
+
+    assertThatThrownBy(() -> appendAt("127.0.0.1", moved))
+        .isInstanceOf(StartException.class)
+        .hasMessageContainingAll(before.toString(), "rename its directory to 127.0.0.1-" + moved);
+
+    Files.move(before, before.resolveSibling("127.0.0.1-" + moved));
+    assertThat(appendAt("127.0.0.1", moved)).isEqualTo(2);
+    Files.createDirectory(before.resolveSibling("127.0.0.1-" + separate));
+    assertThat(appendAt("127.0.0.1", separate)).isEqualTo(1);
   }
 
   /** Starts a node, appends to a diary and returns the diary's length. */
-  private int appendAt(String host) {
+  private int appendAt(String host, int clusterPort) {
     String settings =
         """
         actormesh {
@@ -51,7 +72,7 @@ class EmbeddedStateAtNewAddressTest {
     try (MeshNode node =
         MeshNode.builder()
             .config(config)
-            .environment(Map.of("MESH_HOST", host, "MESH_PORT", Integer.toString(port)))
+            .environment(Map.of("MESH_HOST", host, "MESH_PORT", Integer.toString(clusterPort)))
             .hostWith(
                 Diary.CONTRACT,
                 Diary.placement(),

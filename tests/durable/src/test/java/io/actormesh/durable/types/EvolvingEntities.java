@@ -88,12 +88,12 @@ final class EvolvingEntities {
   }
 
   /** Asserts that the running release reads what the manual promises for another one's values. */
-  void assertReads(MeshCluster mesh, String name, List<Side> writer) {
+  void assertReads(MeshCluster mesh, String name, List<TypeChange> changes, List<Side> writer) {
     for (int i = 0; i < writer.size(); i++) {
       int index = i;
       List<TypeChange.Value> values = writer.get(i).version().values();
       for (int value = 0; value < values.size(); value++) {
-        String expected = values.get(value).expected();
+        String expected = changes.get(i).whenStored(values.get(value));
         for (int copies : HISTORIES) {
           String key = key(name, value, copies);
           String description = writer.get(i).version() + " in " + key;

@@ -159,14 +159,18 @@ class GeneratedEvolutionTest {
   @ParameterizedTest
   @MethodSource("cases")
   void storedValuesAreReadInBothDirections(Case test) {
-    assertStored(test.before(), test.after());
-    assertStored(test.after(), test.before());
+    assertStored(test.change(), test.before(), test.after());
+    assertStored(test.change(), test.after(), test.before());
   }
 
   @Test
   void entitiesRecoverFromEventsAndSnapshotsInBothDirections() {
     List<Case> records =
-        cases.stream().filter(each -> each.layout().style() == Style.RECORD).toList();
+        cases.stream()
+            .filter(
+                each -> each.layout().style() == Style.RECORD && each.change().passesSchemaTest())
+            .toList();
+    List<TypeChange> changes = records.stream().map(Case::change).toList();
     List<Side> before = records.stream().map(Case::before).toList();
     List<Side> after = records.stream().map(Case::after).toList();
     EvolvingEntities entities = new EvolvingEntities();
@@ -175,19 +179,31 @@ class GeneratedEvolutionTest {
       entities.write(mesh, "old", before);
     }
     try (MeshCluster mesh = entities.start(after)) {
-      entities.assertReads(mesh, "old", before);
+      entities.assertReads(mesh, "old", changes, before);
       entities.write(mesh, "new", after);
     }
     try (MeshCluster mesh = entities.start(before)) {
-      entities.assertReads(mesh, "new", after);
+      entities.assertReads(mesh, "new", changes, after);
     }
   }
 
-  private static void assertStored(Side writer, Side reader) {
-    assertValues(
-        writer,
-        reader,
-        value -> reader.release().stored().decode(writer.release().stored().encode(value)));
+  private static void assertStored(TypeChange change, Side writer, Side reader) {
+    StoredCodec codec = reader.release().stored();
+    List<Value> values = writer.version().values();
+    for (int i = 0; i < values.size(); i++) {
+      Object written = writer.release().samples().create(i, 1);
+      byte[] bytes = writer.release().stored().encode(written);
+      String expected = change.whenStored(values.get(i));
+      if (expected.equals(TypeChange.FAILS)) {
+        assertThatThrownBy(() -> codec.decode(bytes), values.get(i).expression())
+            .isInstanceOf(CodecException.class)
+            .hasMessageContaining(reader.version().name());
+      } else {
+        assertThat(reader.release().samples().describe(codec.decode(bytes)))
+            .as(values.get(i).expression())
+            .containsExactly(expected, writer.release().samples().describe(written).get(1));
+      }
+    }
   }
 
   @ParameterizedTest
@@ -259,7 +275,7 @@ class GeneratedEvolutionTest {
     for (int value = 0; value < test.after().version().values().size(); value++) {
       byte[] bytes = later.stored().encode(later.samples().create(value, 1));
       for (int counter = 2; counter <= 3; counter++) {
-        Drift drift = new Drift();
+        Drift drift = Drift.allowingUnknownFields();
         var unused = codec.decode(bytes, drift);
         assertThat(drift.hasUnknownFields()).isTrue();
         byte[] updated = codec.encode(earlier.samples().create(0, counter));
@@ -302,7 +318,8 @@ class GeneratedEvolutionTest {
         before.type() != null
             && (after.type() == null || !(after.name() + after.type()).contains(before.name()));
     boolean fails =
-        before.values().stream().anyMatch(each -> each.expected().equals(TypeChange.FAILS));
+        before.values().stream()
+            .anyMatch(each -> test.change().whenStored(each).equals(TypeChange.FAILS));
     assertThat(test.change().passesSchemaTest()).isEqualTo(!dropsField && !fails);
     if (test.change().passesSchemaTest()) {
       assertThat(failure).isNull();

@@ -1,6 +1,7 @@
 package io.actormesh.durable.types;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
@@ -12,7 +13,6 @@ import io.actormesh.durable.types.Releases.Logic;
 import io.actormesh.durable.types.Releases.Profile;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.Placement;
-import io.actormesh.test.CapturedLogs;
 import io.actormesh.test.Stages;
 import io.actormesh.test.database.PostgresDatabase;
 import io.actormesh.test.database.Sql;
@@ -47,35 +47,34 @@ class RollbackTest {
   }
 
   private static void rollBackAndForward(String settings, Connection database) throws SQLException {
+    start(settings, Releases.First.LOGIC).close();
     try (MeshCluster mesh = start(settings, Releases.Second.LOGIC)) {
       add(mesh, Releases.STATES, "kept", 5);
       add(mesh, Releases.STATES, "removed", 5);
       add(mesh, Releases.EVENTS, "replayed", 5);
       add(mesh, Releases.EVENTS, "resumed", 5, 1);
-      add(mesh, Releases.EVENTS, "pruned", 5);
+      add(mesh, Releases.EVENTS, "pruned", 5, 1, 1, 1);
       awaitSnapshot(database, "resumed", 2);
+      await().atMost(Duration.ofSeconds(30)).until(() -> !hasFirstEvent(database, "pruned"));
     }
     try (MeshCluster mesh = start(settings, Releases.First.LOGIC)) {
       assertThat(add(mesh, Releases.STATES, "kept", 1, 1)).isEqualTo("State[count=3]");
       add(mesh, Releases.EVENTS, "replayed", 2);
       add(mesh, Releases.EVENTS, "resumed", 1, 1);
-      add(mesh, Releases.EVENTS, "pruned", 1, 1, 1);
+      assertThatThrownBy(() -> add(mesh, Releases.EVENTS, "pruned", 1))
+          .hasMessageContaining("MESH-STATE");
       awaitSnapshot(database, "replayed", 2);
       awaitSnapshot(database, "resumed", 4);
-      await().atMost(Duration.ofSeconds(30)).until(() -> !hasFirstEvent(database, "pruned"));
     }
     try (MeshCluster mesh = start(settings, Releases.Third.LOGIC)) {
       add(mesh, Releases.STATES, "removed", 1);
     }
-    try (MeshCluster mesh = start(settings, Releases.Second.LOGIC);
-        CapturedLogs log = CapturedLogs.root().start()) {
+    try (MeshCluster mesh = start(settings, Releases.Second.LOGIC)) {
       assertThat(add(mesh, Releases.STATES, "kept", 0)).isEqualTo("State[count=3, total=5]");
       assertThat(add(mesh, Releases.STATES, "removed", 0)).isEqualTo("State[count=2, total=0]");
       assertThat(add(mesh, Releases.EVENTS, "replayed", 0)).isEqualTo("State[count=2, total=7]");
       assertThat(add(mesh, Releases.EVENTS, "resumed", 0)).isEqualTo("State[count=4, total=8]");
-      assertThat(add(mesh, Releases.EVENTS, "pruned", 0)).isEqualTo("State[count=4, total=0]");
-      log.awaitMessage(
-          "ledger|pruned lacks [State.total], and events that it replaces have been deleted");
+      assertThat(add(mesh, Releases.EVENTS, "pruned", 0)).isEqualTo("State[count=4, total=8]");
     }
   }
 

@@ -2,6 +2,7 @@ package io.actormesh.durable.types;
 
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,11 @@ record TypeChange(
 
   static final String ADD = "Add a field";
   static final String REMOVE = "Remove a field";
+  private static final String RENAME = "Rename a field without an annotation";
+  private static final String TO_SET = "Change a `List` to a `Set`";
+
+  /** The expressions whose loss changes nothing. */
+  private static final Set<String> EMPTY = Set.of("null", "0", "false", "List.<String>of()");
 
   /** The expected text of a value that cannot be read. */
   static final String FAILS = "fails";
@@ -65,6 +71,15 @@ record TypeChange(
    * @param asJackson whether Pekko's Jackson serializer gives the same value
    */
   record Value(String expression, String expected, boolean asJackson) {}
+
+  /** Returns the expected text of a stored value, which fails where a reply would be incomplete. */
+  String whenStored(Value value) {
+    boolean loses =
+        row.equals(RENAME)
+            || (row.equals(TO_SET) && before.values().contains(value))
+            || (value.expected().equals("absent") && !EMPTY.contains(value.expression()));
+    return loses ? FAILS : value.expected();
+  }
 
   private static Value reads(Object expression, Object expected) {
     return new Value(expression.toString(), expected.toString(), true);
@@ -166,7 +181,7 @@ record TypeChange(
             true,
             true),
         new TypeChange(
-            "Rename a field without an annotation",
+            RENAME,
             field("long", reads(n, 0)),
             field("long", reads(n, 0)).named("renamed"),
             true,
@@ -201,11 +216,11 @@ record TypeChange(
             true,
             true),
         new TypeChange(
-            "Change between `List` and `Set`",
+            TO_SET,
             field("List<Integer>", reads("List.of(" + n + ", " + n + ")", List.of(n))),
             field("Set<Integer>", reads("Set.of(" + n + ")", List.of(n))),
             false,
-            true),
+            false),
         new TypeChange(
             wider,
             field("int", reads(n, n)),

@@ -196,22 +196,44 @@ class RenamedServiceTest {
         url,
         "INSERT INTO event_journal (persistence_id, sequence_number, writer, write_timestamp, adapter_manifest, event_ser_id, event_ser_manifest, event_payload) VALUES ('basket|aaa', 2, 'w', 1, '', 7355026, '1/$deleted', X'')");
 
-    assertThat(add(CART, host(Plain.named(CART)))).isOne();
-
-    assertThat(warnings()).singleElement().asString().contains("persistenceIdPrefix(\"basket|\")");
+    assertRejected(host(Plain.named(CART)), "basket|");
   }
 
   @Test
-  void renameWithoutAnnotationWarnsUntilTheServiceHasEntities() {
+  void newServiceWithTheTypesOfARemovedOneNeedsTheSettingOnlyOnce() {
     assertThat(add(BASKET, host(Plain.named(BASKET)))).isOne();
 
+    assertRejected(host(Plain.named(CART)), "basket|");
+    Tally.start(url, WARN, host(Plain.named(CART))).close();
     assertThat(add(CART, host(Plain.named(CART)))).isOne();
-    assertThat(add(CART, host(Plain.named(CART)))).isEqualTo(2);
 
     assertThat(warnings())
         .singleElement()
         .asString()
         .contains("@FormerName(\"basket/", "persistenceIdPrefix(\"basket|\")");
+  }
+
+  @Test
+  void renameThatKeepsThePrefixNeedsTheAnnotation() {
+    assertThat(add(BASKET, host(Plain.named(BASKET)))).isOne();
+
+    assertThatThrownBy(() -> add(CART, host(Plain.named(CART), "basket|")))
+        .isInstanceOf(StartException.class)
+        .hasMessageContaining("@FormerName(\"basket/item\")");
+
+    assertThat(add(CART, host(Annotated.named(CART), "basket|"))).isEqualTo(2);
+  }
+
+  @Test
+  void serviceOfOtherNodesIsNoFormerName() {
+    assertThat(add(BASKET, host(Plain.named(BASKET)))).isOne();
+
+    assertThat(
+            add(
+                CART,
+                "actormesh.node.services = [cart]",
+                host(Plain.named(BASKET)).andThen(host(Plain.named(CART)))))
+        .isOne();
   }
 
   @Test
