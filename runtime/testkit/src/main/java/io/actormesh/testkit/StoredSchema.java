@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * Compares the types that a service stores with those of an earlier release. It finds the changes
- * that would make stored data unreadable, or leave a renamed field with its default value.
+ * that would make stored data unreadable, for which a node rejects the new release at startup.
  *
  * <pre>{@code
  * StoredSchema schema = StoredSchema.of("cart", Cart.Event.class, Cart.Contents.class);
@@ -67,10 +67,8 @@ public final class StoredSchema {
         Files.readAllLines(file).stream()
             .filter(line -> !line.isBlank() && !steps.contains(line))
             .toList();
-    List<String> lost =
-        SchemaLines.readable(types).findProblems(stored).stream()
-            .map(SchemaProblem::entry)
-            .toList();
+    List<SchemaProblem> problems = SchemaLines.readable(types).findProblems(stored);
+    List<String> lost = problems.stream().map(SchemaProblem::entry).toList();
     if (!lost.isEmpty()) {
       throw new AssertionError(
           "Stored data with the following schema entries can no longer be read:\n  "
@@ -81,10 +79,10 @@ public final class StoredSchema {
                   : "Keep the steps that running instances may need, with formerName(...) or retired(). ")
               + "Annotate renamed elements with @FormerName, and restore any changed types. Keep"
               + " listing a record that has become a subtype of another stored type. If you"
-              + " removed an element on purpose, or know that all of its stored values fit the new"
-              + " type, delete its lines from "
-              + file
-              + ".");
+              + " removed a field on purpose, name it in @JsonIgnoreProperties. If another change"
+              + " affects no stored value, declare it with @AcceptedChange: "
+              + problems.stream().map(SchemaProblem::path).distinct().toList()
+              + ". The earlier schema is in " + file + ".");
     }
   }
 }

@@ -9,7 +9,7 @@ import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A type that a service's actors persist as events, snapshots or durable state. It follows the same
- * rules as a message: fields may be added or removed. Unlike a message, it cannot contain an {@code
+ * rules as a message. Unlike a message, it cannot contain an {@code
  * ActorRef} or a {@link FormFile}.
  *
  * @param service the name of the service

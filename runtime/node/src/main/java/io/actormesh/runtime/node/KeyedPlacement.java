@@ -31,11 +31,9 @@ public final class KeyedPlacement {
    * such as {@code EventSourcedBehavior} and {@code DurableStateBehavior}. Storage is configured
    * under {@code actormesh.state} and requires the {@code actormesh-state} module.
    *
-   * <p>Stored types follow the same compatibility rules as messages, so that later releases can
-   * read them. You can add or remove fields, and add enum constants and records of a sealed
-   * interface. Keep every constant and record that stored data may contain, annotate a renamed
-   * element with {@code @FormerName}, and change the type of a field only to one that can hold its
-   * values.
+   * <p>A later release can add fields, enum constants and records of a sealed interface, and widen
+   * the type of a field. It does not start if it would misread the stored data. Annotate a renamed
+   * element with {@code @FormerName}, and name a removed field in {@code @JsonIgnoreProperties}.
    *
    * @param types the event, snapshot and state types, each of which is a record, a class or an
    *     interface
