@@ -22,12 +22,12 @@ final class ContractSchema<C> implements ServiceSchema<C> {
   private volatile @Nullable String text;
   private volatile @Nullable Map<String, byte[]> descriptors;
 
-  ContractSchema(ExposedService<C> service) {
+  ContractSchema(ExposedService<C> service, boolean skipsUnknownFields) {
     this.contract = service.contract();
     this.fullName = ProtoFile.fullName(contract);
     List<Operation<C>> operations =
         contract.operations().stream().filter(service::hasGrpcMethod).toList();
-    TypeMapper types = new TypeMapper(operations);
+    TypeMapper types = new TypeMapper(operations, skipsUnknownFields);
     List<OperationSchema<C>> mapped =
         operations.stream()
             .map(operation -> new OperationSchema<>(fullName, operation, service.routes(), types))

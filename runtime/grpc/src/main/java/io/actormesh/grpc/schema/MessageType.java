@@ -1,5 +1,6 @@
 package io.actormesh.grpc.schema;
 
+import java.util.function.IntPredicate;
 import static java.util.Objects.requireNonNull;
 
 import com.google.protobuf.CodedInputStream;
@@ -33,6 +34,7 @@ class MessageType extends NamedType {
 
   private int[] positions = {};
   private @Nullable Assembler assembler;
+  private IntPredicate skippable = number -> true;
 
   MessageType(TypeLabel label) {
     super(label);
@@ -67,6 +69,11 @@ class MessageType extends NamedType {
     positions = byNumber.values().stream().mapToInt(Integer::intValue).toArray();
     fields = UniqueNames.ofFields(declared).toArray(ProtoField[]::new);
     assembler = valueAssembler;
+  }
+
+  /** Makes a request fail if it has a field that is neither an input field nor skippable. */
+  final void skipOnly(IntPredicate numbers) {
+    skippable = numbers;
   }
 
   final List<ProtoField> fields() {
@@ -116,6 +123,9 @@ class MessageType extends NamedType {
       int found = Arrays.binarySearch(numbers, WireFormat.getTagFieldNumber(tag));
       if (found < 0) {
         ProtoInput.skip(in, tag);
+        if (!skippable.test(WireFormat.getTagFieldNumber(tag))) {
+          throw unknownField(WireFormat.getTagFieldNumber(tag));
+        }
         continue;
       }
       int i = positions[found];
@@ -127,6 +137,16 @@ class MessageType extends NamedType {
       }
     }
     return states;
+  }
+
+  private FieldProblem unknownField(int number) {
+    return FieldProblem.unreadable(
+        "unknown field number "
+            + number
+            + " in "
+            + label().name()
+            + " (expected: only the fields of the server's .proto file). If its value may be dropped,"
+            + " name the field in @JsonIgnoreProperties on the Java type");
   }
 
   /** Called before each occurrence of the field at the given position is read. */

@@ -1,5 +1,7 @@
 package io.actormesh.grpc.schema;
 
+import java.util.HashSet;
+import io.actormesh.runtime.contract.ProtoNumber;
 import io.actormesh.runtime.codec.ExternalValues;
 import io.actormesh.runtime.codec.FieldProblem;
 import io.actormesh.runtime.codec.mapping.Conversion;
@@ -72,6 +74,26 @@ final class RecordMapper {
       }
     }
     message.define(fields, formerNumbers, (type, states) -> states);
+    rejectUnknownFields(message);
+  }
+
+  /** Lets a request have only the fields that the type has, hides or declares droppable. */
+  private void rejectUnknownFields(MessageType message) {
+    if (types.skipsUnknownFields() || mapping.ignoresUnknownFields()) {
+      return;
+    }
+    Set<Integer> known = new HashSet<>();
+    fields.forEach(field -> known.add(field.number()));
+    mapping.fields().forEach(field -> known.add(FieldNumbers.of(field.javaName())));
+    mapping.ignoredNames().forEach(name -> known.add(FieldNumbers.of(name)));
+    for (int i = 0; i < sources.length; i++) {
+      for (Annotation annotation : shape.declaration(i).annotations()) {
+        if (annotation instanceof ProtoNumber declared) {
+          known.add(declared.value());
+        }
+      }
+    }
+    message.skipOnly(known::contains);
   }
 
   /** Defines a value that a request or reply contains. */
@@ -92,6 +114,7 @@ final class RecordMapper {
         creator == null
             ? (type, states) -> assemble(type, states, Map.of(), shape::create)
             : (type, states) -> ExternalValues.create(shape, creator, type.value(states, 0)));
+    rejectUnknownFields(message);
   }
 
   /**

@@ -22,12 +22,21 @@ public interface ServiceSchema<C> {
    * @throws IllegalArgumentException if two names of one type hash to the same number
    */
   static <C> ServiceSchema<C> of(ExposedService<C> service) {
+    return of(service, false);
+  }
+
+  /**
+   * Maps the operations like {@link #of(ExposedService)}.
+   *
+   * @param skipsUnknownFields whether a request may have fields that its type does not declare
+   */
+  static <C> ServiceSchema<C> of(ExposedService<C> service, boolean skipsUnknownFields) {
     return service
         .contract()
         .protoService()
         .<ServiceSchema<C>>map(
             descriptor -> new BoundSchema<>((ServiceDescriptor) descriptor, service))
-        .orElseGet(() -> new ContractSchema<>(service));
+        .orElseGet(() -> new ContractSchema<>(service, skipsUnknownFields));
   }
 
   ServiceContract<C> contract();

@@ -24,7 +24,10 @@ final class TypeMapper {
    */
   private final Map<String, Shape> declared = new HashMap<>();
 
-  TypeMapper(List<? extends Operation<?>> operations) {
+  private final boolean skipsUnknownFields;
+
+  TypeMapper(List<? extends Operation<?>> operations, boolean skipsUnknownFields) {
+    this.skipsUnknownFields = skipsUnknownFields;
     for (Operation<?> operation : operations) {
       operation.shapes().stream()
           .flatMap(shape -> Shapes.parts(shape).stream())
@@ -32,6 +35,10 @@ final class TypeMapper {
           .filter(shape -> !shape.equals(operation.message()))
           .forEach(shape -> declared.putIfAbsent(TypeLabel.of(shape).key(), shape));
     }
+  }
+
+  boolean skipsUnknownFields() {
+    return skipsUnknownFields;
   }
 
   FieldNumbers numbers() {

@@ -11,7 +11,7 @@ import java.util.List;
 
 /**
  * Compares the gRPC service of a contract with the {@code .proto} file from which its clients were
- * generated. A renamed field is otherwise read as zero or empty without any error.
+ * generated. A renamed field is otherwise noticed only when requests fail.
  *
  * <pre>{@code
  * ProtoSchema.of(Orders.CONTRACT).assertCanServe(Path.of("src/test/resources/orders.proto"));
@@ -56,7 +56,7 @@ public final class ProtoSchema {
               + "\n"
               + "Give each renamed element its published number with @ProtoNumber, and restore any"
               + " changed types. If you removed an element on purpose, delete its line from the"
-              + " file.");
+              + " file, and name a field that clients still send in @JsonIgnoreProperties.");
     }
   }
 }

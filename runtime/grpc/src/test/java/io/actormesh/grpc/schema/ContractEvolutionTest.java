@@ -3,6 +3,7 @@ package io.actormesh.grpc.schema;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.google.protobuf.DynamicMessage;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +32,7 @@ class ContractEvolutionTest {
   sealed interface New {
     record Save(Product item, ActorRef<Product> replyTo) implements New {}
 
+    @JsonIgnoreProperties("removed")
     record Product(
         List<String> tags,
         Discount discount,
@@ -78,8 +80,7 @@ class ContractEvolutionTest {
   void newClientCallsOldServer() {
     byte[] request =
         current.encode(
-            "Save",
-            "item { name: 'tea' tags: 'a' stock: 3 size: SIZE_LARGE discount { percent {} } }");
+            "Save", "item { name: 'tea' stock: 0 size: SIZE_LARGE discount { percent {} } }");
 
     Old.Item item = ((Old.Save) old.decode("Save", request)).item();
     DynamicMessage reply = current.parseReply("Save", old.method("Save").encodeReply(item, 0));
@@ -87,6 +88,14 @@ class ContractEvolutionTest {
     assertThat(item).isEqualTo(new Old.Item("tea", 0, 0, Old.Size.LARGE, new Old.Percent(0)));
     assertThat(SchemaClient.text(reply))
         .contains("name: \"tea\"", "size: SIZE_LARGE", "percent { }");
+  }
+
+  @Test
+  void oldServerRejectsAValueOfANewField() {
+    byte[] request = current.encode("Save", "item { stock: 3 }");
+
+    assertThatThrownBy(() -> old.decode("Save", request))
+        .hasMessageStartingWith("item: unknown field number " + FieldNumbers.of("stock"));
   }
 
   @Test

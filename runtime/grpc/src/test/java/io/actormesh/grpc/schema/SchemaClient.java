@@ -26,7 +26,11 @@ final class SchemaClient<C> {
   private final FileDescriptor file;
 
   SchemaClient(ExposedService<C> service) {
-    this.schema = ServiceSchema.of(service);
+    this(ServiceSchema.of(service));
+  }
+
+  SchemaClient(ServiceSchema<C> schema) {
+    this.schema = schema;
     try {
       this.file =
           FileDescriptor.buildFrom(

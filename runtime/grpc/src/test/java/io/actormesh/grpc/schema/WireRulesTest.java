@@ -3,6 +3,7 @@ package io.actormesh.grpc.schema;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.google.protobuf.WireFormat;
 import io.actormesh.grpc.schema.AllTypes.Tree;
 import io.actormesh.grpc.schema.Shop.CreditCard;
@@ -14,6 +15,7 @@ import io.actormesh.grpc.schema.Shop.Placed;
 import io.actormesh.grpc.schema.Shop.State;
 import io.actormesh.grpc.schema.Shop.Upload;
 import io.actormesh.runtime.codec.CodecException;
+import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.ingress.ExposedService;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,6 +36,9 @@ class WireRulesTest {
   sealed interface Values {}
 
   record Sum(List<Integer> numbers, Set<String> tags, double factor, int count) implements Values {}
+
+  @JsonIgnoreProperties("reason")
+  record Close(int id) implements Values {}
 
   record Plant(Tree tree, ActorRef<Tree> replyTo) implements Values {}
 
@@ -89,14 +94,28 @@ class WireRulesTest {
   }
 
   @Test
-  void unknownFieldsOfEveryWireTypeAreSkipped() {
+  void unknownFieldIsRejectedUnlessItsTypeDeclaresItDroppable() {
+    byte[] dryRun = field("dryRun", 0, "01");
+
+    assertRejected(
+        () -> values.decode("Sum", dryRun),
+        "root value: unknown field number " + FieldNumbers.of("dryRun"));
+    assertRejected(() -> values.decode("Close", dryRun), "root value: unknown field number");
+    assertThat(values.decode("Close", field("reason", 0, "01"))).isEqualTo(new Close(0));
+  }
+
+  @Test
+  void unknownFieldsOfEveryWireTypeAreSkippedIfUnknownInputIsIgnored() {
+    SchemaClient<Values> lenient =
+        new SchemaClient<>(
+            ServiceSchema.of(ExposedService.of(ServiceContract.of("values", Values.class)), true));
     byte[] unknown =
         HexFormat.of().parseHex("0801" + "110102030405060708" + "1a02ffff" + "2501020304");
     byte[] nestedGroups =
         HexFormat.of().parseHex("2b".repeat(100_000) + "0801" + "2c".repeat(100_000));
 
     assertThat(
-            ((Sum) values.decode("Sum", unknown, nestedGroups, values.encode("Sum", "count: 5")))
+            ((Sum) lenient.decode("Sum", unknown, nestedGroups, values.encode("Sum", "count: 5")))
                 .count())
         .isEqualTo(5);
   }

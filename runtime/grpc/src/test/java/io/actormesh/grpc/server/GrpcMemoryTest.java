@@ -51,7 +51,7 @@ class GrpcMemoryTest {
             .nodes(1)
             .config(
                 """
-                actormesh.ingress.max-body = 16 MiB
+                actormesh.ingress { max-body = 16 MiB, unknown-input = ignore }
                 actormesh.services.lab { deadline = 30 s }
                 """)
             .each((node, index) -> node.host(Lab.CONTRACT, LAB::create).expose(Lab.CONTRACT))

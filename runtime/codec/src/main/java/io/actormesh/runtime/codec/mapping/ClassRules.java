@@ -83,6 +83,10 @@ final class ClassRules {
     return listed || included.filter(all -> all.stream().noneMatch(names::contains)).isPresent();
   }
 
+  List<String> ignoredNames() {
+    return ignored.map(annotation -> annotation.texts("value")).orElse(List.of());
+  }
+
   boolean ignoresUnknownFields() {
     return included.isPresent()
         || ignored.filter(annotation -> annotation.flag("ignoreUnknown")).isPresent();

@@ -116,6 +116,11 @@ public final class ObjectMapping {
     return rules.ignoresUnknownFields();
   }
 
+  /** Returns the names that {@code JsonIgnoreProperties} lists. */
+  public List<String> ignoredNames() {
+    return rules.ignoredNames();
+  }
+
   /** Returns whether a request may contain the given field although the type does not have it. */
   public boolean ignores(String unknownName) {
     return ignoresUnknownFields() || rules.excludesFromRequests(Set.of(unknownName));
