@@ -94,9 +94,14 @@ final class AbsentValues {
         || (owner.isPlainClass() && !owner.declaration(component).assigned());
   }
 
-  /** Returns whether a value is sent. A constructor or setter could fill a missing collection. */
-  static boolean isSent(CompositeShape owner, Object value) {
-    return !isAbsent(value) || (owner.isPlainClass() && !(value instanceof Optional<?>));
+  /**
+   * Returns whether a value is sent. A constructor or setter could fill a missing collection, and a
+   * missing untyped value would be read as null.
+   */
+  static boolean isSent(CompositeShape owner, int component, Object value) {
+    return !isAbsent(value)
+        || (owner.isPlainClass() && !(value instanceof Optional<?>))
+        || !isContainer(owner, component);
   }
 
   /** Returns the value of a null marker, which lets a nullable component become an optional one. */

@@ -28,7 +28,7 @@ record CompactField(
   void write(CompactOutput out, Object record, int offset) {
     try {
       Object value = (Object) getter.invokeExact(record);
-      if (value != null && (!container || AbsentValues.isSent(shape, value))) {
+      if (value != null && (!container || AbsentValues.isSent(shape, index, value))) {
         codec.write(out, value);
       } else {
         writeState(out, offset, value == null);

@@ -81,7 +81,7 @@ final class JacksonRecord extends JacksonValue {
   }
 
   private void writeComponent(JsonGenerator out, int i, @Nullable Object value) throws IOException {
-    if (value != null && AbsentValues.isSent(shape, value)) {
+    if (value != null && AbsentValues.isSent(shape, i, value)) {
       out.writeFieldName(names[i]);
       values[i].write(out, value);
     } else if (value == null && AbsentValues.marksNull(shape, i)) {

@@ -1,5 +1,8 @@
 package io.actormesh.runtime.codec;
 
+import java.util.HexFormat;
+import java.util.regex.Pattern;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
@@ -11,17 +14,36 @@ import java.io.StringWriter;
 /** Encodes a converted value whose JSON a library defines. The limits of the parser still apply. */
 final class JsonEmbedded extends JacksonValue {
 
+  private static final Pattern UNPAIRED_SURROGATE = Pattern.compile("\\p{Cs}");
+  private static final HexFormat HEX = HexFormat.of().withUpperCase();
+
   private final JsonForm form;
   private final boolean untyped;
 
-  JsonEmbedded(CompositeShape shape) {
+  /** Whether a decimal that exceeds a {@code double} becomes a {@code BigDecimal}. */
+  private final boolean exact;
+
+  private final boolean readsReplies;
+
+  JsonEmbedded(CompositeShape shape, boolean readsReplies) {
+    this.exact = shape.rawType() == Object.class || JsonNode.class.isAssignableFrom(shape.rawType());
+    this.readsReplies = readsReplies;
     this.form = shape.jsonForm().orElseThrow();
     this.untyped = shape.rawType() == Object.class;
   }
 
   @Override
   void write(JsonGenerator out, Object value) throws IOException {
-    out.writeRawValue(form.write(value));
+    out.writeRawValue(escapeUnpairedSurrogates(form.write(value)));
+  }
+
+  /** Escapes the characters that UTF-8 cannot encode. They occur only within JSON strings. */
+  private static String escapeUnpairedSurrogates(String json) {
+    return CborText.isWellFormed(json)
+        ? json
+        : UNPAIRED_SURROGATE
+            .matcher(json)
+            .replaceAll(found -> "\\\\u" + HEX.toHexDigits(found.group().charAt(0)));
   }
 
   @Override
@@ -39,18 +61,21 @@ final class JsonEmbedded extends JacksonValue {
     return value;
   }
 
-  private static void copy(JsonParser in, JsonGenerator out) throws IOException {
+  private void copy(JsonParser in, JsonGenerator out) throws IOException {
     int depth = 0;
     do {
       JsonToken token = in.currentToken();
       if (token == JsonToken.VALUE_NUMBER_FLOAT) {
         // Expanding a huge exponent would take the library minutes.
         if (Math.abs((long) in.getDecimalValue().scale()) > 10_000
-            || !Double.isFinite(in.getDoubleValue())) {
+            || !(exact || Double.isFinite(in.getDoubleValue()))) {
           throw FieldProblem.unreadable("a number is out of range");
         }
         out.writeNumber(in.getText());
       } else {
+        if (!readsReplies && (token == JsonToken.VALUE_STRING || token == JsonToken.FIELD_NAME)) {
+          JacksonScalars.requireWellFormed(in.getText());
+        }
         out.copyCurrentEvent(in);
       }
       depth += token.isStructStart() ? 1 : token.isStructEnd() ? -1 : 0;

@@ -19,6 +19,7 @@ final class JsonFieldWriter {
    * A field to write.
    *
    * @param direct whether the component is read directly, without a getter
+   * @param omitsEmpty whether the default rule omits an empty {@code Optional} or collection
    * @param omits the rule for omitting a value, or null for the default rule
    */
   private record Output(
@@ -26,6 +27,7 @@ final class JsonFieldWriter {
       SerializedString name,
       JacksonValue codec,
       boolean direct,
+      boolean omitsEmpty,
       @Nullable Predicate<@Nullable Object> omits) {}
 
   JsonFieldWriter(ObjectMapping mapping, JsonValues codecs, JsonTarget target) {
@@ -49,16 +51,26 @@ final class JsonFieldWriter {
     };
   }
 
-  private static Output output(JsonField field, JsonValues codecs, JsonTarget target) {
+  private Output output(JsonField field, JsonValues codecs, JsonTarget target) {
     boolean reply = target == JsonTarget.REPLY;
+    JacksonValue codec = codecs.of(field.shape());
     return new Output(
         field,
         new SerializedString(target == JsonTarget.DIAGNOSTIC ? field.javaName() : field.name()),
-        codecs.of(field.shape()),
+        codec,
         !reply || field.getter() == null,
+        codec.acceptsNull() || (target == JsonTarget.REQUEST && isEmptyIfMissing(field)),
         reply && !field.inclusion().equals(Inclusion.NON_ABSENT)
             ? field.inclusion().omits()
             : null);
+  }
+
+  /** Returns whether a request can omit an empty collection, which an older server may not know. */
+  private boolean isEmptyIfMissing(JsonField field) {
+    return AbsentValues.isContainer(shape, field.component())
+        && !field.required()
+        && !shape.components().get(field.component()).required()
+        && !CompositeShape.isMissing(ExternalValues.missingValue(shape, field.component()));
   }
 
   void write(JsonGenerator out, Object object) throws IOException {
@@ -82,7 +94,7 @@ final class JsonFieldWriter {
     Predicate<@Nullable Object> omits = output.omits();
     boolean omitted =
         omits == null
-            ? value == null || (output.codec().acceptsNull() && AbsentValues.isAbsent(value))
+            ? value == null || (output.omitsEmpty() && AbsentValues.isAbsent(value))
             : omits.test(value);
     if (omitted) {
       return;

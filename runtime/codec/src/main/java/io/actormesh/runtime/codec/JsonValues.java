@@ -37,6 +37,10 @@ final class JsonValues {
 
   JacksonValue of(Shape shape) {
     if (shape instanceof Shape.Scalar scalar) {
+      if (readsReplies && scalar.rawType() == String.class) {
+        // Like a reply from a node, one in JSON can have an unpaired surrogate.
+        return JacksonScalars.of(scalar, JacksonFormat.WIRE);
+      }
       JacksonValue value = converts ? LenientScalar.of(scalar) : JacksonScalars.of(scalar, JSON);
       return readsReplies ? JsonReplyFloat.of(scalar, value) : value;
     }
@@ -89,7 +93,7 @@ final class JsonValues {
   // A codec is cached before it is initialized, because its type can be recursive.
   private JacksonValue composite(CompositeShape shape) {
     if (shape.jsonForm().isPresent()) {
-      return new JsonEmbedded(shape);
+      return new JsonEmbedded(shape, readsReplies);
     }
     JsonObject object = new JsonObject(ObjectMapping.of(shape));
     ValueMapping mapping = ValueMapping.of(shape);

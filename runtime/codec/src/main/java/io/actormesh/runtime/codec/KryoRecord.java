@@ -70,7 +70,7 @@ class KryoRecord extends KryoValue {
     for (int i = 0; i < components.length; i++) {
       try {
         @Nullable Object value = all == null ? shape.value(record, i) : all[i];
-        if (value != null && AbsentValues.isSent(shape, value)) {
+        if (value != null && AbsentValues.isSent(shape, i, value)) {
           writeField(kryo, out, i, optional[i] ? ((Optional<?>) value).orElseThrow() : value);
           count++;
         } else if (value == null && AbsentValues.marksNull(shape, i)) {

@@ -77,7 +77,7 @@ final class RecordFields {
     int count = 0;
     for (int i = 0; i < values.length; i++) {
       Object value = values[i];
-      if (value == null || !AbsentValues.isSent(shape, value)) {
+      if (value == null || !AbsentValues.isSent(shape, i, value)) {
         omitted = omitted == null ? new int[values.length - i] : omitted;
         omitted[count++] = components[i].tag();
       }

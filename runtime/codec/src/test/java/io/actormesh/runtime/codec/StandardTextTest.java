@@ -49,7 +49,7 @@ class StandardTextTest {
         quoted(
             "{'link':'https://a.example/b?c=d#e','currency':'CHF','locale':'de-CH',"
                 + "'locales':['sr-Latn-RS','es-419'],'byDay':{'2024-02-29':1},"
-                + "'texts':{'fr':'bonjour'},'names':{}}");
+                + "'texts':{'fr':'bonjour'}}");
     Command read = json.read(PRICE, text.getBytes(UTF_8), Map.of());
 
     assertThat(read)

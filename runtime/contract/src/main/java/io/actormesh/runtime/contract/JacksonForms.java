@@ -1,5 +1,8 @@
 package io.actormesh.runtime.contract;
 
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import java.io.IOException;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
 import com.fasterxml.jackson.core.JsonFactory;
@@ -55,7 +58,7 @@ final class JacksonForms {
             .disable(
                 DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE,
                 DeserializationFeature.ACCEPT_FLOAT_AS_INT)
-            .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
+            .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS).disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
             .visibility(PropertyAccessor.FIELD, JsonAutoDetect.Visibility.ANY)
             .build();
   }
@@ -98,8 +101,10 @@ final class JacksonForms {
     }
 
     @Override
-    public Object read(String json) throws JsonProcessingException {
-      return reader.readValue(json);
+    public Object read(String json) throws IOException {
+      try (JsonParser in = new ExactDecimalParser(reader.createParser(json))) {
+        return reader.readValue(in);
+      }
     }
 
     /** Reads the result back, because Jackson can write values that it cannot read. */
@@ -108,16 +113,21 @@ final class JacksonForms {
         String json = write(value);
         var unused = read(json);
         return json;
-      } catch (JsonProcessingException e) {
-        throw new IllegalArgumentException(e.getOriginalMessage(), e);
+      } catch (IOException e) {
+        throw invalid(e);
       }
+    }
+
+    private static IllegalArgumentException invalid(IOException e) {
+      return new IllegalArgumentException(
+          e instanceof JsonProcessingException json ? json.getOriginalMessage() : e.getMessage(), e);
     }
 
     Object decode(Object json) {
       try {
         return read((String) json);
-      } catch (JsonProcessingException e) {
-        throw new IllegalArgumentException(e.getOriginalMessage(), e);
+      } catch (IOException e) {
+        throw invalid(e);
       }
     }
   }
