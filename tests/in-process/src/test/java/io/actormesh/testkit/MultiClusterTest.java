@@ -381,9 +381,11 @@ class MultiClusterTest {
 
     assertThat(
             client
-                .<Evolved.Place>ask(replyTo -> new Evolved.Locate("a", 1, replyTo))
+                .<Evolved.Place>ask(replyTo -> new Evolved.Locate("a", 0, replyTo))
                 .get(30, SECONDS))
         .isEqualTo(new Evolved.Place("west", "a"));
+    assertThat(failureOf(client.<Evolved.Place>ask(to -> new Evolved.Locate("a", 1, to))))
+        .hasMessageContainingAll("MESH-INCOMPATIBLE", "$.added");
     assertThat(failureOf(client.tell(new Evolved.Note(1))).code())
         .isEqualTo(FailureCode.INCOMPATIBLE);
   }

@@ -156,6 +156,9 @@ public final class Call<C> implements LimitedCall, Work, Claimant {
   /** The latest group of concurrent attempts, or null if the call cannot be hedged. */
   volatile @Nullable HedgeRace<C> race;
 
+  /** The filter of the endpoints, or null while all picked endpoints know the whole operation. */
+  volatile @Nullable VersionFilter versions;
+
   private volatile @Nullable Outcome outcome;
   private @Nullable ByteBuf payload;
   private @Nullable Share payloadShare;
@@ -449,7 +452,17 @@ public final class Call<C> implements LimitedCall, Work, Claimant {
 
   @Override
   public boolean tried(Endpoint endpoint) {
-    return history.tried(endpoint);
+    return history.tried(endpoint) || isExcludedByVersion(endpoint);
+  }
+
+  /** Returns whether the endpoint can never serve this call. */
+  boolean isUnsuitable(Endpoint endpoint) {
+    return history.failedPermanentlyOn(endpoint) || isExcludedByVersion(endpoint);
+  }
+
+  private boolean isExcludedByVersion(Endpoint endpoint) {
+    VersionFilter filter = versions;
+    return filter != null && filter.excludes(endpoint);
   }
 
   /**

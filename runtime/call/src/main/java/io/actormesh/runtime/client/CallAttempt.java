@@ -110,7 +110,8 @@ public sealed class CallAttempt<C> extends OutboundCall permits FaultyAttempt {
     endpoint.load().begin();
     edge.recordStart();
     if (call.argument != null) {
-      call.argument.onAttempt(edge, codec().argumentElements(), startUpload());
+      call.argument.onAttempt(
+          edge, call.target.formats().argumentElements(endpoint), startUpload());
     }
     call.current = this;
     return true;

@@ -80,7 +80,7 @@ final class HedgeRace<C> {
     long now = environment.node().timers().nowNanos();
     call.preparePick(now);
     inFlight.forEach(attempt -> call.history.markTried(attempt.endpoint()));
-    Endpoint endpoint = call.target.route().pickHedge(call, primary.endpoint()).orElse(null);
+    Endpoint endpoint = VersionFilter.pickHedge(call, primary.endpoint()).orElse(null);
     Hedger.Verdict verdict =
         operation.hedger.decide(
             endpoint, call.deadlineNanos - now, call.service.retryBudget(), now);

@@ -37,7 +37,7 @@ public final class NoEndpointFailure {
     if (last != null) {
       // The failure of the last attempt is more informative than NO_ROUTE.
       call.fail(last.toFailure(call));
-    } else {
+    } else if (!VersionFilter.failIfExcluded(call)) {
       String restriction = call.target.route().restriction(call);
       String message =
           restriction.isEmpty() ? describe(call, endpoints) : restriction + NO_MATCHING_ENDPOINT;

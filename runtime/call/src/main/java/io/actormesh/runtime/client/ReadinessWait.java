@@ -115,13 +115,13 @@ final class ReadinessWait implements EndpointWaitRule {
   private static boolean hasEligibleEndpoint(Call<?> call, EndpointSet endpoints) {
     for (Endpoint endpoint : endpoints.endpoints()) {
       if (acceptsCalls(endpoint)
-          && !call.history.failedPermanentlyOn(endpoint)
+          && !call.isUnsuitable(endpoint)
           && call.target.route().canReach(endpoint, call)) {
         return true;
       }
     }
     for (Endpoint endpoint : call.target.route().remoteEndpoints(call)) {
-      if (acceptsCalls(endpoint) && !call.history.failedPermanentlyOn(endpoint)) {
+      if (acceptsCalls(endpoint) && !call.isUnsuitable(endpoint)) {
         return true;
       }
     }

@@ -4,14 +4,20 @@ import io.actormesh.router.Endpoint;
 import io.actormesh.router.KeyHash;
 import io.actormesh.runtime.codec.CodecException;
 import io.actormesh.runtime.codec.CompactCodec;
+import io.actormesh.runtime.codec.ElementCodec;
 import io.actormesh.runtime.codec.OperationCodec;
+import io.actormesh.runtime.codec.OutgoingValues;
 import io.actormesh.runtime.codec.PayloadCodec;
 import io.actormesh.runtime.contract.Operation;
+import io.actormesh.runtime.contract.RequestGaps;
+import io.actormesh.runtime.contract.SchemaGap;
 import io.actormesh.runtime.link.OperationKey;
 import io.actormesh.runtime.policy.ServiceModes;
 import io.actormesh.runtime.policy.ServicePolicy;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
@@ -24,9 +30,19 @@ final class WireFormats<C> {
   /** A codec, and the key that announces it on a link. */
   record Format<C>(OperationKey key, OperationCodec<C> codec) {}
 
+  private static final int MAX_SCHEMAS = 16;
+
   private final Format<C> general;
   private final Format<C> preferred;
+
+  /** The general format, for an endpoint that lacks values that this node then checks for. */
+  private final Format<C> checked;
+
+  private final Operation<C> operation;
   private final long schemaHash;
+
+  /** The gaps for each other version of the contract, by its schema. */
+  private final Map<String, RequestGaps> gapsBySchema = new ConcurrentHashMap<>();
 
   WireFormats(
       String service,
@@ -38,6 +54,16 @@ final class WireFormats<C> {
         ServiceModes.prefersCompactCodec(policy)
             ? format(service, operation, codecs.apply(CompactCodec.NAME))
             : general;
+    this.checked =
+        new Format<>(
+            new OperationKey(
+                service,
+                operation.name(),
+                general.key().codec(),
+                RequestGaps.markChecked(operation.schema()),
+                operation.oneWay()),
+            general.codec());
+    this.operation = operation;
     this.schemaHash = KeyHash.of(operation.schema());
   }
 
@@ -54,7 +80,36 @@ final class WireFormats<C> {
   }
 
   Format<C> of(Endpoint endpoint) {
-    return usesPreferred(endpoint) ? preferred : general;
+    if (usesPreferred(endpoint)) {
+      return preferred;
+    }
+    return gaps(endpoint).isEmpty() ? general : checked;
+  }
+
+  /** Returns the parts of a request that an endpoint lacks, as far as the registry shows them. */
+  RequestGaps gaps(Endpoint endpoint) {
+    if (endpoint.hasSchema(schemaHash) || endpoint.info().local()) {
+      return RequestGaps.NONE;
+    }
+    String schema = endpoint.info().schema();
+    RequestGaps gaps = gapsBySchema.get(schema);
+    if (gaps == null) {
+      if (gapsBySchema.size() >= MAX_SCHEMAS) {
+        gapsBySchema.clear();
+      }
+      gaps = RequestGaps.between(operation.schema(), schema);
+      gapsBySchema.put(schema, gaps);
+    }
+    return gaps;
+  }
+
+  /** Returns the codec for the elements of a request stream to an endpoint. */
+  ElementCodec argumentElements(Endpoint endpoint) {
+    ElementCodec codec = of(endpoint).codec().argumentElements();
+    SchemaGap gap = gaps(endpoint).elements();
+    return gap == null
+        ? codec
+        : OutgoingValues.checking(gap, operation.argumentElement().orElseThrow(), codec);
   }
 
   private boolean usesPreferred(Endpoint endpoint) {

@@ -1,5 +1,7 @@
 package io.actormesh.runtime.host;
 
+import java.util.HexFormat;
+import io.netty.buffer.Unpooled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -468,6 +470,19 @@ class HostTest {
     await().until(() -> mesh.status().oldestQueued().toMillis() >= 20);
     recalled.recall();
     assertThat(recalled.await().load().queueAgeMicros()).isGreaterThanOrEqualTo(20_000);
+  }
+
+  @Test
+  void rejectsAOneWayCallWithAnUnknownValueBeforeAcceptingIt() {
+    mesh.serve(this::echo);
+    String schema = HostFixture.key("note").schema().replace("{", "{a:boolean,");
+    OperationKey key = new OperationKey("probe", "note", "text", schema, true);
+    byte[] cbor = HexFormat.of().parseHex("a16161f5"); // {"a": true}
+
+    FakeCall call = mesh.call(FakeCall.remote(key, Unpooled.wrappedBuffer(cbor)));
+
+    assertThat(call.awaitRefusal()).isEqualTo(RefusalReason.INCOMPATIBLE);
+    assertThat(call.payload.refCnt()).isZero();
   }
 
   @Test

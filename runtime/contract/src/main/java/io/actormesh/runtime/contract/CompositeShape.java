@@ -209,6 +209,14 @@ public final class CompositeShape implements Shape {
     return restore(values, null, null);
   }
 
+  /**
+   * Returns {@link #restore(Object[])} with the reply reference and the stream of another instance,
+   * which the constructor of a message may require.
+   */
+  public Object restoreLike(Object instance, @Nullable Object[] values) {
+    return restore(values, replyTo(instance), argument(instance));
+  }
+
   /** Marks a default for {@link #restore}, which the constructor may replace with its own. */
   public @Nullable Object missing(@Nullable Object defaultValue) {
     return isPlainClass() ? new Missing(defaultValue, false) : defaultValue;

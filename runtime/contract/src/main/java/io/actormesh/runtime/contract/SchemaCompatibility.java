@@ -17,14 +17,12 @@ import org.jspecify.annotations.Nullable;
  * compatible with {@code Optional<T>}, because both have the same wire format. Stream elements
  * follow the same rules as messages, but a stream cannot be replaced by a single value or vice
  * versa. A call that uses an operation or value unknown to the other node fails without affecting
- * other calls.
+ * other calls; see {@link RequestGaps}.
  *
  * @hidden
  */
 @ApiStatus.Internal
 public final class SchemaCompatibility {
-  private static final String OPTIONAL = "optional";
-  private static final String RECORD = "record";
 
   private final Set<Pair> compared = new HashSet<>();
 
@@ -123,14 +121,14 @@ public final class SchemaCompatibility {
   }
 
   private Optional<String> compareParts(String location, SchemaNode local, SchemaNode remote) {
-    boolean isRecord = local.kind().equals(RECORD);
+    boolean isRecord = local.kind().equals(SchemaNode.RECORD);
     for (Map.Entry<String, SchemaNode> part : local.parts().entrySet()) {
       @Nullable SchemaNode counterpart = remote.parts().get(part.getKey());
       if (counterpart != null) {
         String path = location + (part.getKey().startsWith("[") ? "" : ".") + part.getKey();
         Optional<String> found =
             isRecord
-                ? compare(path, fieldType(part.getValue()), fieldType(counterpart))
+                ? compare(path, part.getValue().fieldType(), counterpart.fieldType())
                 : compare(path, part.getValue(), counterpart);
         if (found.isPresent()) {
           return found;
@@ -138,13 +136,5 @@ public final class SchemaCompatibility {
       }
     }
     return Optional.empty();
-  }
-
-  private static SchemaNode fieldType(SchemaNode field) {
-    return unwrap(OPTIONAL, unwrap(SchemaText.RENAMED, field));
-  }
-
-  private static SchemaNode unwrap(String kind, SchemaNode type) {
-    return type.kind().equals(kind) ? type.parts().getOrDefault("[0]", type) : type;
   }
 }

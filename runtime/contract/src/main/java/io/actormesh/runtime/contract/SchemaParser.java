@@ -2,6 +2,7 @@ package io.actormesh.runtime.contract;
 
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -79,10 +80,10 @@ final class SchemaParser {
     }
     String number = line.substring(start, position);
     if (peek() == '{') {
-      return parseParts(number, "record", ':', '}');
+      return parseParts(number, SchemaNode.RECORD, ':', '}');
     }
     if (peek() == '<') {
-      return parseParts(number, "sealed interface", '=', '>');
+      return parseParts(number, SchemaNode.UNION, '=', '>');
     }
     @Nullable SchemaNode referenced = numbered.get(number);
     if (referenced == null) {
@@ -114,7 +115,8 @@ final class SchemaParser {
       throw malformed();
     }
     if (peek() == '(') {
-      position = indexOfDelimiter(')') + 1;
+      position++;
+      node.constants().addAll(List.of(readUntil(')').split("\\|", -1)));
     } else if (peek() == '[') {
       parseTypeArguments(node);
     }

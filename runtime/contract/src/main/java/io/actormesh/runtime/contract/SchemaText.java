@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,15 @@ final class SchemaText {
    * type, and therefore rejects the call instead of reading zero.
    */
   static final String RENAMED = "renamed";
+
+  /**
+   * The prefix of a droppable field's name. Such a declaration has the form of a field that no type
+   * can have, so that earlier releases ignore it.
+   */
+  static final String DROPPABLE = "-";
+
+  /** The separator in the declaration {@code alias>field}, which has the same form. */
+  static final String ALIAS_OF = ">";
 
   private final boolean withAliases;
 
@@ -106,7 +116,12 @@ final class SchemaText {
   private void appendConstants(Shape.Constants constants) {
     text.append(
         constants.constants().stream()
-            .map(Enum::name)
+            .flatMap(
+                constant ->
+                    Stream.concat(
+                        Stream.of(constant.name()),
+                        withAliases ? Aliases.ofConstant(constant).stream() : Stream.empty()))
+            .distinct()
             .sorted()
             .collect(Collectors.joining("|", "enum(", ")")));
   }
@@ -136,17 +151,25 @@ final class SchemaText {
               text.append(',');
             });
     List<List<String>> aliases = withAliases ? Aliases.ofComponents(composite) : List.of();
-    Map<String, Shape> renamed = new TreeMap<>();
+    Map<String, CompositeShape.Component> renamed = new TreeMap<>();
     for (int i = 0; i < aliases.size(); i++) {
-      Shape shape = composite.components().get(i).shape();
-      aliases.get(i).forEach(alias -> renamed.put(alias, shape));
+      CompositeShape.Component component = composite.components().get(i);
+      aliases.get(i).forEach(alias -> renamed.put(alias, component));
     }
     renamed.forEach(
-        (alias, shape) -> {
-          append(alias + ':' + RENAMED + '[', shape);
+        (alias, component) -> {
+          append(alias + ':' + RENAMED + '[', component.shape());
           text.append(',');
+          appendDeclaration(alias + ALIAS_OF + component.name());
         });
+    if (withAliases) {
+      DroppableFields.of(composite).forEach(name -> appendDeclaration(DROPPABLE + name));
+    }
     text.append('}');
+  }
+
+  private void appendDeclaration(String name) {
+    text.append(name).append(":nothing,");
   }
 
   private void appendMembers(UnionShape union) {

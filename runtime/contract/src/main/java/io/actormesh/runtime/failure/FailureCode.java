@@ -53,9 +53,10 @@ public enum FailureCode {
       "MESH-INCOMPATIBLE",
       502,
       NO,
-      "The caller and the server have incompatible versions of the operation.",
-      "Deploy compatible versions: you can add fields, but must not change the type or meaning of"
-          + " an existing field."),
+      "The caller and the server have incompatible versions of the operation, or no available server"
+          + " knows a value of the request.",
+      "Deploy a new field to the servers before callers set it, and do not change the type of an"
+          + " existing field."),
   CALLER_LIMIT(
       "MESH-CALLER-LIMIT",
       503,

@@ -73,6 +73,11 @@ public abstract class InboundCall {
    */
   public abstract ByteBuf takePayload();
 
+  /** Returns a copy of the encoded message, while the call is being dispatched. */
+  public byte[] copyPayload() {
+    throw new IllegalStateException("The call has no encoded payload");
+  }
+
   /** Returns the payload size in bytes without accessing the payload, or 0 for a local call. */
   public abstract int payloadBytes();
 

@@ -1,5 +1,7 @@
 package io.actormesh.runtime.link;
 
+import static java.util.Objects.requireNonNull;
+
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.TraceContext;
 import io.actormesh.runtime.link.frame.CallHeader;
@@ -8,6 +10,7 @@ import io.actormesh.runtime.link.stream.RejectedStream;
 import io.actormesh.runtime.link.stream.StreamReader;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.ByteBufUtil;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
@@ -151,6 +154,11 @@ final class ServerCall extends InboundCall {
   @Override
   public Object localMessage() {
     throw new IllegalStateException("A remote call has no local message");
+  }
+
+  @Override
+  public byte[] copyPayload() {
+    return ByteBufUtil.getBytes(requireNonNull(payload));
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.actormesh.runtime.client.ClientEnvironment;
 import io.actormesh.runtime.client.Hedging;
 import io.actormesh.runtime.client.MajorityCheck;
 import io.actormesh.runtime.client.NoEndpointFailure;
+import io.actormesh.runtime.client.VersionFilter;
 import io.actormesh.runtime.codec.CodecException;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.LimitReached;
@@ -61,10 +62,10 @@ sealed class AttemptLayer implements CallLayer permits FaultyAttemptLayer {
       return;
     }
     call.preparePick(ticker.nowNanos());
-    Optional<Endpoint> picked = call.target.route().pick(call);
+    Optional<Endpoint> picked = VersionFilter.pick(call);
     if (picked.isPresent()) {
       send(call, picked.get());
-    } else if (rejectIfKeyInvalid(call)) {
+    } else if (rejectIfKeyInvalid(call) || VersionFilter.failIfUnknownEverywhere(call)) {
       return;
     } else if (waitForEndpoint
         && !call.given.followsAnother()

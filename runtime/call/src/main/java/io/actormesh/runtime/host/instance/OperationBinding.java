@@ -5,11 +5,14 @@ import static java.util.Objects.requireNonNull;
 import io.actormesh.runtime.access.OperationAccess;
 import io.actormesh.runtime.call.CallChain;
 import io.actormesh.runtime.call.OverloadPropagation;
+import io.actormesh.runtime.codec.IncomingValues;
 import io.actormesh.runtime.codec.LocalCopies;
 import io.actormesh.runtime.codec.OperationCodec;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.link.InboundCall;
+import io.actormesh.runtime.link.Refusal;
+import io.actormesh.runtime.link.RefusalReason;
 import io.actormesh.runtime.link.StreamFailure;
 import io.actormesh.runtime.stream.MeshSources;
 import io.actormesh.runtime.stream.StreamLifecycle;
@@ -24,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An operation bound to the codec that its callers use. There is one binding for each combination
- * of operation and codec. This class is thread-safe.
+ * of operation and codec, and one for each schema whose requests this node checks. This class is
+ * thread-safe.
  */
 public final class OperationBinding<C> {
 
@@ -36,6 +40,7 @@ public final class OperationBinding<C> {
   private final @Nullable Function<Object, @Nullable Object[]> localFields;
   private final UnaryOperator<Source<Object, NotUsed>> localElements;
   private final @Nullable LocalRoundTrips<C> roundTrips;
+  private final @Nullable IncomingValues incoming;
   private final LateCallDetector lateCallDetector = new LateCallDetector();
   private final HangDetector hangDetector = new HangDetector();
 
@@ -55,16 +60,23 @@ public final class OperationBinding<C> {
       OperationCodec<C> codec,
       OverloadPropagation.Operation downstreamOverload,
       OperationAccess access) {
-    this(operation, codec, downstreamOverload, access, null);
+    this(operation, codec, downstreamOverload, access, null, null);
   }
 
-  /** Creates a binding that serializes local calls unless {@code roundTrips} is null. */
+  /**
+   * Creates a binding.
+   *
+   * @param roundTrips serializes local calls, unless it is null
+   * @param incoming checks the requests of callers with another schema, unless it is null
+   */
   public OperationBinding(
       Operation<C> operation,
       OperationCodec<C> codec,
       OverloadPropagation.Operation downstreamOverload,
       OperationAccess access,
-      @Nullable LocalRoundTrips<C> roundTrips) {
+      @Nullable LocalRoundTrips<C> roundTrips,
+      @Nullable IncomingValues incoming) {
+    this.incoming = incoming;
     this.roundTrips = roundTrips;
     this.downstreamOverload = downstreamOverload;
     this.access = access;
@@ -135,6 +147,16 @@ public final class OperationBinding<C> {
     return access;
   }
 
+  /** Returns the rejection of a call with a value that this node does not know, or null. */
+  public @Nullable Refusal refuseUnknownValue(InboundCall call) {
+    return incoming == null || call.local()
+        ? null
+        : incoming
+            .findProblem(call.copyPayload())
+            .map(problem -> Refusal.of(RefusalReason.INCOMPATIBLE, problem))
+            .orElse(null);
+  }
+
   public ReplySender replySender() {
     return replySender;
   }
@@ -153,7 +175,13 @@ public final class OperationBinding<C> {
             lifecycle,
             runner,
             failureMapper)
-        : MeshSources.remote(call.argument(), codec.argumentElements(), lifecycle, failureMapper);
+        : MeshSources.remote(
+            call.argument(),
+            incoming == null
+                ? codec.argumentElements()
+                : incoming.checking(codec.argumentElements()),
+            lifecycle,
+            failureMapper);
   }
 
   /**

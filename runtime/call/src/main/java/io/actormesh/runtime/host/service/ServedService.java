@@ -2,6 +2,7 @@ package io.actormesh.runtime.host.service;
 
 import io.actormesh.runtime.codec.CodecException;
 import io.actormesh.runtime.codec.Codecs;
+import io.actormesh.runtime.codec.IncomingValues;
 import io.actormesh.runtime.codec.OperationCodec;
 import io.actormesh.runtime.codec.PayloadCodec;
 import io.actormesh.runtime.contract.Operation;
@@ -87,17 +88,19 @@ public final class ServedService<C> {
     return incompatibility.isPresent()
         ? rejectingRoute(
             RefusalReason.INCOMPATIBLE, incompatibility.get() + " (the other node is the caller)")
-        : bind(operation, key.codec());
+        : bind(operation, key);
   }
 
-  private OperationRoute bind(Operation<C> operation, String codecName) {
+  private OperationRoute bind(Operation<C> operation, OperationKey caller) {
+    String codecName = caller.codec();
     Optional<PayloadCodec> codec = context.host().codecs().apply(codecName);
     if (codec.isEmpty()) {
       return rejectingRoute(
           RefusalReason.INCOMPATIBLE, "this node has no codec named " + codecName);
     }
     try {
-      String key = operation.name() + ' ' + codecName;
+      IncomingValues values = IncomingValues.of(caller.schema(), operation.schema(), codecName);
+      String key = (values == null ? operation.name() : caller.schema()) + ' ' + codecName;
       OperationBinding<C> binding =
           bindings.computeIfAbsent(
               key,
@@ -108,7 +111,8 @@ public final class ServedService<C> {
                     bound,
                     context.host().overloadPropagation().of(context.name(), operation.name()),
                     context.host().access().of(context.name(), operation.name()),
-                    LocalRoundTrips.of(context, operation, bound));
+                    LocalRoundTrips.of(context, operation, bound),
+                    values);
               });
       return new OperationRoute.Served<>(this, binding);
     } catch (CodecException e) {
@@ -124,6 +128,11 @@ public final class ServedService<C> {
     Refusal denied = operation.access().refusal(context.policy().access(), call);
     if (denied != null) {
       reject(call, denied);
+      return;
+    }
+    Refusal unknown = operation.refuseUnknownValue(call);
+    if (unknown != null) {
+      reject(call, unknown);
       return;
     }
     int instanceId = call.instance();

@@ -5,6 +5,8 @@ import io.actormesh.runtime.call.MeshCaller;
 import io.actormesh.runtime.client.CallOptions;
 import io.actormesh.runtime.codec.CodecException;
 import io.actormesh.runtime.codec.Codecs;
+import io.actormesh.runtime.codec.ElementCodec;
+import io.actormesh.runtime.codec.IncomingValues;
 import io.actormesh.runtime.codec.OperationCodec;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.PlaceholderRef;
@@ -41,8 +43,10 @@ final class ExportedOperation<C> {
   private final IngressWiring wiring;
   private final Map<String, OperationCodec<C>> codecs = new ConcurrentHashMap<>();
 
-  /** The incompatibility, if any, of each schema that callers have sent. */
-  private final Map<String, Optional<String>> schemas = new ConcurrentHashMap<>();
+  /** The comparison with each version of the operation that callers have announced. */
+  private final Map<OperationKey, Comparison> schemas = new ConcurrentHashMap<>();
+
+  private record Comparison(Optional<String> incompatibility, Optional<IncomingValues> values) {}
 
   ExportedOperation(
       ServiceContract<C> contract,
@@ -68,7 +72,13 @@ final class ExportedOperation<C> {
   }
 
   ExportedStreams streams(OperationKey key) {
-    return new ExportedStreams(contract.name() + "/" + operation.name(), codec(key), maxPayload());
+    OperationCodec<C> codec = codec(key);
+    ElementCodec elements = codec.argumentElements();
+    return new ExportedStreams(
+        contract.name() + "/" + operation.name(),
+        compare(key).values().map(values -> values.checking(elements)).orElse(elements),
+        codec.replyElements(),
+        maxPayload());
   }
 
   /**
@@ -85,7 +95,7 @@ final class ExportedOperation<C> {
       AttachedRequest request) {
     request.setRemoteCall(cluster, call.key(), call.identity());
     int payloadBytes = payload.readableBytes();
-    C message = decode(codec(call.key()), payload, argument);
+    C message = decode(call.key(), payload, argument);
     // The call path fails a call whose deadline has already expired.
     Duration timeout =
         call.timeout().minusNanos(wiring.ticker().nowNanos() - request.startedNanos());
@@ -125,19 +135,26 @@ final class ExportedOperation<C> {
     return wiring.gateway().call(contract, operation, message, options).toCompletableFuture();
   }
 
+  private Comparison compare(OperationKey key) {
+    if (schemas.size() > MAX_SCHEMAS) {
+      schemas.clear();
+    }
+    return schemas.computeIfAbsent(
+        key,
+        unused ->
+            new Comparison(
+                SchemaCompatibility.findIncompatibility(operation.schema(), key.schema()),
+                Optional.ofNullable(
+                    IncomingValues.of(key.schema(), operation.schema(), key.codec()))));
+  }
+
   private OperationCodec<C> codec(OperationKey key) {
     if (!operation.canCrossClusters()) {
       throw failure(
           FailureCode.INCOMPATIBLE,
           "The operation has actor references or files, so another cluster cannot call it.");
     }
-    if (schemas.size() > MAX_SCHEMAS) {
-      schemas.clear();
-    }
-    Optional<String> incompatibility =
-        schemas.computeIfAbsent(
-            key.schema(),
-            schema -> SchemaCompatibility.findIncompatibility(operation.schema(), schema));
+    Optional<String> incompatibility = compare(key).incompatibility();
     if (incompatibility.isPresent()) {
       throw failure(
           FailureCode.INCOMPATIBLE,
@@ -153,8 +170,8 @@ final class ExportedOperation<C> {
     }
   }
 
-  private C decode(
-      OperationCodec<C> codec, ByteBuf payload, @Nullable Source<Object, NotUsed> argument) {
+  private C decode(OperationKey key, ByteBuf payload, @Nullable Source<Object, NotUsed> argument) {
+    OperationCodec<C> codec = codec(key);
     int limit = maxPayload();
     if (payload.readableBytes() > limit) {
       throw failure(
@@ -164,6 +181,11 @@ final class ExportedOperation<C> {
               + " bytes exceeds the receiving cluster's max-payload of "
               + limit
               + " bytes.");
+    }
+    Optional<String> unknown =
+        compare(key).values().flatMap(values -> values.findProblem(ByteBufUtil.getBytes(payload)));
+    if (unknown.isPresent()) {
+      throw failure(FailureCode.INCOMPATIBLE, unknown.get());
     }
     try {
       return codec.decodeRequest(

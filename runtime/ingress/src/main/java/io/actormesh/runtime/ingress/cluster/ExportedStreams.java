@@ -1,6 +1,6 @@
 package io.actormesh.runtime.ingress.cluster;
 
-import io.actormesh.runtime.codec.OperationCodec;
+import io.actormesh.runtime.codec.ElementCodec;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.link.StreamFailure;
 import io.actormesh.runtime.link.StreamFault;
@@ -23,13 +23,14 @@ import org.apache.pekko.stream.javadsl.Source;
  * @param name the service and operation, for error messages
  * @param maxBytes the maximum size of an encoded reply element
  */
-record ExportedStreams(String name, OperationCodec<?> codec, int maxBytes) {
+record ExportedStreams(
+    String name, ElementCodec requestElements, ElementCodec replyElements, int maxBytes) {
 
   /** Returns the request stream. Its faults reach the service unchanged. */
   Source<Object, NotUsed> decode(Flow.Publisher<ByteBuf> elements, StreamObserver observer) {
     return MeshSources.remote(
         elements,
-        codec.argumentElements(),
+        requestElements,
         new StreamLifecycle("the request stream of " + name, observer),
         failure -> failure);
   }
@@ -41,7 +42,7 @@ record ExportedStreams(String name, OperationCodec<?> codec, int maxBytes) {
         ((Source<Object, NotUsed>) reply).mapError(MeshFailure.class, ExportedStreams::toFault),
         new StreamLifecycle("the reply stream of " + name, observer),
         runner,
-        new ElementPublisher.Encoding(codec.replyElements(), ByteBufAllocator.DEFAULT, maxBytes));
+        new ElementPublisher.Encoding(replyElements, ByteBufAllocator.DEFAULT, maxBytes));
   }
 
   /** Returns the fault from which the calling cluster derives the same failure code. */
