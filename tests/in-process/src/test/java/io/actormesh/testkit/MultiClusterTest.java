@@ -596,7 +596,8 @@ class MultiClusterTest {
               1,
               null,
               "ann",
-              CallValues.NONE)
+              CallValues.NONE,
+              false)
           .encode(payload);
     } finally {
       payload.release();

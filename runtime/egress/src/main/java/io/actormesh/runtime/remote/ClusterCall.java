@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param attempt the attempt number, starting at 1
  * @param values the optional values, of which only the client, the baggage, the upload timeout and
  *     the inherited values are sent
+ * @param confirmed whether this is a one-way call of a delivery, which waits for its handler
  */
 public record ClusterCall(
     OperationKey key,
@@ -44,10 +45,14 @@ public record ClusterCall(
     int attempt,
     @Nullable TraceContext trace,
     @Nullable String identity,
-    CallValues values) {
+    CallValues values,
+    boolean confirmed) {
 
   private static final Duration MAX_TIMEOUT = Duration.ofDays(365);
   private static final int MAX_ATTEMPT = 1 << 16;
+
+  /** The mode of a confirmed call. An older release reads any value but 0 as one-way. */
+  private static final int CONFIRMED = 2;
 
   /** An invalid request ID, which the receiver reads as absent. */
   private static final String NO_REQUEST_ID = " ";
@@ -69,7 +74,8 @@ public record ClusterCall(
         call.attempt(),
         call.trace(),
         call.identity(),
-        call.values());
+        call.values(),
+        call.key().oneWay() && call.values().delivery() != null);
   }
 
   /** Returns the request body for the message. Does not release the payload. */
@@ -79,7 +85,7 @@ public record ClusterCall(
       out.writeInt(0);
       List.of(key.service(), key.operation(), key.codec(), key.schema(), caller)
           .forEach(text -> writeText(out, text));
-      out.writeBoolean(key.oneWay())
+      out.writeByte(confirmed ? CONFIRMED : key.oneWay() ? 1 : 0)
           .writeLong(timeout.toNanos() / 1000)
           .writeByte(priority.code())
           .writeInt(attempt)
@@ -118,7 +124,8 @@ public record ClusterCall(
       String codec = readText(in);
       String schema = readText(in);
       String caller = readText(in);
-      OperationKey key = new OperationKey(service, operation, codec, schema, in.readBoolean());
+      int mode = in.readByte();
+      OperationKey key = new OperationKey(service, operation, codec, schema, mode != 0);
       Duration timeout = Duration.of(Math.max(0, in.readLong()), ChronoUnit.MICROS);
       Priority priority = Priority.ofCode(in.readByte());
       int attempt = in.readInt();
@@ -151,7 +158,8 @@ public record ClusterCall(
           attempt,
           trace,
           identity.isEmpty() ? null : identity,
-          CallValues.of(client, baggage, null, null, null, inherited, null).withUpload(upload));
+          CallValues.of(client, baggage, null, null, null, inherited, null).withUpload(upload),
+          mode == CONFIRMED);
     } catch (IndexOutOfBoundsException e) {
       throw new IllegalArgumentException("the header is truncated", e);
     } catch (LinkProtocolException e) {

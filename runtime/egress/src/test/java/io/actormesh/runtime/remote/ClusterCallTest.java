@@ -48,7 +48,8 @@ class ClusterCallTest {
                 null,
                 null,
                 new InheritedValues(requestId, new Authorities(authority)),
-                null));
+                null),
+            false);
 
     ByteBuf body = Unpooled.wrappedBuffer(call.encode(Unpooled.wrappedBuffer(new byte[] {7})));
 
@@ -62,7 +63,26 @@ class ClusterCallTest {
     var key = new OperationKey("depot", "store", "cbor", "", false);
     var call =
         new ClusterCall(
-            key, "orders", Duration.ofSeconds(1), Priority.NORMAL, 1, null, null, values);
+            key, "orders", Duration.ofSeconds(1), Priority.NORMAL, 1, null, null, values, false);
+
+    assertThat(ClusterCall.decode(Unpooled.wrappedBuffer(call.encode(Unpooled.EMPTY_BUFFER))))
+        .isEqualTo(call);
+  }
+
+  @Test
+  void oneWayCallOfADeliveryIsMarked() {
+    var key = new OperationKey("depot", "note", "cbor", "", true);
+    var call =
+        new ClusterCall(
+            key,
+            "orders",
+            Duration.ofSeconds(1),
+            Priority.NORMAL,
+            1,
+            null,
+            null,
+            CallValues.NONE,
+            true);
 
     assertThat(ClusterCall.decode(Unpooled.wrappedBuffer(call.encode(Unpooled.EMPTY_BUFFER))))
         .isEqualTo(call);
