@@ -155,7 +155,16 @@ public final class SnapshotPlugin extends JdbcSnapshotStore {
 
   private CompletableFuture<Optional<SelectedSnapshot>> read(Optional<SnapshotTable.Row> row) {
     Drift drift = new Drift();
-    Optional<SelectedSnapshot> snapshot = row.map(found -> found.read(serialization, drift));
+    Optional<SelectedSnapshot> snapshot;
+    try {
+      snapshot = row.map(found -> found.read(serialization, drift));
+    } catch (Exception unreadable) {
+      String loss = drift.findLoss().orElse(null);
+      if (loss == null) {
+        throw unreadable;
+      }
+      return statements.run(connection -> incomplete.replace(connection, row.orElseThrow(), loss));
+    }
     List<String> missing = drift.missingFields();
     return missing.isEmpty()
         ? CompletableFuture.completedFuture(snapshot)
