@@ -18,8 +18,8 @@ record ExtraRow(Statement statement, List<Object> values, Consumer<Boolean> onOu
    * The statement that writes extra rows.
    *
    * @param postgresql an INSERT with one array parameter per column, written as {@code [type]}, as
-   *     in {@code INSERT INTO t SELECT * FROM unnest([varchar], [bytea])}. It becomes part of the
-   *     statement that inserts the events
+   *     in {@code INSERT INTO t SELECT * FROM unnest([varchar], [bytea]) AS e}. It becomes part of
+   *     the statement that inserts the events
    * @param portable a statement with one parameter per column, which runs once for each row in the
    *     transaction that inserts the events
    */

@@ -24,7 +24,7 @@ record FollowUp(String service, String key, long delayMillis, Value event) {
       new ExtraRow.Statement(
           INSERT
               + " SELECT *, 0, 0 FROM unnest([varchar], [varchar], [varchar], [bigint], [bigint],"
-              + " [varchar], [bytea])",
+              + " [varchar], [bytea]) AS e",
           INSERT + " VALUES (?, ?, ?, ?, ?, ?, ?, 0, 0)");
 
   private static final String NO_ERASURE = " AND message_type <> '" + LifecycleStore.ERASURE + "'";

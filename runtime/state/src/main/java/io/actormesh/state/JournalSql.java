@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import java.util.Collection;
 import java.util.List;
 import java.util.StringJoiner;
+import java.util.regex.Pattern;
 
 /**
  * The SQL statements of the PostgreSQL journal. The insert statements take one array parameter per
@@ -54,14 +55,7 @@ record JournalSql(String insert, String insertOne, String insertTagged, String s
             [int], [varchar], [bytea], [int], [varchar], [bytea], [bigint])
           """);
 
-  /** The offset hides the values from the planner, which would otherwise plan every execution. */
-  private static final String INSERT_ONE =
-      INSERT_FROM.replace(
-          "%s",
-          """
-          (SELECT ?::varchar, ?::bigint, ?::varchar, ?::bigint, ?::varchar,
-            ?::int, ?::varchar, ?::bytea, ?::int, ?::varchar, ?::bytea, ?::bigint OFFSET 0)
-          """);
+  private static final Pattern UNNEST = Pattern.compile("unnest\\(([^)]*)\\)");
 
   private static final String INSERT_TAGGED =
       "WITH stored AS ("
@@ -108,20 +102,34 @@ record JournalSql(String insert, String insertOne, String insertTagged, String s
   /**
    * Returns a statement that runs other INSERT statements together with an insert of events. Their
    * parameters precede those of the events.
+   *
+   * @param single whether each statement has one row, and takes values instead of arrays
    */
-  static String withExtraRows(String insert, Collection<ExtraRow.Statement> extras) {
-    if (extras.isEmpty()) {
-      return insert;
-    }
+  static String withExtraRows(
+      String insert, Collection<ExtraRow.Statement> extras, boolean single) {
+
     StringJoiner clauses = new StringJoiner(", ", "WITH ", "");
     int number = 0;
     for (ExtraRow.Statement extra : extras) {
-      clauses.add(
-          "extra" + number++ + " AS (" + SqlTemplate.expandArrays(extra.postgresql()) + ")");
+      String sql =
+          single ? forOneRow(extra.postgresql()) : SqlTemplate.expandArrays(extra.postgresql());
+      clauses.add("extra" + number++ + " AS (" + sql + ")");
     }
     return insert.startsWith("WITH ")
         ? clauses + ", " + insert.substring("WITH ".length())
         : clauses + " " + insert;
+  }
+
+  /**
+   * Replaces the arrays of a statement with values. The offset hides them from the planner, which
+   * would otherwise plan every execution.
+   */
+  private static String forOneRow(String template) {
+    return UNNEST
+        .matcher(template)
+        .replaceAll(
+            arrays ->
+                "(SELECT " + arrays.group(1).replace("[", "?::").replace("]", "") + " OFFSET 0)");
   }
 
   /**
@@ -131,7 +139,7 @@ record JournalSql(String insert, String insertOne, String insertTagged, String s
     SqlTemplate template = new SqlTemplate(tables, List.of("event_journal", "event_tag"));
     return new JournalSql(
         template.expand(INSERT),
-        template.expand(INSERT_ONE),
+        template.expand(forOneRow(INSERT)),
         template.expand(INSERT_TAGGED),
         template.expand(SELECT_FIRST_PAGES));
   }

@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -30,10 +31,13 @@ final class JournalTable {
 
   private record Tag(JournalRow row, String name) {}
 
+  private record Combination(String insert, List<ExtraRow.Statement> extras) {}
+
   /** The highest sequence number of an actor whose last write has not ended in the database. */
   static final long WRITE_OPEN = -1;
 
   private final JournalSql sql;
+  private final Map<Combination, String> combinations = new ConcurrentHashMap<>();
   private final UnaryOperator<SQLException> explain;
 
   /**
@@ -64,11 +68,15 @@ final class JournalTable {
         extras.computeIfAbsent(extra.statement(), first -> new ArrayList<>()).add(extra);
       }
     }
-    boolean single = rows.size() == 1 && tags.isEmpty() && extras.isEmpty();
+    boolean single =
+        rows.size() == 1
+            && tags.isEmpty()
+            && extras.values().stream().allMatch(each -> each.size() == 1);
     String statement =
         single ? sql.insertOne() : tags.isEmpty() ? sql.insert() : sql.insertTagged();
     try (PreparedStatement insert =
-        connection.prepareStatement(JournalSql.withExtraRows(statement, extras.keySet()))) {
+        connection.prepareStatement(
+            extras.isEmpty() ? statement : combined(statement, extras.keySet(), single))) {
       Columns columns = new Columns(insert, single);
       for (List<ExtraRow> extraRows : extras.values()) {
         columns.addExtraRows(extraRows);
@@ -96,6 +104,12 @@ final class JournalTable {
     } catch (SQLException e) {
       throw SqlErrors.violatesConstraint(e) ? explain.apply(e) : e;
     }
+  }
+
+  private String combined(String insert, Set<ExtraRow.Statement> extras, boolean single) {
+    return combinations.computeIfAbsent(
+        new Combination(insert, List.copyOf(extras)),
+        any -> JournalSql.withExtraRows(insert, extras, single));
   }
 
   /**

@@ -121,7 +121,7 @@ public final class EntityCalls {
       return 0;
     }
     if (hasEvents) {
-      return call.announce(reply);
+      return call.announceStaged(reply);
     }
     handled.remove(call);
     call.excludeFromWrites();

@@ -2,7 +2,6 @@ package io.actormesh.runtime.keyed.dedup;
 
 import static java.util.Objects.requireNonNull;
 
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.runtime.host.actor.PendingReplies;
 import io.actormesh.runtime.host.instance.ReplyGuard;
@@ -59,8 +58,8 @@ final class FirstCall implements ReplyGuard {
   /** The entry that has committed with events, or null if there is none. */
   @GuardedBy("this") private @Nullable KeyEntry committed;
 
-  /** The entry with the reply that the behavior will send after its write, or null. */
-  @GuardedBy("this") private @Nullable KeyEntry announced;
+  /** The reply that the behavior will send after its write, or null. */
+  @GuardedBy("this") private @Nullable HeldReply announced;
 
   @GuardedBy("this") private @Nullable HeldReply reply;
 
@@ -99,17 +98,34 @@ final class FirstCall implements ReplyGuard {
 
   /** Adds the reply to the pending write, if the behavior can compute it in advance. */
   void announceReply(Behavior<?> writing) {
-    announce(commitsReply() ? PendingReplies.compute(writing, request.call().replyRef()) : null);
+    Object message =
+        commitsReply() ? PendingReplies.compute(writing, request.call().replyRef()) : null;
+    announce(message == null ? null : new HeldReply(service, request, message, false));
   }
 
-  /** Adds a reply to the pending write, unless it is null, and returns its size in bytes. */
-  @CanIgnoreReturnValue
-  int announce(@Nullable Object message) {
-    KeyEntry entry = message == null ? null : new HeldReply(service, request, message).entry();
-    synchronized (this) {
-      announced = entry;
-    }
+  /**
+   * Adds the reply of a staged command to the pending write, unless it is null, and returns its
+   * size in bytes. The behavior will send this instance, and shares no mutable value with it.
+   */
+  int announceStaged(@Nullable Object message) {
+    HeldReply held = message == null ? null : new HeldReply(service, request, message, true);
+    announce(held);
+    KeyEntry entry = held == null ? null : held.entry();
     return entry == null ? 0 : entry.reply().size();
+  }
+
+  private synchronized void announce(@Nullable HeldReply held) {
+    announced = held;
+  }
+
+  /** Returns a reply in its stored form. The actor may modify it after it has been sent. */
+  private HeldReply hold(Object message) {
+    synchronized (this) {
+      if (announced != null && announced.isFinalFormOf(message)) {
+        return announced;
+      }
+    }
+    return new HeldReply(service, request, message, false);
   }
 
   boolean belongsTo(EntityCalls calls) {
@@ -165,8 +181,8 @@ final class FirstCall implements ReplyGuard {
     staged = false;
     writing = true;
 
-    KeyEntry replied =
-        earlyFailure != null ? earlyFailure : reply == null ? announced : reply.entry();
+    HeldReply held = reply == null ? announced : reply;
+    KeyEntry replied = earlyFailure != null || held == null ? earlyFailure : held.entry();
     KeyEntry entry =
         status == Status.APPLIED && replied != null
             ? replied
@@ -205,8 +221,7 @@ final class FirstCall implements ReplyGuard {
 
   @Override
   public boolean onReply(Object message) {
-    // The reply is encoded immediately, because the actor may modify it after it has been sent.
-    HeldReply held = new HeldReply(service, request, message);
+    HeldReply held = hold(message);
     synchronized (this) {
       if (reply != null) {
         return reply.addDuplicate(message);
@@ -281,7 +296,7 @@ final class FirstCall implements ReplyGuard {
     if (!impliesSuccess || storing) {
       return false;
     }
-    reply = new HeldReply(service, request, refusal);
+    reply = new HeldReply(service, request, refusal, false);
     return true;
   }
 

@@ -24,6 +24,9 @@ final class HeldReply {
   private final KeyedRequest request;
   private final Object message;
 
+  /** Whether the actor cannot modify the message, so that the caller needs no copy. */
+  private final boolean unshared;
+
   /** The entry with the encoded reply, or null if the reply cannot be encoded. */
   private final @Nullable KeyEntry entry;
 
@@ -33,7 +36,8 @@ final class HeldReply {
 
   private volatile boolean permitsFailure;
 
-  HeldReply(Deduplication service, KeyedRequest request, Object message) {
+  HeldReply(Deduplication service, KeyedRequest request, Object message, boolean unshared) {
+    this.unshared = unshared;
     this.service = service;
     this.request = request;
     this.message = message;
@@ -54,6 +58,11 @@ final class HeldReply {
       service.warn("encode a reply to a deduplicated call", e);
       return null;
     }
+  }
+
+  /** Returns whether this reply already holds a message, which cannot have changed since. */
+  boolean isFinalFormOf(Object sent) {
+    return unshared && message.equals(sent);
   }
 
   /**
@@ -142,7 +151,7 @@ final class HeldReply {
       permitsFailure = true;
       request.call().fail(refusal, Limiter.Outcome.IGNORED);
     } else {
-      Object copy = entry == null ? null : request.operation().reply(entry);
+      Object copy = entry == null || unshared ? null : request.operation().reply(entry);
       request.call().complete(copy == null ? message : copy);
     }
     Object second;
