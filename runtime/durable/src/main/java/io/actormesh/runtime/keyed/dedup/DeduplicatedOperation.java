@@ -78,6 +78,14 @@ final class DeduplicatedOperation {
     return counters;
   }
 
+  /**
+   * Returns whether a call with a key or a tag is deduplicated. An unnamed call to an idempotent
+   * operation just runs again, so that its message may depend on a current read.
+   */
+  boolean covers(@Nullable DeliveryTag tag) {
+    return declared || !idempotent || tag == null || tag.named();
+  }
+
   KeyedRequest request(
       HostedCall<?> call, Object message, String persistenceId, long owner, long nowNanos) {
     DeliveryTag tag = call.delivery();

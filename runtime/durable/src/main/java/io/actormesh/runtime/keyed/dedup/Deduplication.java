@@ -82,8 +82,11 @@ public final class Deduplication {
 
   /** Returns whether a call is deduplicated. */
   public boolean appliesTo(HostedCall<?> call) {
-    return (call.idempotencyKey() != null || call.delivery() != null)
-        && operations.containsKey(call.operation());
+    if (call.idempotencyKey() == null && call.delivery() == null) {
+      return false;
+    }
+    DeduplicatedOperation operation = operations.get(call.operation());
+    return operation != null && operation.covers(call.delivery());
   }
 
   /** Computes the identity of a call to which deduplication {@linkplain #appliesTo applies}. */
