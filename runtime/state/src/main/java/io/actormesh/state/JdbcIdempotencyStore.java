@@ -77,7 +77,8 @@ final class JdbcIdempotencyStore implements IdempotencyStore {
   }
 
   private void ensureTable(Connection connection) throws SQLException {
-    tables.create(connection, IdempotencySql.TABLE, IdempotencySql.schema(database));
+    tables.create(
+        connection, IdempotencySql.TABLE, IdempotencySql.schema(database), "idempotency-keys");
     ready = true;
   }
 

@@ -113,6 +113,12 @@ final class Tables {
    * @throws IllegalStateException if the table is missing and cannot be created
    */
   void create(Connection connection, String table, String script) throws SQLException {
+    create(connection, table, script, "");
+  }
+
+  /** Creates a table that {@code meshctl tables} also prints alone, given that script's name. */
+  void create(Connection connection, String table, String script, String scriptName)
+      throws SQLException {
     if (exists(connection, table)) {
       return;
     }
@@ -123,7 +129,7 @@ final class Tables {
               + " has no table "
               + table
               + ". Create the tables with the script printed by 'meshctl tables <your jar> "
-              + database.name().toLowerCase(Locale.ROOT)
+              + (database.name().toLowerCase(Locale.ROOT) + " " + scriptName).strip()
               + "'"
               + (database.plainScript() ? ", or set actormesh.state.create-tables = on" : ""));
     }

@@ -151,9 +151,15 @@ public final class StoredReminders<C> implements Reminders<C> {
   }
 
   private static String requireName(String name) {
-    if (name.isBlank() || name.length() > MAX_NAME_LENGTH) {
+    if (name.isBlank()
+        || name.length() > MAX_NAME_LENGTH
+        || name.codePoints().anyMatch(c -> c == 0 || Character.getType(c) == Character.SURROGATE)) {
       throw new IllegalArgumentException(
-          "name: '" + name + "' (expected: 1 to " + MAX_NAME_LENGTH + " characters)");
+          "name: '"
+              + name
+              + "' (expected: 1 to "
+              + MAX_NAME_LENGTH
+              + " characters, without U+0000 and unpaired surrogates)");
     }
     return name;
   }

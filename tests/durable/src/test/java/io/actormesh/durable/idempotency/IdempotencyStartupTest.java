@@ -3,6 +3,7 @@ package io.actormesh.durable.idempotency;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.actormesh.fixtures.Ledger;
 import io.actormesh.runtime.node.Placement;
 import io.actormesh.state.StateInternals;
 import io.actormesh.test.database.Sql;
@@ -76,6 +77,10 @@ class IdempotencyStartupTest {
         settings + "actormesh.state.create-tables = off",
         (node, index) -> node.host(Purse.CONTRACT, Purse.placement(), Purse::create),
         "has no table actormesh_idempotency_key");
+    assertRejected(
+        settings + "actormesh.state.create-tables = off",
+        (node, index) -> Ledger.host(node),
+        "meshctl tables <your jar> h2 idempotency-keys");
     assertThat(StateInternals.script("postgresql")).contains("actormesh_idempotency_key");
     Sql.execute(url, "shutdown");
   }

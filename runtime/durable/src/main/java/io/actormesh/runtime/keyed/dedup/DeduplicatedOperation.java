@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.call.IdempotencyKeys;
 import io.actormesh.runtime.codec.CodecException;
+import io.actormesh.runtime.codec.Drift;
 import io.actormesh.runtime.codec.StoredCodec;
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.Operation;
@@ -194,7 +195,7 @@ final class DeduplicatedOperation {
           Object value =
               entry.isErased() || replies == null
                   ? onlyReply
-                  : replies.decode(entry.reply().toArray());
+                  : replies.decode(entry.reply().toArray(), Drift.allowingUnknownFields());
           yield statusReply && value != null ? StatusReply.success(value) : value;
         }
         case REJECTED -> DeclaredErrors.toReply(errors, entry.reply().utf8String());
