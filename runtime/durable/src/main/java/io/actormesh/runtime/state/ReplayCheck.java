@@ -6,7 +6,7 @@ import java.util.Locale;
 /** The values of the setting that compares the states of entities with a replay of their events. */
 public enum ReplayCheck {
   OFF,
-  /** A few entities are replayed from the database. */
+  /** Snapshots are compared with their events after a change of code, and in a sample. */
   SAMPLE,
   /** Each command is also checked in memory. This is the default of the test kit. */
   ALWAYS;

@@ -85,7 +85,9 @@ public final class DurableEntity<C, E, S> {
 
   /**
    * Decides a command and folds its events, without an actor or a database. An exception of a
-   * function is propagated. The command's reply reference is not used, and may be null.
+   * function is propagated. The command's reply reference is not used, and may be null. The reply
+   * of an {@code onStatus} function is wrapped in a {@code StatusReply}, and its rejection is
+   * thrown. A fold that modifies the given state does so even if the command fails.
    *
    * @throws IllegalStateException if a function other than the fold modifies the state
    */
@@ -124,7 +126,8 @@ public final class DurableEntity<C, E, S> {
 
   /**
    * Returns an ordinary persistent behavior for a key, which can be wrapped or run in Pekko's test
-   * kits. It commits each command separately.
+   * kits. It commits each command separately, and hosting it requires {@link
+   * KeyedPlacement#storing}.
    */
   public Behavior<C> behavior(String key) {
     return behavior(key, false);

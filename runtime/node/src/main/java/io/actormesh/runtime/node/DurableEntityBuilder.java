@@ -74,7 +74,8 @@ public final class DurableEntityBuilder<C, E, S> {
 
   /**
    * Sets the function that returns the state after any event. Call it exactly once. The function
-   * must be deterministic. It may modify the state that it receives, and return it.
+   * must be deterministic. It may modify the state that it receives, and return it. It receives
+   * each event as it is stored, without its transient fields.
    */
   @CanIgnoreReturnValue
   public DurableEntityBuilder<C, E, S> fold(BiFunction<S, E, S> function) {
@@ -90,7 +91,8 @@ public final class DurableEntityBuilder<C, E, S> {
 
   /**
    * Sets the version of the fold, which is 1 by default. Increase it if the stored events now yield
-   * another state. Each entity then ignores its snapshots, and replays its events.
+   * another state. Each entity then replays its events until a write saves a new snapshot, without
+   * first comparing them with the former one. Views have their own version.
    */
   @CanIgnoreReturnValue
   public DurableEntityBuilder<C, E, S> foldVersion(int version) {
