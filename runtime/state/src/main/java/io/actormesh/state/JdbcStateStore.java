@@ -247,10 +247,10 @@ public final class JdbcStateStore implements StateStore {
   }
 
   @Override
-  public PolicyArchive policies(StateSettings settings, String mesh, boolean arbiter) {
-    return arbiter
-        ? new PolicyCopies(ArbiterSchema.connection(settings, history), mesh)
-        : new PolicyRows(url(settings), settings, history, mesh);
+  public PolicyArchive policies(StateSettings settings, PolicyArchive.Owner owner) {
+    return owner.arbiter()
+        ? new PolicyCopies(ArbiterSchema.connection(settings, history), owner)
+        : new PolicyRows(url(settings), settings, history, owner);
   }
 
   @Override

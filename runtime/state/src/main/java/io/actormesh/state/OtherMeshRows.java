@@ -66,7 +66,7 @@ record OtherMeshRows(
 
   @Override
   public Optional<String> read(String policy) {
-    return new PolicyCopies(own.database(), name).read(policy);
+    return own.read(name, policy);
   }
 
   @Override

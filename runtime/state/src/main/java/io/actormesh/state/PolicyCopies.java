@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The {@link PolicyArchive} in the arbiter's table, with one row for each policy. */
-record PolicyCopies(DedicatedConnection database, String mesh) implements PolicyArchive {
+record PolicyCopies(DedicatedConnection database, Owner owner) implements PolicyArchive {
 
   private static final Duration INTERVAL = Duration.ofSeconds(10);
 
@@ -24,11 +24,12 @@ record PolicyCopies(DedicatedConnection database, String mesh) implements Policy
       WHERE p.revision_order < excluded.revision_order
       """;
 
-  @Override
-  public Map<String, Long> orders() {
+  String mesh() { return owner.mesh(); }
+
+@Override public Map<String, Long> orders() {
     String sql = "SELECT name, revision_order, format FROM actormesh_policy WHERE mesh = ?";
     return database
-        .run(connection -> Jdbc.query(connection, sql, PolicyCopies::readOrder, mesh))
+        .run(connection -> Jdbc.query(connection, sql, PolicyCopies::readOrder, mesh()))
         .stream()
         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
@@ -39,7 +40,10 @@ record PolicyCopies(DedicatedConnection database, String mesh) implements Policy
   }
 
   @Override
-  public Optional<String> read(String name) {
+  public Optional<String> read(String name) { return read(mesh(), name); }
+
+/** Returns the JSON of a policy of any mesh. */
+Optional<String> read(String mesh, String name) {
     String sql = "SELECT content FROM actormesh_policy WHERE mesh = ? AND name = ?";
     return database.run(
         connection -> Jdbc.first(connection, sql, row -> row.getString(1), mesh, name));
@@ -59,14 +63,14 @@ record PolicyCopies(DedicatedConnection database, String mesh) implements Policy
     return database.run(
         connection ->
             PostgresHistory.canReadMarkers(connection)
-                ? PolicyRows.readAll(connection, mesh)
+                ? PolicyRows.readAll(connection, owner)
                 : List.of());
   }
 
   @Override
   public void write(String name, long order, String json) {
     var unused =
-        database.run(connection -> Jdbc.update(connection, WRITE, mesh, name, order, json));
+        database.run(connection -> Jdbc.update(connection, WRITE, mesh(), name, order, json));
   }
 
   @Override

@@ -29,19 +29,31 @@ final class PolicyRows implements PolicyArchive {
   private static final String OF_POLICY = OF_MESH + " AND actor_key = ?";
   private static final String TYPE = "1/policy";
 
+  /** The suffix of the name under which a mesh on loopback stores its policies. */
+  static final String LOOPBACK = "@loopback";
+
+
   /** Each exchange opens a connection, and a periodic one only repairs a restored database. */
   private static final Duration INTERVAL = Duration.ofMinutes(5);
 
   private final DedicatedConnection database;
   private final Tables tables;
-  private final String mesh;
+  private final Owner owner;
+private final String mesh;
 
-  PolicyRows(String url, StateSettings settings, HistoryGate gate, String mesh) {
+  PolicyRows(String url, StateSettings settings, HistoryGate gate, Owner owner) {
     this.database =
         new DedicatedConnection(
             "state database", url, settings, gate, Map.of(), (connection, history) -> {});
     this.tables = new Tables(url, settings);
-    this.mesh = mesh;
+    this.owner = owner; this.mesh = nameOf(owner); }
+
+  /**
+   * Returns the name in the rows of a mesh. No check refuses a stateless node on a laptop that has
+   * the URL and the name of production, so a mesh on loopback has separate rows.
+   */
+  private static String nameOf(Owner owner) {
+    return owner.secured() ? owner.mesh() : owner.mesh() + LOOPBACK;
   }
 
   @Override
@@ -70,15 +82,15 @@ final class PolicyRows implements PolicyArchive {
   }
 
   /** Returns the JSON of a policy of any mesh. */
-  Optional<String> read(String owner, String name) {
+  Optional<String> read(String otherMesh, String name) {
     String sql = "SELECT message FROM " + ReminderTable.NAME + OF_POLICY;
-    return database.run(connection -> Jdbc.first(connection, sql, PolicyRows::json, owner, name));
+    return database.run(connection -> Jdbc.first(connection, sql, PolicyRows::json, otherMesh, name));
   }
 
   /** Returns the JSON of all policies of a mesh. The table must exist. */
-  static List<String> readAll(Connection connection, String mesh) throws SQLException {
+  static List<String> readAll(Connection connection, Owner owner) throws SQLException {
     String sql = "SELECT message FROM " + ReminderTable.NAME + OF_MESH + " AND message_type = ?";
-    return Jdbc.query(connection, sql, PolicyRows::json, mesh, TYPE);
+    return Jdbc.query(connection, sql, PolicyRows::json, nameOf(owner), TYPE);
   }
 
   private static String json(ResultSet row) throws SQLException {
@@ -90,7 +102,7 @@ final class PolicyRows implements PolicyArchive {
     return database.run(
         connection ->
             database.database() == Database.POSTGRESQL
-                ? PolicyCopies.readAll(connection, mesh)
+                ? PolicyCopies.readAll(connection, owner.mesh())
                 : List.of());
   }
 

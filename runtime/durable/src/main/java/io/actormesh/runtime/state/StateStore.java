@@ -85,12 +85,8 @@ public interface StateStore {
   /** Returns the storage of the announcements of meshes, without accessing the database. */
   AnnouncementStore announcements(StateSettings settings);
 
-  /**
-   * Returns the copies of a mesh's policies, without accessing the database.
-   *
-   * @param arbiter whether the node has an arbiter, whose tables then hold the copies
-   */
-  PolicyArchive policies(StateSettings settings, String mesh, boolean arbiter);
+  /** Returns the copies of a mesh's policies, without accessing the database. */
+  PolicyArchive policies(StateSettings settings, PolicyArchive.Owner owner);
 
   /** Returns the reminder store, which opens no connection until it is first used. */
   ReminderStore reminders(StateSettings settings);

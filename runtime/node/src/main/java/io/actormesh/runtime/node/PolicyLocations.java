@@ -40,13 +40,11 @@ final class PolicyLocations {
    */
   static Optional<Supplier<PolicyArchive>> archive(NodePlan plan, Optional<StateStore> arbiter) {
     NodeSettings settings = plan.settings();
+    var owner =
+        new PolicyArchive.Owner(settings.cluster().name(), arbiter.isPresent(), settings.secured());
     return arbiter
         .or(() -> storeWithoutArbiter(plan))
-        .map(
-            store ->
-                () ->
-                    store.policies(
-                        settings.state(), settings.cluster().name(), arbiter.isPresent()));
+        .map(store -> () -> store.policies(settings.state(), owner));
   }
 
   /** Returns the store that holds the policies of a node without an arbiter. */

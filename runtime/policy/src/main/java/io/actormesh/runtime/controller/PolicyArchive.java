@@ -15,6 +15,16 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public interface PolicyArchive extends AutoCloseable {
 
+  /**
+   * The mesh whose policies an archive holds.
+   *
+   * @param arbiter whether the mesh has an arbiter, whose tables then hold the policies
+   * @param secured whether the mesh extends beyond loopback
+   * @hidden
+   */
+  record Owner(String mesh, boolean arbiter, boolean secured) {}
+
+
   /** Returns the sort key of each stored policy, by name. A later revision has a higher key. */
   Map<String, Long> orders();
 

@@ -170,6 +170,7 @@ class SecretLeakTest {
       String settings =
           """
           state.url = "postgres://app:SECRET?SECRET@127.0.0.1:PORT/postgres?sslpassword=SECRET"
+          policies.directory = none
           admin.token-file = "TOKENS"
           ingress.auth.api-keys { file = "KEYS", reload = 100 ms }
           ingress.auth.jwt { jwks = "http://mesh:SECRET@CLOSED/keys?key=SECRET", issuer = a, audience = [b] }

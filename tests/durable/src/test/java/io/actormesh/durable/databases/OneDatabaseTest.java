@@ -289,7 +289,7 @@ class OneDatabaseTest {
 
   @Tag("full")
   @Test
-  void hostsWaitForTheEndOfAnOutageAndAWrongSecondOneFailsAfterward() throws Exception {
+  void hostsWaitForTheEndOfAnOutageAndAWrongSecondOneStaysUnready() throws Exception {
     PostgresDatabase production = own(PostgresDatabase.create());
     PostgresDatabase other = own(PostgresDatabase.create());
     String user = production.name() + "_late";
@@ -308,10 +308,9 @@ class OneDatabaseTest {
     right.appendToAll(1);
     production.execute("create user " + user + "r superuser");
 
-    assertThatThrownBy(wrong::running)
-        .hasMessageContainingAll("is not the database", "MESH_STATE_URL");
-    right.appendToAll(2);
-    assertThat(other.count("pg_tables where schemaname = 'public'")).isZero();
+    wrong.awaitAdmin("/health/ready", 503, "is not the database", "MESH_STATE_URL");
+    assertThat(wrong.started()).isNotDone();
+    right.appendToAll(2); assertThat(other.count("pg_tables where schemaname = 'public'")).isZero();
   }
 
   @Tag("full")
