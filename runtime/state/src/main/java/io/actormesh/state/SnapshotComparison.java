@@ -134,7 +134,16 @@ final class SnapshotComparison<S> implements StoredSnapshots.Comparison {
         return missingEvent();
       }
       Drift drift = new Drift();
-      Object stored = row.event().read(store.serialization, drift);
+      Object stored;
+      try {
+        stored = row.event().read(store.serialization, drift);
+      } catch (Exception unreadable) {
+        String loss = drift.findLoss().orElse(null);
+        if (loss == null) {
+          throw unreadable;
+        }
+        return "Event " + (folded + 1) + " cannot be read, because " + loss;
+      }
       if (drift.hasUnknownFields()) {
         return "This release ignores " + drift.ignoredFields().get(0) + " in event " + (folded + 1);
       }
@@ -170,7 +179,7 @@ final class SnapshotComparison<S> implements StoredSnapshots.Comparison {
     wrong.add(folded);
     if (wrong.size() == 1) {
       difference = "Snapshot " + folded + " differs from its events: " + path.get();
-      // A second replay tells a changed fold from one that is not deterministic.
+      // A second replay shows whether the fold is deterministic.
       pending = new SelectedSnapshot(snapshot.metadata(), replayed);
       repeating = true;
       state = null;

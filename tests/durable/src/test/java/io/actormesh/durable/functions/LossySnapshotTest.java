@@ -82,13 +82,14 @@ class LossySnapshotTest {
   @Test
   void neitherAnIgnoredFieldNorAComparatorIsLostInASnapshot() throws Exception {
     ToLongFunction<Second.Bought> discounted = bought -> bought.cents() - bought.discount();
-    assertThat(buy(Second.Bought.class, new Second.Bought(100, 30), discounted, 1)).isEqualTo(70);
+    assertThat(buy(First.Bought.class, new First.Bought(70), First.Bought::cents, 1)).isEqualTo(70);
+    assertThat(buy(Second.Bought.class, new Second.Bought(30, 0), discounted, 1)).isEqualTo(100);
 
     assertThat(buy(First.Bought.class, new First.Bought(0), First.Bought::cents, 250))
         .isEqualTo(100);
     assertThat(Sql.count(url, "snapshot where persistence_id like 'shop|%'")).isZero();
 
-    assertThat(buy(Second.Bought.class, new Second.Bought(0, 0), discounted, 1)).isEqualTo(70);
+    assertThat(buy(Second.Bought.class, new Second.Bought(0, 0), discounted, 1)).isEqualTo(100);
     assertThat(Sql.count(url, "snapshot where persistence_id = 'shop|ann'")).isOne();
     assertThat(Sql.count(url, "snapshot where persistence_id = 'shop|sorted'")).isZero();
     assertThat(logs.messages())

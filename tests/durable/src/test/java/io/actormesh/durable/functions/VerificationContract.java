@@ -231,6 +231,7 @@ abstract class VerificationContract {
           .contains("Snapshot 250 differs from its events: Balance.cents has another value");
       assertThat(read(mesh, "throws")).isEqualTo(251);
 
+      changeFirstEvent("newer", event -> event.put("discount", 0));
       Sql.execute(url(), "delete from snapshot where persistence_id = 'ledger|newer'");
       get(mesh.entities("ledger").passivate("newer"));
       assertThat(fill(mesh, "newer", 2)).isEqualTo(258);
