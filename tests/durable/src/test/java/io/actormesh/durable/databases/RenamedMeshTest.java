@@ -37,6 +37,7 @@ class RenamedMeshTest {
 
   private static final String POLICIES = "/mesh/v1/policies/";
   private static final String WARNING = "do not apply";
+  private static final String NO_DATABASE = "state.url = \"\", ";
   private static final String ARBITER = "cluster.arbiter = postgresql";
 
   @RegisterExtension final CapturedLogs log = CapturedLogs.of(FormerPolicies.class);
@@ -123,7 +124,7 @@ class RenamedMeshTest {
   void filesOfTheFormerNameAreReportedUntilTheyAreMoved(@TempDir Path folder) throws Exception {
     Path before = folder.resolve("actormesh-policies/shop/n1");
     Path after = folder.resolve("actormesh-policies/store/n1");
-    MeshNode former = start(inbox(), "shop", inDirectory(before));
+    MeshNode former = start(inbox(), "shop", NO_DATABASE + inDirectory(before));
     put(former, "inbox", "deadline = 17 s");
     get(former.drain());
 

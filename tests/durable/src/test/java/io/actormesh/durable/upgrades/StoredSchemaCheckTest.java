@@ -211,6 +211,7 @@ class StoredSchemaCheckTest {
 
                           actormesh {
                             state.user = %s
+                            policies.directory = none
                             cluster.port = 0
                             link.port = 0
                             ingress.port = ""
