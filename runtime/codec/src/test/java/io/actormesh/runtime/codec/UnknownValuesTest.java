@@ -37,6 +37,8 @@ class UnknownValuesTest {
 
     record Trace(String id) implements Before {}
 
+    record Refund(long amount) implements Before {}
+
     record Open() implements Before {}
 
     record Order(
@@ -79,6 +81,9 @@ class UnknownValuesTest {
 
     @JsonIgnoreProperties(ignoreUnknown = true)
     record Trace(String id, String hint) implements After {}
+
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    record Refund(long cents) implements After {}
 
     final class Open implements After {
       boolean confirm = true;
@@ -153,6 +158,12 @@ class UnknownValuesTest {
   void eitherVersionCanDeclareAFieldDroppable() {
     assertKnown(new After.Trace("a", "hint"));
     assertUnknown(new Before.Remove("dropped", "kept"), "$.other");
+  }
+
+  @Test
+  void ignoringAllUnknownFieldsDoesNotCoverARename() {
+    assertUnknown(new After.Refund(500), "$.cents");
+    assertUnknown(new Before.Refund(500), "$.amount");
   }
 
   @Test

@@ -1,5 +1,7 @@
 package io.actormesh.runtime.contract;
 
+import static io.actormesh.runtime.contract.DroppableFields.ALL;
+
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -97,10 +99,26 @@ public final class SchemaGap {
       SchemaNode counterpart = counterpart(name, receiver);
       if (counterpart != null) {
         parts.put(name, compare(field.getValue().fieldType(), counterpart.fieldType(), all));
-      } else if (!type.allowsDropOf(name) && !receiver.allowsDropOf(name)) {
+      } else if (!mayDrop(name, field.getValue(), receiver)) {
         lacked.add(name);
       }
     }
+  }
+
+  /**
+   * Returns whether a field may be dropped. A declaration for all fields does not cover what looks
+   * like a rename, where the receiver has a field of the same kind that the sender lacks.
+   */
+  private boolean mayDrop(String name, SchemaNode field, SchemaNode receiver) {
+    if (type.declaresDroppable(name) || receiver.declaresDroppable(name)) {
+      return true;
+    }
+    String kind = field.fieldType().kind();
+    return (type.declaresDroppable(ALL) || receiver.declaresDroppable(ALL))
+        && receiver.parts().entrySet().stream()
+            .filter(other -> !type.parts().containsKey(other.getKey()))
+            .filter(other -> !other.getValue().isAlias())
+            .noneMatch(other -> other.getValue().fieldType().kind().equals(kind));
   }
 
   /** Returns the type of the receiver's field that reads a field of the sender, or null. */

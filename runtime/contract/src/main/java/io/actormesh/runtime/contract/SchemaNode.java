@@ -103,9 +103,9 @@ public final class SchemaNode {
     return constants;
   }
 
-  /** Returns whether a record declares that the value of a field may be dropped. */
-  boolean allowsDropOf(String field) {
-    return droppable.contains(field) || droppable.contains(DroppableFields.ALL);
+  /** Returns whether a record declares a field droppable, or {@link DroppableFields#ALL}. */
+  boolean declaresDroppable(String field) {
+    return droppable.contains(field);
   }
 
   void put(String name, SchemaNode part) {
