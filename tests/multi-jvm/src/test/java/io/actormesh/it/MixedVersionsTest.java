@@ -2,6 +2,7 @@ package io.actormesh.it;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.it.Versions.Asker;
@@ -50,13 +51,18 @@ class MixedVersionsTest {
   @ParameterizedTest
   @ValueSource(strings = {"quote-cbor", "quote-kryo"})
   void newVersionCallsOldVersion(String service) throws Exception {
-    New.Priced priced =
-        upgraded
-            .asService()
-            .client(New.contract(service))
-            .<New.Priced>ask(r -> new New.Price(Optional.of("EUR"), "apple", r))
-            .get(10, SECONDS);
-    assertThat(priced).isEqualTo(new New.Priced("apple", Optional.empty(), 5));
+    assertThat(price(service, Optional.empty()))
+        .isEqualTo(new New.Priced("apple", Optional.empty(), 5));
+    assertThatThrownBy(() -> price(service, Optional.of("EUR")))
+        .hasMessageContainingAll("MESH-INCOMPATIBLE", "$.currency");
+  }
+
+  private static New.Priced price(String service, Optional<String> currency) throws Exception {
+    return upgraded
+        .asService()
+        .client(New.contract(service))
+        .<New.Priced>ask(r -> new New.Price(currency, "apple", r))
+        .get(10, SECONDS);
   }
 
   @ParameterizedTest

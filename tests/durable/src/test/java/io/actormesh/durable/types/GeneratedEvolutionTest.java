@@ -230,6 +230,29 @@ class GeneratedEvolutionTest {
     }
   }
 
+  @ParameterizedTest
+  @MethodSource("cases")
+  void requestIsRejectedOnlyIfItsValueWouldNotArrive(Case test) {
+    if (test.change().callable()) {
+      assertRejections(test.change(), test.before(), test.after());
+      assertRejections(test.change(), test.after(), test.before());
+    }
+  }
+
+  private static void assertRejections(TypeChange change, Side writer, Side reader) {
+    for (int i = 0; i < writer.version().values().size(); i++) {
+      Value value = writer.version().values().get(i);
+      Object written = writer.release().samples().create(i, 1);
+      List<Boolean> rejections = writer.release().rejections(reader.release(), written);
+      String expected = value.expected();
+      if (change.row().equals(TypeChange.RENAME) || (expected.equals(TypeChange.FAILS) && writer.version().type() != null)) {
+        assertThat(rejections).as(value.expression()).containsOnly(true);
+      } else if (!expected.equals("absent")) {
+        assertThat(rejections).as(value.expression()).containsOnly(false);
+      }
+    }
+  }
+
   private static void assertValues(Side writer, Side reader, UnaryOperator<Object> transfer) {
     for (int i = 0; i < writer.version().values().size(); i++) {
       Value value = writer.version().values().get(i);

@@ -1,16 +1,22 @@
 package io.actormesh.durable.types;
 
 import io.actormesh.runtime.codec.Codecs;
+import io.actormesh.runtime.codec.IncomingValues;
 import io.actormesh.runtime.codec.OperationCodec;
+import io.actormesh.runtime.codec.OutgoingValues;
 import io.actormesh.runtime.codec.PayloadCodec;
 import io.actormesh.runtime.codec.StoredCodec;
 import io.actormesh.runtime.contract.Operation;
+import io.actormesh.runtime.contract.RequestGaps;
 import io.actormesh.runtime.contract.SchemaCompatibility;
+import io.actormesh.runtime.contract.SchemaGap;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.contract.StoredType;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.UnpooledByteBufAllocator;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -73,6 +79,22 @@ public final class Release {
             codec.of(send).encodeRequest(message, HEAP, MAX_BYTES),
             bytes -> reader.decodeRequest(bytes, null));
     return Optional.ofNullable(receiver.send.message().value(received, 0)).orElseThrow();
+  }
+
+  /** Returns whether the caller's check, and the host's for each codec, reject a request. */
+  List<Boolean> rejections(Release receiver, Object value) {
+    Object message = send.restore(new Object[] {value}, null, null);
+    SchemaGap gap = RequestGaps.between(send.schema(), receiver.send.schema()).message();
+    List<Boolean> rejected = new ArrayList<>();
+    rejected.add(gap != null && OutgoingValues.findUnknown(gap, send.message(), message) != null);
+    for (PayloadCodec codec : List.of(Codecs.cbor(), Codecs.kryo())) {
+      IncomingValues check = IncomingValues.of(send.schema(), receiver.send.schema(), codec.name());
+      byte[] bytes =
+          (byte[])
+              read(codec.of(send).encodeRequest(message, HEAP, MAX_BYTES), ByteBufUtil::getBytes);
+      rejected.add(check != null && check.findProblem(bytes).isPresent());
+    }
+    return rejected;
   }
 
   /** Sends a value to another release as a reply, and returns what that release receives. */

@@ -18,7 +18,7 @@ record TypeChange(
 
   static final String ADD = "Add a field";
   static final String REMOVE = "Remove a field";
-  private static final String RENAME = "Rename a field without an annotation";
+  static final String RENAME = "Rename a field without an annotation";
   private static final String TO_SET = "Change a `List` to a `Set`";
 
   /** The expressions whose loss changes nothing. */
