@@ -21,7 +21,16 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The upload is complete before the service is called. A large file stays on the node that
  * received it, and <b>can be read until its HTTP request ends</b>, on any node and any number of
- * times. To keep a file, copy its contents before replying.
+ * times. To keep a file, copy its contents before replying. A later read fails with an {@code
+ * IOException}, and so does a read after the receiving node has died.
+ *
+ * <p>Files from {@link #of}, JSON or gRPC, and the small files of a form, travel inside the message
+ * and count toward {@code max-payload}. A service fetches other files as it reads them, so its node
+ * must be able to connect to the link port of the receiving node. The operation's deadline starts
+ * after the upload, but includes the reads.
+ *
+ * <p>A repeated call with an idempotency key must have the same names, media types and contents.
+ * Taps and {@link #toString} show only the name, the media type and the size.
  */
 public final class FormFile {
 

@@ -11,7 +11,12 @@ import java.util.function.Function;
  * ServiceContract.Builder#converting}. Immutable.
  *
  * <p>The carried form is sent to other nodes and stored, so changing it is like changing the type
- * of a field.
+ * of a field. A view query takes the carried form of a value, and a generated {@code .proto} file
+ * declares what Jackson or a serializer writes as opaque text or bytes.
+ *
+ * <p>A conversion applies to fields, not to a message itself. It covers the service's stored types
+ * and views too. Pass the contract to an event consumer's {@code reading}, and the conversions to
+ * {@code Topic.of}.
  */
 public final class TypeConversion {
 
@@ -78,7 +83,9 @@ public final class TypeConversion {
 
   /**
    * Returns a conversion that carries a type and its subtypes as the JSON that Jackson 2 writes
-   * with the given modules. Type information that names a class is not allowed.
+   * with the given modules. Type information that names a class is not allowed. Jackson chooses the
+   * implementation of an interface, so declare the specific one. Each value is read back once when
+   * it is written.
    */
   public static TypeConversion jackson(Class<?> type, Module... modules) {
     return new TypeConversion(type, true, true, new JacksonForms(modules)::of);
@@ -87,7 +94,7 @@ public final class TypeConversion {
   /**
    * Returns a conversion that carries a type and its subtypes with the serializer that the
    * application binds to them in {@code pekko.actor.serialization-bindings}. Operations that
-   * contain such a type cannot be exposed to HTTP or gRPC clients.
+   * contain such a type cannot be exposed to HTTP or gRPC clients. Java serialization is refused.
    */
   public static TypeConversion pekkoSerializer(Class<?> type) {
     return new TypeConversion(type, true, false, PekkoForms::of);
