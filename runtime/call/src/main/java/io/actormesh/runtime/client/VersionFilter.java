@@ -94,7 +94,7 @@ public final class VersionFilter {
   /** Returns whether the call must not be sent to the endpoint. */
   boolean excludes(Endpoint endpoint) {
     if (endpoint.isRemoteCluster()) {
-      // The version of another cluster is unknown, so it is no reason to fail over.
+      // Another cluster may lack the value too, and an earlier release there would drop it.
       return protectsStream || problem != null;
     }
     RequestGaps gaps = formats.gaps(endpoint);

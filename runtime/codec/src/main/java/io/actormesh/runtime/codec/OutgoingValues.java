@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds a value in a caller's message that a host does not know. A field has no value if it is
- * null, an empty {@code Optional}, or what its type would assume if the field were missing.
+ * null, an empty {@code Optional}, or equal to the default of a missing field.
  */
 public final class OutgoingValues {
 

@@ -28,7 +28,7 @@ public record UnknownValue(String path, String name) {
   /**
    * Returns the error message.
    *
-   * @param request what contains the value, such as {@code The request}
+   * @param request the subject of the message, such as {@code The request}
    * @param host the receiver, such as {@code endpoint n1/0}
    */
   public String describe(String request, String host) {

@@ -245,7 +245,8 @@ class GeneratedEvolutionTest {
       Object written = writer.release().samples().create(i, 1);
       List<Boolean> rejections = writer.release().rejections(reader.release(), written);
       String expected = value.expected();
-      if (change.row().equals(TypeChange.RENAME) || (expected.equals(TypeChange.FAILS) && writer.version().type() != null)) {
+      if (change.row().equals(TypeChange.RENAME)
+          || (expected.equals(TypeChange.FAILS) && writer.version().type() != null)) {
         assertThat(rejections).as(value.expression()).containsOnly(true);
       } else if (!expected.equals("absent")) {
         assertThat(rejections).as(value.expression()).containsOnly(false);
@@ -357,6 +358,7 @@ class GeneratedEvolutionTest {
         Files.readAllLines(Path.of("../../docs/reference/type-changes.md")).stream()
             .filter(line -> line.startsWith("| ") && !line.startsWith("| Change |"))
             .map(line -> line.split(" ?\\| ?", -1))
+            .filter(cells -> cells.length > 5)
             .map(cells -> cells[1] + ": " + cells[5].startsWith("Passes"))
             .toList();
 
