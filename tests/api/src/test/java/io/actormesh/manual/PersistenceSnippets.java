@@ -18,7 +18,7 @@ import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 
-/** The code of docs/how-to/persistence.md. */
+/** The code of docs/how-to/persistence.md and docs/how-to/change-stored-types.md. */
 final class PersistenceSnippets {
 
   private PersistenceSnippets() {}

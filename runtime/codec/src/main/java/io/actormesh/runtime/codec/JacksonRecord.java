@@ -147,11 +147,13 @@ final class JacksonRecord extends JacksonValue {
       return true;
     }
     boolean wasContainer = in.nextToken() == JsonToken.VALUE_TRUE;
-    boolean empty = skipValue(in);
+    
     Drift drift =
         stored && !isNullMarker(name) && fields.isUnknown(tag, note) ? Drift.of(in) : null;
-    if (drift != null) {
-      drift.onSkippedValue(shape.toString(), name, empty || fields.ignoresUnknown());
+    if (drift == null) {
+      in.skipChildren();
+    } else {
+      drift.onSkippedValue(shape.toString(), name, skipValue(in) || fields.ignoresUnknown());
     }
     if (unread && AbsentValues.acceptsNull(shape, position, wasContainer)) {
       read[position] = null;

@@ -112,8 +112,8 @@ public final class StoredDataChecks {
 
   private void onPassed(String service, List<SchemaHistory> histories) {
     passed.addAll(histories);
-    if (postponed.remove(service) != null) {
-      node.blocking().execute(this::record);
+    postponed.remove(service);
+    if (started) { node.blocking().execute(this::record);
     }
   }
 

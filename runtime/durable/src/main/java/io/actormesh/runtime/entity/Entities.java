@@ -26,7 +26,8 @@ public interface Entities {
 
   /**
    * Returns a page of the keys that have stored events or state, in the database's sort order. The
-   * service's persistence ids must end with the key.
+   * service's persistence IDs must consist of a constant prefix and the key. Deleted keys are
+   * omitted, and increase the time of the query.
    *
    * @param after the last key of the previous page, or an empty string for the first page
    * @param limit the page size, from 1 to {@link #MAX_LIMIT}
@@ -38,7 +39,7 @@ public interface Entities {
    * Returns a page of an entity's events, or its durable state as a single element. A page of large
    * events can be shorter than the limit.
    *
-   * @param from the first sequence number
+   * @param from the first sequence number, such as the last one of the previous page plus one
    * @param limit the page size, from 1 to {@link #MAX_LIMIT}
    * @return an empty list after the last page
    */
@@ -53,17 +54,21 @@ public interface Entities {
   /**
    * Passivates an entity and permanently deletes its events, snapshots, durable state and
    * reminders. Calls that arrive in the meantime wait, and are then served by an entity with empty
-   * state.
+   * state and sequence number 1. The stage fails while a consumer of the service is being
+   * registered. It also fails after about 80 seconds, in which case the erasure continues.
    *
    * <p>If an event handler erases the key of its event, the stage completes with 0 immediately, and
-   * the erasure runs after the handler has succeeded.
+   * the erasure runs after the handler has succeeded. The event must be the key's last one, and
+   * only one consumer may erase it. If clients can use the key again, delete it with a decision
+   * instead.
    *
    * @return the number of deleted events, snapshots, states and reminders
    */
   CompletionStage<Integer> erase(String key);
 
   /**
-   * Returns the pending reminders ordered by due time, so overdue reminders are first.
+   * Returns the pending reminders ordered by due time, so overdue reminders are first. For all
+   * entities, they are selected from the 10,000 with the earliest attempts.
    *
    * @param key an entity's key, or an empty string for the reminders of all entities
    * @param limit the maximum number of results, from 1 to {@link #MAX_LIMIT}

@@ -63,7 +63,13 @@ public final class EntityDecision<E, S, R> {
   /**
    * Returns a decision that also deletes the entity, atomically with its events. The reply sees the
    * state after those events, and the next command sees the empty state. The entity's events are
-   * erased when all consumers have handled them.
+   * erased when all consumers have handled them, which is checked again after half the time since
+   * the deletion, between a second and a day. Sequence numbers continue after a deletion.
+   *
+   * <p>Pekko's queries by persistence ID return the deletion as an enum constant {@code DELETED},
+   * so filter them by the event type. For the same reason, an {@code EventSourcedBehavior} cannot
+   * replace functions that have deleted a key. With another journal plugin, with event adapters or
+   * in {@code behavior(key)}, a command that deletes or expires fails and stores nothing.
    *
    * @throws IllegalArgumentException if the decision has no event, or already deletes or expires
    */
@@ -75,6 +81,12 @@ public final class EntityDecision<E, S, R> {
    * Returns a decision that also schedules the entity's expiry, atomically with its events. When
    * the delay has elapsed, the entity stores {@code expired} and is {@linkplain #deleteAfter
    * deleted}. <b>Any later event cancels the expiry</b>, unless its decision schedules a new one.
+   * To keep a deadline, store it in the state, and pass the remaining time with every event. A
+   * one-way function returns only events, so it can only cancel an expiry.
+   *
+   * <p>An expiry is as punctual as a reminder, and follows the test clock. Reads and rejected
+   * commands do not affect it, and a command that commits first wins, even after the delay. The
+   * expiry does not fold its event, but a later replay can, so the fold must accept it.
    *
    * @param delay the time from the commit, at most 36,500 days. A negative one counts as zero
    * @throws IllegalArgumentException if the decision has no event, or already deletes or expires
