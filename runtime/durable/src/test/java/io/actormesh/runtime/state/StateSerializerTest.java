@@ -3,6 +3,7 @@ package io.actormesh.runtime.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.actormesh.runtime.contract.StoredType;
 import java.io.NotSerializableException;
 import java.util.HexFormat;
@@ -22,6 +23,7 @@ class StateSerializerTest {
   interface Later {
     sealed interface Event {}
 
+    @JsonIgnoreProperties("count")
     record Added(String item, Optional<String> note, List<String> tags) implements Later.Event {}
 
     record Emptied() implements Later.Event {}
@@ -58,11 +60,12 @@ class StateSerializerTest {
   }
 
   @Test
-  void toleratesAddedAndRemovedFieldsAndMovedClasses() throws Exception {
+  void toleratesAddedAndRemovedFieldsButDropsNoUndeclaredValue() throws Exception {
     assertThat(later.fromBinary(stored, MANIFEST))
         .isEqualTo(new Later.Added("tea", Optional.empty(), List.of()));
     byte[] newer = later.toBinary(new Later.Added("tea", Optional.of("green"), List.of("hot")));
-    assertThat(first.fromBinary(newer, MANIFEST)).isEqualTo(new First.Added("tea", 0));
+    assertThatThrownBy(() -> first.fromBinary(newer, MANIFEST))
+        .hasMessageContainingAll(MANIFEST, "'tags'");
   }
 
   @Test

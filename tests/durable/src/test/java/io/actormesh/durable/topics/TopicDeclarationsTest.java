@@ -144,19 +144,20 @@ class TopicDeclarationsTest {
   }
 
   @Test
-  void olderHostPreservesNewFieldsAndUnknownRecordFailsOnlyItsKey(MeshCluster mesh)
+  void olderHostPreservesNewFieldsAndUnknownValuesFailOnlyTheirKeys(MeshCluster mesh)
       throws Exception {
     Publisher<Future.Parcel> publisher = mesh.publisher(Topic.of("parcels", Future.Parcel.class));
 
     publisher.publish("p1", new Future.Lost("p1")).get(30, SECONDS);
-    publisher.publish("p2", new Future.Sent("p2", "post", 20)).get(30, SECONDS);
+    publisher.publish("p2", new Future.Sent("p2", "post", 0)).get(30, SECONDS);
+    publisher.publish("p3", new Future.Sent("p3", "post", 20)).get(30, SECONDS);
 
     eventually(() -> assertThat(MAIL.received("Sent")).containsOnly("Sent[id=p2, carrier=post]"));
     eventually(
         () ->
             assertThat(admin(mesh.node(0), "GET", "/mesh/v1/consumers/mail-from-parcels").body())
                 .containsIgnoringCase("lost")
-                .contains("p1", "Deploy a version of mail"));
+                .contains("p1", "Deploy a version of mail", "p3", "grams"));
   }
 
   @Tag("full")
