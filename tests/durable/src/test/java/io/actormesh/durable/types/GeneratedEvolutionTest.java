@@ -359,6 +359,7 @@ class GeneratedEvolutionTest {
             .filter(line -> line.startsWith("| ") && !line.startsWith("| Change |"))
             .map(line -> line.split(" ?\\| ?", -1))
             .filter(cells -> cells.length > 5)
+            .filter(cells -> cells.length == 7)
             .map(cells -> cells[1] + ": " + cells[5].startsWith("Passes"))
             .toList();
 

@@ -10,6 +10,8 @@ import com.typesafe.config.ConfigFactory;
 import io.actormesh.durable.upgrades.Tally.Add;
 import io.actormesh.runtime.contract.FormerName;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.node.DurableEntity;
+import io.actormesh.runtime.node.EntityDecision;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.Placement;
@@ -26,6 +28,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -52,6 +55,9 @@ class StoredSchemaCheckTest {
     @JsonIgnoreProperties("fee")
     record Paid(long amount) {}
   }
+
+  @FormerName("Add")
+  record Append(String id, int count, ActorRef<Integer> replyTo) {}
 
   record Total(int count) {}
 
@@ -91,6 +97,7 @@ class StoredSchemaCheckTest {
   @Test
   void renamedFieldIsRejectedUntilItIsAnnotatedOnH2() throws SQLException {
     renameField();
+    renameFieldOfReminder();
   }
 
   @Tag("full")
@@ -99,6 +106,7 @@ class StoredSchemaCheckTest {
     try (PostgresDatabase database = PostgresDatabase.create()) {
       url = database.url();
       renameField();
+      renameFieldOfReminder();
     }
   }
 
@@ -109,6 +117,7 @@ class StoredSchemaCheckTest {
     try {
       url = server.createDatabase("shop");
       renameField();
+      renameFieldOfReminder();
     } finally {
       server.stop();
     }
@@ -123,6 +132,24 @@ class StoredSchemaCheckTest {
     assertThat(Sql.count(url, SCHEMAS)).isEqualTo(recorded);
     assertThat(add(CAREFUL)).isEqualTo(2);
     assertRejected(CARELESS, "@FormerName(\"amount\")");
+  }
+
+  private void renameFieldOfReminder() throws SQLException {
+    Sql.execute(
+        url,
+        "INSERT INTO actormesh_reminder VALUES ('account', 'ann', 'later', 9e12, 0, 9e12, 0, '1/account/add', '')");
+    var entity =
+        DurableEntity.builder(
+                ServiceContract.of("account", Append.class), Careful.class, Total.class)
+            .emptyState(id -> new Total(0))
+            .fold((total, event) -> total)
+            .on(Append.class, Append::replyTo, (total, append) -> EntityDecision.reply(0))
+            .build();
+
+    assertRejected(
+        node -> node.host(entity, Placement.keyed("id")),
+        "Reminders are pending",
+        "account/add.events");
   }
 
   @Test
