@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** What this release writes and can read, for the entities or the reminders of one service. */
+/** The written and the readable schema of this release, for one service's entities or reminders. */
 public final class ReleaseSchema {
   /** The kinds of data. Each has its own history, because a contract changes more often. */
   enum Kind {
