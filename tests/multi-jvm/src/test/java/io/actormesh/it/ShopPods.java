@@ -118,6 +118,8 @@ final class ShopPods {
         .env("KUBERNETES_SERVICE_PORT", Integer.toString(server.port()))
         .jvm("-Dconfig.file=" + folder.resolve("application.conf"))
         .jvm(mesh + "cluster.bind-host=127.0.0.1", mesh + "link.port=0", mesh + "admin.tls=off")
+        // Without TLS, the admin port serves as the contact port.
+        .jvm(mesh + "cluster.secret-file=none")
         .jvm(mesh + "discovery.contact-port=0", mesh + "discovery.stable-margin=1s")
         .jvm(mesh + "discovery.lookup-interval=500ms", mesh + "drain.quiet-period=100ms")
         .jvm(mesh + "node.labels-file=" + folder.resolve(name + ".labels"))
