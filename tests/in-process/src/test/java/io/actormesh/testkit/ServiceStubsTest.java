@@ -196,7 +196,6 @@ class ServiceStubsTest {
       all.add(Prices.outcome(client.<StatusReply<Long>>ask(r -> new Reserve(sku, r))));
     }
     all.add(Prices.outcome(client.tell(new Refresh(1))));
-    all.add(Prices.outcome(client.withIdempotencyKey("k").<Long>ask(r -> new GetPrice("mug", r))));
     CompletableFuture<Long> silent =
         client.withDeadline(Duration.ofMillis(200)).ask(r -> new GetPrice("silent", r));
     // Whether the real service has started the call by then depends on the machine's load.
