@@ -60,6 +60,9 @@ public final class ServiceRoute {
    */
   private volatile boolean stateful;
 
+  /** Whether this node is about to host the service, which has had no endpoint yet. */
+  private volatile boolean starting;
+
   /** The latest picker of a keyed service, which still knows the key field without endpoints. */
   private volatile @Nullable PartitionPicker keyResolver;
 
@@ -143,6 +146,11 @@ public final class ServiceRoute {
     return targets.isEmpty() && failover.isEmpty()
         ? List.of()
         : remote.endpoints(Stream.concat(targets.stream(), failover.stream()));
+  }
+
+  /** Returns whether this node is about to host the service, which has had no endpoint yet. */
+  public boolean isStarting() {
+    return starting;
   }
 
   /** Returns whether the service is known to be keyed or a singleton. */
@@ -294,6 +302,7 @@ public final class ServiceRoute {
 
   /** Treats the service as keyed or a singleton until its endpoints show otherwise. */
   void assumeStateful() {
+    starting = endpoints().endpoints().isEmpty();
     stateful = true;
     publish(endpoints(), isSingleton());
   }
@@ -343,6 +352,7 @@ public final class ServiceRoute {
       boolean isSingleton) {
     PartitionPicker partitionPicker = PartitionPicker.of(endpoints);
     if (isSingleton || !endpoints.endpoints().isEmpty()) {
+      starting = false;
       stateful = isSingleton || partitionPicker != null;
       keyResolver = partitionPicker;
     }

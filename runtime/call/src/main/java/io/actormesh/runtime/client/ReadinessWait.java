@@ -41,7 +41,14 @@ final class ReadinessWait implements EndpointWaitRule {
    * failed, because the endpoint of that attempt is then assumed to be restarting.
    */
   private static boolean isUnhosted(Call<?> call, EndpointSet endpoints) {
-    return endpoints.endpoints().isEmpty() && call.history.lastFailure() == null;
+    return endpoints.endpoints().isEmpty()
+        && call.history.lastFailure() == null
+        && !awaitsStart(call);
+  }
+
+  /** Returns whether a handler has started before a service of its own node, which it calls. */
+  private static boolean awaitsStart(Call<?> call) {
+    return call.delivery != null && call.target.route().isStarting();
   }
 
   @Override
@@ -71,7 +78,8 @@ final class ReadinessWait implements EndpointWaitRule {
   public boolean shouldGiveUp(Waiter waiter, EndpointSet endpoints, long nowNanos) {
     // Each call also has its own timeout. An endpoint that rejected this call may still appear to
     // be available, in which case the service never starts to fail fast.
-    boolean timedOut = nowNanos - waiter.sinceNanos() >= failFastAfterNanos();
+    boolean timedOut =
+        !awaitsStart(waiter.call()) && nowNanos - waiter.sinceNanos() >= failFastAfterNanos();
     return failingFast || timedOut || isUnhosted(waiter.call(), endpoints);
   }
 

@@ -11,6 +11,7 @@ import io.actormesh.runtime.events.topic.TopicHosts;
 import io.actormesh.runtime.events.topic.TopicProtocol;
 import io.actormesh.runtime.events.topic.TopicStorage;
 import io.actormesh.runtime.node.TopicDeclarations.Subscriber;
+import io.actormesh.runtime.state.StateDatabase;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -114,6 +115,10 @@ final class NodeTopics {
    * first attempt to register each subscription, because a subscriber may start before its topic.
    */
   CompletionStage<Done> start() {
+    if (!hosted.isEmpty()) {
+      // This fails on a database that could store the messages, but could not deliver them.
+      var unused = requireNonNull(environment).database().get().map(StateDatabase::consumers);
+    }
     hosted.values().forEach(HostedTopic::start);
     CompletableFuture<Done> registered =
         CompletableFuture.allOf(
