@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.File;
 import java.io.IOException;
-import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.file.FileSystemNotFoundException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,7 +52,7 @@ final class CodeDigests {
 
   private final Map<Path, String> byEntry = new HashMap<>();
 
-  /** Reads the entries of a class path, and those to which their manifests refer. */
+  /** Reads the entries of a class path, including the {@code Class-Path} of each manifest. */
   CodeDigests(Collection<Path> entries) {
     entries.forEach(this::add);
   }
@@ -82,7 +82,7 @@ final class CodeDigests {
 
   private static Stream<Path> split(String property) {
     return Stream.of(System.getProperty(property, "").split(File.pathSeparator, -1))
-        .filter(entry -> !entry.isEmpty())
+        .filter(entry -> new File(entry).exists())
         .map(Path::of);
   }
 
@@ -156,12 +156,21 @@ final class CodeDigests {
               : manifest.getMainAttributes().getValue(Attributes.Name.CLASS_PATH);
       for (String other : (others == null ? "" : others).split(" ", -1)) {
         if (!other.isEmpty()) {
-          add(file.toUri().resolve(URI.create(other)).toURL());
+          addReferenced(file, other);
         }
       }
       return hash(jar.stream().map(each -> each.getName() + " " + each.getCrc()));
     } catch (ZipException sourceFile) {
       return checksum(file);
+    }
+  }
+
+  private void addReferenced(Path jar, String reference) {
+    try {
+      add(Path.of(jar.toUri().resolve(reference)));
+    } catch (IllegalArgumentException | FileSystemNotFoundException noFileUri) {
+      // A class loader also accepts the characters that a URI must escape.
+      add(jar.resolveSibling(reference));
     }
   }
 

@@ -47,7 +47,7 @@ class CodeDigestsTest {
 
   @Test
   void libraryThatAManifestNamesCounts() throws IOException {
-    Path application = jar("application.jar", "main", "library.jar absent.jar", 0);
+    Path application = jar("application.jar", "main", "library.jar ${absent}.jar", 0);
     String first = digest(application, jar("library.jar", "single", "application.jar", 0));
     assertThat(digest(application)).isEqualTo(first);
 
