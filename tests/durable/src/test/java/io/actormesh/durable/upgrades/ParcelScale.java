@@ -23,7 +23,7 @@ final class ParcelScale {
 
   record Loaded(int grams) {}
 
-  /** A state whose {@code foldedByWriter} can reach the reader only through a snapshot. */
+  /** A state whose {@code foldedByWriter} is the number of events. */
   record Total(int grams, int foldedByWriter) {}
 
   static final String SERVICE = "scale";
@@ -35,14 +35,13 @@ final class ParcelScale {
 
   private ParcelScale() {}
 
-  static void host(MeshNodeBuilder node, boolean writer) {
+  static void host(MeshNodeBuilder node) {
     node.host(
         DurableEntity.builder(CONTRACT, Loaded.class, Total.class)
             .emptyState(id -> new Total(0, 0))
             .fold(
                 (total, loaded) ->
-                    new Total(
-                        total.grams() + loaded.grams(), total.foldedByWriter() + (writer ? 1 : 0)))
+                    new Total(total.grams() + loaded.grams(), total.foldedByWriter() + 1))
             .foldVersion(3)
             .on(
                 Load.class,

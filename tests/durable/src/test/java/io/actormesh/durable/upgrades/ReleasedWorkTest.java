@@ -141,7 +141,7 @@ class ReleasedWorkTest {
         checkStepsAndIndexedList(mesh);
       }
       if (release.isAtLeast(PREVIEW_7)) {
-        checkSnapshot(mesh);
+        checkSnapshot(mesh, url);
         if (Tier.isFull()) {
           checkErasure(mesh, url);
         }
@@ -180,7 +180,7 @@ class ReleasedWorkTest {
       billing.host(node);
     }
     if (release.isAtLeast(PREVIEW_7)) {
-      ParcelScale.host(node, false);
+      ParcelScale.host(node);
     }
     if (release.isAtLeast(VERSION_0_1)) {
       shipping.host(node);
@@ -246,9 +246,21 @@ class ReleasedWorkTest {
         .containsExactly(new ParcelBilling.Row(List.of("origin", "port"), "writer"));
   }
 
-  private static void checkSnapshot(MeshCluster mesh) {
+  /** Checks that the recovery has read the snapshot, and has marked it as equal to its events. */
+  private static void checkSnapshot(MeshCluster mesh, String url) throws SQLException {
     assertThat(ParcelScale.read(mesh, ParcelScale.KEPT))
-        .isEqualTo(new ParcelScale.Total(2510, 250));
+        .isEqualTo(new ParcelScale.Total(2510, 251));
+    try (Connection connection = Sql.connect(url)) {
+      String select = "select meta_payload from snapshot where persistence_id = 'scale|pallet'";
+      assertThat(
+              Sql.query(
+                  connection,
+                  select,
+                  row -> new String(row.getBytes(1), StandardCharsets.US_ASCII)))
+          .singleElement()
+          .asString()
+          .startsWith("fold/2/3/");
+    }
   }
 
   /** Checks that the erasure ends without a request, which takes up to 20 s. */

@@ -126,7 +126,7 @@ final class ReleasedWorkWriter {
     ParcelLabel.host(
         node, new ParcelLabel.Original.Label(new UUID(10, 11), sent, Duration.ofHours(36), null));
     billing.host(node);
-    ParcelScale.host(node, true);
+    ParcelScale.host(node);
     shipping.host(node);
     locker.host(node);
     claims.host(node);
