@@ -20,6 +20,8 @@ import io.actormesh.runtime.ingress.request.IngressWiring;
 import io.actormesh.runtime.link.OperationKey;
 import io.actormesh.runtime.policy.PublishedPolicy;
 import io.actormesh.runtime.remote.ClusterCall;
+import io.actormesh.runtime.replay.DeliveryAttempt;
+import io.actormesh.runtime.replay.DeliveryScope;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufUtil;
@@ -28,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.random.RandomGenerator;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.stream.javadsl.Source;
 import org.jspecify.annotations.Nullable;
@@ -112,7 +115,7 @@ final class ExportedOperation<C> {
             call.trace(),
             call.identity(),
             call.values().baggage(),
-            null,
+            call.confirmed() ? newScope() : null,
             call.values().inherited());
     CallOptions options =
         new CallOptions(
@@ -133,6 +136,15 @@ final class ExportedOperation<C> {
             null,
             parent);
     return wiring.gateway().call(contract, operation, message, options).toCompletableFuture();
+  }
+
+  /** Returns a delivery for one call, so that its acknowledgement follows its handler. */
+  private DeliveryScope newScope() {
+    RandomGenerator random = wiring.random();
+    return DeliveryScope.of(
+        DeliveryAttempt.ofRequest(random.nextLong()),
+        Long.toString(random.nextLong()),
+        Long.toString(random.nextLong()));
   }
 
   private Comparison compare(OperationKey key) {
