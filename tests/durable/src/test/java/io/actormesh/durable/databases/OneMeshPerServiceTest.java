@@ -158,7 +158,8 @@ class OneMeshPerServiceTest {
     MeshNode first = get(start(diaries("diary"), ""));
     assertThat(append(first)).isEqualTo(1);
     String user = database.name() + "_rejected";
-    MeshNode laptop = get(start(diaries("diary"), "policies.directory = none, state.user = " + user));
+    MeshNode laptop =
+        get(start(diaries("diary"), "policies.directory = none, state.user = " + user));
 
     try (Connection lock = Sql.connect(database.url());
         CapturedLogs log = CapturedLogs.root().start()) {
