@@ -11,9 +11,10 @@ public non-sealed interface ListedNodes extends FormationMethod {
    * Returns the contact points, which must be the same and in the same order on every node.
    *
    * <p>The first running node in the list forms a new cluster if a majority of the list runs and no
- * contact point belongs to a cluster; the other nodes join it. This method is called repeatedly until the node has joined,
-   * so the list may grow, and a failed stage or an empty list is retried. Lists that differ between
-   * nodes can produce two clusters, so use {@link DiscoveredNodes} for a dynamic source.
+   * contact point belongs to a cluster; the other nodes join it. This method is called repeatedly
+   * until the node has joined, so the list may grow, and a failed stage or an empty list is
+   * retried. Lists that differ between nodes can produce two clusters, so use {@link
+   * DiscoveredNodes} for a dynamic source.
    *
    * @param self the cluster address of this node
    */

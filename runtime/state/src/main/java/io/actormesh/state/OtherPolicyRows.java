@@ -40,11 +40,15 @@ record OtherPolicyRows(
       return List.of();
     }
     String sql =
-        "SELECT name, actor_key FROM " + ReminderTable.NAME + PolicyRows.ALL + " AND name <> ? AND name LIKE ?";
-// A laptop must not be advised to take the rows of production.
-String visible = own.endsWith(PolicyRows.LOOPBACK) ? "%" + PolicyRows.LOOPBACK : "%";
+        "SELECT name, actor_key FROM "
+            + ReminderTable.NAME
+            + PolicyRows.ALL
+            + " AND name <> ? AND name LIKE ?";
+    // A laptop must not be advised to take the rows of production.
+    String visible = own.endsWith(PolicyRows.LOOPBACK) ? "%" + PolicyRows.LOOPBACK : "%";
     Map<String, Set<String>> byMesh =
-        Jdbc.query(connection, sql, row -> Map.entry(row.getString(1), row.getString(2)), own, visible)
+        Jdbc.query(
+                connection, sql, row -> Map.entry(row.getString(1), row.getString(2)), own, visible)
             .stream()
             .collect(
                 Collectors.groupingBy(
@@ -70,7 +74,9 @@ String visible = own.endsWith(PolicyRows.LOOPBACK) ? "%" + PolicyRows.LOOPBACK :
   }
 
   private static List<Entry> ofMesh(String mesh, List<Entry> entries) {
-    return entries.stream().filter(entry -> entry.announcement().mesh().equals(mesh.replace(PolicyRows.LOOPBACK, ""))).toList();
+    return entries.stream()
+        .filter(entry -> entry.announcement().mesh().equals(mesh.replace(PolicyRows.LOOPBACK, "")))
+        .toList();
   }
 
   @Override

@@ -24,9 +24,12 @@ record PolicyCopies(DedicatedConnection database, Owner owner) implements Policy
       WHERE p.revision_order < excluded.revision_order
       """;
 
-  String mesh() { return owner.mesh(); }
+  String mesh() {
+    return owner.mesh();
+  }
 
-@Override public Map<String, Long> orders() {
+  @Override
+  public Map<String, Long> orders() {
     String sql = "SELECT name, revision_order, format FROM actormesh_policy WHERE mesh = ?";
     return database
         .run(connection -> Jdbc.query(connection, sql, PolicyCopies::readOrder, mesh()))
@@ -40,10 +43,12 @@ record PolicyCopies(DedicatedConnection database, Owner owner) implements Policy
   }
 
   @Override
-  public Optional<String> read(String name) { return read(mesh(), name); }
+  public Optional<String> read(String name) {
+    return read(mesh(), name);
+  }
 
-/** Returns the JSON of a policy of any mesh. */
-Optional<String> read(String mesh, String name) {
+  /** Returns the JSON of a policy of any mesh. */
+  Optional<String> read(String mesh, String name) {
     String sql = "SELECT content FROM actormesh_policy WHERE mesh = ? AND name = ?";
     return database.run(
         connection -> Jdbc.first(connection, sql, row -> row.getString(1), mesh, name));

@@ -32,21 +32,22 @@ final class PolicyRows implements PolicyArchive {
   /** The suffix of the name under which a mesh on loopback stores its policies. */
   static final String LOOPBACK = "@loopback";
 
-
   /** Each exchange opens a connection, and a periodic one only repairs a restored database. */
   private static final Duration INTERVAL = Duration.ofMinutes(5);
 
   private final DedicatedConnection database;
   private final Tables tables;
   private final Owner owner;
-private final String mesh;
+  private final String mesh;
 
   PolicyRows(String url, StateSettings settings, HistoryGate gate, Owner owner) {
     this.database =
         new DedicatedConnection(
             "state database", url, settings, gate, Map.of(), (connection, history) -> {});
     this.tables = new Tables(url, settings);
-    this.owner = owner; this.mesh = nameOf(owner); }
+    this.owner = owner;
+    this.mesh = nameOf(owner);
+  }
 
   /**
    * Returns the name in the rows of a mesh. No check refuses a stateless node on a laptop that has
@@ -84,7 +85,8 @@ private final String mesh;
   /** Returns the JSON of a policy of any mesh. */
   Optional<String> read(String otherMesh, String name) {
     String sql = "SELECT message FROM " + ReminderTable.NAME + OF_POLICY;
-    return database.run(connection -> Jdbc.first(connection, sql, PolicyRows::json, otherMesh, name));
+    return database.run(
+        connection -> Jdbc.first(connection, sql, PolicyRows::json, otherMesh, name));
   }
 
   /** Returns the JSON of all policies of a mesh. The table must exist. */

@@ -17,7 +17,12 @@ class PolicyRowsTest {
 
   private final StateSettings settings =
       new StateSettings(
-          "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1", "", "", Path.of("unused"), 1, true);
+          "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1",
+          "",
+          "",
+          Path.of("unused"),
+          1,
+          true);
 
   private PolicyArchive archive(String mesh, boolean secured) {
     return new JdbcStateStore().policies(settings, new PolicyArchive.Owner(mesh, false, secured));

@@ -82,7 +82,9 @@ public final class StoredSchema {
               + " removed a field on purpose, name it in @JsonIgnoreProperties. If another change"
               + " affects no stored value, declare it with @AcceptedChange: "
               + problems.stream().map(SchemaProblem::path).distinct().toList()
-              + ". The earlier schema is in " + file + ".");
+              + ". The earlier schema is in "
+              + file
+              + ".");
     }
   }
 }

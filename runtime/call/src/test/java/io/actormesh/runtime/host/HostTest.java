@@ -1,7 +1,5 @@
 package io.actormesh.runtime.host;
 
-import java.util.HexFormat;
-import io.netty.buffer.Unpooled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -17,8 +15,10 @@ import io.actormesh.runtime.link.OperationKey;
 import io.actormesh.runtime.link.RefusalReason;
 import io.actormesh.runtime.telemetry.HardLimitUsage;
 import io.actormesh.throttle.adaptive.LimitAlgorithm;
+import io.netty.buffer.Unpooled;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;

@@ -147,7 +147,7 @@ final class JacksonRecord extends JacksonValue {
       return true;
     }
     boolean wasContainer = in.nextToken() == JsonToken.VALUE_TRUE;
-    
+
     Drift drift =
         stored && !isNullMarker(name) && fields.isUnknown(tag, note) ? Drift.of(in) : null;
     if (drift == null) {

@@ -1,15 +1,15 @@
 package io.actormesh.runtime.codec;
 
-import java.util.HexFormat;
-import java.util.regex.Pattern;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.JsonForm;
 import java.io.IOException;
 import java.io.StringWriter;
+import java.util.HexFormat;
+import java.util.regex.Pattern;
 
 /** Encodes a converted value whose JSON a library defines. The limits of the parser still apply. */
 final class JsonEmbedded extends JacksonValue {
@@ -26,7 +26,8 @@ final class JsonEmbedded extends JacksonValue {
   private final boolean readsReplies;
 
   JsonEmbedded(CompositeShape shape, boolean readsReplies) {
-    this.exact = shape.rawType() == Object.class || JsonNode.class.isAssignableFrom(shape.rawType());
+    this.exact =
+        shape.rawType() == Object.class || JsonNode.class.isAssignableFrom(shape.rawType());
     this.readsReplies = readsReplies;
     this.form = shape.jsonForm().orElseThrow();
     this.untyped = shape.rawType() == Object.class;

@@ -90,7 +90,8 @@ class FirstFormatTest {
   void schemaShowsAnAliasAsAChangedTypeToEarlierReleases() {
     String schema = ServiceContract.of("shop", Command.class).schema().strip();
 
-    assertThat(schema).isEqualTo("pay one-way #0{cents:long,amount:renamed[long],amount>cents:nothing,}");
+    assertThat(schema)
+        .isEqualTo("pay one-way #0{cents:long,amount:renamed[long],amount>cents:nothing,}");
     assertThat(SchemaCompatibility.findIncompatibility(schema, "pay one-way #0{amount:string,}"))
         .hasValueSatisfying(problem -> assertThat(problem).contains("amount", "long", "string"));
   }

@@ -56,7 +56,9 @@ final class ExactDecimalParser extends JsonParserDelegate {
     return isDecimal() ? getNumberValue() : super.getNumberValueDeferred();
   }
 
-  /** Parses the text, because the delegate would convert a {@code BigDecimal} that it has cached. */
+  /**
+   * Parses the text, because the delegate would convert a {@code BigDecimal} that it has cached.
+   */
   @Override
   public double getDoubleValue() throws IOException {
     return isDecimal() ? Double.parseDouble(getText()) : super.getDoubleValue();

@@ -85,7 +85,9 @@ public final class OperationBuilder {
   /**
    * Passes a call's idempotency key on to the {@linkplain #deduplicated deduplicated} calls and the
    * steps that a stateless or singleton service makes for it. If the same user repeats the key and
-   * the message, the handler runs again, and those calls receive their first outcomes. Their keys are retained like those of a delivery, and the response has no {@code Idempotent-Replayed} header.
+   * the message, the handler runs again, and those calls receive their first outcomes. Their keys
+   * are retained like those of a delivery, and the response has no {@code Idempotent-Replayed}
+   * header.
    *
    * <p>Declare this only if the handler's other effects are idempotent, and if it never undoes one
    * of those calls.

@@ -9,8 +9,8 @@ import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A type that a service's actors persist as events, snapshots or durable state. It follows the same
- * rules as a message. Unlike a message, it cannot contain an {@code
- * ActorRef} or a {@link FormFile}.
+ * rules as a message. Unlike a message, it cannot contain an {@code ActorRef} or a {@link
+ * FormFile}.
  *
  * @param service the name of the service
  * @param name the name under which values are stored, derived from the type's simple name

@@ -113,7 +113,8 @@ public final class StoredDataChecks {
   private void onPassed(String service, List<SchemaHistory> histories) {
     passed.addAll(histories);
     postponed.remove(service);
-    if (started) { node.blocking().execute(this::record);
+    if (started) {
+      node.blocking().execute(this::record);
     }
   }
 

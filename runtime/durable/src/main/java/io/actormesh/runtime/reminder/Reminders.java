@@ -14,9 +14,14 @@ import org.apache.pekko.actor.typed.ActorRef;
  * delivered as soon as the service runs again.
  *
  * <p>A reminder is a request of the service's contract, and is delivered at least once. Until the
- * entity replies, delivery is retried with a backoff that grows from 1 second to 1 hour. All deliveries with the same name, due time and message have the same idempotency key, so they change a {@code DurableEntity} once. Any other entity needs a deduplicated or idempotent operation, and should reply only after its work is done or persisted.
+ * entity replies, delivery is retried with a backoff that grows from 1 second to 1 hour. All
+ * deliveries with the same name, due time and message have the same idempotency key, so they change
+ * a {@code DurableEntity} once. Any other entity needs a deduplicated or idempotent operation, and
+ * should reply only after its work is done or persisted.
  *
- * <p>Each method returns a stage that completes when the change is stored. A time in the past is due immediately, and a periodic reminder is first due after one interval. A reminder uses no memory until it is due.
+ * <p>Each method returns a stage that completes when the change is stored. A time in the past is
+ * due immediately, and a periodic reminder is first due after one interval. A reminder uses no
+ * memory until it is due.
  *
  * <p>Reminders are due by the database's clock, and not by the clock of any node. Compute their
  * times from {@code ServiceClients.clock()}, so that a test can advance them.

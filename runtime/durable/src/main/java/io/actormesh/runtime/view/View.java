@@ -30,14 +30,21 @@ import org.jspecify.annotations.Nullable;
  * <p>Increase the version whenever the row type, an index or the result of a fold changes. Each
  * version has its own table, which is built from the first event.
  *
- * <p>The table's columns, and thus filters and sorting, have a precision of microseconds. An empty {@code Optional} is NULL. Filters are otherwise exact, but SQL clients and sorting see these substitutes:
+ * <p>The table's columns, and thus filters and sorting, have a precision of microseconds. An empty
+ * {@code Optional} is NULL. Filters are otherwise exact, but SQL clients and sorting see these
+ * substitutes:
  *
  * <ul>
- *   <li>NUL and unpaired surrogates become U+FFFD, and indexed text is shortened to 1,500 bytes for each index. A hash is appended in both cases.
- *   <li>Dates before the year 1 or after 9999 become the nearest date outside that range. A page that filters on such a date can be short. Such a date is refused in {@code whereIn}, and in a {@code where} with a count, an offset or {@code distinct}.
+ *   <li>NUL and unpaired surrogates become U+FFFD, and indexed text is shortened to 1,500 bytes for
+ *       each index. A hash is appended in both cases.
+ *   <li>Dates before the year 1 or after 9999 become the nearest date outside that range. A page
+ *       that filters on such a date can be short. Such a date is refused in {@code whereIn}, and in
+ *       a {@code where} with a count, an offset or {@code distinct}.
  * </ul>
  *
- * <p>Each indexed list has a table with one row for each element that is not null, such as {@code actormesh_view_orders_v1_l0}, numbered in the order of the field names. Its elements are shortened to 300 bytes.
+ * <p>Each indexed list has a table with one row for each element that is not null, such as {@code
+ * actormesh_view_orders_v1_l0}, numbered in the order of the field names. Its elements are
+ * shortened to 300 bytes.
  *
  * @param <R> the row type
  */
@@ -124,7 +131,8 @@ public final class View<R> {
   /**
    * Returns a copy that takes over from an earlier version without downtime. A node that declares
    * the copy keeps both versions current, and answers the copy's queries from the earlier version
-   * until this version is ready. Nodes then switch within 2 s, and cursors remain valid if the index has the same fields.
+   * until this version is ready. Nodes then switch within 2 s, and cursors remain valid if the
+   * index has the same fields.
    *
    * @param convert converts a row of the earlier version
    * @throws IllegalArgumentException if {@code previous} has another name or source, or its version
@@ -162,7 +170,8 @@ public final class View<R> {
   /**
    * Returns a copy that can be built although entities have deleted their first events. The row of
    * such a key starts from its latest snapshot, and the later events are folded into it. Adding
-   * this method to a view requires a new version. A starting node warns if a source that deletes events has a view without it.
+   * this method to a view requires a new version. A starting node warns if a source that deletes
+   * events has a view without it.
    *
    * @param type the type of the entity's state, as its snapshots store it
    * @param toRow receives the key and the state, and returns the row, or empty if there is none

@@ -12,11 +12,16 @@ import org.jspecify.annotations.Nullable;
  * field does not exist, a value has the wrong type, or no index serves the query. It fails with a
  * {@code MeshFailure} with the code {@code MESH-BAD-REQUEST} if the cursor is invalid or a size is
  * out of range, and with {@code MESH-VIEW-UNAVAILABLE} if the view is not ready or the database
- * fails. A query has at most 32 filters, 1,000 combinations of {@link #whereIn} values in its index, and 256 bytes in a text bound.
+ * fails. A query has at most 32 filters, 1,000 combinations of {@link #whereIn} values in its
+ * index, and 256 bytes in a text bound.
  *
- * <p>A page ends early at 1/32 of the heap or 4 MiB, whichever is larger. A result without a continuation, from {@link ViewClient#getAll} or with an offset, fails at four times that size. A page and a count are separate snapshots. The order is the same on PostgreSQL and H2.
+ * <p>A page ends early at 1/32 of the heap or 4 MiB, whichever is larger. A result without a
+ * continuation, from {@link ViewClient#getAll} or with an offset, fails at four times that size. A
+ * page and a count are separate snapshots. The order is the same on PostgreSQL and H2.
  *
- * <p>With a cursor, a late page is as fast as the first on PostgreSQL. A count reads every matching index entry, and {@link #distinct} one for each value. For a page with {@link #whereIn}, PostgreSQL reads one page for each value, and H2 sorts all matching entries.
+ * <p>With a cursor, a late page is as fast as the first on PostgreSQL. A count reads every matching
+ * index entry, and {@link #distinct} one for each value. For a page with {@link #whereIn},
+ * PostgreSQL reads one page for each value, and H2 sorts all matching entries.
  *
  * @param <R> the row type
  */

@@ -1,6 +1,5 @@
 package io.actormesh.grpc.schema;
 
-import java.util.function.IntPredicate;
 import static java.util.Objects.requireNonNull;
 
 import com.google.protobuf.CodedInputStream;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**

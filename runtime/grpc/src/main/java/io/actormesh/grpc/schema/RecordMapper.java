@@ -1,7 +1,5 @@
 package io.actormesh.grpc.schema;
 
-import java.util.HashSet;
-import io.actormesh.runtime.contract.ProtoNumber;
 import io.actormesh.runtime.codec.ExternalValues;
 import io.actormesh.runtime.codec.FieldProblem;
 import io.actormesh.runtime.codec.mapping.Conversion;
@@ -10,11 +8,13 @@ import io.actormesh.runtime.codec.mapping.ObjectMapping;
 import io.actormesh.runtime.codec.mapping.ValueMapping;
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.FormerNames;
+import io.actormesh.runtime.contract.ProtoNumber;
 import io.actormesh.runtime.contract.Shape;
 import java.lang.annotation.Annotation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -52,7 +52,8 @@ final class GrpcRoutes implements RouteMatcher {
   }
 
   private <C> ServiceSchema<C> add(ExposedService<C> service) {
-    ServiceSchema<C> schema = ServiceSchema.of(service, context.settings().http().ignoresUnknownInput());
+    ServiceSchema<C> schema =
+        ServiceSchema.of(service, context.settings().http().ignoresUnknownInput());
     String name = service.contract().name();
     schema
         .warnings()

@@ -24,14 +24,15 @@ record Hosting<C>(
     Placement placement,
     Optional<KeyedPlacement> keyed,
     BiFunction<ServiceClients, String, Behavior<C>> behavior,
-boolean deduplicatesAll, UnaryOperator<List<StoredType>> essential) {
+    boolean deduplicatesAll,
+    UnaryOperator<List<StoredType>> essential) {
 
   Hosting(
       ServiceContract<C> contract,
       Placement placement,
       Optional<KeyedPlacement> keyed,
       BiFunction<ServiceClients, String, Behavior<C>> behavior) {
-this(contract, placement, keyed, behavior, false, UnaryOperator.identity());
+    this(contract, placement, keyed, behavior, false, UnaryOperator.identity());
   }
 
   Hosting(

@@ -218,12 +218,15 @@ public final class MeshNodeBuilder {
    */
   @CanIgnoreReturnValue
   public <C> MeshNodeBuilder host(DurableEntity<C, ?, ?> entity, KeyedPlacement placement) {
-return hostEntity(entity, placement, true, entity::withoutSnapshots);
+    return hostEntity(entity, placement, true, entity::withoutSnapshots);
   }
 
   @CanIgnoreReturnValue
   private <C> MeshNodeBuilder hostEntity(
-DurableEntity<C, ?, ?> entity, KeyedPlacement placement, boolean deduplicatesAll, UnaryOperator<List<StoredType>> essential) {
+      DurableEntity<C, ?, ?> entity,
+      KeyedPlacement placement,
+      boolean deduplicatesAll,
+      UnaryOperator<List<StoredType>> essential) {
     entities.forEach(entity::requireDistinctIds);
     entities.add(entity);
     hostings.add(
@@ -232,7 +235,8 @@ DurableEntity<C, ?, ?> entity, KeyedPlacement placement, boolean deduplicatesAll
             Placement.everywhere(),
             Optional.of(entity.storedIn(placement)),
             (clients, key) -> entity.behavior(key, true),
-deduplicatesAll, essential));
+            deduplicatesAll,
+            essential));
     return this;
   }
 
@@ -246,7 +250,8 @@ deduplicatesAll, essential));
     workflows.add(workflow.plan());
     consumers.add(hosted.consumer());
     // Each operation of a workflow is idempotent, so it needs no stored key.
-return hostEntity(hosted.entity(), Placement.keyed("id"), false, events -> workflow.plan().storedTypes());
+    return hostEntity(
+        hosted.entity(), Placement.keyed("id"), false, events -> workflow.plan().storedTypes());
   }
 
   /**

@@ -73,7 +73,10 @@ public final class Placement {
    * .host(Cart.CONTRACT, Placement.keyed("cartId"), cartId -> Cart.create(cartId))
    * }</pre>
    *
-   * <p>The node does not start if a message lacks the key component. A call fails with {@code MESH-BAD-REQUEST} if its key is missing, empty or longer than 200 characters, contains U+0000 or an unpaired surrogate, or differs from the key that it passes to {@code forKey}. So does a call with {@code forKey} to a service that is not keyed.
+   * <p>The node does not start if a message lacks the key component. A call fails with {@code
+   * MESH-BAD-REQUEST} if its key is missing, empty or longer than 200 characters, contains U+0000
+   * or an unpaired surrogate, or differs from the key that it passes to {@code forKey}. So does a
+   * call with {@code forKey} to a service that is not keyed.
    *
    * @param field the name of the record component that contains the key in every message of the
    *     service. The key must be a string, an integer, a UUID or an enum constant. Use a path such

@@ -24,7 +24,6 @@ public interface PolicyArchive extends AutoCloseable {
    */
   record Owner(String mesh, boolean arbiter, boolean secured) {}
 
-
   /** Returns the sort key of each stored policy, by name. A later revision has a higher key. */
   Map<String, Long> orders();
 

@@ -197,10 +197,14 @@ class IdleDatabaseTest {
           VALUES ('$mesh', 'lease', 'staging', 9000000000000, 0, 9000000000000, 0, '1/marker', ''),
             ('lease', 'bob', 'expire', 9000000000000, 60000, 9000000000000, 0, '1/lease/due', '')
         """);
-    await().atMost(60, SECONDS).until(() -> {
-          Sql.execute(url, "UPDATE actormesh_reminder SET due = due + 1 WHERE name = 'staging'");
-          return readiness(node).body().contains("also runs lease");
-        });
+    await()
+        .atMost(60, SECONDS)
+        .until(
+            () -> {
+              Sql.execute(
+                  url, "UPDATE actormesh_reminder SET due = due + 1 WHERE name = 'staging'");
+              return readiness(node).body().contains("also runs lease");
+            });
     await()
         .atMost(60, SECONDS)
         .until(() -> Sql.count(url, "actormesh_reminder WHERE every > 0 AND due = 9e12") == 0);

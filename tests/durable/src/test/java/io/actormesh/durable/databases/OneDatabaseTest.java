@@ -310,7 +310,8 @@ class OneDatabaseTest {
 
     wrong.awaitAdmin("/health/ready", 503, "is not the database", "MESH_STATE_URL");
     assertThat(wrong.started()).isNotDone();
-    right.appendToAll(2); assertThat(other.count("pg_tables where schemaname = 'public'")).isZero();
+    right.appendToAll(2);
+    assertThat(other.count("pg_tables where schemaname = 'public'")).isZero();
   }
 
   @Tag("full")

@@ -122,7 +122,9 @@ class ProductionChecksTest {
   @Test
   void snapshotOfABehaviorIsMarkedOrSkippedButNeverDeleted() throws SQLException {
     String where = " where persistence_id = 'ledger|" + id + "'";
-    String unmark = "update snapshot set meta_ser_id = null, meta_ser_manifest = null, meta_payload = null" + where;
+    String unmark =
+        "update snapshot set meta_ser_id = null, meta_ser_manifest = null, meta_payload = null"
+            + where;
     storeWithMark("");
     Sql.execute(URL, unmark);
     assertThat(read()).isEqualTo(250);
@@ -139,7 +141,8 @@ class ProductionChecksTest {
     assertThat(Sql.count(URL, "snapshot" + where)).isOne();
   }
 
-  @Test void snapshotWhoseEventsAreGoneStays() throws SQLException {
+  @Test
+  void snapshotWhoseEventsAreGoneStays() throws SQLException {
     storeWithMark("fold/1/1");
     Sql.execute(
         URL,

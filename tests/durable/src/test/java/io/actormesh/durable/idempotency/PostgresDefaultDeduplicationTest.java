@@ -12,11 +12,13 @@ class PostgresDefaultDeduplicationTest extends DefaultDeduplicationContract {
   @Override
   String startDatabase() throws Exception {
     database = PostgresDatabase.create();
-return database.url();
+    return database.url();
   }
 
   @Override
   void stopDatabase() throws Exception {
-    if (database != null) { database.close(); }
+    if (database != null) {
+      database.close();
+    }
   }
 }

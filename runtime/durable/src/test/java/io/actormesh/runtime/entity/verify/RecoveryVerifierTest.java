@@ -143,7 +143,8 @@ class RecoveryVerifierTest {
     assertThat(recover("right", 50_000, "other").map(Clearance::code)).contains(CODE);
     assertThat(recover("wrong", 50_000, "")).isEmpty();
 
-    assertThat(actions).containsExactly("replay right", "mark right", "replay wrong", "discard wrong");
+    assertThat(actions)
+        .containsExactly("replay right", "mark right", "replay wrong", "discard wrong");
   }
 
   @Test
@@ -173,7 +174,8 @@ class RecoveryVerifierTest {
     assertThat(right.code()).isEqualTo(CODE);
     assertThat(wrong.code()).isEmpty();
     assertThat(actions)
-        .containsExactly("replay right", "mark right", "replay wrong", "discard wrong", "passivate wrong");
+        .containsExactly(
+            "replay right", "mark right", "replay wrong", "discard wrong", "passivate wrong");
   }
 
   @Test
