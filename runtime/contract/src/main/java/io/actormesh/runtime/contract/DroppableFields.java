@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  */
 final class DroppableFields {
 
-  /** The name that stands for every field. */
+  /** The wildcard for all fields. */
   static final String ALL = "*";
 
   private static final String ANNOTATION = "com.fasterxml.jackson.annotation.JsonIgnoreProperties";
