@@ -40,7 +40,7 @@ public final class MeshStubs {
    */
   public static <C> ServiceClient<C> client(ServiceContract<C> contract, ActorRef<C> target) {
     requireNonNull(target, "target");
-    return StandaloneClients.create(contract, delivery -> target.tell(delivery.message()));
+    return StandaloneClients.create(contract, delivery -> delivery.forwardTo(target));
   }
 
   /**
@@ -51,7 +51,7 @@ public final class MeshStubs {
    */
   public static <C> ServiceClient<C> client(ServiceContract<C> contract, Consumer<C> handler) {
     requireNonNull(handler, "handler");
-    return StandaloneClients.create(contract, delivery -> delivery.handle(handler));
+    return StandaloneClients.create(contract, delivery -> delivery.handleWith(handler));
   }
 
   /**
@@ -68,7 +68,7 @@ public final class MeshStubs {
             delivery
                 .call()
                 .requireKey()
-                .ifPresent(key -> delivery.handle(message -> handler.accept(key, message))));
+                .ifPresent(key -> delivery.handleWith(message -> handler.accept(key, message))));
   }
 
   /**

@@ -38,7 +38,7 @@ final class ServiceStubs {
 
   <C> TestProbe<C> addProbe(ServiceContract<C> contract) {
     TestProbe<C> probe = TestProbe.create(StubSystem.INSTANCE);
-    add(contract, delivery -> probe.ref().tell(delivery.message()), probe::stop);
+    add(contract, delivery -> delivery.forwardTo(probe.ref()), probe::stop);
     return probe;
   }
 

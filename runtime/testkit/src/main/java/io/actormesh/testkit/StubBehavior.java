@@ -64,7 +64,7 @@ final class StubBehavior<C> extends BehaviorInterceptor<Object, C> {
       delivery.call().fail(startFailure);
       return Behaviors.same();
     }
-    if (delivery.call().operation().oneWay()) {
+    if (delivery.call().operation().oneWay() && !delivery.call().awaitsHandler()) {
       // The call must succeed even if the actor throws before the sending thread has completed it.
       delivery.call().onDelivered();
     }
@@ -80,6 +80,8 @@ final class StubBehavior<C> extends BehaviorInterceptor<Object, C> {
     }
     if (Behavior.isUnhandled(next.get(0))) {
       delivery.call().failUnhandled();
+    } else {
+      delivery.call().onHandled();
     }
     return orRestart(next.get(0));
   }

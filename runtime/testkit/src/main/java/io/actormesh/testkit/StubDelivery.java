@@ -71,6 +71,11 @@ record StubDelivery<C>(StubbedCall<C> call, C message) {
             ? call.message()
             : operation.withReplyTo(
                 call.message(), newReplyRef(call, Duration.ofNanos(remainingNanos)));
+    if (call.awaitsHandler()) {
+      // The timer has no effect on a completed call.
+      var unused =
+          expireAfter(call, Duration.ofNanos(Math.min(remainingNanos, MAX_TIMEOUT.toNanos())));
+    }
     receiver.accept(new StubDelivery<>(call, message));
     call.onDelivered();
   }
@@ -91,11 +96,7 @@ record StubDelivery<C>(StubbedCall<C> call, C message) {
               return Done.getInstance();
             },
             timeout.plus(REPLY_MARGIN).toMillis());
-    // The timer thread is shared, so it must not run the callbacks of the caller.
-    Executor callbacks = StubSystem.INSTANCE.executionContext();
-    Timers.Timer deadline =
-        Timers.system()
-            .schedule(timeout, () -> callbacks.execute(() -> call.expire(Phase.RUNNING)));
+    Timers.Timer deadline = expireAfter(call, timeout);
     // The Java form of this future would run the callback on another thread.
     reply.onComplete(
         outcome -> {
@@ -114,14 +115,33 @@ record StubDelivery<C>(StubbedCall<C> call, C message) {
     return created.get(0);
   }
 
+  private static Timers.Timer expireAfter(StubbedCall<?> call, Duration timeout) {
+    // The timer thread is shared, so it must not run the callbacks of the caller.
+    Executor callbacks = StubSystem.INSTANCE.executionContext();
+    return Timers.system()
+        .schedule(timeout, () -> callbacks.execute(() -> call.expire(Phase.RUNNING)));
+  }
+
+  /** Passes the message to a reference, such as a probe, whose handler the call cannot wait for. */
+  void forwardTo(ActorRef<C> target) {
+    target.tell(message);
+    call.onHandled();
+  }
+
+  /** Runs a function as the whole handler of the call. */
+  void handleWith(Consumer<C> function) {
+    handle(function);
+    call.onHandled();
+  }
+
   /** Runs a handler in the context of the call. An exception fails the call. */
   void handle(Consumer<C> handler) {
     CallContext context = call.context();
     try {
       WorkScope.handling(() -> context, message).run(() -> handler.accept(message));
     } catch (RuntimeException e) {
-      // The sender of a one-way message does not learn of its handler's exception.
-      if (e instanceof MeshFailure || !call.operation().oneWay()) {
+      // Outside a delivery, the sender of a one-way message does not learn of the exception.
+      if (e instanceof MeshFailure || call.awaitsHandler() || !call.operation().oneWay()) {
         call.fail(e);
       } else {
         LOG.error("The stub of {} threw an exception.", context.service(), e);

@@ -89,10 +89,24 @@ public final class StubbedCall<C> {
         null);
   }
 
-  /** Completes a one-way call, and lets an actor reference send its next message. */
+  /** Returns whether this is a one-way call of a delivery, which waits for the stub's handler. */
+  public boolean awaitsHandler() {
+    return operation().oneWay() && call.delivery != null;
+  }
+
+  /** Completes a one-way call whose handler has returned, unless the call has failed. */
+  public void onHandled() {
+    if (awaitsHandler()) {
+      call.succeed(Done.getInstance());
+    }
+  }
+
+  /**
+   * Completes a one-way call outside a delivery, or lets an actor reference send its next message.
+   */
   public void onDelivered() {
     Runnable next = call.onDelivered;
-    if (operation().oneWay()) {
+    if (operation().oneWay() && !awaitsHandler()) {
       call.succeed(Done.getInstance());
     } else if (next != null && !call.isCompleted()) {
       next.run();

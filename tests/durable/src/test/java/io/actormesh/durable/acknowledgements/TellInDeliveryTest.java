@@ -20,6 +20,8 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.pekko.Done;
+import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
+import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -60,14 +62,7 @@ class TellInDeliveryTest {
                                     .handlers(FUNCTION)
                                     .onOneWay(Send.class, (send, bound) -> attempt(send))
                                     .build())
-                        .host(
-                            ACTOR,
-                            () ->
-                                Behaviors.receiveMessage(
-                                    send -> {
-                                      attempt(send);
-                                      return Behaviors.same();
-                                    }))
+                        .host(ACTOR, TellInDeliveryTest::mailer)
                         .consume(
                             EventConsumer.fromNow("mail", SOURCE, Line.class),
                             (event, clients) -> {
@@ -83,6 +78,14 @@ class TellInDeliveryTest {
     if (mesh != null) {
       mesh.close();
     }
+  }
+
+  private static Behavior<Send> mailer() {
+    return Behaviors.receiveMessage(
+        send -> {
+          attempt(send);
+          return Behaviors.same();
+        });
   }
 
   private static void attempt(Send send) {
@@ -119,6 +122,23 @@ class TellInDeliveryTest {
     await().atMost(60, SECONDS).until(() -> mesh.node(0).consumers().behind().isEmpty());
     assertThat(retried).allSatisfy(text -> assertThat(ATTEMPTS).containsEntry(text, 2));
     assertThat(ATTEMPTS).containsEntry("recovered actor", 1);
+  }
+
+  @Test
+  void failingStubRepeatsTheDeliveryAndAProbeAcknowledgesIt() {
+    List<String> retried = List.of("returned stub actor", "ignored stub actor", "ref stub actor");
+    mesh.stub(ACTOR, mailer());
+    TestProbe<Send> probe = mesh.stub(FUNCTION);
+    try {
+      retried.forEach(text -> get(mesh.client(SOURCE).tell(new Write(text, text))));
+      get(mesh.client(SOURCE).tell(new Write("probe", "returned probe")));
+
+      await().atMost(60, SECONDS).until(() -> mesh.node(0).consumers().behind().isEmpty());
+      assertThat(retried).allSatisfy(text -> assertThat(ATTEMPTS).containsEntry(text, 2));
+      probe.expectMessage(new Send("returned probe"));
+    } finally {
+      mesh.removeStubs();
+    }
   }
 
   @Test
