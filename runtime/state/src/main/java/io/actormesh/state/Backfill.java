@@ -72,6 +72,7 @@ final class Backfill {
   private final String idsSql;
   private final NumberedSql insert;
   private final PendingKeys pending;
+  private final TopicBackfill topics;
 
   Backfill(Database database, SqlTemplate journal, PendingKeys pending) {
     this.postgres = database == Database.POSTGRESQL;
@@ -82,6 +83,7 @@ final class Backfill {
     this.idsSql = journal.expand(IDS);
     this.insert = new NumberedSql(journal.expand(INSERT));
     this.pending = pending;
+    this.topics = new TopicBackfill(journal);
   }
 
   /**
@@ -97,6 +99,10 @@ final class Backfill {
       String afterInRange,
       Instant now)
       throws SQLException {
+    if (TopicBackfill.isMarker(afterId)) {
+      topics.step(transaction, consumer, afterId, afterInRange, now);
+      return;
+    }
     String prefix = consumer.source().idPrefix();
     Optional<String> limit = IdRanges.limit(prefix);
     if (limit.isPresent()

@@ -25,7 +25,8 @@ final class ConsumerRegistry {
    * @param repartitionAt the next partition to examine, or null if no rows need to move
    * @param repartitionAfter the last examined key of that partition, or later the position of
    *     {@link Backfill} in the source's range
-   * @param backfillAfter the last backfilled persistence ID, or null if no backfill is outstanding
+   * @param backfillAfter the last backfilled persistence ID, the marker of a {@link TopicBackfill},
+   *     or null if no backfill is outstanding
    */
   record Entry(
       RegisteredConsumer consumer,
@@ -89,7 +90,9 @@ final class ConsumerRegistry {
           source.service(),
           source.idPrefix(),
           source.partitions(),
-          registration.fromBeginning() ? "" : null,
+          registration.fromBeginning()
+              ? ""
+              : registration.storedAfter().map(TopicBackfill::marker).orElse(null),
           registration.derivedTable().map(DerivedTable::table).orElse(null),
           registration.derivedTable().map(DerivedTable::keyColumn).orElse(null),
           now.toEpochMilli());

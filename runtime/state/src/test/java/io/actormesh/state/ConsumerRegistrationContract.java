@@ -6,13 +6,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.actormesh.runtime.events.topic.TopicProtocol;
 import io.actormesh.runtime.state.ConsumerRegistration;
 import io.actormesh.runtime.state.EventSource;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.RegisteredConsumer.Phase;
 import io.actormesh.test.database.Sql;
 import java.sql.Connection;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -39,6 +42,32 @@ abstract class ConsumerRegistrationContract extends ConsumerStoreContract {
     assertThat(db.keys(all)).containsExactly("a");
     assertThat(all.incompleteKeys()).isZero();
     assertThat(store.consumers()).contains(now, all);
+  }
+
+  @Test
+  void lateSubscriptionReceivesOnlyTheMessagesSinceItsWaitBegan() throws Exception {
+    String topic = source.service();
+    EventSource messages =
+        new EventSource(topic, TopicProtocol.idPrefix(topic), source.partitions());
+    // These rows have the timestamp 1, and fill more than one page.
+    try (Connection writer = db.begin()) {
+      for (int key = 0; key < 1001; key++) {
+        insert(writer, messages, "k" + key, 1);
+      }
+      writer.commit();
+    }
+    db.persist(messages, "k0", "waiting");
+    db.persist(messages, "last", "waiting");
+
+    RegisteredConsumer late =
+        db.register(
+            new ConsumerRegistration(
+                name, messages, false, Optional.empty(), Optional.of(Instant.ofEpochMilli(1))));
+    db.persist(messages, "k0", "registered");
+
+    assertThat(db.keys(late)).containsExactlyInAnyOrder("k0", "last");
+    assertThat(db.payloads(late, "k0")).containsExactly("waiting", "registered");
+    assertThat(late.incompleteKeys()).isZero();
   }
 
   @Test

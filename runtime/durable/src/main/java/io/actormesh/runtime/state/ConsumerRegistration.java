@@ -1,5 +1,6 @@
 package io.actormesh.runtime.state;
 
+import java.time.Instant;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -12,9 +13,15 @@ import java.util.regex.Pattern;
  * @param derivedTable the table in which the consumer keeps rows for each key, if it is a view.
  *     Erasing a key deletes these rows and the consumer's pending events, on any node. For a
  *     consumer without such a table, erasure fails while the key has pending events
+ * @param storedAfter the time after which the existing messages of a topic become pending, if they
+ *     do not all; only the first registration of the name decides this
  */
 public record ConsumerRegistration(
-    String name, EventSource source, boolean fromBeginning, Optional<DerivedTable> derivedTable) {
+    String name,
+    EventSource source,
+    boolean fromBeginning,
+    Optional<DerivedTable> derivedTable,
+    Optional<Instant> storedAfter) {
 
   private static final int MAX_NAME_LENGTH = 200;
 
@@ -38,6 +45,12 @@ public record ConsumerRegistration(
       throw new IllegalArgumentException(
           "consumer name: '" + name + "' (expected: 1 to " + MAX_NAME_LENGTH + " characters)");
     }
+  }
+
+  /** Creates the declaration of a consumer that receives all existing events or none. */
+  public ConsumerRegistration(
+      String name, EventSource source, boolean fromBeginning, Optional<DerivedTable> derivedTable) {
+    this(name, source, fromBeginning, derivedTable, Optional.empty());
   }
 
   /** Creates the declaration of a consumer without a derived table. */

@@ -135,8 +135,15 @@ public final class HostedTopic {
           EventSource source =
               new EventSource(
                   topic.name(), TopicProtocol.idPrefix(topic.name()), node.partitions());
+          // The subscriber's node may have started while the topic or its database was unavailable.
+          Optional<Instant> storedAfter =
+              Optional.of(waitingSince).filter(any -> !fromBeginning && request.waitedMillis() > 0);
           boolean active =
-              store.register(new ConsumerRegistration(name, source, fromBeginning)).active();
+              store
+                  .register(
+                      new ConsumerRegistration(
+                          name, source, fromBeginning, Optional.empty(), storedAfter))
+                  .active();
           // The version from before an insert recurs if the database loses the row again.
           if (active && !isNew) {
             version.ifPresent(value -> registered.put(name, value));
