@@ -50,6 +50,13 @@ public final class DatabaseClient {
   private volatile List<Entry> entries = List.of();
   private volatile Decision decision = FoundingRule.CHECKING;
 
+  /**
+   * The first check for another mesh, which is incomplete only after a formation during an outage.
+   */
+  private volatile CompletableFuture<Void> checked = CompletableFuture.completedFuture(null);
+
+  private volatile boolean revoked;
+
   // Only the client's thread uses the remaining fields.
   private final FoundingRule rule;
   private @Nullable DatabaseInstance instance;
@@ -124,6 +131,20 @@ public final class DatabaseClient {
         });
   }
 
+  /**
+   * Returns a future that completes when no other mesh has been found, and never completes
+   * otherwise. It is incomplete only if this node may have formed its mesh during an outage. That
+   * check follows {@link #setVerified}.
+   */
+  public CompletableFuture<Void> whenChecked() {
+    return checked.copy();
+  }
+
+  /** Stops announcing this node, which has been rejected. It still withdraws its announcement. */
+  public void revoke() {
+    revoked = true;
+  }
+
   /** Returns a stage that completes if another mesh runs this node's services on its database. */
   public CompletionStage<MembershipException> whenRejected() {
     return rejected;
@@ -172,7 +193,7 @@ public final class DatabaseClient {
     Stage stage = stage(joined);
     // Only a founder writes to a database that may be the wrong one.
     Announcement own =
-        admitted && use.isRequired() && (stage != Stage.STOPPED || acknowledged > 0)
+        admitted && use.isRequired() && (stage == Stage.STOPPED ? acknowledged > 0 : !revoked)
             ? announcement(stage)
             : null;
     AnnouncementStore.Reply reply;
@@ -222,6 +243,9 @@ public final class DatabaseClient {
     publish(false);
     if (candidacy > 0 && !use.arbiter() && decision.equals(FoundingRule.CHECKING)) {
       unchecked = true;
+      if (use.isRequired() && checked.isDone()) {
+        checked = new CompletableFuture<>();
+      }
       decision = FoundingRule.PROCEED;
     }
   }
@@ -238,6 +262,9 @@ public final class DatabaseClient {
                 .toList());
     unchecked = result instanceof Decision.Wait || (use.isRequired() && !announced);
     decide(result);
+    if (verified && result.equals(FoundingRule.PROCEED) && !rejected.isDone()) {
+      checked.complete(null);
+    }
   }
 
   private void decide(Decision next) {

@@ -124,6 +124,40 @@ class DatabaseClientTest {
   }
 
   @Test
+  void rejectedNodeOnlyWithdrawsItsAnnouncement() {
+    DatabaseClient client = start(true);
+
+    client.revoke();
+    time.advance(INTERVAL.multipliedBy(2));
+    var unused = client.close();
+    time.advance(INTERVAL);
+
+    assertThat(store.written).containsExactly(RUNNING, STOPPED);
+  }
+
+  @Test
+  void meshThatHasFormedDuringAnOutageIsCheckedOnlyWhenNoOtherMeshRemains() {
+    view = MembershipView.empty(SELF);
+    store.unavailable = true;
+    DatabaseClient client = start(false);
+    var unused = client.mayForm();
+    time.advance(Duration.ZERO);
+    view = JOINED;
+    store.unavailable = false;
+    time.advance(INTERVAL);
+    assertThat(client.whenChecked()).isNotDone();
+
+    announceOtherMesh(1);
+    client.setVerified(true);
+    time.advance(INTERVAL);
+    assertThat(client.whenChecked()).isNotDone();
+
+    store.others = List.of();
+    time.advance(INTERVAL);
+    assertThat(client.whenChecked()).isCompleted();
+  }
+
+  @Test
   void meshThatHasAnnouncedItselfFirstKeepsRunning() {
     DatabaseClient client = formMesh();
     client.setVerified(true);

@@ -32,6 +32,7 @@ final class DedicatedConnection implements AutoCloseable {
   private final String name;
   private final String url;
   private final StateSettings settings;
+  private final HistoryGate gate;
   private final Primaries primaries;
   private final Map<String, String> postgresProperties;
   private final Setup setup;
@@ -54,9 +55,22 @@ final class DedicatedConnection implements AutoCloseable {
     this.name = name;
     this.url = url;
     this.settings = settings;
+    this.gate = gate;
     this.primaries = new Primaries(url, gate);
     this.postgresProperties = postgresProperties;
     this.setup = setup;
+  }
+
+  /**
+   * Returns a separate instance with the same settings, whose connections end with the given ones.
+   */
+  DedicatedConnection revokedWith(RevocableConnections connections) {
+    Setup revocable =
+        (opened, server) -> {
+          connections.add(opened.unwrap(Connection.class));
+          setup.run(opened, server);
+        };
+    return new DedicatedConnection(name, url, settings, gate, postgresProperties, revocable);
   }
 
   <T> T run(PooledStatements.Work<T> work) {

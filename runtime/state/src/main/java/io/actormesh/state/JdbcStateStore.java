@@ -62,6 +62,7 @@ public final class JdbcStateStore implements StateStore {
   private final String id = UUID.randomUUID().toString();
 
   private final HistoryGate history = new HistoryGate();
+  private final RevocableConnections connections = new RevocableConnections();
   private final NodeSignals signals = new NodeSignals();
 
   /** Creates the store. {@link java.util.ServiceLoader} calls this constructor. */
@@ -222,7 +223,12 @@ public final class JdbcStateStore implements StateStore {
 
   @Override
   public StoreMarkers markers(StateSettings settings, String node) {
-    return JdbcStoreMarkers.open(id, url(settings), settings, node, history);
+    return JdbcStoreMarkers.open(id, url(settings), settings, node, history, connections);
+  }
+
+  @Override
+  public void revoke() {
+    connections.revoke();
   }
 
   @Override
@@ -249,8 +255,9 @@ public final class JdbcStateStore implements StateStore {
   @Override
   public PolicyArchive policies(StateSettings settings, PolicyArchive.Owner owner) {
     return owner.arbiter()
-        ? new PolicyCopies(ArbiterSchema.connection(settings, history), owner)
-        : new PolicyRows(url(settings), settings, history, owner);
+        ? new PolicyCopies(
+            ArbiterSchema.connection(settings, history).revokedWith(connections), owner)
+        : new PolicyRows(url(settings), settings, history, connections, owner);
   }
 
   @Override

@@ -41,13 +41,18 @@ final class JdbcStoreMarkers implements StoreMarkers {
   /** The action for a lost marker, or null while the database is not trusted. */
   private final AtomicReference<@Nullable Runnable> trusted = new AtomicReference<>();
 
-  private final RevocableConnections connections = new RevocableConnections();
+  private final RevocableConnections connections;
 
   private volatile long renewedMillis;
   private volatile @Nullable RecentCommits commits;
 
   private JdbcStoreMarkers(
-      String storeId, String url, StateSettings settings, String node, HistoryGate gate) {
+      String storeId,
+      String url,
+      StateSettings settings,
+      String node,
+      HistoryGate gate,
+      RevocableConnections connections) {
     Database database = Database.of(url).orElseThrow();
     this.storeId = storeId;
     this.url = url;
@@ -55,12 +60,19 @@ final class JdbcStoreMarkers implements StoreMarkers {
     this.node = node;
     this.table = new MarkerTable(database);
     this.gate = gate;
+    this.connections = connections;
     this.primaries = database == Database.POSTGRESQL ? new Primaries(url, gate) : null;
   }
 
   static JdbcStoreMarkers open(
-      String storeId, String url, StateSettings settings, String node, HistoryGate gate) {
-    JdbcStoreMarkers markers = new JdbcStoreMarkers(storeId, url, settings, node, gate);
+      String storeId,
+      String url,
+      StateSettings settings,
+      String node,
+      HistoryGate gate,
+      RevocableConnections connections) {
+    JdbcStoreMarkers markers =
+        new JdbcStoreMarkers(storeId, url, settings, node, gate, connections);
     OPEN.put(storeId, markers);
     return markers;
   }
@@ -115,11 +127,6 @@ final class JdbcStoreMarkers implements StoreMarkers {
   @Override
   public void trust(Runnable onMarkerLost) {
     trusted.set(onMarkerLost);
-  }
-
-  @Override
-  public void revoke() {
-    connections.revoke();
   }
 
   /** Returns a query that has a row if this node's marker exists. */
@@ -235,6 +242,7 @@ final class JdbcStoreMarkers implements StoreMarkers {
         primaries == null
             ? Connections.open(url, settings)
             : primaries.open(Connections.credentials(url, settings)).connection()) {
+      connections.requireNotRevoked();
       return work.execute(connection);
     } catch (SQLException e) {
       throw unavailable(e);

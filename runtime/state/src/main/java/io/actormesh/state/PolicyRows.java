@@ -40,10 +40,16 @@ final class PolicyRows implements PolicyArchive {
   private final Owner owner;
   private final String mesh;
 
-  PolicyRows(String url, StateSettings settings, HistoryGate gate, Owner owner) {
+  PolicyRows(
+      String url,
+      StateSettings settings,
+      HistoryGate gate,
+      RevocableConnections connections,
+      Owner owner) {
     this.database =
         new DedicatedConnection(
-            "state database", url, settings, gate, Map.of(), (connection, history) -> {});
+                "state database", url, settings, gate, Map.of(), (connection, history) -> {})
+            .revokedWith(connections);
     this.tables = new Tables(url, settings);
     this.owner = owner;
     this.mesh = nameOf(owner);

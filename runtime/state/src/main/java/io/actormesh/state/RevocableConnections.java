@@ -11,7 +11,7 @@ import java.util.WeakHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The pooled connections of a node, which are closed if the node is rejected. Thread-safe. */
+/** The connections that are closed if their node is rejected. Thread-safe. */
 final class RevocableConnections {
   private static final Logger LOG = LoggerFactory.getLogger(RevocableConnections.class);
 

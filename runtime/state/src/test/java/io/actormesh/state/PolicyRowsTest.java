@@ -58,6 +58,24 @@ class PolicyRowsTest {
   }
 
   @Test
+  void rejectedNodeWritesNoPolicy() {
+    JdbcStateStore store = new JdbcStateStore();
+    try (PolicyArchive rejected =
+            store.policies(settings, new PolicyArchive.Owner("shop", false, true));
+        PolicyArchive other = archive("shop", true)) {
+      rejected.write("cart", 1, "deny");
+
+      store.revoke();
+
+      // The first write finds its connection closed, and the second opens another one.
+      assertThatThrownBy(() -> rejected.write("cart", 2, "allow"))
+          .hasMessageContaining("Failed to access");
+      assertThatThrownBy(() -> rejected.write("cart", 2, "allow")).hasMessageContaining("rejected");
+      assertThat(other.read("cart")).contains("deny");
+    }
+  }
+
+  @Test
   void rowOfALaterFormatIsRejected() throws SQLException {
     try (PolicyArchive archive = archive("shop", true);
         Connection connection = Connections.open(JdbcStateStore.url(settings), settings)) {

@@ -65,6 +65,13 @@ public interface StateStore {
    */
   StoreMarkers markers(StateSettings settings, String node);
 
+  /**
+   * Ends the connections and statements of the pools and the policy archives, and refuses all
+   * further ones. The arbiter and the announcements stay usable, so that the node can leave its
+   * mesh. Blocks, and does not throw.
+   */
+  void revoke();
+
   /** Returns the gate that the store's connections obey. It stays open except on PostgreSQL. */
   HistoryGate history();
 

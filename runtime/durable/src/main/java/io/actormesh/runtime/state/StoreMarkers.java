@@ -45,9 +45,6 @@ public interface StoreMarkers extends AutoCloseable {
    */
   void trust(Runnable onMarkerLost);
 
-  /** Ends the pools' connections and statements, and refuses all further ones. Does not throw. */
-  void revoke();
-
   @Override
   void close();
 }

@@ -1,9 +1,10 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.membership.database.DatabaseClient;
 import io.actormesh.membership.formation.JoinFailedException;
 import io.actormesh.membership.logging.NonBlockingLogger;
-import io.actormesh.runtime.durable.store.StoreVerifier;
 import io.actormesh.runtime.node.NodeState.Phase;
+import io.actormesh.runtime.state.StateStore;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -157,17 +158,20 @@ final class Lifecycle {
   /** Ends the node's access to its database, and then drains and stops the node. */
   void onDatabaseRejected(String problem) {
     rejection = problem;
+    parts.membership().database().ifPresent(DatabaseClient::revoke);
     CompletableFuture<Done> revoked =
-        parts
-            .durable()
-            .verifier
-            .map(StoreVerifier::revoke)
-            .orElseGet(() -> CompletableFuture.completedFuture(Done.getInstance()));
+        CompletableFuture.supplyAsync(this::revokeStores, parts.durable().node.blocking());
     var unused =
         parts
             .timers()
             .completeOnTimeout(revoked, Done.getInstance(), REVOCATION_WAIT)
             .whenComplete((done, failure) -> stopAfterRejection(problem));
+  }
+
+  private Done revokeStores() {
+    parts.plan().state().store().ifPresent(StateStore::revoke);
+    parts.policyStore().ifPresent(StateStore::revoke);
+    return Done.getInstance();
   }
 
   private void stopAfterRejection(String problem) {
@@ -177,12 +181,9 @@ final class Lifecycle {
     var unused = shutDown(DatabaseRejected.DATABASE_REJECTED);
   }
 
-  /** Returns the cause of a failed start, which is the node's rejection if there has been one. */
-  Throwable causeOfFailedStart(Throwable failure) {
-    String problem = rejection;
-    return problem == null
-        ? failure
-        : new StartException("Node " + parts.name() + " failed to start.", List.of(problem), null);
+  /** Returns the reason why this node may not use its database, or null if it may. */
+  @Nullable String rejection() {
+    return rejection;
   }
 
   /** Drains and stops the node, because a step of its startup has failed after a late join. */

@@ -63,6 +63,7 @@ final class NodeNetwork {
   final HostingAuthorization authorization;
   final LinkDirectory links;
   final NodeRemoteClusters remoteClusters;
+  final Optional<StateStore> policyStore;
   final PolicyController controller;
   final FormerPolicies formerPolicies;
 
@@ -142,7 +143,9 @@ final class NodeNetwork {
             node.timers);
     node.files.setLinks(links::linkTo);
     events.setReceivers(links, outliers, authorization);
-    Optional<Supplier<PolicyArchive>> archive = PolicyLocations.archive(plan, arbiter);
+    this.policyStore = arbiter.or(() -> PolicyLocations.storeWithoutArbiter(plan));
+    Optional<Supplier<PolicyArchive>> archive =
+        policyStore.map(store -> PolicyLocations.archive(plan, store, arbiter.isPresent()));
     this.controller =
         PolicyController.start(
             node.actors,

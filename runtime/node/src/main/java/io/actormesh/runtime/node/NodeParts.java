@@ -36,6 +36,7 @@ import io.actormesh.runtime.host.instance.ReplyRef;
 import io.actormesh.runtime.link.LinkLoops;
 import io.actormesh.runtime.link.NettyLinkTransport;
 import io.actormesh.runtime.node.StartedParts.StopPhase;
+import io.actormesh.runtime.state.StateStore;
 import io.actormesh.runtime.tap.CallTap;
 import io.actormesh.runtime.telemetry.CallMetrics;
 import io.actormesh.runtime.telemetry.prometheus.PrometheusExporter;
@@ -147,6 +148,11 @@ final class NodeParts {
     this.hosting =
         new ServiceHosting(
             plan, host(), registry(), nodeClients, singletons, durable, health, state::isLeaving);
+  }
+
+  /** Returns the store of the runtime policies, which a stateless node can have too. */
+  Optional<StateStore> policyStore() {
+    return network.policyStore;
   }
 
   /** Fails if the database is reachable, but does not meet its URL or cannot commit durably. */

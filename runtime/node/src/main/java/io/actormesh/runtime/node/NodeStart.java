@@ -334,7 +334,7 @@ final class NodeStart {
             node.name(),
             node.settings(),
             currentStep,
-            assembly.lifecycle().causeOfFailedStart(cause));
+            StartFailures.causeOf(node.name(), cause, assembly.lifecycle().rejection()));
     if (node.settings().profile() == Profile.PROD && cause instanceof JoinFailedException) {
       consoleFallback.reportFailure(reason);
     }

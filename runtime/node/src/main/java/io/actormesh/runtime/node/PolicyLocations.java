@@ -34,17 +34,14 @@ final class PolicyLocations {
   }
 
   /**
-   * Returns a factory of the archive, if the node has a database URL.
+   * Returns a factory of the archive.
    *
-   * @param arbiter the store that provides the arbiter, if the node has one
+   * @param arbiter whether the store provides the node's arbiter
    */
-  static Optional<Supplier<PolicyArchive>> archive(NodePlan plan, Optional<StateStore> arbiter) {
+  static Supplier<PolicyArchive> archive(NodePlan plan, StateStore store, boolean arbiter) {
     NodeSettings settings = plan.settings();
-    var owner =
-        new PolicyArchive.Owner(settings.cluster().name(), arbiter.isPresent(), settings.secured());
-    return arbiter
-        .or(() -> storeWithoutArbiter(plan))
-        .map(store -> () -> store.policies(settings.state(), owner));
+    var owner = new PolicyArchive.Owner(settings.cluster().name(), arbiter, settings.secured());
+    return () -> store.policies(settings.state(), owner);
   }
 
   /** Returns the store that holds the policies of a node without an arbiter. */

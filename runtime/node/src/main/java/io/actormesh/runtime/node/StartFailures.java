@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.regex.Pattern;
 import org.apache.pekko.actor.CoordinatedShutdown;
+import org.jspecify.annotations.Nullable;
 
 /** Converts startup failures into exceptions with actionable messages. */
 final class StartFailures {
@@ -44,6 +45,18 @@ final class StartFailures {
     }
     return new StartException(
         "Node " + node + " failed to start.", List.of(describe(step, cause)), cause);
+  }
+
+  /**
+   * Returns the cause of a failed start. A rejection takes precedence, because it makes the running
+   * step fail with an unrelated error.
+   *
+   * @param rejection the reason why the node may not use its database, or null
+   */
+  static Throwable causeOf(String node, Throwable failure, @Nullable String rejection) {
+    return rejection == null
+        ? failure
+        : new StartException("Node " + node + " failed to start.", List.of(rejection), null);
   }
 
   /** Returns the exception for a node that terminated during startup. */

@@ -16,8 +16,6 @@ import io.actormesh.runtime.node.Placement;
 import io.actormesh.test.CapturedLogs;
 import io.actormesh.test.database.MariaDbServer;
 import io.actormesh.test.database.PostgresDatabase;
-import io.actormesh.test.database.Sql;
-import java.sql.Connection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -154,17 +152,14 @@ class OneMeshPerServiceTest {
 
   @Tag("full")
   @Test
-  void rejectedNodeDoesNotCommitAWriteInFlight() throws Exception {
+  void meshThatHasFormedWithoutItsDatabaseCommitsNothingBeforeItsRejection() throws Exception {
     MeshNode first = get(start(diaries("diary"), ""));
     assertThat(append(first)).isEqualTo(1);
     String user = database.name() + "_rejected";
     MeshNode laptop =
         get(start(diaries("diary"), "policies.directory = none, state.user = " + user));
 
-    try (Connection lock = Sql.connect(database.url());
-        CapturedLogs log = CapturedLogs.root().start()) {
-      lock.setAutoCommit(false);
-      Sql.execute(lock, "lock table event_journal in share mode");
+    try (CapturedLogs log = CapturedLogs.root().start()) {
       database.execute("create user " + user + " superuser");
       ServiceClient<Diary.Command> client = laptop.asService().client(Diary.CONTRACT);
       await()

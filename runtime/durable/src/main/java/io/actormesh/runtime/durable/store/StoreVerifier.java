@@ -51,6 +51,7 @@ public final class StoreVerifier implements AutoCloseable {
   private volatile Verdict verdict = Verdict.UNDECIDED;
   private volatile boolean waitedForOutage;
   private volatile boolean startedAlone;
+  private volatile boolean checking;
   private volatile boolean closed;
 
   /**
@@ -103,12 +104,6 @@ public final class StoreVerifier implements AutoCloseable {
     return rejected;
   }
 
-  /** Keeps this node from committing anything more. The stage completes when that holds. */
-  public CompletableFuture<Done> revoke() {
-    return CompletableFuture.runAsync(markers::revoke, node.blocking())
-        .thenApply(revoked -> Done.getInstance());
-  }
-
   private void attempt() {
     if (closed || node.leaving().getAsBoolean()) {
       return;
@@ -126,11 +121,8 @@ public final class StoreVerifier implements AutoCloseable {
       }
     }
     if (verdict.kind() == Kind.VERIFIED) {
-      // A loss of the marker can replace the field as soon as the database is trusted.
-      CompletableFuture<Done> result = verified;
       announcements.ifPresent(client -> client.setVerified(true));
-      markers.trust(this::onMarkerLost);
-      result.complete(Done.getInstance());
+      trustAfterMeshCheck();
       return;
     }
     if (verdict.kind() == Kind.UNAVAILABLE) {
@@ -149,6 +141,28 @@ public final class StoreVerifier implements AutoCloseable {
       return;
     }
     node.timers().schedule(RETRY_INTERVAL, () -> node.blocking().execute(this::attempt));
+  }
+
+  /**
+   * Keeps a mesh that has formed during an outage from writing before it has found no other mesh.
+   */
+  private void trustAfterMeshCheck() {
+    Optional<CompletableFuture<Void>> check =
+        announcements.map(DatabaseClient::whenChecked).filter(future -> !future.isDone());
+    if (check.isEmpty()) {
+      trust();
+      return;
+    }
+    checking = true;
+    var unused = check.get().thenRunAsync(this::trust, node.blocking());
+  }
+
+  private void trust() {
+    // A loss of the marker can replace the field as soon as the database is trusted.
+    CompletableFuture<Done> result = verified;
+    markers.trust(this::onMarkerLost);
+    checking = false;
+    result.complete(Done.getInstance());
   }
 
   /**
@@ -220,6 +234,9 @@ public final class StoreVerifier implements AutoCloseable {
 
   /** Returns the reason why the node may not use its database, if it is known. */
   public Optional<String> notReadyReason() {
+    if (checking) {
+      return Optional.of("This node is checking whether another mesh uses its database.");
+    }
     Verdict current = verdict;
     return Optional.of(current.message())
         .filter(message -> !message.isEmpty() && current.kind() != Kind.VERIFIED);

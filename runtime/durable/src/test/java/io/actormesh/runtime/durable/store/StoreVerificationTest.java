@@ -123,9 +123,6 @@ class StoreVerificationTest {
     }
 
     @Override
-    public void revoke() {}
-
-    @Override
     public void trust(Runnable onMarkerLost) {}
 
     @Override
