@@ -187,7 +187,7 @@ final class CallFactory<C> {
       call.idempotency =
           new CallIdempotency(call, IdempotencyKeys.forCall(random.nextLong(), random.nextLong()));
     }
-    if (scope == null && step.name() != null && unscopedStepLogged.compareAndSet(false, true)) {
+    if (scope == null && step.isNamed() && unscopedStepLogged.compareAndSet(false, true)) {
       LOG.warn(
           "The step name of a call to {} has no effect, because the call is not part of a"
               + " delivery. In a handler, use its clients parameter. In a service that a handler"

@@ -33,7 +33,7 @@ final class DefaultsText {
     if (defaults.idempotencyKey() != null) {
       text.add("idempotency-key=" + encode(defaults.idempotencyKey()));
     }
-    if (defaults.step().name() != null) {
+    if (defaults.step().name() != null && !defaults.step().implicit()) {
       text.add("step=" + encode(defaults.step().name()));
     }
     if (defaults.deadline() != null) {
@@ -66,7 +66,7 @@ final class DefaultsText {
           switch (name) {
             case "key" -> defaults.withValues(defaults.values().withEntityKey(value));
             case "idempotency-key" -> defaults.withIdempotencyKey(value);
-            case "step" -> defaults.withStep(new DeliveryStep(value, null, null, null));
+            case "step" -> defaults.withStep(new DeliveryStep(value, false, null, null, null));
             case "deadline" -> defaults.withDeadline(duration(value));
             case "detached" -> defaults.detachedFor(duration(value));
             case "priority" -> defaults.withPriority(Priority.valueOf(value));

@@ -51,6 +51,9 @@ public record DeliveryCall(DeliveryScope scope, ScopedCall scoped, @Nullable Str
                     field.isEmpty() || field.equals(HeldPartitions.NO_FIELD)
                         ? call.entityKey()
                         : call.argument(field)));
+    if (step.implicit() && key == null) {
+      scoped.markImplicit(call.target.operation().idempotent() && !deduplicated);
+    }
     scope.add(scoped);
     return new DeliveryCall(scope, scoped, null);
   }

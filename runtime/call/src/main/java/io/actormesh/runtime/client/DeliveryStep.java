@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
  * The identity that a client gives its calls within a delivery.
  *
  * @param name the step name, or null
+ * @param implicit whether the name is that of a workflow's step, and not one that the action has
+ *     set. It then identifies only the first call to each target
  * @param limit the limit of the step, or null
  * @param type the fingerprint of {@code content}, or null to compare the call's own message
  * @param content the value to compare instead of a message with an encoded payload
@@ -18,19 +20,30 @@ import org.jspecify.annotations.Nullable;
 @ApiStatus.Internal
 public record DeliveryStep(
     @Nullable String name,
+    boolean implicit,
     @Nullable StepLimit limit,
     @Nullable MessageFingerprint type,
     @Nullable Object content) {
-  public static final DeliveryStep UNNAMED = new DeliveryStep(null, null, null, null);
+  public static final DeliveryStep UNNAMED = new DeliveryStep(null, false, null, null, null);
 
   /** Checks a step name and returns its step. */
   public static DeliveryStep named(String name, @Nullable StepLimit limit) {
-    return new DeliveryStep(DeliveryScope.requireStep(name), limit, null, null);
+    return new DeliveryStep(DeliveryScope.requireStep(name), false, limit, null, null);
+  }
+
+  /** Returns the identity of the unnamed calls of a workflow's step. */
+  public static DeliveryStep ofWorkflowStep(String name) {
+    return new DeliveryStep(name, true, null, null, null);
+  }
+
+  /** Returns whether the application has named the calls. */
+  boolean isNamed() {
+    return name != null && !implicit;
   }
 
   /** Returns a copy that compares the given value instead of the call's message. */
   public DeliveryStep comparing(@Nullable MessageFingerprint valueType, Object value) {
-    return new DeliveryStep(name, limit, valueType, value);
+    return new DeliveryStep(name, implicit, limit, valueType, value);
   }
 
   /** Returns a client whose calls have this identity. */

@@ -277,7 +277,7 @@ final class RoutedClient<C> implements ServiceClient<C>, ConfiguredDeadlines {
     return step.limit() != null
         || (step.name() != null
             && !call.target.operation().deduplicated()
-            && (call.delivery != null || call.hasStreams()));
+            && (call.delivery != null || (step.isNamed() && call.hasStreams())));
   }
 
   /** Prepares a call now, and sends its message when its turn in the buffer comes. */

@@ -45,6 +45,11 @@ record StoredStep<C>(
   /** The longest delay that a target can request, which is the retention of a step's record. */
   private static final Duration MAX_DELAY = Duration.ofDays(7);
 
+  /** Runs a call that takes over the outcome of no other call. */
+  void start() {
+    var unused = row.read().thenCompose(this::resume).whenComplete(this::complete);
+  }
+
   /**
    * Runs the step after any concurrent call with the same ID, whose outcome it then finds.
    *

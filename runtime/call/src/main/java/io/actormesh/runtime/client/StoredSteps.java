@@ -64,6 +64,15 @@ final class StoredSteps {
           call,
           step,
           "this node has no state database. Make the call in an event consumer, or call a deduplicated operation without a limit");
+    } else if (workflow != null && step.implicit()) {
+      String id =
+          DerivedIds.of(
+                  call.target.path(),
+                  Objects.toString(call.entityKey(), ""),
+                  delivery.scoped().content().hashText())
+              .toString();
+      // The row is in memory, so the calls can start on the action's thread and keep their order.
+      new StoredStep<>(this, call, step, replies, workflow.unnamedRow(id), Runnable::run).start();
     } else {
       Claim claim = claim(call, delivery, step);
       if (delivery.scope().conflict() != null) {

@@ -12,7 +12,8 @@ package io.actormesh.runtime.replay;
  *     unnamed calls to the same operation and entity; 0 if the key alone identifies the call
  * @param occurrence the same number among the unnamed calls with the same content
  * @param unnamedId the value that {@code deliveryId} would have if the handler's call to a
- *     stateless service had no step name, or an empty string
+ *     stateless service had no step name. For a later unnamed call of a workflow's action to an
+ *     entity, it is the key of the first one. Otherwise, it is an empty string
  */
 public record DeliveryTag(
     String deliveryId,

@@ -35,7 +35,7 @@ public final class ReusedNames {
 
   /** Returns the reason why a call that has just been identified must not be sent, if any. */
   static Optional<String> check(DeliveryScope scope, ScopedCall call) {
-    if (call.step == null && call.explicitKey == null) {
+    if (call.implicit || (call.step == null && call.explicitKey == null)) {
       return Optional.empty();
     }
     ScopedCall first = call.firstWithName;

@@ -9,7 +9,10 @@ import org.jspecify.annotations.Nullable;
 public final class ScopedCall {
   final String operation;
   final boolean deduplicated;
-  final @Nullable String step;
+
+  /** The step name, or null. An implicit name is removed if it does not identify this call. */
+  @Nullable String step;
+
   final @Nullable String explicitKey;
   final CallContent content;
   final UnaryOperator<String> entity;
@@ -27,6 +30,12 @@ public final class ScopedCall {
 
   /** Whether the call has been sent to a host that deduplicates it. */
   volatile boolean honored;
+
+  /** Whether the name comes from a workflow's step; see {@link #markImplicit}. */
+  boolean implicit;
+
+  /** Whether an entity runs the call again in each attempt, unless it has a name. */
+  boolean repeatable;
 
   /** The operation and the entity, once the call has been identified. */
   String target = "";
@@ -68,6 +77,16 @@ public final class ScopedCall {
     this.explicitKey = explicitKey;
     this.content = content;
     this.entity = entity;
+  }
+
+  /**
+   * Records that the name comes from a workflow's step. Must precede {@link DeliveryScope#add}.
+   *
+   * @param repeatable whether the operation is declared idempotent, and not deduplicated
+   */
+  public void markImplicit(boolean repeatable) {
+    this.implicit = true;
+    this.repeatable = repeatable;
   }
 
   /** Returns the idempotency key, or null until {@link DeliveryScope#identify} has run. */

@@ -7,7 +7,13 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
 
-/** Identifies the calls that one attempt makes to one operation of one entity. Not thread-safe. */
+/**
+ * Identifies the calls that one attempt makes to one operation of one entity. Not thread-safe.
+ *
+ * <p>The first unnamed call of a workflow's action has the name of its step. Hosts have stored the
+ * keys of running instances under that name, and it allows the message to change between attempts.
+ * The later calls are numbered like those of a consumer.
+ */
 final class TargetCalls {
   private final DeliveryScope scope;
   private final String target;
@@ -19,6 +25,11 @@ final class TargetCalls {
   private final Map<String, ScopedCall> lastByContent = new HashMap<>();
   private int unnamed;
 
+  /**
+   * The key that the first unnamed call of a workflow's action has received, or an empty string.
+   */
+  private String implicitKey = "";
+
   TargetCalls(DeliveryScope scope, String target, boolean keyed) {
     this.keyed = keyed;
     this.scope = scope;
@@ -29,8 +40,15 @@ final class TargetCalls {
     String content = call.content.hashText();
     ScopedCall equal = lastByContent.get(content);
     int occurrence = equal == null ? 1 : requireNonNull(equal.tag).occurrence() + 1;
+    if (call.implicit && !takesImplicitName(call)) {
+      call.step = null;
+    }
     if (call.explicitKey != null || call.step != null) {
       identifyNamed(call, occurrence);
+      if (call.implicit) {
+        implicitKey = requireNonNull(call.key);
+        lastByContent.put(content, call);
+      }
       return;
     }
     lastByContent.put(content, call);
@@ -41,6 +59,15 @@ final class TargetCalls {
       call.key = IdempotencyKeys.forDelivery(scope.id(), ++unnamed);
       call.tag = tag(call, content + " " + occurrence, unnamed, occurrence);
     }
+  }
+
+  private boolean takesImplicitName(ScopedCall call) {
+    // A retry that skipped one idempotent call and repeated the others would change their order.
+    return !(keyed && call.repeatable) && !named.containsKey(stepKey(requireNonNull(call.step)));
+  }
+
+  private String stepKey(String step) {
+    return IdempotencyKeys.forStep(scope.id(), DerivedIds.of(step).toString());
   }
 
   private void identifyNamed(ScopedCall call, int occurrence) {
@@ -54,7 +81,7 @@ final class TargetCalls {
       key = IdempotencyKeys.forDelivery(scope.id(), number);
     } else if (key == null) {
 
-      key = IdempotencyKeys.forStep(scope.id(), DerivedIds.of(requireNonNull(step)).toString());
+      key = stepKey(requireNonNull(step));
     }
     call.firstWithName = named.putIfAbsent(key, call);
     call.target = target;
@@ -80,6 +107,9 @@ final class TargetCalls {
   private String unnamedId(ScopedCall call, int occurrence) {
     DeliveryTag parent = scope.parent();
     if (call.deduplicated || keyed) {
+      if (call.implicit) {
+        return implicitKey;
+      }
       return parent == null || parent.unnamedId().isEmpty()
           ? ""
           : DerivedIds.of(parent.unnamedId()).toString();

@@ -8,8 +8,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The named calls of one attempt of a workflow's step. Their records exist only in memory, because
- * the workflow stores the outcome of the whole step. Thread-safe.
+ * The calls of one attempt of a workflow's step. Their records exist only in memory, because the
+ * workflow stores the outcome of the whole step. Thread-safe.
  */
 public final class WorkflowStepScope {
   private final StepRecord initial;
@@ -30,6 +30,18 @@ public final class WorkflowStepScope {
 
   /** Returns the row of a named call. The calls that share a row must run one after another. */
   public StepRow row(String stepId) {
+    return row(stepId, true);
+  }
+
+  /**
+   * Returns the row of the unnamed calls with the same target and message. It keeps only their
+   * failures, because a call that follows an answered one is a new call.
+   */
+  public StepRow unnamedRow(String callId) {
+    return row(callId, false);
+  }
+
+  private StepRow row(String stepId, boolean keepsAnswer) {
     return new StepRow() {
       @Override
       public CompletionStage<Optional<StepRecord>> read() {
@@ -38,7 +50,7 @@ public final class WorkflowStepScope {
 
       @Override
       public CompletionStage<?> write(StepRecord next) {
-        records.put(stepId, next);
+        records.put(stepId, keepsAnswer || next.state() == StepRecord.State.OPEN ? next : initial);
         return completedFuture(true);
       }
     };

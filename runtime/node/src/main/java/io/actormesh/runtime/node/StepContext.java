@@ -1,11 +1,13 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.runtime.client.DeliveryStep;
 import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.entity.Entities;
 import io.actormesh.runtime.events.Publisher;
 import io.actormesh.runtime.events.Topic;
+import io.actormesh.runtime.events.topic.TopicPublisher;
 import io.actormesh.runtime.external.ExternalClient;
 import io.actormesh.runtime.view.View;
 import io.actormesh.runtime.view.ViewClient;
@@ -18,8 +20,9 @@ import org.apache.pekko.stream.javadsl.Flow;
 
 /**
  * The clients of one action of a workflow instance. Their calls have the workflow as their caller,
- * and the identity that started the instance. A deduplicated operation takes effect once for all
- * attempts, and an external request has the header {@code Idempotency-Key}. Thread-safe.
+ * and the identity that started the instance. Each call of a deduplicated operation takes effect
+ * once for all attempts, and an external request has the header {@code Idempotency-Key}.
+ * Thread-safe.
  */
 public final class StepContext implements ServiceClients {
 
@@ -57,7 +60,7 @@ public final class StepContext implements ServiceClients {
 
   @Override
   public <C> ServiceClient<C> client(ServiceContract<C> contract) {
-    return clients.client(contract).step(step);
+    return DeliveryStep.ofWorkflowStep(step).applyTo(clients.client(contract));
   }
 
   @Override
@@ -67,7 +70,8 @@ public final class StepContext implements ServiceClients {
 
   @Override
   public <T> Publisher<T> publisher(Topic<T> topic) {
-    return clients.publisher(topic).step(step);
+    return new TopicPublisher<>(topic, clients.client(topic.contract()))
+        .withStep(DeliveryStep.ofWorkflowStep(step));
   }
 
   @Override

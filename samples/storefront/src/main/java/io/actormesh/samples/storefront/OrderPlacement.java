@@ -42,7 +42,7 @@ final class OrderPlacement {
   private OrderPlacement() {}
 
   private static CompletionStage<Purchase> selectWarehouse(Purchase purchase, StepContext run) {
-    // A repeat through run.client would receive the stored reply, which binds no session.
+    // The selection has no effect that a retry must recognize, so it is outside the delivery.
     ServiceClient<Inventory.Command> inventory = inventory(purchase, run.asService());
     return inventory
         .ask(Inventory.Select::new)

@@ -74,13 +74,17 @@ public final class TopicPublisher<T> implements Publisher<T> {
 
   @Override
   public Publisher<T> step(String name) {
-    return new TopicPublisher<>(topic, client, idempotencyKey, DeliveryStep.named(name, null));
+    return withStep(DeliveryStep.named(name, null));
   }
 
   @Override
   public Publisher<T> step(String name, StepLimit limit) {
-    return new TopicPublisher<>(
-        topic, client, idempotencyKey, DeliveryStep.named(name, requireNonNull(limit, "limit")));
+    return withStep(DeliveryStep.named(name, requireNonNull(limit, "limit")));
+  }
+
+  /** Returns a publisher whose calls have the given identity within a delivery. */
+  public Publisher<T> withStep(DeliveryStep newStep) {
+    return new TopicPublisher<>(topic, client, idempotencyKey, newStep);
   }
 
   private CompletableFuture<Done> send(@Nullable String orderingKey, T message) {

@@ -33,7 +33,37 @@ record StepLookup(
     KeyLookup entries, IdempotencyStore store, KeyedRequest request, DeliveryTag tag) {
 
   CompletionStage<Match> run() {
-    return run(tag.occurrence()).thenCompose(this::unlessSentUnnamed);
+    return run(tag.occurrence())
+        .thenCompose(
+            IdempotencyKeys.isForDelivery(tag.unnamedId())
+                ? this::unlessSentFirst
+                : this::unlessSentUnnamed);
+  }
+
+  /**
+   * Detects that a workflow's action made this call under its step's name in an earlier attempt.
+   */
+  private CompletionStage<Match> unlessSentFirst(Match match) {
+    if (match.first() != null) {
+      return CompletableFuture.completedFuture(match);
+    }
+    KeyId first = request.idOf("", tag.unnamedId());
+    return entries
+        .load(List.of(first))
+        .thenCompose(
+            done ->
+                isEqualCall(recordAt(first), tag.occurrence())
+                    ? conflict(
+                        "an earlier attempt of the workflow's step sent this message first, and"
+                            + " this attempt has sent another one before it. Send the messages to"
+                            + " this operation and entity in the same order in each attempt")
+                    : CompletableFuture.completedFuture(match));
+  }
+
+  private boolean isEqualCall(@Nullable RecordedCall recorded, int occurrence) {
+    return recorded != null
+        && recorded.occurrence() == occurrence
+        && recorded.content().hash().equals(tag.content().hash());
   }
 
   /** Detects that the handler's call to the calling service had no name in an earlier attempt. */
@@ -71,9 +101,7 @@ record StepLookup(
               }
               for (KeyId id : List.of(slot(tag.position()), slot(1), target(pointer))) {
                 RecordedCall recorded = recordAt(id);
-                if (recorded != null
-                    && recorded.occurrence() == occurrence
-                    && recorded.content().hash().equals(tag.content().hash())) {
+                if (recorded != null && isEqualCall(recorded, occurrence)) {
                   return tag.named() ? claim(id, recorded) : replay(id, recorded);
                 }
               }
