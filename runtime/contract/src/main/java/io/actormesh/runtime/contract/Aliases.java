@@ -33,9 +33,14 @@ public final class Aliases {
     shape.components().forEach(component -> taken.add(component.name()));
     List<List<String>> aliases = new ArrayList<>();
     for (int i = 0; i < shape.components().size(); i++) {
-      aliases.add(names(shape.declaration(i).annotations()).filter(taken::add).toList());
+      aliases.add(ofComponent(shape, i).stream().filter(taken::add).toList());
     }
     return aliases;
+  }
+
+  /** Returns the aliases of a component, which may include the names of other components. */
+  public static List<String> ofComponent(CompositeShape shape, int component) {
+    return names(shape.declaration(component).annotations()).toList();
   }
 
   /** Returns the aliases of an enum constant, which may include the names of other constants. */

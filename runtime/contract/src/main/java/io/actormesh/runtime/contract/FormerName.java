@@ -17,6 +17,9 @@ import java.lang.annotation.Target;
  * record Deposited(@FormerName("amount") long cents) implements Event {}
  * }</pre>
  *
+ * <p>A former name cannot be reused: the contract is rejected if another field, constant or type
+ * beside the annotated one has that name.
+ *
  * <p>On a type that is listed in {@code storing(...)}, a former name can be prefixed with the
  * service that stored the type, as in {@code "archive/Person"}. A renamed service must also keep
  * its persistence IDs. The annotation affects neither JSON nor the name of an operation. For gRPC

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A reader that derives the operations of a contract from its protocol. */
 final class ProtocolReader<C> {
+  private final String service;
   private final Class<C> protocol;
   private final Map<Class<?>, OperationBuilder> settings;
   private final ContractTypes types;
@@ -28,6 +29,7 @@ final class ProtocolReader<C> {
       ContractTypes types,
       boolean annotatedSubtypes,
       ContractFindings findings) {
+    this.service = service;
     this.protocol = protocol;
     this.settings = settings;
     this.types = types;
@@ -60,6 +62,7 @@ final class ProtocolReader<C> {
     operations.forEach(operation -> FileForms.check(operation, findings));
     errors.values().forEach(error -> FileForms.checkStored(error, findings));
     checkNames(operations);
+    FormerNameRules.checkMessages(service, operations, findings);
     checkListedTypes();
     if (messages.isEmpty()) {
       findings.add(

@@ -116,6 +116,7 @@ final class ShapeReader {
   CompositeShape readMessage(Class<?> message, TypeLayout layout, SuppliedComponents supplied) {
     CompositeShape shape = new CompositeShape(new ResolvedType(message, List.of()));
     compositeReader.completeMessage(shape, layout, supplied, message.getSimpleName());
+    FormerNameRules.checkFields(shape, findings);
     return shape;
   }
 
@@ -177,9 +178,12 @@ final class ShapeReader {
     return readStructured(type, location);
   }
 
-  private static Shape enumShape(Class<?> raw) {
-    return new Shape.Constants(
-        raw, Arrays.stream(raw.getEnumConstants()).<Enum<?>>map(c -> (Enum<?>) c).toList());
+  private Shape enumShape(Class<?> raw) {
+    Shape.Constants shape =
+        new Shape.Constants(
+            raw, Arrays.stream(raw.getEnumConstants()).<Enum<?>>map(c -> (Enum<?>) c).toList());
+    FormerNameRules.checkConstants(shape, findings);
+    return shape;
   }
 
   private Optional<Shape> readContainer(ResolvedType type, String location) {
@@ -266,6 +270,7 @@ final class ShapeReader {
       shape = new CompositeShape(type);
       composites.put(type, shape);
       compositeReader.complete(shape, type, location);
+      FormerNameRules.checkFields(shape, findings);
     }
     return Optional.of(shape);
   }

@@ -54,6 +54,7 @@ public record StoredType(String service, String name, Shape shape) {
           .ifPresent(shape -> stored.add(new StoredType(service, name, shape)));
     }
     shapes.checkRecursion();
+    FormerNameRules.checkStoredTypes(service, stored, findings);
     stored.forEach(type -> FileForms.checkStored(type.shape(), findings));
     findings.throwIfAny(service);
     return List.copyOf(stored);

@@ -40,6 +40,7 @@ final class UnionReader {
     }
     checkNames(members, location);
     shape.complete(members);
+    FormerNameRules.checkSubtypes(shape, findings);
   }
 
   /**

@@ -68,6 +68,12 @@ final class SchemaComparison {
             checkFields(path, shape, problems);
           }
         });
+    readable.shapes.forEach(
+        (path, shape) -> {
+          if (shape instanceof Shape.Constants constants) {
+            checkConstants(path, constants, storedLines, problems);
+          }
+        });
     problems.removeIf(problem -> readable.accepted.contains(problem.path()));
     return problems;
   }
@@ -127,7 +133,8 @@ final class SchemaComparison {
               + record.rawType().getSimpleName()
               + " with @JsonIgnoreProperties(\""
               + name
-              + "\").");
+              + "\"). If a release that was rolled back has added it, declare the field in this"
+              + " release too, which keeps its values.");
     }
     return segment.startsWith("/") && readable.shapes.get(parent) instanceof UnionShape
         ? removed(entry, "subtype", parent, name)
@@ -152,7 +159,8 @@ final class SchemaComparison {
         + kind
         + " with @FormerName(\""
         + name
-        + "\"). If no stored value needs it, "
+        + "\"). If a release that was rolled back has added it, declare it in this release too."
+        + " If no stored value needs it, "
         + accept(path);
   }
 
@@ -197,6 +205,9 @@ final class SchemaComparison {
               .toList();
       if (earlier.isEmpty()) {
         added.put(i, name);
+        Aliases.ofComponent(shape, i).stream()
+            .filter(alias -> storedPaths.contains(path + "." + alias))
+            .forEach(alias -> problems.add(reused(path, ".", name, alias)));
       } else if (earlier.size() > 1) {
         String problem = name + " can hold only one of the fields " + earlier;
         problems.add(
@@ -213,6 +224,38 @@ final class SchemaComparison {
           inRecord(
               path, path, problem, "Accept the defaults. If no stored value lacks the fields, "));
     }
+  }
+
+  /** Finds added constants with an alias that is the stored name of another constant. */
+  private static void checkConstants(
+      String path, Shape.Constants shape, Set<String> storedLines, List<SchemaProblem> problems) {
+    String prefix = path + SEPARATOR + CONSTANT;
+    List<String> names = shape.constants().stream().map(Enum::name).toList();
+    for (Enum<?> constant : shape.constants()) {
+      if (!storedLines.contains(prefix + constant.name())) {
+        Aliases.ofConstant(constant).stream()
+            .filter(alias -> names.contains(alias) && storedLines.contains(prefix + alias))
+            .forEach(alias -> problems.add(reused(path, "/", constant.name(), alias)));
+      }
+    }
+  }
+
+  /**
+   * Describes a reused alias. Jackson's annotations also name JSON properties, so only the stored
+   * schema shows whether they declare a rename.
+   */
+  private static SchemaProblem reused(String type, String separator, String name, String alias) {
+    return inRecord(
+        type,
+        type + separator + name,
+        name
+            + " has the alias '"
+            + alias
+            + "', but values with that name would be read as "
+            + alias,
+        "Give "
+            + alias
+            + " a name that no release has used. If those values are already read correctly, ");
   }
 
   private static SchemaProblem inRecord(String record, String path, String problem, String fix) {

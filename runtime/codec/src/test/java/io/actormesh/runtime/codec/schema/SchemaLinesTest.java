@@ -2,6 +2,7 @@ package io.actormesh.runtime.codec.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.actormesh.runtime.contract.AcceptedChange;
 import io.actormesh.runtime.contract.FormerName;
@@ -134,5 +135,35 @@ class SchemaLinesTest {
   void schemaOfATypeWithVeryManyPathsIsBounded() {
     assertThat(linesOf(Wide.class)).hasSizeLessThan(11_000);
     assertThat(problems(Wide.class, Wide.class)).isEmpty();
+  }
+
+  enum Outlet {
+    @JsonAlias("WEB")
+    SHOP,
+    WEB,
+    APP,
+    FAX
+  }
+
+  record Sale(int qty, Channel channel) {}
+
+  @FormerName("Sale")
+  record Resale(@JsonAlias("qty") int count, int qty, Outlet channel) {}
+
+  @Test
+  void reusedJacksonAliasIsAProblemOnlyForValuesFromBeforeTheRename() {
+    assertThat(problems(Sale.class, Resale.class))
+        .satisfiesExactly(
+            text -> assertThat(text).contains("count has the alias 'qty'"),
+            text -> assertThat(text).contains("SHOP has the alias 'WEB'"));
+    assertThat(problems(Resale.class, Resale.class)).isEmpty();
+  }
+
+  @Test
+  void adviceIncludesKeepingWhatARolledBackReleaseHasAdded() {
+    assertThat(problems(Event.class, Careless.class))
+        .filteredOn(text -> text.contains("@FormerName"))
+        .isNotEmpty()
+        .allMatch(text -> text.contains("rolled back has added it, declare"));
   }
 }
