@@ -57,6 +57,19 @@ public final class StoredCodec {
     return value;
   }
 
+  /** Returns a stored subtype's value without its name, or empty if the bytes hold no subtype. */
+  public static Optional<byte[]> unwrapSubtype(byte[] bytes) {
+    try {
+      Object tree = CborTree.read(bytes);
+      Object root = tree instanceof CborTree.Tagged tagged ? tagged.value() : tree;
+      return root instanceof CborTree.Fields fields && fields.byName().size() == 1
+          ? Optional.of(CborTree.write(fields.byName().values().iterator().next()))
+          : Optional.empty();
+    } catch (IOException malformed) {
+      return Optional.empty();
+    }
+  }
+
   /**
    * Adds the unknown fields of a stored value to the encoded value that replaces it.
    *

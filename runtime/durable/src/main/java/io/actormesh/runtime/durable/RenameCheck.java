@@ -8,7 +8,9 @@ import io.actormesh.runtime.codec.StoredCodec;
 import io.actormesh.runtime.config.StartRejectedException;
 import io.actormesh.runtime.config.StateSettings.PrefixCheck;
 import io.actormesh.runtime.contract.FormerNames;
+import io.actormesh.runtime.contract.Shape;
 import io.actormesh.runtime.contract.StoredType;
+import io.actormesh.runtime.contract.UnionShape;
 import io.actormesh.runtime.durable.schema.ReleaseSchema;
 import io.actormesh.runtime.keyed.KeyedDefinition;
 import io.actormesh.runtime.keyed.PersistenceIds;
@@ -17,6 +19,7 @@ import io.actormesh.runtime.state.StateDatabase;
 import io.actormesh.runtime.workflow.WorkflowProtocol;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -95,7 +98,7 @@ final class RenameCheck {
               List<PrefixSample> candidates =
                   own.isEmpty() && first
                       ? samples.stream()
-                          .filter(sample -> hasSameType(database, schema, sample))
+                          .filter(sample -> hasSimilarTypes(database, schema, sample))
                           .toList()
                       : own;
               return checkAll(database, candidates).thenApply(checked -> own);
@@ -121,30 +124,52 @@ final class RenameCheck {
     return declared.contains(name) || !node.state().typesOf(name).isEmpty();
   }
 
-  /** Returns whether an unknown service has stored a value that fits a type of this service. */
-  private boolean hasSameType(StateDatabase database, ReleaseSchema schema, PrefixSample sample) {
+  /** Returns whether an unknown service has a similar schema, or a value that fits this service. */
+  private boolean hasSimilarTypes(
+      StateDatabase database, ReleaseSchema schema, PrefixSample sample) {
     String other = sample.storedType().orElse(null);
     if (other == null || isDeclared(sample.service())) {
       return false;
     }
+    boolean hosted = isHosted.test(sample.service());
+    Map<String, List<String>> recorded = database.schemas().all(sample.service());
+    if (schema.resembles(recorded, hosted)) {
+      return true;
+    }
+    List<StateDatabase.Row> rows = database.read(sample.persistenceId(), 0, 1);
     for (StoredType type : node.state().typesOf(service.name())) {
       String own = service.name() + "/" + type.name();
       boolean sameName = other.endsWith("/" + type.name());
       // One value is too little evidence against a service that is still running.
-      if (database.read(sample.persistenceId(), 0, 1).stream()
-              .anyMatch(row -> fits(row, type, sameName))
-          && (!isHosted.test(sample.service())
-              || schema.couldRead(database.schemas(), other, own))) {
+      if (rows.stream().anyMatch(row -> fits(row.bytes().toArray(), type.shape(), sameName))
+          && (!hosted || schema.couldRead(recorded, other, own))) {
+        return true;
+      }
+      if (!hosted
+          && recorded.isEmpty()
+          && rows.stream().anyMatch(row -> fitsRenamedSubtype(row, type))) {
         return true;
       }
     }
     return false;
   }
 
-  private static boolean fits(StateDatabase.Row row, StoredType type, boolean sameName) {
+  private static boolean fitsRenamedSubtype(StateDatabase.Row row, StoredType type) {
+    return type.shape() instanceof UnionShape union
+        && StoredCodec.unwrapSubtype(row.bytes().toArray())
+            .filter(
+                content ->
+                    union.members().stream()
+                        .map(UnionShape.Member::shape)
+                        .filter(member -> !member.components().isEmpty())
+                        .anyMatch(member -> fits(content, member, false)))
+            .isPresent();
+  }
+
+  private static boolean fits(byte[] value, Shape shape, boolean sameName) {
     Drift drift = new Drift();
     try {
-      var unused = new StoredCodec(type.shape()).decode(row.bytes().toArray(), drift);
+      var unused = new StoredCodec(shape).decode(value, drift);
       return !drift.hasUnknownFields() && (sameName || drift.missingFields().isEmpty());
     } catch (CodecException otherType) {
       return false;
@@ -283,7 +308,7 @@ final class RenameCheck {
     } else {
       reject(
           problem
-              + " They have the same type. If the service was renamed, "
+              + " Their types are similar. If the service was renamed, "
               + annotate(sample)
               + ", and "
               + fix);
@@ -301,7 +326,9 @@ final class RenameCheck {
       throw new StartRejectedException(
           "The entities of " + service.name() + " would start without their stored data.",
           List.of(
-              advice + " To start with empty entities, set actormesh.state.prefix-check = warn"),
+              advice + " To start with empty entities, set actormesh.state.prefix-check = warn",
+              "To allow a rollback after renaming a service, first deploy it under its former name, with"
+                  + " the new name in @FormerName. See docs/how-to/change-stored-types.md#renaming-a-service"),
           null);
     }
     health.addStartWarning(advice);

@@ -65,6 +65,14 @@ class RenamedServiceTest {
     }
   }
 
+  sealed interface Filled {}
+
+  record Added(int amount) implements Filled {}
+
+  sealed interface Changed {}
+
+  record Inserted(int amount) implements Changed {}
+
   @RegisterExtension final CapturedLogs log = CapturedLogs.of(StateHealth.class);
 
   private String url = Tally.newH2();
@@ -93,7 +101,10 @@ class RenamedServiceTest {
   private void assertRejected(Consumer<MeshNodeBuilder> release, String prefix) {
     assertThatThrownBy(() -> Tally.start(url, "", release).close())
         .isInstanceOf(StartException.class)
-        .hasMessageContainingAll("persistenceIdPrefix(\"" + prefix + "\")", "prefix-check = warn");
+        .hasMessageContainingAll(
+            "persistenceIdPrefix(\"" + prefix + "\")",
+            "prefix-check = warn",
+            "#renaming-a-service");
   }
 
   private List<String> warnings() {
@@ -187,6 +198,21 @@ class RenamedServiceTest {
     assertThat(add(BASKET, host(Annotated.named(BASKET)))).isOne();
 
     assertRejected(host(Annotated.named(CART), "basket"), "basket|");
+  }
+
+  @Test
+  void renamedEventDoesNotHideARenameWithOrWithoutARecordedSchema() throws SQLException {
+    assertThat(add(BASKET, host(storing(BASKET, Filled.class, new Added(1))))).isOne();
+    Consumer<MeshNodeBuilder> renamed = host(storing(CART, Changed.class, new Inserted(1)));
+
+    assertRejected(renamed, "basket|");
+    Sql.execute(url, "DELETE FROM actormesh_reminder WHERE service = '$schema'");
+    assertRejected(renamed, "basket|");
+  }
+
+  private static <E> Tally<E, ?> storing(ServiceContract<Add> contract, Class<E> type, E event) {
+    return new Tally<>(
+        contract, type, event, Plain.Total.class, Plain.Total::new, Plain.Total::count);
   }
 
   @Test

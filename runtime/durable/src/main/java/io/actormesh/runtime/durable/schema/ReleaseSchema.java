@@ -2,16 +2,17 @@ package io.actormesh.runtime.durable.schema;
 
 import io.actormesh.runtime.codec.schema.SchemaLines;
 import io.actormesh.runtime.codec.schema.SchemaProblem;
+import io.actormesh.runtime.codec.schema.SchemaSimilarity;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.contract.StoredType;
 import io.actormesh.runtime.contract.UnionShape;
 import io.actormesh.runtime.replay.DerivedIds;
-import io.actormesh.runtime.state.SchemaStore;
 import io.actormesh.runtime.workflow.WorkflowProtocol;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -29,6 +30,12 @@ public final class ReleaseSchema {
       this.idPrefix = idPrefix;
     }
   }
+
+  /** The similarity from which a service that no node hosts is taken for this one. */
+  private static final double SIMILAR = 0.5;
+
+  /** The similarity from which a service that is still running is taken for this one. */
+  private static final double NEARLY_EQUAL = 0.8;
 
   private final ServiceContract<?> contract;
   private final Kind kind;
@@ -57,12 +64,7 @@ public final class ReleaseSchema {
    */
   public static List<ReleaseSchema> of(
       ServiceContract<?> contract, List<StoredType> declared, List<StoredType> essential) {
-    List<StoredType> messages =
-        contract.operations().stream()
-            .filter(ReleaseSchema::canBeReminder)
-            .map(
-                operation -> new StoredType(contract.name(), operation.name(), operation.message()))
-            .toList();
+    List<StoredType> messages = messagesOf(contract);
     SchemaLines entities =
         SchemaLines.readable(
             withSubtypes(Stream.concat(declared.stream(), essential.stream()).distinct().toList()));
@@ -72,6 +74,13 @@ public final class ReleaseSchema {
     return List.of(
         new ReleaseSchema(contract, Kind.ENTITIES, essential, entities, accepted),
         new ReleaseSchema(contract, Kind.REMINDERS, messages, reminders, accepted));
+  }
+
+  private static List<StoredType> messagesOf(ServiceContract<?> contract) {
+    return contract.operations().stream()
+        .filter(ReleaseSchema::canBeReminder)
+        .map(operation -> new StoredType(contract.name(), operation.name(), operation.message()))
+        .toList();
   }
 
   private static boolean canBeReminder(Operation<?> operation) {
@@ -128,10 +137,9 @@ public final class ReleaseSchema {
   /** Describes the lines of an earlier schema whose values this release cannot read. */
   List<SchemaProblem> findProblems(Collection<String> earlier) {
     // A workflow parks an instance that reaches a deleted step, before it reads that step's signal.
-    boolean isWorkflow = contract.protocol().equals(WorkflowProtocol.Command.class);
     return readable.findProblems(earlier).stream()
         .filter(problem -> !accepted.contains(problem.path()))
-        .filter(problem -> !isWorkflow || hasTypeOf(problem.path()))
+        .filter(problem -> !isWorkflow() || hasTypeOf(problem.path()))
         .toList();
   }
 
@@ -139,12 +147,13 @@ public final class ReleaseSchema {
    * Returns whether this release could read all values of another service, if only the names of the
    * service and of one stored type were its own.
    *
+   * @param schemas the other service's recorded schemas, by ID
    * @param otherType the other service's stored type, such as {@code basket/item}
    * @param ownType the corresponding type of this service
    */
-  public boolean couldRead(SchemaStore store, String otherType, String ownType) {
+  public boolean couldRead(Map<String, List<String>> schemas, String otherType, String ownType) {
     String other = otherType.substring(0, otherType.indexOf('/'));
-    return store.all(other).entrySet().stream()
+    return schemas.entrySet().stream()
         .filter(schema -> isSameKind(schema.getKey()))
         .map(
             schema ->
@@ -157,5 +166,33 @@ public final class ReleaseSchema {
                     .filter(this::hasTypeOf)
                     .toList())
         .allMatch(lines -> findProblems(lines).isEmpty());
+  }
+
+  /**
+   * Returns whether another service may be this one under a former name, even if types have been
+   * renamed or changed too. The stored fields and the requests each count half.
+   *
+   * @param other the other service's recorded schemas, by ID
+   */
+  public boolean resembles(Map<String, List<String>> other, boolean isHosted) {
+    // All workflows have the same requests and events.
+    if (isWorkflow()) {
+      return false;
+    }
+    List<String> messages = SchemaLines.current(messagesOf(contract)).all();
+    double fields = 0;
+    double requests = 0;
+    for (Map.Entry<String, List<String>> schema : other.entrySet()) {
+      if (schema.getKey().startsWith(Kind.ENTITIES.idPrefix)) {
+        fields = Math.max(fields, SchemaSimilarity.ofFields(written, schema.getValue()));
+      } else {
+        requests = Math.max(requests, SchemaSimilarity.ofTypes(messages, schema.getValue()));
+      }
+    }
+    return (fields + requests) / 2 >= (isHosted ? NEARLY_EQUAL : SIMILAR);
+  }
+
+  private boolean isWorkflow() {
+    return contract.protocol().equals(WorkflowProtocol.Command.class);
   }
 }

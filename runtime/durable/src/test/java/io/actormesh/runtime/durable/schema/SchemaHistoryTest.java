@@ -45,6 +45,18 @@ class SchemaHistoryTest {
   @FormerName("account/Paid")
   record Moved(long cents) {}
 
+  sealed interface Wallet {}
+
+  record Credit(String id, long cents, ActorRef<String> replyTo) implements Wallet {}
+
+  record Balance(String id, ActorRef<String> replyTo) implements Wallet {}
+
+  record Credited(long cents, String note) {}
+
+  record Funded(int cents, String source) {}
+
+  record Invoiced(long cents, String customer, String address) {}
+
   private static final class Store implements SchemaStore {
     final Map<String, Map<String, List<String>>> schemas = new HashMap<>();
     final Set<String> reminders = new HashSet<>();
@@ -159,5 +171,32 @@ class SchemaHistoryTest {
         .singleElement()
         .asString()
         .contains("account/paid.amount");
+  }
+
+  private boolean resemblesAccount(Class<?> message, Class<?> event, boolean hosted) {
+    List<StoredType> types = StoredType.of("purse", List.of(event));
+    return ReleaseSchema.of(ServiceContract.of("purse", message), types, types)
+        .get(0)
+        .resembles(store.all("account"), hosted);
+  }
+
+  @Test
+  void serviceWithPartlyChangedTypesResemblesItsFormerSelf() {
+    assertThat(deploy(Wallet.class, Credited.class)).isEmpty();
+
+    assertThat(resemblesAccount(Wallet.class, Funded.class, false)).isTrue();
+    assertThat(resemblesAccount(Credit.class, Funded.class, false)).isTrue();
+    assertThat(resemblesAccount(Wallet.class, Paid.class, false)).isTrue();
+    assertThat(resemblesAccount(Pay.class, Credited.class, false)).isTrue();
+    assertThat(resemblesAccount(Wallet.class, Credited.class, true)).isTrue();
+  }
+
+  @Test
+  void unrelatedServiceMayShareSomeNames() {
+    assertThat(deploy(Wallet.class, Credited.class)).isEmpty();
+
+    assertThat(resemblesAccount(Pay.class, Invoiced.class, false)).isFalse();
+    assertThat(resemblesAccount(Balance.class, Paid.class, false)).isFalse();
+    assertThat(resemblesAccount(Credit.class, Funded.class, true)).isFalse();
   }
 }
