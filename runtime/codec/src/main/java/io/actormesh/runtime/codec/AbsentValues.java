@@ -3,6 +3,7 @@ package io.actormesh.runtime.codec;
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.Declaration;
 import io.actormesh.runtime.contract.Shape;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -75,6 +76,29 @@ final class AbsentValues {
   /** Returns whether a decoded component has the value of a missing one. */
   static boolean isDefault(Shape shape, @Nullable Object value) {
     return value == null || CompositeShape.isMissing(value) || value.equals(defaultValue(shape));
+  }
+
+  /**
+   * Returns whether a value that is sent looks like an unset primitive or collection, although its
+   * component has another way to be unset. Examples are a boxed zero and {@code
+   * Optional.of(false)}.
+   */
+  static boolean isExplicitZero(Shape shape, Object value) {
+    if (shape.rawType().isPrimitive()
+        || shape instanceof Shape.Items
+        || shape instanceof Shape.Entries) {
+      return false;
+    }
+    Object content = value;
+    while (content instanceof Optional<?> optional && optional.isPresent()) {
+      content = optional.get();
+    }
+    if (content instanceof Number number) {
+      return number instanceof BigDecimal decimal
+          ? decimal.signum() == 0
+          : number.doubleValue() == 0;
+    }
+    return content instanceof Boolean flag ? !flag : isAbsent(content);
   }
 
   /**

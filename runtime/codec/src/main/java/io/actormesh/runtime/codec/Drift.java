@@ -65,8 +65,7 @@ public final class Drift {
   /**
    * Records an unknown field that is not null.
    *
-   * @param dispensable whether the field is zero, false or empty, or its type ignores unknown
-   *     fields
+   * @param dispensable whether the field is unset, or its type ignores unknown fields
    */
   void onSkippedValue(String type, String field, boolean dispensable) {
     skipped = new Skipped(type, FieldProblem.sanitize(field));

@@ -11,7 +11,8 @@ import java.util.stream.IntStream;
  *
  * <p>The note is the object's first field. It consists of the version byte and of field tags. A
  * plain tag is that of a field that was omitted because it is null or empty. A tag with the lowest
- * bit set is that of a renamed field, and is followed by an alias.
+ * bit set is that of a renamed field, and is followed by an alias. The alias {@code EXPLICIT},
+ * which matches no field, marks a zero or empty value that was set on purpose.
  */
 final class FieldNote {
   /** The name of the field that holds the note. No Java field can have this name. */
@@ -27,6 +28,9 @@ final class FieldNote {
   private static final byte VERSION = 2;
 
   private static final int RENAMED = 1;
+
+  /** No name has this tag, because the three lowest bits of a name's tag are clear. */
+  private static final int EXPLICIT = 2;
 
   /** Bounds the time for a lookup. A type has at most 255 fields. */
   private static final int MAX_ENTRIES = 4096;
@@ -69,6 +73,16 @@ final class FieldNote {
   /** Returns a copy that also lists an alias of a field. */
   FieldNote withAlias(int tag, int alias) {
     return with(new int[] {tag | RENAMED, alias}, 2);
+  }
+
+  /** Returns a copy that marks the zero, false or empty value of a field as set on purpose. */
+  FieldNote withExplicit(int tag) {
+    return withAlias(tag, EXPLICIT);
+  }
+
+  /** Returns whether the writer has marked a field with {@link #withExplicit}. */
+  boolean isExplicit(int tag) {
+    return aliasesOf(tag).anyMatch(alias -> alias == EXPLICIT);
   }
 
   /** Returns a copy that also lists the first {@code count} tags as omitted. */

@@ -153,7 +153,8 @@ final class JacksonRecord extends JacksonValue {
     if (drift == null) {
       in.skipChildren();
     } else {
-      drift.onSkippedValue(shape.toString(), name, skipValue(in) || fields.ignoresUnknown());
+      boolean unset = skipValue(in) && !note.isExplicit(tag);
+      drift.onSkippedValue(shape.toString(), name, unset || fields.ignoresUnknown());
     }
     if (unread && AbsentValues.acceptsNull(shape, position, wasContainer)) {
       read[position] = null;

@@ -28,11 +28,13 @@ final class RecordFields {
   private final boolean ignoresUnknown;
   private final FieldNote renames;
   private final byte[] completeNote;
+  private final boolean stored;
   private final boolean hasNote;
   private final EvolutionLog log;
 
   RecordFields(CompositeShape shape, boolean stored) {
     this.shape = shape;
+    this.stored = stored;
     this.components = shape.components().toArray(Component[]::new);
     List<List<String>> aliases = Aliases.ofComponents(shape);
     FieldNote note = FieldNote.COMPLETE;
@@ -73,6 +75,7 @@ final class RecordFields {
 
   /** Returns the encoded note for an object's values. The array must not be modified. */
   byte[] note(@Nullable Object[] values) {
+    FieldNote note = renames;
     int[] omitted = null;
     int count = 0;
     for (int i = 0; i < values.length; i++) {
@@ -80,9 +83,12 @@ final class RecordFields {
       if (value == null || !AbsentValues.isSent(shape, i, value)) {
         omitted = omitted == null ? new int[values.length - i] : omitted;
         omitted[count++] = components[i].tag();
+      } else if (stored && AbsentValues.isExplicitZero(components[i].shape(), value)) {
+        note = note.withExplicit(components[i].tag());
       }
     }
-    return omitted == null ? completeNote : renames.withOmitted(omitted, count).toBytes();
+    note = omitted == null ? note : note.withOmitted(omitted, count);
+    return note == renames ? completeNote : note.toBytes();
   }
 
   /** Returns an array with one {@link #UNREAD} for each component. */

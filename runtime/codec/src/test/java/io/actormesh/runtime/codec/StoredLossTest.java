@@ -17,8 +17,15 @@ class StoredLossTest {
 
   record WithFee(long amount, long fee) {}
 
-  record WithEmpty(
-      long amount, boolean test, BigDecimal fee, Optional<String> note, List<String> tags) {}
+  record WithEmpty(long amount, boolean test, int fee, Optional<String> note, List<String> tags) {}
+
+  record Capped(long amount, Integer cap) {}
+
+  record Priced(long amount, BigDecimal fee) {}
+
+  record Checked(long amount, Optional<Boolean> ok) {}
+
+  record Tagged(long amount, Optional<List<String>> tags) {}
 
   record Renamed(long cents) {}
 
@@ -63,8 +70,7 @@ class StoredLossTest {
 
   @Test
   void unknownFieldsWithoutContentAreNoObstacle() {
-    assertThat(
-            read(new WithEmpty(1, false, BigDecimal.ZERO, Optional.empty(), List.of()), Paid.class))
+    assertThat(read(new WithEmpty(1, false, 0, Optional.empty(), List.of()), Paid.class))
         .isEqualTo(new Paid(1));
   }
 
@@ -92,5 +98,31 @@ class StoredLossTest {
     assertThatThrownBy(() -> readKnown(charges, Amounts.class)).hasMessageContaining("duplicate");
     assertThat(read(charges, DistinctAmounts.class))
         .isEqualTo(new DistinctAmounts(Set.of(new WithoutFee(1))));
+  }
+
+  @Test
+  void unknownFieldThatWasSetToZeroFails() {
+    for (Object value :
+        List.of(
+            new Capped(1, 0),
+            new Priced(1, BigDecimal.ZERO),
+            new Checked(1, Optional.of(false)),
+            new Tagged(1, Optional.of(List.of())))) {
+      assertThatThrownBy(() -> read(value, Paid.class)).hasMessageContaining("which Paid lacks");
+      assertThat(read(value, value.getClass())).isEqualTo(value);
+      assertThat(read(value, Tolerant.class)).isEqualTo(new Tolerant(1));
+    }
+    assertThat(read(new Priced(1, BigDecimal.ZERO), WithoutFee.class)).isEqualTo(new WithoutFee(1));
+  }
+
+  @Test
+  void keptFieldRemainsSet() {
+    StoredCodec old = codec(Paid.class);
+    byte[] stored = codec(Capped.class).encode(new Capped(1, 0));
+
+    byte[] rewritten = old.keepUnknownFields(old, stored, old.encode(new Paid(2))).bytes();
+
+    assertThat(codec(Capped.class).decode(rewritten)).isEqualTo(new Capped(2, 0));
+    assertThatThrownBy(() -> old.decode(rewritten)).hasMessageContaining("'cap'");
   }
 }
