@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
  * Tests a node that starts while too many nodes are unreachable to read the policies from a
  * majority.
  */
-@Tag("extended")
+@Tag("full")
 class LateNodeTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(25);

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
  * version.
  */
 @MeshTest(nodes = 3)
-@Tag("extended")
+@Tag("full")
 class TrafficPagesTest {
 
   private static final String VERSION = "release";

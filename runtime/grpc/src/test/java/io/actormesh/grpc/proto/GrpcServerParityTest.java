@@ -60,7 +60,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests the metadata, error details and deadlines that an actor needs to replace a gRPC server. */
-@Tag("extended")
+@Tag("full")
 class GrpcServerParityTest {
 
   sealed interface Command {}

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("extended")
+@Tag("full")
 class PostgresDurableStateTest extends DurableStateContract {
 
   private static PostgresServer database;
