@@ -63,7 +63,7 @@ class ReplayFaultsTest {
               });
 
       for (int order = 0; order < ORDERS; order++) {
-        String json = post(deployment, "/wallets/show", "{\"id\":\"" + order + "\"}");
+        String json = post(deployment, "/wallets/show", "", "{\"id\":\"" + order + "\"}");
         assertThat(new ObjectMapper().readValue(json, Wallet.Statement.class).notes())
             .containsExactlyInAnyOrder(
                 "welcome",
@@ -82,12 +82,16 @@ class ReplayFaultsTest {
   private static void place(Deployment deployment, int from, int to) {
     for (int order = from; order < to; order++) {
       var unused =
-          post(deployment, "/orders/book", "{\"id\":\"" + order + "\",\"note\":\"\",\"cents\":0}");
+          post(
+              deployment,
+              "/orders/book",
+              "order",
+              "{\"id\":\"" + order + "\",\"note\":\"\",\"cents\":0}");
     }
   }
 
   /** Repeats a request until it has taken effect. */
-  private static String post(Deployment deployment, String path, String json) {
+  private static String post(Deployment deployment, String path, String key, String json) {
     return await()
         .atMost(Deployment.TIMEOUT)
         .pollDelay(Duration.ZERO)
@@ -96,13 +100,14 @@ class ReplayFaultsTest {
             () -> {
               JvmNode node =
                   deployment.nodes().stream().filter(JvmNode::alive).findFirst().orElseThrow();
-              return HTTP.send(
+              HttpRequest.Builder request =
                   HttpRequest.newBuilder(node.uri(path))
                       .header("Content-Type", "application/json")
-                      .header("Idempotency-Key", "order")
-                      .POST(HttpRequest.BodyPublishers.ofString(json))
-                      .build(),
-                  HttpResponse.BodyHandlers.ofString());
+                      .POST(HttpRequest.BodyPublishers.ofString(json));
+              if (!key.isEmpty()) {
+                request.header("Idempotency-Key", key);
+              }
+              return HTTP.send(request.build(), HttpResponse.BodyHandlers.ofString());
             },
             response -> response.statusCode() == 200 || response.statusCode() == 410)
         .body();
