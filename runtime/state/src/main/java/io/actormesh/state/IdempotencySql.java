@@ -189,9 +189,10 @@ final class IdempotencySql {
   }
 
   /**
-   * Returns the statement that erases all keys except those of deliveries, whose redelivery would
-   * otherwise write the erased data again. They have a long extension, or no fingerprint and a long
-   * retention.
+   * Returns the statement that erases an entity's idempotency keys, except the keys of event and
+   * message deliveries. Without those keys, a redelivery would write the erased data again. A
+   * delivery's key is recognized by a fingerprint extension of more than 16 bytes, or by an empty
+   * fingerprint and a remaining retention of at least 2 hours.
    */
   String erase() {
     return "DELETE FROM "

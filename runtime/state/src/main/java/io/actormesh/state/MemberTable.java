@@ -20,11 +20,14 @@ import java.util.Objects;
 final class MemberTable implements ArbiterStore {
 
   /**
-   * The test whether a process wrote its bound {@code b} to this table. The bound is a second row,
-   * which records the object IDs of the table. Another server can assign the same IDs to a restored
-   * dump, so the row also records the server's system identifier, which {@code pg_repack}
-   * preserves, and the writing transaction, which {@code pg_upgrade} preserves. An unknown
-   * identifier is 0, and matches, because taking a running process for a copy would run its
+   * The SQL condition that is true if a process wrote its lease bound {@code b} to this table, and
+   * false if the row is a copy, as after restoring a dump. The bound is stored in a second row of
+   * the process, which also records the object IDs of the table.
+   *
+   * <p>Another server can assign the same IDs to a restored dump, so one of two further values must
+   * match: the server's system identifier, which {@code pg_repack} preserves, or the ID of the
+   * writing transaction, which {@code pg_upgrade} preserves. An unknown system identifier is 0 and
+   * always matches, because mistaking the row of a running process for a copy would run its
    * singletons twice.
    */
   private static final String IS_ORIGINAL =

@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 
 /**
  * The {@link PolicyArchive} of a mesh without an arbiter, on any database. Each policy is a row of
- * the reminder table under a reserved service name, so it needs no table of its own. The archive is
- * connected only during an exchange.
+ * the reminder table under a reserved service name, so it needs no table of its own. A database
+ * connection is open only while the node exchanges policies with the archive.
  */
 final class PolicyRows implements PolicyArchive {
 

@@ -82,8 +82,9 @@ class RestrictionMatrixTest {
   }
 
   /**
-   * Returns whether a restriction concerns an entrance. A handler is the route that the application
-   * has written for an operation without one, and a second route has its own mapping.
+   * Returns whether a restriction applies to an entrance. Application code may call an unexposed
+   * operation, because the handler then serves as the operation's route. A second route has its own
+   * mapping, so the bound components and hidden fields of the first route do not apply to it.
    */
   private static boolean applies(Restriction restriction, Entrance entrance) {
     return switch (restriction) {

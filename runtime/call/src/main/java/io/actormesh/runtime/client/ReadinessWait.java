@@ -46,7 +46,10 @@ final class ReadinessWait implements EndpointWaitRule {
         && !awaitsStart(call);
   }
 
-  /** Returns whether a handler has started before a service of its own node, which it calls. */
+  /**
+   * Returns whether the call comes from an event or message handler, and targets a service that is
+   * still starting on this node.
+   */
   private static boolean awaitsStart(Call<?> call) {
     return call.delivery != null && call.target.route().isStarting();
   }

@@ -170,11 +170,13 @@ public interface ServiceClient<C> {
 
   /**
    * Returns a client whose call is the named step of an event handler or a message handler. A step
-   * takes effect once per event, operation and entity, and each redelivery receives its first
-   * outcome, even if the message, the order of the calls or the handler has changed. A {@code
-   * DurableEntity} or a deduplicated operation stores the step with its events. For any other
-   * target, the calling node stores the outcome after the call, which is repeated if it fails or if
-   * the node crashes first. The deadline does not limit that database access.
+   * takes effect once per event, operation and entity. Each redelivery receives the first outcome
+   * of the step, even if the message, the order of the calls or the handler has changed.
+   *
+   * <p>If the target is a {@code DurableEntity} or a deduplicated operation, it stores the step
+   * with its events. For any other target, the calling node stores the outcome in the database
+   * after the call. Such a call is repeated if it fails, or if the node crashes before it has
+   * stored the outcome. The deadline of the call does not limit that database access.
    *
    * @param name 1 to 255 characters, such as {@code refund}. The name {@code #n} stands for the
    *     n-th unnamed call to the operation and entity

@@ -7,10 +7,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Other names under which another release of the application may have stored or sent a type, record
- * component, field or enum constant. Values are read under any of these names, and written under
- * the current one. A release that still has the former name of a field also reads the renamed
- * field.
+ * Declares the former names of a type, record component, field or enum constant, under which
+ * another release of the application may have stored or sent it. Values are read under any of these
+ * names, and written under the current name. A release that still uses the former name of a field
+ * can also read the renamed field.
  *
  * <pre>{@code
  * @FormerName("Paid")

@@ -83,11 +83,11 @@ public final class OperationBuilder {
   }
 
   /**
-   * Passes a call's idempotency key on to the {@linkplain #deduplicated deduplicated} calls and the
-   * steps that a stateless or singleton service makes for it. If the same user repeats the key and
-   * the message, the handler runs again, and those calls receive their first outcomes. Their keys
-   * are retained like those of a delivery, and the response has no {@code Idempotent-Replayed}
-   * header.
+   * Forwards a request's idempotency key to the {@linkplain #deduplicated deduplicated} calls and
+   * the steps that a stateless or singleton service makes while it handles the request. If the same
+   * user repeats the request with the same key and message, the handler runs again, but those
+   * downstream calls return their first outcomes. Their keys are retained as long as the keys of an
+   * event handler's calls. The response has no {@code Idempotent-Replayed} header.
    *
    * <p>Declare this only if the handler's other effects are idempotent, and if it never undoes one
    * of those calls.

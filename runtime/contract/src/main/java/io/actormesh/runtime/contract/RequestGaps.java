@@ -6,11 +6,13 @@ import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts of a caller's requests that a host's version of the operation lacks.
+ * The parts of a caller's request types, such as fields or enum constants, that the host's version
+ * of the operation does not have.
  *
- * <p>A caller that finds the host's schema in the registry checks its own requests, because only it
- * knows the defaults of its fields. It says so in the schema that it announces. The host checks the
- * requests of all other callers: those of other clusters and of earlier releases.
+ * <p>If a caller finds the host's schema in the registry, it checks its requests for such parts
+ * itself, because only the caller knows the default values of its fields. It then marks the schema
+ * that it announces as checked. The host checks the requests of all other callers, which belong to
+ * other clusters or run earlier releases.
  *
  * @param message the gap in the message, or null
  * @param elements the gap in the elements of the request stream, or null

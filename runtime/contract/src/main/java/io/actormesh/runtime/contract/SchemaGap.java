@@ -106,8 +106,9 @@ public final class SchemaGap {
   }
 
   /**
-   * Returns whether a field may be dropped. A declaration for all fields does not cover what looks
-   * like a rename, where the receiver has a field of the same kind that the sender lacks.
+   * Returns whether a field that the receiver lacks may be dropped. A declaration that allows
+   * dropping all fields does not apply if the field appears to have been renamed, that is, if the
+   * receiver has a field of the same kind that the sender lacks.
    */
   private boolean mayDrop(String name, SchemaNode field, SchemaNode receiver) {
     if (type.declaresDroppable(name) || receiver.declaresDroppable(name)) {

@@ -7,12 +7,13 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * The way to carry a type that contracts do not support by themselves. Register it with {@link
- * ServiceContract.Builder#converting}. Immutable.
+ * A conversion between a type that contracts do not support natively and a form that they can
+ * serialize, called the <em>carried form</em>. Register it with {@link
+ * ServiceContract.Builder#converting}. This class is immutable.
  *
  * <p>The carried form is sent to other nodes and stored, so changing it is like changing the type
- * of a field. A view query takes the carried form of a value, and a generated {@code .proto} file
- * declares what Jackson or a serializer writes as opaque text or bytes.
+ * of a field. Pass values to a view query in their carried form. If Jackson or a serializer writes
+ * the carried form, a generated {@code .proto} file declares it as opaque text or bytes.
  *
  * <p>A conversion applies to fields, not to a message itself. It covers the service's stored types
  * and views too. Pass the contract to an event consumer's {@code reading}, and the conversions to

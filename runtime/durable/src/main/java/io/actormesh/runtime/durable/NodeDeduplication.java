@@ -88,8 +88,9 @@ public final class NodeDeduplication {
   }
 
   /**
-   * Returns the operations that a service deduplicates: all those of a {@code DurableEntity} whose
-   * journal can store keys, and otherwise the declared ones.
+   * Returns the operations that a service deduplicates. These are the operations that are declared
+   * as deduplicated. For a {@code DurableEntity} whose journal can store idempotency keys, they
+   * also include every other operation that does not take a request stream.
    */
   private List<? extends Operation<?>> operationsOf(KeyedDefinition<?> service) {
     boolean all =

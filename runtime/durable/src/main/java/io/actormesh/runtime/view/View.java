@@ -129,10 +129,10 @@ public final class View<R> {
   }
 
   /**
-   * Returns a copy that takes over from an earlier version without downtime. A node that declares
-   * the copy keeps both versions current, and answers the copy's queries from the earlier version
-   * until this version is ready. Nodes then switch within 2 s, and cursors remain valid if the
-   * index has the same fields.
+   * Returns a copy of this view that replaces an earlier version without downtime. A node that
+   * declares the returned view updates both versions, and answers queries from the earlier version
+   * until the new version is ready. Nodes then switch to the new version within 2 s. Cursors remain
+   * valid if the index has the same fields in both versions.
    *
    * @param convert converts a row of the earlier version
    * @throws IllegalArgumentException if {@code previous} has another name or source, or its version

@@ -13,8 +13,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Rejects a node that would create an empty embedded database beside one that no member of its mesh
- * uses. The directory is named after the node, so that happens if its port or its name has changed.
+ * Fails the startup of a node that would create an empty embedded database while a sibling
+ * directory contains a database that no member of the mesh uses. A database directory is named
+ * after its node, so this happens when the node's port or name has changed.
  */
 final class EmbeddedDatabaseCheck {
   private static final String FILE = "state.mv.db";

@@ -63,8 +63,9 @@ public final class EntityDecision<E, S, R> {
   /**
    * Returns a decision that also deletes the entity, atomically with its events. The reply sees the
    * state after those events, and the next command sees the empty state. The entity's events are
-   * erased when all consumers have handled them, which is checked again after half the time since
-   * the deletion, between a second and a day. Sequence numbers continue after a deletion.
+   * erased when all consumers have handled them. Until then, that condition is checked repeatedly,
+   * at an interval of half the time since the deletion, but at least 1 second and at most 1 day.
+   * Sequence numbers continue after a deletion.
    *
    * <p>Pekko's queries by persistence ID return the deletion as an enum constant {@code DELETED},
    * so filter them by the event type. For the same reason, an {@code EventSourcedBehavior} cannot

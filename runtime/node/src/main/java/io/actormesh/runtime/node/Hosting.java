@@ -16,8 +16,9 @@ import org.apache.pekko.actor.typed.Behavior;
  * @param keyed the placement of a keyed service, or empty if the service is not keyed
  * @param behavior creates the behavior of an instance or, for a keyed service, of the entity with
  *     the given key
- * @param essential returns, for the stored types, those whose values cannot be derived again. A
- *     later release must be able to read them
+ * @param essential filters the stored types, and omits those whose values can be rebuilt, such as
+ *     the snapshots of a {@code DurableEntity}. A later release must be able to read the remaining
+ *     types
  */
 record Hosting<C>(
     ServiceContract<C> contract,

@@ -1,4 +1,4 @@
-/** Tests of what the acknowledgement of a one-way message promises. */
+/** Tests of the guarantees that the acknowledgement of a one-way message gives. */
 @NullMarked
 package io.actormesh.durable.acknowledgements;
 

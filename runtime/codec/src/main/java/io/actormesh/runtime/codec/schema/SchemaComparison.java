@@ -22,7 +22,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Compares the lines that an earlier release has written with those that this release can read. */
+/**
+ * Compares the schema that an earlier release has stored with the schema that this release can
+ * read. Both consist of {@link SchemaLines lines} of the form {@code path: type}.
+ */
 final class SchemaComparison {
   private final SchemaLines readable;
 

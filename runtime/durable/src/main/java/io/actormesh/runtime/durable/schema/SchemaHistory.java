@@ -16,9 +16,10 @@ import java.util.stream.Collectors;
 /**
  * The comparison of this release's schema with those of the releases that have run on a database.
  *
- * <p>A release that has run before is not compared again, so that a rollback starts. A new one must
- * read what every recorded release writes. The schemas therefore need no order, and concurrent
- * starts need no lock. The methods block, and must be called by one thread at a time.
+ * <p>A release that has run before is not compared again, so that a rollback can always start. A
+ * new release must be able to read the data of every recorded release. The recorded schemas
+ * therefore need no ordering, and nodes that start concurrently need no lock. The methods block,
+ * and must be called by one thread at a time.
  */
 public final class SchemaHistory {
   /** An earlier schema with lines that this release cannot read. */

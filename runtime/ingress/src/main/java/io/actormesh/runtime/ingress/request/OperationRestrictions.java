@@ -22,11 +22,12 @@ import java.util.stream.Collectors;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 
 /**
- * The route options of an operation that restrict the calls of plain handlers and Pekko HTTP
- * routes. Thread-safe.
+ * The route options of an operation that also apply when a plain handler or a Pekko HTTP route
+ * calls the operation. This class is thread-safe.
  *
- * <p>A call may do what one of the routes does. That grants the client nothing new, because an
- * access rule that restricts any of the routes also denies the call.
+ * <p>A call is allowed if at least one of the operation's routes would allow it. This gives the
+ * client no additional access, because an access rule that restricts any of those routes also
+ * denies the call.
  *
  * @param <C> the service's protocol
  */
