@@ -6,11 +6,14 @@ import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.fault.FaultSetup;
 import io.actormesh.runtime.keyed.KeyedDefinition;
 import io.actormesh.runtime.keyed.PartitionOwnership;
+import io.actormesh.runtime.reminder.DeliveryReminders;
 import io.actormesh.runtime.reminder.MeshMarkers;
 import io.actormesh.runtime.reminder.OrderedWrites;
 import io.actormesh.runtime.reminder.ReminderSender;
 import io.actormesh.runtime.reminder.Reminders;
 import io.actormesh.runtime.reminder.StoredReminders;
+import io.actormesh.runtime.replay.DeliveryScope;
+import io.actormesh.runtime.replay.StepRow;
 import io.actormesh.runtime.state.ApplicationClock;
 import io.actormesh.runtime.state.DatabaseClock;
 import io.actormesh.runtime.state.ReminderStore;
@@ -26,8 +29,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The reminders of the keyed services on this node. This class is thread-safe. */
 public final class NodeReminders {
@@ -36,6 +41,7 @@ public final class NodeReminders {
   private record Cached(ServiceContract<?> contract, StoredReminders<?> reminders) {}
 
   private final DurableNode node;
+  private final BiFunction<String, String, StepRow> steps;
   private final DatabaseClock clock;
 
   /** The clock by which reminders are due. Markers and the clock warning use {@link #clock}. */
@@ -50,8 +56,15 @@ public final class NodeReminders {
   private final Map<String, Cached> byService = new ConcurrentHashMap<>();
   private volatile boolean suspended;
 
-  public NodeReminders(DurableNode node, InstantSource nodeClock) {
+  /**
+   * Creates the reminders of a node.
+   *
+   * @param steps returns the row for a persistence ID and a step's ID
+   */
+  public NodeReminders(
+      DurableNode node, InstantSource nodeClock, BiFunction<String, String, StepRow> steps) {
     this.node = node;
+    this.steps = steps;
     this.blocking = node.blocking();
     this.writes = new OrderedWrites(blocking);
     this.markers =
@@ -81,8 +94,10 @@ public final class NodeReminders {
    * reminders.
    *
    * @param beforeChange runs on the calling thread, and throws to refuse a change
+   * @param scope the delivery to which the caller is bound, or null
    */
-  public <C> Reminders<C> of(ServiceContract<C> contract, Runnable beforeChange) {
+  public <C> Reminders<C> of(
+      ServiceContract<C> contract, Runnable beforeChange, @Nullable DeliveryScope scope) {
     Cached cached = byService.get(contract.name());
     if (cached == null || !cached.contract().equals(contract)) {
       cached = new Cached(contract, create(contract));
@@ -90,7 +105,10 @@ public final class NodeReminders {
     }
     @SuppressWarnings("unchecked") // The reminders were created for this contract.
     StoredReminders<C> reminders = (StoredReminders<C>) cached.reminders();
-    return reminders.checkedBy(beforeChange);
+    // An entity that has received a call of a delivery decides for itself whether it is a repeat.
+    return reminders.forCaller(
+        beforeChange,
+        scope == null || scope.parent() != null ? null : new DeliveryReminders(scope, steps));
   }
 
   private <C> StoredReminders<C> create(ServiceContract<C> contract) {

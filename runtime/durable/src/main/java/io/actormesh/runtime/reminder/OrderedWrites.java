@@ -5,6 +5,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -38,12 +39,22 @@ public final class OrderedWrites {
 
   /** Runs an operation after all earlier operations of the same entity have succeeded or failed. */
   public <T> CompletionStage<T> submit(String service, String key, Supplier<T> operation) {
+    return submit(service, key, CompletableFuture.completedFuture(true), ready -> operation.get());
+  }
+
+  /**
+   * Runs an operation in its turn, as soon as its input is available. It fails if the input does.
+   */
+  <I, T> CompletionStage<T> submit(
+      String service, String key, CompletionStage<I> input, Function<I, T> operation) {
     Entity entity = new Entity(service, key);
     CompletableFuture<T> done = new CompletableFuture<>();
     CompletableFuture<?> previous = last.put(entity, done);
     var unused =
         (previous == null ? CompletableFuture.completedFuture(true) : previous)
-            .handleAsync((result, failure) -> operation.get(), blocking)
+            .handle((result, failure) -> true)
+            .thenCompose(ready -> input)
+            .thenApplyAsync(operation, blocking)
             .whenComplete(
                 (result, failure) -> {
                   last.remove(entity, done);

@@ -58,7 +58,7 @@ final class ReminderMessages<C> {
   }
 
   /** An encoded message with its entity key and stored type. */
-  record Encoded(String key, String type, ByteString bytes) {}
+  record Encoded(String key, String type, ByteString bytes, boolean idempotent) {}
 
   /**
    * Encodes a message for storage.
@@ -90,7 +90,8 @@ final class ReminderMessages<C> {
       return new Encoded(
           key == null ? String.valueOf(entityKey) : key.toString(),
           type(operation),
-          ByteString.fromArrayUnsafe(entry.codec().encode(message)));
+          ByteString.fromArrayUnsafe(entry.codec().encode(message)),
+          operation.idempotent());
     } catch (CodecException e) {
       throw invalidReminder(message, "cannot be serialized: " + e.getMessage());
     }

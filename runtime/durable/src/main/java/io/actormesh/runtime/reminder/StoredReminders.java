@@ -1,5 +1,7 @@
 package io.actormesh.runtime.reminder;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.state.ReminderStore;
 import io.actormesh.runtime.state.ReminderStore.StoredReminder;
@@ -9,7 +11,6 @@ import java.time.InstantSource;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.jetbrains.annotations.ApiStatus;
@@ -35,6 +36,7 @@ public final class StoredReminders<C> implements Reminders<C> {
   private final InstantSource clock;
   private final ActorRef<?> placeholderReplyTo;
   private final Runnable beforeChange;
+  private final @Nullable DeliveryReminders delivery;
   private final @Nullable String entityKey;
 
   /**
@@ -62,11 +64,15 @@ public final class StoredReminders<C> implements Reminders<C> {
     this.clock = clock;
     this.placeholderReplyTo = placeholderReplyTo;
     this.beforeChange = beforeChange;
+    this.delivery = null;
     this.entityKey = null;
   }
 
   private StoredReminders(
-      StoredReminders<C> source, Runnable beforeChange, @Nullable String entityKey) {
+      StoredReminders<C> source,
+      Runnable beforeChange,
+      @Nullable DeliveryReminders delivery,
+      @Nullable String entityKey) {
     this.service = source.service;
     this.messages = source.messages;
     this.store = source.store;
@@ -74,24 +80,35 @@ public final class StoredReminders<C> implements Reminders<C> {
     this.clock = source.clock;
     this.placeholderReplyTo = source.placeholderReplyTo;
     this.beforeChange = beforeChange;
+    this.delivery = delivery;
     this.entityKey = entityKey;
   }
 
   @Override
   public Reminders<C> forKey(String key) {
-    return new StoredReminders<>(this, beforeChange, Objects.requireNonNull(key, "key"));
+    return new StoredReminders<>(this, beforeChange, delivery, Objects.requireNonNull(key, "key"));
   }
 
-  /** Returns a copy with another {@code beforeChange}, which shares the codecs of this instance. */
-  public Reminders<C> checkedBy(Runnable check) {
-    return new StoredReminders<>(this, check, entityKey);
+  /**
+   * Returns a copy for one caller, which shares the codecs of this instance.
+   *
+   * @param check replaces {@code beforeChange}
+   * @param delivery the delivery that schedules the reminders, or null
+   */
+  public Reminders<C> forCaller(Runnable check, @Nullable DeliveryReminders delivery) {
+    return new StoredReminders<>(this, check, delivery, entityKey);
   }
 
   @Override
   public <R> CompletionStage<Done> at(
       String name, Instant time, Function<ActorRef<R>, ? extends C> message) {
-    long dueMillis = time.toEpochMilli();
-    return put(name, () -> dueMillis, 0, message);
+    ReminderMessages.Encoded encoded = encode(name, message);
+    Occurrence proposed = new Occurrence(time.toEpochMilli(), encoded.type(), encoded.bytes());
+    CompletionStage<Occurrence> occurrence =
+        delivery == null || encoded.idempotent()
+            ? completedFuture(proposed)
+            : delivery.first(encoded.key(), name, proposed);
+    return writes.submit(service, encoded.key(), occurrence, it -> put(encoded.key(), name, it, 0));
   }
 
   @Override
@@ -104,53 +121,58 @@ public final class StoredReminders<C> implements Reminders<C> {
               + " (expected: at least 1 second; use an actor timer for shorter intervals)");
     }
     long intervalMillis = interval.toMillis();
-    return put(name, () -> clock.millis() + intervalMillis, intervalMillis, message);
+    ReminderMessages.Encoded encoded = encode(name, message);
+    return writes.submit(
+        service,
+        encoded.key(),
+        () ->
+            put(
+                encoded.key(),
+                name,
+                new Occurrence(clock.millis() + intervalMillis, encoded.type(), encoded.bytes()),
+                intervalMillis));
   }
 
+  /** Encodes the message of a reminder, and throws if it must not be scheduled. */
   @SuppressWarnings("unchecked") // The placeholder ignores replies of any type.
-  private <R> CompletionStage<Done> put(
-      String name,
-      LongSupplier dueTime,
-      long intervalMillis,
-      Function<ActorRef<R>, ? extends C> message) {
+  private <R> ReminderMessages.Encoded encode(
+      String name, Function<ActorRef<R>, ? extends C> message) {
     ReminderMessages.Encoded encoded =
         messages.encode(message.apply((ActorRef<R>) placeholderReplyTo), entityKey);
-    String validName = requireName(name);
-    return run(
-        encoded.key(),
-        () -> {
-          long dueMillis = dueTime.getAsLong();
-          store.put(
-              new StoredReminder(
-                  service,
-                  encoded.key(),
-                  validName,
-                  dueMillis,
-                  intervalMillis,
-                  dueMillis,
-                  0,
-                  encoded.type(),
-                  encoded.bytes()));
-        });
+    requireName(name);
+    beforeChange.run();
+    return encoded;
+  }
+
+  private Done put(String key, String name, Occurrence occurrence, long intervalMillis) {
+    store.put(
+        new StoredReminder(
+            service,
+            key,
+            name,
+            occurrence.dueMillis(),
+            intervalMillis,
+            occurrence.dueMillis(),
+            0,
+            occurrence.type(),
+            occurrence.message()));
+    return Done.getInstance();
   }
 
   @Override
   public CompletionStage<Done> cancel(String key, String name) {
-    return run(key, () -> store.remove(service, key, requireName(name)));
-  }
-
-  private CompletionStage<Done> run(String key, Runnable task) {
     beforeChange.run();
     return writes.submit(
         service,
         key,
         () -> {
-          task.run();
+          requireName(name);
+          store.remove(service, key, name);
           return Done.getInstance();
         });
   }
 
-  private static String requireName(String name) {
+  private static void requireName(String name) {
     if (name.isBlank()
         || name.length() > MAX_NAME_LENGTH
         || name.codePoints().anyMatch(c -> c == 0 || Character.getType(c) == Character.SURROGATE)) {
@@ -161,6 +183,5 @@ public final class StoredReminders<C> implements Reminders<C> {
               + MAX_NAME_LENGTH
               + " characters, without U+0000 and unpaired surrogates)");
     }
-    return name;
   }
 }

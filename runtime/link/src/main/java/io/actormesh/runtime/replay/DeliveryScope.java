@@ -41,6 +41,7 @@ public final class DeliveryScope implements DeliveryContext {
   private final List<CompletionStage<?>> applied = new ArrayList<>();
   private final Map<String, ScopedCall> steps = new HashMap<>();
   private final Map<String, CompletionStage<Boolean>> stepEnds = new HashMap<>();
+  private final Map<String, Integer> counts = new HashMap<>();
   private final HandlerTells tells = new HandlerTells();
   private volatile @Nullable String source;
   private volatile @Nullable WorkflowStepScope workflowStep;
@@ -215,6 +216,13 @@ public final class DeliveryScope implements DeliveryContext {
 
   public @Nullable DeliveryTag parent() {
     return parent;
+  }
+
+  /**
+   * Counts one more operation that is not a call, and returns its number among those with the ID.
+   */
+  public synchronized int count(String operationId) {
+    return counts.merge(operationId, 1, Integer::sum);
   }
 
   /** Records the position of a new call. */

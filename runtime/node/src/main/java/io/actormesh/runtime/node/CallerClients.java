@@ -126,7 +126,11 @@ final class CallerClients implements ServiceClients {
     return node.clients()
         .scoped(
             Reminders.class,
-            node.reminders().of(contract, this::requireNotAbandoned),
+            node.reminders()
+                .of(
+                    contract,
+                    this::requireNotAbandoned,
+                    DeliveryScope.forCallFrom(binding.parent())),
             service,
             node.unbound());
   }

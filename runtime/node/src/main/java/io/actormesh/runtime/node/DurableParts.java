@@ -75,12 +75,13 @@ final class DurableParts {
         verified.isEmpty()
             ? Optional.empty()
             : Optional.of(new StoreVerifier(node, verified, network.membership, system.random));
+    var deduplication = new NodeDeduplication(node, system.metrics.idempotency(), system.random);
     persistence =
         new NodePersistence(
             node,
             network.host,
             new StoredDataAccess(network.accessGate, plan.policies()),
-            new NodeReminders(node, NodeSystem.clock()),
+            new NodeReminders(node, NodeSystem.clock(), deduplication::stepRow),
             declaredServices(plan),
             () -> verifier.flatMap(StoreVerifier::notReadyReason));
     consumers =
@@ -107,7 +108,7 @@ final class DurableParts {
                 node.blocking(),
                 system.callbacks.executor(),
                 Math.max(1, plan.settings().state().connections() / CONNECTIONS_PER_QUERY_THREAD)));
-    var deduplication = new NodeDeduplication(node, system.metrics.idempotency(), system.random);
+
     if (plan.state().store().isPresent()) {
       clients.storeStepsIn(deduplication::stepRow);
     }

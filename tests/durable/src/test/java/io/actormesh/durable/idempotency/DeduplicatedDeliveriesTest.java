@@ -106,8 +106,8 @@ class DeduplicatedDeliveriesTest {
                   .reminders(Ledger.CONTRACT)
                   .<StatusReply<Balance>>at(
                       "bonus",
-                      event.timestamp(),
-                      replyTo -> new Ledger.Post(id, "bonus", 100, replyTo))
+                      clients.clock().instant(),
+                      replyTo -> new Ledger.Post(id, "bonus " + FAILED.size(), 100, replyTo))
                   .thenCompose(stored -> REMINDED);
       default -> {
         return completedFuture(false);
@@ -141,7 +141,7 @@ class DeduplicatedDeliveriesTest {
   }
 
   @Test
-  void reminderThatARedeliverySchedulesAgainTakesEffectOnce() {
+  void reminderThatARedeliverySchedulesWithAnotherTimeAndMessageTakesEffectOnce() {
     get(Ledger.post(mesh.client(Ledger.CONTRACT), "bob", "remind", 0));
     await().atMost(30, SECONDS).until(() -> balance("bob") == 100);
     awaitNoReminder("bob");
