@@ -12,6 +12,7 @@ import io.actormesh.runtime.events.EventConsumer;
 import io.actormesh.runtime.workflow.InstanceViews;
 import io.actormesh.runtime.workflow.PlannedStep;
 import io.actormesh.runtime.workflow.RecentMoves;
+import io.actormesh.runtime.workflow.ResultPoll;
 import io.actormesh.runtime.workflow.Transitions;
 import io.actormesh.runtime.workflow.WorkflowEvent;
 import io.actormesh.runtime.workflow.WorkflowInstance;
@@ -30,7 +31,7 @@ import io.actormesh.runtime.workflow.WorkflowProtocol.Report;
 import io.actormesh.runtime.workflow.WorkflowProtocol.Resolve;
 import io.actormesh.runtime.workflow.WorkflowProtocol.SendSignal;
 import io.actormesh.runtime.workflow.WorkflowProtocol.Start;
-import java.time.temporal.ChronoUnit;
+import io.actormesh.runtime.workflow.WorkflowRunner;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
@@ -71,7 +72,11 @@ final class HostedWorkflow {
         consumer,
         node -> {
           clients = node.forService(plan.name()).asService();
-          return new WorkflowRunner(workflow, node, process, recent);
+          WorkflowRunner runner =
+              new WorkflowRunner(
+                  plan, new NodeWorkflowHost(node, workflow.contract()), process, recent);
+          return (event, bound, context, executor) ->
+              runner.handle(event.key(), event.id(), event.value(), context, executor);
         });
   }
 
@@ -170,16 +175,6 @@ final class HostedWorkflow {
               + " has this ID. It has not been started, or has expired");
     }
     ServiceClient<Command> self = requireNonNull(clients).client(workflow.contract());
-    return EntityDecision.reply(
-        Source.lazySource(
-                () -> {
-                  var result =
-                      ResultPoll.start(self, request.id(), ChronoUnit.FOREVER.getDuration());
-                  return Source.completionStage(result)
-                      .watchTermination(
-                          (none, ended) ->
-                              ended.whenComplete((done, failure) -> result.cancel(false)));
-                })
-            .mapMaterializedValue(ended -> NotUsed.getInstance()));
+    return EntityDecision.reply(ResultPoll.stream(self, request.id()));
   }
 }

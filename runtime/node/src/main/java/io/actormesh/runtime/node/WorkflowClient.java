@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.workflow.PlannedStep;
+import io.actormesh.runtime.workflow.ResultPoll;
 import io.actormesh.runtime.workflow.StateValue;
 import io.actormesh.runtime.workflow.WorkflowProtocol.Cancel;
 import io.actormesh.runtime.workflow.WorkflowProtocol.Command;

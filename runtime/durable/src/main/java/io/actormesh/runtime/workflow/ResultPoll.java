@@ -1,4 +1,4 @@
-package io.actormesh.runtime.node;
+package io.actormesh.runtime.workflow;
 
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.failure.MeshFailure;
@@ -12,6 +12,8 @@ import java.util.NoSuchElementException;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.stream.javadsl.Source;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * drains, and would count as the service's latency. The result completes in the callback of a
  * query, so the application's code never runs on the timer's thread.
  */
-final class ResultPoll {
+public final class ResultPoll {
 
   private static final long FIRST_DELAY_NANOS = 4_000_000;
   private static final long MAX_DELAY_NANOS = 500_000_000;
@@ -44,11 +46,23 @@ final class ResultPoll {
   }
 
   /** Returns the final status. Canceling the future ends the queries. */
-  static CompletableFuture<InstanceStatus> start(
+  public static CompletableFuture<InstanceStatus> start(
       ServiceClient<Command> client, String id, Duration timeout) {
     ResultPoll poll = new ResultPoll(client, id, timeout);
     poll.query(FIRST_DELAY_NANOS);
     return poll.result;
+  }
+
+  /** Returns a stream whose only element is the final status. Canceling it ends the queries. */
+  public static Source<InstanceStatus, NotUsed> stream(ServiceClient<Command> client, String id) {
+    return Source.lazySource(
+            () -> {
+              var result = start(client, id, MAX_TIMEOUT);
+              return Source.completionStage(result)
+                  .watchTermination(
+                      (none, ended) -> ended.whenComplete((done, failure) -> result.cancel(false)));
+            })
+        .mapMaterializedValue(ended -> NotUsed.getInstance());
   }
 
   private void query(long delayNanos) {

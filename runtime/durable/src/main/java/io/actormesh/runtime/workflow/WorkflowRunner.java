@@ -1,18 +1,13 @@
-package io.actormesh.runtime.node;
+package io.actormesh.runtime.workflow;
 
 import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.actormesh.runtime.call.CallContext;
-import io.actormesh.runtime.events.Event;
 import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.replay.DeliveryScope;
-import io.actormesh.runtime.workflow.RecentMoves;
-import io.actormesh.runtime.workflow.StepAttempt;
 import io.actormesh.runtime.workflow.WorkflowEvent.Moved;
-import io.actormesh.runtime.workflow.WorkflowInstance;
 import io.actormesh.runtime.workflow.WorkflowInstance.Task;
-import io.actormesh.runtime.workflow.WorkflowProtocol;
 import io.actormesh.runtime.workflow.WorkflowProtocol.Load;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -23,48 +18,44 @@ import org.apache.pekko.Done;
  * The consumer of a workflow. It runs the task of each move, and reports its outcome, which becomes
  * the next move. A failure parks the instance, so the consumer's backoff repeats the task.
  */
-record WorkflowRunner(Workflow<?> workflow, NodeClients node, long process, RecentMoves recent)
-    implements HandlerProcessor.Handler<Moved> {
+public record WorkflowRunner(
+    WorkflowPlan plan, WorkflowHost host, long process, RecentMoves recent) {
 
   private static final CompletionStage<Done> DONE = completedFuture(Done.done());
 
-  @Override
+  /** Runs one attempt of the task to which an instance has moved. */
   public CompletionStage<?> handle(
-      Event<Moved> event, ServiceClients clients, CallContext delivery, Executor executor) {
+      String id, String eventId, Moved moved, CallContext delivery, Executor executor) {
     DeliveryScope scope = requireNonNull(DeliveryScope.forCallFrom(delivery));
-    Moved moved = event.value();
+
     StepAttempt attempt = new StepAttempt(scope.attempt(), moved.process() == process);
-    CompletionStage<Done> ready =
-        moved.endsWait()
-            ? clients.reminders(workflow.contract()).cancel(event.key(), WorkflowProtocol.REMINDER)
-            : DONE;
+    CompletionStage<Done> ready = moved.endsWait() ? host.cancelReminder(delivery, id) : DONE;
     if (moved.position().task().isEmpty()) {
       return ready;
     }
     Task task = moved.position().task().orElseThrow();
     return ready
-        .thenCompose(done -> load(event, attempt, clients))
+        .thenCompose(done -> load(id, moved, attempt, delivery))
         // The consumer's threads may block, and it repeats no task whose thread is still blocked.
         .thenComposeAsync(
             instance ->
                 instance.position().turn() == moved.position().turn()
-                    ? new TaskRun(this, event, instance, task, attempt, delivery, scope).start()
+                    ? new TaskRun(this, id, eventId, instance, task, attempt, delivery, scope)
+                        .start()
                     : DONE,
             executor)
         .exceptionally(
             failure -> {
-              throw attempt.failure(workflow.plan().describe(task), StageFailures.unwrap(failure));
+              throw attempt.failure(plan.describe(task), StageFailures.unwrap(failure));
             });
   }
 
   private CompletionStage<WorkflowInstance> load(
-      Event<Moved> event, StepAttempt attempt, ServiceClients clients) {
+      String id, Moved moved, StepAttempt attempt, CallContext delivery) {
     Optional<WorkflowInstance> known =
-        attempt.isFirst()
-            ? recent.take(event.key(), event.value().position().turn())
-            : Optional.empty();
+        attempt.isFirst() ? recent.take(id, moved.position().turn()) : Optional.empty();
     return known.isPresent()
         ? completedFuture(known.get())
-        : clients.client(workflow.contract()).ask(Load::new, event.key());
+        : host.client(delivery).ask(Load::new, id);
   }
 }

@@ -1,4 +1,4 @@
-package io.actormesh.runtime.node;
+package io.actormesh.runtime.workflow;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
@@ -6,26 +6,17 @@ import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.TraceContext;
 import io.actormesh.runtime.context.WorkScope;
-import io.actormesh.runtime.events.Event;
 import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.replay.DeliveryScope;
 import io.actormesh.runtime.replay.EarlierAttempts;
 import io.actormesh.runtime.tracing.MeshSpan;
 import io.actormesh.runtime.tracing.Tracing;
-import io.actormesh.runtime.workflow.PlannedStep;
 import io.actormesh.runtime.workflow.PlannedStep.Call;
 import io.actormesh.runtime.workflow.PlannedStep.Delay;
 import io.actormesh.runtime.workflow.PlannedStep.Wait;
-import io.actormesh.runtime.workflow.StateValue;
-import io.actormesh.runtime.workflow.StepAttempt;
-import io.actormesh.runtime.workflow.StepResults;
-import io.actormesh.runtime.workflow.WorkflowEvent.Moved;
-import io.actormesh.runtime.workflow.WorkflowInstance;
 import io.actormesh.runtime.workflow.WorkflowInstance.Origin;
 import io.actormesh.runtime.workflow.WorkflowInstance.Outcome;
 import io.actormesh.runtime.workflow.WorkflowInstance.Task;
-import io.actormesh.runtime.workflow.WorkflowProtocol;
-import io.actormesh.runtime.workflow.WorkflowProtocol.Due;
 import io.actormesh.runtime.workflow.WorkflowProtocol.Report;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.trace.SpanKind;
@@ -34,7 +25,6 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.UnaryOperator;
 import org.apache.pekko.Done;
 import org.apache.pekko.japi.function.Function2;
 import org.apache.pekko.util.ByteString;
@@ -50,29 +40,30 @@ final class TaskRun {
   /** The longest time for which a partner's {@code Retry-After} hides a limit or a cancellation. */
   private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
 
-  private final Workflow<?> workflow;
+  private final WorkflowPlan plan;
+  private final WorkflowHost host;
   private final String id;
-  private final Event<Moved> event;
+  private final String eventId;
   private final WorkflowInstance instance;
   private final Task task;
   private final StepAttempt attempt;
   private final DeliveryScope scope;
   private final @Nullable MeshSpan span;
   private final CallContext context;
-  private final ServiceClients clients;
 
   TaskRun(
       WorkflowRunner runner,
-      Event<Moved> event,
+      String id,
+      String eventId,
       WorkflowInstance instance,
       Task task,
       StepAttempt attempt,
       CallContext delivery,
       DeliveryScope scope) {
-    NodeClients node = runner.node();
-    this.workflow = runner.workflow();
-    this.id = event.key();
-    this.event = event;
+    this.plan = runner.plan();
+    this.host = runner.host();
+    this.id = id;
+    this.eventId = eventId;
     this.instance = instance;
     this.task = task;
     this.attempt = attempt;
@@ -82,14 +73,11 @@ final class TaskRun {
     Origin origin = instance.origin().orElseThrow();
     TraceContext trace =
         origin.traceparent().flatMap(text -> TraceContext.parse(text, "")).orElse(delivery.trace());
-    Tracing tracing = node.tracing();
+    Tracing tracing = host.tracing();
     span =
         tracing == null
             ? null
-            : tracing.start(
-                workflow.plan().name() + " " + workflow.plan().describe(task),
-                SpanKind.INTERNAL,
-                trace);
+            : tracing.start(plan.name() + " " + plan.describe(task), SpanKind.INTERNAL, trace);
     context =
         new CallContext(
             delivery.service(),
@@ -103,7 +91,6 @@ final class TaskRun {
             delivery.baggage(),
             scope,
             delivery.inherited());
-    clients = node.forDelivery(context, UnaryOperator.identity());
   }
 
   CompletionStage<Done> start() {
@@ -122,7 +109,7 @@ final class TaskRun {
   }
 
   private CompletionStage<Done> run() {
-    PlannedStep.Work work = workflow.plan().workOf(task.step());
+    PlannedStep.Work work = plan.workOf(task.step());
     if (task.kind() != Task.Kind.STEP) {
       return perform(
           !(work instanceof Call call)
@@ -138,7 +125,7 @@ final class TaskRun {
             || (limit == null && attempt.earlier() == EarlierAttempts.NONE))) {
       return report(Outcome.NOT_STARTED, "canceled", null);
     }
-    if (limit != null && (canceled || !clients.clock().instant().isBefore(since.plus(limit)))) {
+    if (limit != null && (canceled || !host.clock().instant().isBefore(since.plus(limit)))) {
       return giveUp(canceled ? "canceled" : "gave up after " + limit);
     }
     if (work instanceof Delay delay) {
@@ -150,8 +137,7 @@ final class TaskRun {
       return signal == null
           ? remindAt(since.plus(wait.timeout()))
           : perform(
-              (state, run) ->
-                  wait.merge().apply(state, workflow.plan().decodeSignal(task.step(), signal)));
+              (state, run) -> wait.merge().apply(state, plan.decodeSignal(task.step(), signal)));
     }
     return perform(work instanceof Call call ? call.action() : null);
   }
@@ -168,10 +154,7 @@ final class TaskRun {
   }
 
   private CompletionStage<Done> remindAt(Instant time) {
-    long turn = instance.position().turn();
-    return clients
-        .reminders(workflow.contract())
-        .<Done>at(WorkflowProtocol.REMINDER, time, replyTo -> new Due(id, turn, replyTo));
+    return host.remind(context, id, instance.position().turn(), time);
   }
 
   private CompletionStage<Done> perform(
@@ -179,18 +162,17 @@ final class TaskRun {
     if (action == null) {
       throw new IllegalStateException(
           WorkflowProtocol.MISSING_STEP
-              + workflow.plan().describe(task)
+              + plan.describe(task)
               + ". Declare it again, with retired() or formerName(...) if necessary, or run 'meshctl workflows resolve'");
     }
-    Duration pause = attempt.pauseAt(clients.clock().instant());
+    Duration pause = attempt.pauseAt(host.clock().instant());
     if (!pause.isZero()) {
       scope.delayRedelivery(pause);
       scope.delayRedelivery(MAX_PAUSE);
       return CompletableFuture.failedFuture(attempt.stillPaused());
     }
-    scope.runWorkflowStep(attempt.earlier(), event.id(), task.step());
-    StepContext run =
-        new StepContext(clients, id, task.step(), event.id(), instance.position().reason());
+    scope.runWorkflowStep(attempt.earlier(), eventId, task.step());
+    Object run = host.stepContext(context, id, task.step(), eventId, instance.position().reason());
     CompletionStage<@Nullable Object> result =
         WorkScope.delivering(context, span)
             .call(() -> StepResults.of(() -> action.apply(state(), run)))
@@ -204,13 +186,13 @@ final class TaskRun {
 
   private CompletionStage<Done> onSuccess(@Nullable Object value) {
     attempt.onStarted();
-    return report(Outcome.SUCCEEDED, "", workflow.stateType().isInstance(value) ? value : null);
+    return report(Outcome.SUCCEEDED, "", plan.stateType().isInstance(value) ? value : null);
   }
 
   private CompletionStage<Done> onFailure(Throwable failure) {
     Optional<String> rejection = StepResults.rejectionOf(failure, attempt.earlier());
     if (task.kind() == Task.Kind.STEP) {
-      if (workflow.plan().workOf(task.step()) instanceof Call call
+      if (plan.workOf(task.step()) instanceof Call call
           && call.limit() != null
           && StepResults.isInDoubt(failure, attempt.earlier())) {
         return report(Outcome.UNKNOWN, StepResults.describe(failure), null);
@@ -223,7 +205,7 @@ final class TaskRun {
       attempt.onStarted();
     }
     if (!scope.retryDelay().isZero()) {
-      attempt.pauseUntil(clients.clock().instant().plus(scope.retryDelay()));
+      attempt.pauseUntil(host.clock().instant().plus(scope.retryDelay()));
       scope.delayRedelivery(MAX_PAUSE);
     }
     return CompletableFuture.failedFuture(failure);
@@ -232,8 +214,7 @@ final class TaskRun {
   private CompletionStage<Done> report(Outcome outcome, String detail, @Nullable Object state) {
     long turn = instance.position().turn();
     Optional<StateValue> next = Optional.ofNullable(state).map(StateValue::new);
-    return clients
-        .client(workflow.contract())
+    return host.client(context)
         // Shedding the outcome would repeat the work.
         .withPriority(Priority.NORMAL)
         .ask(replyTo -> new Report(id, turn, outcome, detail, next, replyTo));

@@ -1,0 +1,36 @@
+package io.actormesh.runtime.workflow;
+
+import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.client.ServiceClient;
+import io.actormesh.runtime.tracing.Tracing;
+import io.actormesh.runtime.workflow.WorkflowProtocol.Command;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.Done;
+import org.jspecify.annotations.Nullable;
+
+/** The services of a node that the engine needs to run the tasks of one workflow. */
+public interface WorkflowHost {
+
+  /** Returns the application's clock. */
+  InstantSource clock();
+
+  /** Returns the node's tracing, or null if it is disabled. */
+  @Nullable Tracing tracing();
+
+  /** Returns a client of the workflow's own service, whose calls have the given parent. */
+  ServiceClient<Command> client(CallContext parent);
+
+  /** Schedules the reminder that ends the wait or delay of a turn, and replaces an earlier one. */
+  CompletionStage<Done> remind(CallContext parent, String id, long turn, Instant time);
+
+  CompletionStage<Done> cancelReminder(CallContext parent, String id);
+
+  /**
+   * Returns the second argument of an action.
+   *
+   * @param reason the reason for the compensation, or an empty string
+   */
+  Object stepContext(CallContext parent, String id, String step, String key, String reason);
+}

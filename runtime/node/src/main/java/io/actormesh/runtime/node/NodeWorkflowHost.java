@@ -1,0 +1,58 @@
+package io.actormesh.runtime.node;
+
+import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.client.ServiceClient;
+import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.tracing.Tracing;
+import io.actormesh.runtime.workflow.WorkflowHost;
+import io.actormesh.runtime.workflow.WorkflowProtocol;
+import io.actormesh.runtime.workflow.WorkflowProtocol.Command;
+import io.actormesh.runtime.workflow.WorkflowProtocol.Due;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.concurrent.CompletionStage;
+import java.util.function.UnaryOperator;
+import org.apache.pekko.Done;
+import org.jspecify.annotations.Nullable;
+
+/** Adapts the clients of a node to the engine of one workflow. */
+record NodeWorkflowHost(NodeClients node, ServiceContract<Command> contract)
+    implements WorkflowHost {
+
+  @Override
+  public InstantSource clock() {
+    return node.clock();
+  }
+
+  @Override
+  public @Nullable Tracing tracing() {
+    return node.tracing();
+  }
+
+  @Override
+  public ServiceClient<Command> client(CallContext parent) {
+    return clients(parent).client(contract);
+  }
+
+  @Override
+  public CompletionStage<Done> remind(CallContext parent, String id, long turn, Instant time) {
+    return clients(parent)
+        .reminders(contract)
+        .<Done>at(WorkflowProtocol.REMINDER, time, replyTo -> new Due(id, turn, replyTo));
+  }
+
+  @Override
+  public CompletionStage<Done> cancelReminder(CallContext parent, String id) {
+    return clients(parent).reminders(contract).cancel(id, WorkflowProtocol.REMINDER);
+  }
+
+  @Override
+  public StepContext stepContext(
+      CallContext parent, String id, String step, String key, String reason) {
+    return new StepContext(clients(parent), id, step, key, reason);
+  }
+
+  private ServiceClients clients(CallContext parent) {
+    return node.forDelivery(parent, UnaryOperator.identity());
+  }
+}
