@@ -1,5 +1,7 @@
 package io.actormesh.state;
 
+import io.actormesh.runtime.replay.RetryMarks;
+import io.actormesh.runtime.replay.RetryState;
 import io.actormesh.runtime.state.DeliveryFailure;
 import io.actormesh.runtime.state.PendingKey;
 import io.actormesh.runtime.state.RegisteredConsumer;
@@ -36,7 +38,7 @@ final class DeliveryFailures {
   private static final String PAGE =
       PendingKeys.SELECT + FAILED + " AND entity_key > ? ORDER BY entity_key, last_number LIMIT ?";
 
-  /** The statement keeps {@link DeliveryFailure#REEVALUATE}, which is also due. */
+  /** The statement keeps a request to reevaluate, which is also due. */
   private static final String RETRY_ALL =
       "UPDATE actormesh_pending SET next_attempt = CASE next_attempt WHEN 1 THEN 1 ELSE 0 END"
           + " WHERE "
@@ -63,7 +65,14 @@ final class DeliveryFailures {
       Connection connection, RegisteredConsumer consumer, String key, DeliveryFailure failure)
       throws SQLException {
     // PostgreSQL rejects U+0000 in text.
-    String error = failure.error().replace('\0', ' ');
+    RetryState retry = failure.retry();
+    String error =
+        ((retry.started() ? "" : "[unstarted/1] ")
+                + (retry.notBefore().toEpochMilli() == 0
+                    ? ""
+                    : "[not-before/1 " + retry.notBefore().toEpochMilli() + "] ")
+                + RetryMarks.errorOf(failure.error(), retry))
+            .replace('\0', ' ');
     Jdbc.update(
         connection,
         RECORD.text(),
@@ -109,8 +118,7 @@ final class DeliveryFailures {
   static boolean reevaluate(Connection connection, int consumerId, String key) throws SQLException {
     String sql =
         "UPDATE actormesh_pending SET next_attempt = ? WHERE " + FAILED + " AND entity_key = ?";
-    return Jdbc.update(connection, sql, DeliveryFailure.REEVALUATE.toEpochMilli(), consumerId, key)
-        > 0;
+    return Jdbc.update(connection, sql, RetryMarks.REEVALUATE_MILLIS, consumerId, key) > 0;
   }
 
   /** Implements {@link ConsumerStore#hasProgressingEvents}. */

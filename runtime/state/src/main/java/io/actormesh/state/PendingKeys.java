@@ -1,5 +1,6 @@
 package io.actormesh.state;
 
+import io.actormesh.runtime.replay.RetryMarks;
 import io.actormesh.runtime.state.DeliveryFailure;
 import io.actormesh.runtime.state.PendingKey;
 import io.actormesh.runtime.state.RegisteredConsumer;
@@ -134,8 +135,11 @@ final class PendingKeys {
                 new DeliveryFailure(
                     failed,
                     row.getInt(5),
-                    row.getString(6),
-                    Instant.ofEpochMilli(row.getLong(7)))));
+                    RetryMarks.descriptionOf(row.getString(6)),
+                    Instant.ofEpochMilli(row.getLong(7) == 1 ? 0 : row.getLong(7)),
+                    row.getLong(7) == 1
+                        ? RetryMarks.stateOf(row.getString(6)).reevaluated()
+                        : RetryMarks.stateOf(row.getString(6)))));
   }
 
   /** Returns the pending rows of a key. */

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.actormesh.runtime.replay.RetryState;
 import io.actormesh.runtime.state.ConsumerBacklog;
 import io.actormesh.runtime.state.ConsumerStore;
 import io.actormesh.runtime.state.DeliveryFailure;
@@ -106,7 +107,8 @@ abstract class PendingEventsContract extends ConsumerStoreContract {
     RegisteredConsumer consumer = fromNow();
     db.persist(source, "a", "one", "two", "three");
     db.persist(source, "b", "one");
-    DeliveryFailure failure = new DeliveryFailure(2, 3, "boom", Instant.ofEpochMilli(5000));
+    DeliveryFailure failure =
+        new DeliveryFailure(2, 3, "boom", Instant.ofEpochMilli(5000), RetryState.UNKNOWN);
     store.recordFailure(consumer, "a", failure);
     store.acknowledge(consumer, acknowledgement(db.pending(consumer, "a").subList(0, 1)));
 
@@ -117,13 +119,16 @@ abstract class PendingEventsContract extends ConsumerStoreContract {
     assertThat(store.retry(consumer, "b")).isFalse();
     assertThat(store.retry(consumer, "a")).isTrue();
     assertThat(store.failingKeys(consumer, "", 1).get(0).failure())
-        .contains(new DeliveryFailure(2, 3, "boom", Instant.EPOCH));
+        .contains(new DeliveryFailure(2, 3, "boom", Instant.EPOCH, RetryState.UNKNOWN));
 
     assertThat(store.skip(consumer, "a", 2)).isEqualTo(1);
     assertThat(store.retryAll(consumer)).isZero();
     assertThat(db.payloads(consumer, "a")).containsExactly("three");
 
-    store.recordFailure(consumer, "a", new DeliveryFailure(3, 1, "\0".repeat(5000), Instant.EPOCH));
+    store.recordFailure(
+        consumer,
+        "a",
+        new DeliveryFailure(3, 1, "\0".repeat(5000), Instant.EPOCH, RetryState.UNKNOWN));
     assertThat(store.retryAll(consumer)).isEqualTo(1);
     assertThat(store.skip(consumer, "a", Long.MAX_VALUE)).isEqualTo(1);
     assertThat(db.keys(consumer)).containsExactly("b");

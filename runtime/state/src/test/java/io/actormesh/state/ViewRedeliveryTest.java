@@ -13,6 +13,7 @@ import io.actormesh.runtime.events.Event;
 import io.actormesh.runtime.events.EventBatch;
 import io.actormesh.runtime.events.EventProcessor;
 import io.actormesh.runtime.replay.DeliveryAttempt;
+import io.actormesh.runtime.replay.RetryRecorder;
 import io.actormesh.runtime.state.ConsumerRegistration;
 import io.actormesh.runtime.state.EventSource;
 import io.actormesh.runtime.state.RegisteredConsumer;
@@ -147,7 +148,7 @@ class ViewRedeliveryTest {
                 task -> new Thread(task).start(),
                 consumer,
                 ConsumerFixture.acknowledgement(events).get(0),
-                new DeliveryAttempt(1, 0, "", false, false),
+                new RetryRecorder(DeliveryAttempt.first(1)),
                 () -> false));
   }
 

@@ -2,6 +2,7 @@ package io.actormesh.runtime.events;
 
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.replay.DeliveryAttempt;
+import io.actormesh.runtime.replay.RetryRecorder;
 import io.actormesh.runtime.state.ConsumerStore.Acknowledgement;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import java.util.List;
@@ -24,6 +25,7 @@ import org.jetbrains.annotations.ApiStatus;
  *     one
  * @param acknowledgement the acknowledgement of these events, for a processor that stores it in its
  *     own transaction through {@code ConsumerStore}
+ * @param retry the recorder of the state that is stored if this attempt fails
  * @param abandoned returns whether the database may have lost these events since they were read
  * @hidden
  */
@@ -40,8 +42,12 @@ public record EventBatch(
     Executor executor,
     RegisteredConsumer registration,
     Acknowledgement acknowledgement,
-    DeliveryAttempt attempt,
+    RetryRecorder retry,
     BooleanSupplier abandoned) {
+
+  public DeliveryAttempt attempt() {
+    return retry.attempt();
+  }
 
   /**
    * Returns a string that identifies the delivery of {@code events().get(index)} to this consumer,

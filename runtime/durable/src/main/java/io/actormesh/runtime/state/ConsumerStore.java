@@ -213,7 +213,7 @@ public interface ConsumerStore {
    */
   long redeliver(RegisteredConsumer consumer, String key, long from);
 
-  /** Acts like {@link #retry}, but sets the next attempt to {@link DeliveryFailure#REEVALUATE}. */
+  /** Acts like {@link #retry}, but also requests a reevaluation in the retry state. */
   boolean reevaluate(RegisteredConsumer consumer, String key);
 
   /**

@@ -2,26 +2,15 @@ package io.actormesh.runtime.workflow;
 
 import io.actormesh.runtime.replay.DeliveryAttempt;
 import io.actormesh.runtime.replay.EarlierAttempts;
+import io.actormesh.runtime.replay.RetryRecorder;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
- * The knowledge of one attempt about the earlier attempts of its task. The consumer stores the
- * error of each failed attempt, so a mark in that error replaces a further write. Thread-safe.
+ * The knowledge of one attempt about the earlier attempts of its task. The consumer stores it with
+ * each failure. Thread-safe.
  */
 public final class StepAttempt {
-
-  /**
-   * The start of an error, in format 1, if no recorded attempt can have taken effect. Any other
-   * error, such as the consumer's timeout, counts as an attempt that has started.
-   */
-  private static final String UNSTARTED = "[unstarted/1] ";
-
-  /** The mark that may follow, with the time in epoch milliseconds that a partner has asked for. */
-  private static final Pattern MARKS =
-      Pattern.compile("(\\[unstarted/1] )?(?:\\[not-before/1 (\\d{1,18})] )?");
 
   private static final int MAX_QUOTED_LENGTH = 300;
 
@@ -34,13 +23,15 @@ public final class StepAttempt {
     }
 
     @Override
-    @SuppressWarnings("OverrideThrowableToString") // The mark must come first.
+    @SuppressWarnings(
+        "OverrideThrowableToString") // The class of a wrapper is of no use to an operator.
     public String toString() {
       return String.valueOf(getMessage());
     }
   }
 
   private final DeliveryAttempt delivery;
+  private final RetryRecorder retry;
   private final EarlierAttempts earlier;
   private final String lastError;
   private volatile boolean started;
@@ -61,15 +52,12 @@ public final class StepAttempt {
    * @param sameProcess whether this process has stored the event, so that no crash has hidden an
    *     attempt
    */
-  public StepAttempt(DeliveryAttempt delivery, boolean sameProcess) {
-    this.delivery = delivery;
-    Matcher marks = MARKS.matcher(delivery.lastError());
-    lastError = marks.lookingAt() ? delivery.lastError().substring(marks.end()) : "";
-    started = delivery.failures() != 0 && marks.group(1) == null;
-    notBefore =
-        marks.group(2) == null || delivery.forced()
-            ? Instant.EPOCH
-            : Instant.ofEpochMilli(Long.parseLong(marks.group(2)));
+  public StepAttempt(RetryRecorder retry, boolean sameProcess) {
+    this.retry = retry;
+    this.delivery = retry.attempt();
+    lastError = delivery.lastError();
+    started = delivery.retry().started();
+    notBefore = delivery.forced() ? Instant.EPOCH : delivery.retry().notBefore();
     earlier =
         started
             ? EarlierAttempts.STARTED
@@ -116,20 +104,18 @@ public final class StepAttempt {
 
   /** Returns the exception that parks the instance. */
   public RuntimeException failure(String task, Throwable cause) {
-    String marks =
-        (started ? "" : UNSTARTED)
-            + (notBefore.equals(Instant.EPOCH)
-                ? ""
-                : "[not-before/1 " + notBefore.toEpochMilli() + "] ");
+    if (!started) {
+      retry.markUnstarted();
+    }
+    retry.setNotBefore(notBefore);
     String advice =
         earlier == EarlierAttempts.STARTED && StepResults.isInDoubt(cause, earlier)
             ? " Look up the outcome at the target, and pass it to 'meshctl workflows resolve'."
             : "";
     return new Failure(
-        marks
-            + (cause instanceof Paused
-                ? lastError
-                : "The " + task + " has failed: " + StepResults.describe(cause) + advice),
+        (cause instanceof Paused
+            ? lastError
+            : "The " + task + " has failed: " + StepResults.describe(cause) + advice),
         cause);
   }
 }

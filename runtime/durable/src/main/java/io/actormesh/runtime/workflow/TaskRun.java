@@ -160,6 +160,7 @@ final class TaskRun {
   private CompletionStage<Done> perform(
       @Nullable Function2<Object, Object, @Nullable Object> action) {
     if (action == null) {
+      scope.retry().markStuck();
       throw new IllegalStateException(
           WorkflowProtocol.MISSING_STEP
               + plan.describe(task)

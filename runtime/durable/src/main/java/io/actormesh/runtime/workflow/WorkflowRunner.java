@@ -28,7 +28,7 @@ public record WorkflowRunner(
       String id, String eventId, Moved moved, CallContext delivery, Executor executor) {
     DeliveryScope scope = requireNonNull(DeliveryScope.forCallFrom(delivery));
 
-    StepAttempt attempt = new StepAttempt(scope.attempt(), moved.process() == process);
+    StepAttempt attempt = new StepAttempt(scope.retry(), moved.process() == process);
     CompletionStage<Done> ready = moved.endsWait() ? host.cancelReminder(delivery, id) : DONE;
     if (moved.position().task().isEmpty()) {
       return ready;

@@ -1,64 +1,66 @@
 package io.actormesh.runtime.replay;
 
-import java.util.HexFormat;
-
 /**
- * One attempt to deliver an event. The stored error of a failed attempt names the call that caused
- * it, so that the next attempt evaluates that call's rejection again.
+ * One attempt to deliver an event. It knows the call that has failed the last attempt, so that it
+ * evaluates that call's rejection again.
  *
  * @param token a random number that distinguishes this attempt from all others
  * @param failures the number of recorded failures
- * @param lastError the error of the last recorded failure, or an empty string
- * @param forced whether an operator has requested that the last call be evaluated again
+ * @param lastError the description of the last recorded failure, or an empty string. It is only for
+ *     people
+ * @param retry the facts that the recorded failures have left
+ * @param tenure the tenure in which this attempt runs, or {@link RetryState#NO_TENURE}
  * @param legacy whether the event is stored without an origin
+ * @param isRequest whether the attempt comes from {@link #ofRequest}, so that a client receives its
+ *     failures
  */
 public record DeliveryAttempt(
-    long token, int failures, String lastError, boolean forced, boolean legacy) {
+    long token,
+    int failures,
+    String lastError,
+    RetryState retry,
+    long tenure,
+    boolean legacy,
+    boolean isRequest) {
 
-  private static final int MAX_COMPARED_CHARS = 100;
-
-  /** The mark of a request. The first attempt to deliver an event has no last error. */
-  private static final String REQUEST = "request";
+  /** Returns an attempt without recorded failures and without a tenure. */
+  public static DeliveryAttempt first(long token) {
+    return new DeliveryAttempt(
+        token, 0, "", RetryState.INITIAL, RetryState.NO_TENURE, false, false);
+  }
 
   /** Returns the attempt of a request whose idempotency key a stateless service forwards. */
   public static DeliveryAttempt ofRequest(long token) {
-    return new DeliveryAttempt(token, 0, REQUEST, false, false);
+    return new DeliveryAttempt(token, 0, "", RetryState.INITIAL, RetryState.NO_TENURE, false, true);
   }
 
-  /**
-   * Returns whether the attempt comes from {@link #ofRequest}, so that a client receives its
-   * failures.
-   */
-  public boolean isRequest() {
-    return failures == 0 && lastError.equals(REQUEST);
+  /** Returns the attempt that follows if a crash hides this one. */
+  public DeliveryAttempt repeated() {
+    return new DeliveryAttempt(
+        token + 1, failures, lastError, retry, RetryState.NO_TENURE, legacy, isRequest);
   }
 
-  static String causedBy(int call) {
-    return " [caused by call " + HexFormat.of().toHexDigits(call) + "]";
-  }
-
-  static String after(int call) {
-    return " [after call " + HexFormat.of().toHexDigits(call) + "]";
+  /** Returns whether an operator has requested that the last call be evaluated again. */
+  public boolean forced() {
+    return retry.reevaluate();
   }
 
   /** Returns whether the given call has caused or directly preceded the last attempt's failure. */
   public boolean failedAt(int call) {
-    return lastError.contains(causedBy(call)) || lastError.contains(after(call));
+    FailedCall failed = retry.call();
+    return failed != null && failed.id() == call;
   }
 
   /**
    * Returns whether a rejection has failed the last attempt.
    *
    * @param call the handler's call that received the rejection, directly or through other services
-   * @param text the text that the error must contain. It distinguishes the rejection from those
-   *     from which an intermediate service has recovered
+   * @param rejection the rejection's message, or an empty string if the handler has received it
+   *     directly. It distinguishes the rejection from those from which an intermediate service has
+   *     recovered
    */
-  public boolean failedBecauseOf(int call, String text) {
-    if (forced) {
-      return failedAt(call);
-    }
-    String start = text.substring(0, Math.min(text.length(), MAX_COMPARED_CHARS));
-    return lastError.contains(causedBy(call))
-        && lastError.contains(start.replaceAll("\\p{Cc}", " "));
+  public boolean failedBecauseOf(int call, String rejection) {
+    FailedCall failed = retry.call();
+    return failed != null && failed.id() == call && (forced() || failed.hasReceived(rejection));
   }
 }

@@ -32,7 +32,7 @@ public final class DeliveryScope implements DeliveryContext {
 
   private static final Pattern STEP = Pattern.compile("#[1-9][0-9]{0,5}|(?!#)\\P{Cc}{1,255}");
 
-  private final DeliveryAttempt attempt;
+  private final RetryRecorder retry;
   private final @Nullable DeliveryTag parent;
   private final String[] parts;
   private final Map<String, List<ScopedCall>> unidentified = new HashMap<>();
@@ -53,8 +53,8 @@ public final class DeliveryScope implements DeliveryContext {
   private @Nullable ScopedCall last;
   private @Nullable MeshFailure conflict;
 
-  private DeliveryScope(DeliveryAttempt attempt, @Nullable DeliveryTag parent, String... parts) {
-    this.attempt = attempt;
+  private DeliveryScope(RetryRecorder retry, @Nullable DeliveryTag parent, String... parts) {
+    this.retry = retry;
     this.parent = parent;
     this.parts = parts;
   }
@@ -65,13 +65,18 @@ public final class DeliveryScope implements DeliveryContext {
    * @param parts the values that identify the delivery on every node and after every restart. They
    *     must include the event's timestamp, because sequence numbers start again after an erasure
    */
+  public static DeliveryScope of(RetryRecorder retry, String... parts) {
+    return new DeliveryScope(retry, null, parts.clone());
+  }
+
+  /** Creates the scope of a handler with a new {@link RetryRecorder}. */
   public static DeliveryScope of(DeliveryAttempt attempt, String... parts) {
-    return new DeliveryScope(attempt, null, parts.clone());
+    return of(new RetryRecorder(attempt), parts);
   }
 
   /** Creates the scope of a service that has received a call of a delivery. */
   public static DeliveryScope within(DeliveryTag call) {
-    return new DeliveryScope(call.attempt(), call, call.deliveryId());
+    return new DeliveryScope(new RetryRecorder(call.attempt()), call, call.deliveryId());
   }
 
   /** Returns the scope of a new call with the given parent, or null if it has none. */
@@ -120,7 +125,12 @@ public final class DeliveryScope implements DeliveryContext {
   }
 
   public DeliveryAttempt attempt() {
-    return attempt;
+    return retry.attempt();
+  }
+
+  /** Returns the recorder of the state that is stored if this attempt fails. */
+  public RetryRecorder retry() {
+    return retry;
   }
 
   /**
@@ -172,7 +182,7 @@ public final class DeliveryScope implements DeliveryContext {
    * version of it may have made a call of which there is no record.
    */
   public boolean isAlwaysLimited() {
-    return alwaysLimited || attempt.failures() == 0;
+    return alwaysLimited || attempt().failures() == 0;
   }
 
   public void markAlwaysLimited() {
@@ -265,6 +275,8 @@ public final class DeliveryScope implements DeliveryContext {
         failure.code() != FailureCode.REJECTED && failure.code() != FailureCode.REPLY_LOST;
     call.callsBefore = calls;
     failed.add(call);
+    // An intermediate service reports its refusal of a reused name in the message.
+    retry.addReuses(RetryMarks.reusesIn(failure.detail().message()));
     if (conflict == null
         && call.explicitKey == null
         && failure.code() == FailureCode.IDEMPOTENCY_KEY_REUSED) {

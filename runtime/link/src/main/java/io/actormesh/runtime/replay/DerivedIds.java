@@ -23,4 +23,9 @@ public final class DerivedIds {
     long low = (hash.getLong() >>> 2) | Long.MIN_VALUE;
     return new UUID(high, low);
   }
+
+  /** Returns the first 32 bits of the ID for the given parts. */
+  static int shortHash(String... parts) {
+    return (int) (of(parts).getMostSignificantBits() >>> Integer.SIZE);
+  }
 }

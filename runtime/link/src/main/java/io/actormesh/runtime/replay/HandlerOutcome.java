@@ -4,8 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.failure.MeshFailure;
-import io.actormesh.runtime.failure.StageFailures;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -14,7 +12,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.pattern.StatusReply;
@@ -26,23 +23,18 @@ import org.jspecify.annotations.Nullable;
 public final class HandlerOutcome {
   private static final int MAX_CAUSES = 16;
 
-  /**
-   * The length of a description that leaves room for the note and the marks in the stored error.
-   */
+  /** The length of a description that leaves room for the advice in the stored error. */
   private static final int MAX_DESCRIPTION_LENGTH = 650;
 
-  /** The number of marks of reused names that fit into the stored error. */
-  private static final int MAX_MARKS = 5;
+  private static final String REPLAY_ADVICE =
+      " The rejection of a call is replayed, because the handler may have acted on it. To run the call again, use 'meshctl consumers reevaluate'.";
 
-  /** A failure whose text names the call that caused or preceded it. */
-  private static final class AttributedFailure extends RuntimeException {
+  /** A failure with the description that an operator sees. */
+  private static final class DescribedFailure extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    private final Duration retryDelay;
-
-    AttributedFailure(String message, Throwable cause, Duration retryDelay) {
+    DescribedFailure(String message, Throwable cause) {
       super(message, cause, false, false);
-      this.retryDelay = retryDelay;
     }
 
     @Override
@@ -70,19 +62,10 @@ public final class HandlerOutcome {
               // A handler that returns the future of a call does not need the value of its reply.
               if (conflict != null || (thrown != null && !scope.isApplied(result))) {
                 throw new CompletionException(
-                    conflict != null
-                        ? annotate(scope, conflict, "", Duration.ZERO)
-                        : attribute(scope, thrown));
+                    conflict != null ? describe(scope, conflict, "") : attribute(scope, thrown));
               }
               return Done.getInstance();
             });
-  }
-
-  /** Returns the time for which the steps of a failed delivery must wait, or zero. */
-  public static Duration retryDelay(Throwable failure) {
-    return StageFailures.unwrap(failure) instanceof AttributedFailure attributed
-        ? attributed.retryDelay
-        : Duration.ZERO;
   }
 
   private static CompletionStage<?> start(Callable<@Nullable CompletionStage<?>> handler) {
@@ -110,74 +93,56 @@ public final class HandlerOutcome {
     return CompletableFuture.completedFuture(Done.getInstance());
   }
 
+  /** Records the call that has caused or preceded a failure, and returns the failure to report. */
   private static Throwable attribute(DeliveryScope scope, Throwable thrown) {
     if (thrown instanceof CompletionException && thrown.getCause() != null) {
       return attribute(scope, thrown.getCause());
     }
-    return annotate(scope, thrown, note(scope, thrown), scope.retryDelay());
-  }
-
-  /**
-   * Returns a failure whose stored text has the note and the marks, however long its message is.
-   */
-  private static Throwable annotate(
-      DeliveryScope scope, Throwable thrown, String note, Duration retryDelay) {
-    List<String> marks = marksOf(scope);
-    if (note.isEmpty() && marks.isEmpty() && retryDelay.isZero()) {
-      return thrown;
+    scope.retry().setDelay(scope.retryDelay());
+    ScopedCall cause = causeOf(scope, thrown);
+    ScopedCall call = cause != null ? cause : scope.last();
+    Integer id = call == null ? null : call.id();
+    if (call == null
+        || id == null
+        || isInconclusive(call)
+        || (call.deduplicated && call.error == null)) {
+      return describe(scope, thrown, "");
     }
-    String text = thrown.toString();
-    String start = text.substring(0, Math.min(text.length(), MAX_DESCRIPTION_LENGTH));
-    String missing =
-        marks.stream().filter(mark -> !start.contains(mark)).collect(Collectors.joining());
-    return new AttributedFailure(start + missing + note, thrown, retryDelay);
+    String rejection = call.error == null ? "" : messageOf(call.error);
+    boolean caused = cause != null ? !scope.hasActedOn(cause) : quotes(thrown, rejection);
+    scope.retry().setCall(caused ? FailedCall.causing(id, rejection) : FailedCall.preceding(id));
+    return describe(scope, thrown, caused || call.error == null ? "" : REPLAY_ADVICE);
   }
 
-  /**
-   * Returns the marks of the requests that this attempt has refused, and then those of the last
-   * error, because this attempt may have failed before it reached their step.
-   */
-  private static List<String> marksOf(DeliveryScope scope) {
-    return Stream.concat(
-            scope.failed().stream().map(call -> String.valueOf(call.error)),
-            Stream.of(scope.attempt().lastError()))
-        .flatMap(ReuseMark::tokensIn)
-        .distinct()
-        .limit(MAX_MARKS)
-        .toList();
-  }
-
-  private static String note(DeliveryScope scope, Throwable thrown) {
+  /** Returns the call whose failure is among the causes of an exception, or null. */
+  private static @Nullable ScopedCall causeOf(DeliveryScope scope, Throwable thrown) {
     List<Throwable> causes =
         Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES).toList();
-    for (ScopedCall call : scope.failed()) {
-      Integer id = call.id();
-      if (id != null && causes.contains(call.error) && !isInconclusive(call)) {
-        return scope.hasActedOn(call) ? replayed(id) : DeliveryAttempt.causedBy(id);
-      }
-    }
-    ScopedCall last = scope.last();
-    Integer id = last == null ? null : last.id();
-    if (last == null
-        || id == null
-        || isInconclusive(last)
-        || (last.deduplicated && last.error == null)) {
-      return "";
-    }
-    if (last.error == null) {
-      return DeliveryAttempt.after(id);
-    }
-    String text =
-        last.error instanceof MeshFailure mesh ? mesh.detail().message() : last.error.getMessage();
-    return text != null && !text.isBlank() && thrown.toString().contains(text)
-        ? DeliveryAttempt.causedBy(id)
-        : replayed(id);
+    return scope.failed().stream()
+        .filter(call -> call.id() != null && causes.contains(call.error) && !isInconclusive(call))
+        .findFirst()
+        .orElse(null);
   }
 
-  private static String replayed(int id) {
-    return DeliveryAttempt.after(id)
-        + " A rejection of that call is replayed, because the handler may have acted on it. To run"
-        + " the call again, use 'meshctl consumers reevaluate'.";
+  private static String messageOf(Throwable error) {
+    return error instanceof MeshFailure mesh
+        ? mesh.detail().message()
+        : Objects.toString(error.getMessage(), "");
+  }
+
+  /** Returns whether a handler has passed a rejection on in an exception without a cause. */
+  private static boolean quotes(Throwable thrown, String rejection) {
+    return !rejection.isBlank() && thrown.toString().contains(rejection);
+  }
+
+  /** Returns a failure whose description has the advice, however long its message is. */
+  private static Throwable describe(DeliveryScope scope, Throwable thrown, String advice) {
+    if (advice.isEmpty() && scope.retry().state().reuses().isEmpty()) {
+      return thrown;
+    }
+    String text = RetryMarks.descriptionOf(thrown.toString());
+    return new DescribedFailure(
+        text.substring(0, Math.min(text.length(), MAX_DESCRIPTION_LENGTH)) + advice, thrown);
   }
 
   /**

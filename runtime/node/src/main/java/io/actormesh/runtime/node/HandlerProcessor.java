@@ -81,7 +81,7 @@ final class HandlerProcessor<E> implements EventProcessor {
     }
     String service = consumer.settings().service();
     CallContext context =
-        DeliveryScope.of(batch.attempt(), service, batch.deliveryId(index))
+        DeliveryScope.of(batch.retry(), service, batch.deliveryId(index))
             .from(batch.persistenceId())
             .abandonIf(batch.abandoned())
             .bind(batch.context(), service);

@@ -74,7 +74,7 @@ final class Purses {
 
   /** Returns a client whose calls belong to a new attempt of a delivery. */
   static <C> ServiceClient<C> inDelivery(ServiceClient<C> client, String id) {
-    DeliveryScope scope = DeliveryScope.of(new DeliveryAttempt(1, 0, "", false, false), id);
+    DeliveryScope scope = DeliveryScope.of(DeliveryAttempt.first(1), id);
     CallContext delivery =
         new CallContext(
             "test",

@@ -4,7 +4,7 @@ import io.actormesh.runtime.events.EventBatch;
 import io.actormesh.runtime.events.EventProcessor;
 import io.actormesh.runtime.fault.FaultSource;
 import io.actormesh.runtime.fault.FaultSource.Point;
-import io.actormesh.runtime.replay.DeliveryAttempt;
+import io.actormesh.runtime.replay.RetryRecorder;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -23,7 +23,14 @@ record RepeatingProcessor(EventProcessor delegate, String service, FaultSource f
     }
     return delegate
         .processWithoutCommit(batch)
-        .thenComposeAsync(first -> delegate.process(redelivered(batch)), batch.executor());
+        .thenComposeAsync(first -> repeat(batch), batch.executor());
+  }
+
+  private CompletionStage<?> repeat(EventBatch batch) {
+    RetryRecorder retry = new RetryRecorder(batch.attempt().repeated());
+    return delegate
+        .process(redelivered(batch, retry))
+        .whenComplete((done, failure) -> batch.retry().adopt(retry.state(), retry.delay()));
   }
 
   /** Counts every event, so that the selected events do not depend on the size of the batches. */
@@ -35,8 +42,8 @@ record RepeatingProcessor(EventProcessor delegate, String service, FaultSource f
     return selected;
   }
 
-  private static EventBatch redelivered(EventBatch batch) {
-    DeliveryAttempt first = batch.attempt();
+  private static EventBatch redelivered(EventBatch batch, RetryRecorder retry) {
+
     return new EventBatch(
         batch.consumer(),
         batch.key(),
@@ -49,8 +56,7 @@ record RepeatingProcessor(EventProcessor delegate, String service, FaultSource f
         batch.executor(),
         batch.registration(),
         batch.acknowledgement(),
-        new DeliveryAttempt(
-            first.token() + 1, first.failures(), first.lastError(), first.forced(), first.legacy()),
+        retry,
         batch.abandoned());
   }
 

@@ -3,7 +3,6 @@ package io.actormesh.runtime.events.delivery;
 import io.actormesh.runtime.events.ConsumerSettings;
 import io.actormesh.runtime.events.delivery.KeyState.Step;
 import io.actormesh.runtime.state.StoredEvent;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -120,17 +119,17 @@ final class Deliveries {
     state.onDelivered(task.events());
   }
 
-  void onFailed(KeyState state, Task.Deliver task, String error, Duration delay) {
+  void onFailed(KeyState state, Task.Deliver task, AttemptFailure failure) {
     if (task.events().size() > 1) {
       state.onBatchFailed(task.events());
     } else {
-      fail(state, task.events().get(0).sequenceNumber(), error, delay);
+      fail(state, task.events().get(0).sequenceNumber(), failure);
     }
   }
 
-  void fail(KeyState state, long sequenceNumber, String error, Duration delay) {
+  void fail(KeyState state, long sequenceNumber, AttemptFailure failure) {
     failures++;
-    state.onFailed(backoff.after(sequenceNumber, state.failures(sequenceNumber) + 1, error, delay));
+    state.onFailed(backoff.after(sequenceNumber, state.failures(sequenceNumber) + 1, failure));
   }
 
   KeyState endRead(Task.Read read) {

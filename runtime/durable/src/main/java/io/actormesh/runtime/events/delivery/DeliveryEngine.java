@@ -5,7 +5,7 @@ import io.actormesh.runtime.events.ConsumerSettings;
 import io.actormesh.runtime.events.ConsumerStats;
 import io.actormesh.runtime.events.EventProcessor;
 import io.actormesh.runtime.host.dispatch.WorkerPool;
-import io.actormesh.runtime.replay.HandlerOutcome;
+import io.actormesh.runtime.replay.RetryRecorder;
 import io.actormesh.runtime.state.ConsumerStore;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.StoreUnavailableException;
@@ -226,6 +226,7 @@ public final class DeliveryEngine {
   private void deliver(Task.Deliver task) {
     CompletableFuture<@Nullable Void> outcome = new CompletableFuture<>();
     outcomes.put(task.id(), outcome);
+    RetryRecorder retry = new RetryRecorder(calls.attempt(task));
     var unused =
         outcome.whenComplete(
             (done, failure) -> {
@@ -234,15 +235,18 @@ public final class DeliveryEngine {
                 long now = environment.clock().millis();
                 task.events().forEach(event -> delays.record(now - event.time().toEpochMilli()));
               }
-              String error = failure == null ? null : FailureLog.describe(failure);
-              Duration delay = failure == null ? Duration.ZERO : HandlerOutcome.retryDelay(failure);
-              update(locked -> locked.onDelivered(task, error, delay));
+              AttemptFailure failed =
+                  failure == null
+                      ? null
+                      : new AttemptFailure(
+                          FailureLog.describe(failure), retry.state(), retry.delay());
+              update(locked -> locked.onDelivered(task, failed));
               if (failure != null && task.events().size() == 1 && !closed.isDone()) {
                 long number = task.events().get(0).sequenceNumber();
                 deliveryFailures.log("handle event " + number + " of key " + task.key(), failure);
               }
             });
-    calls.call(task, outcome);
+    calls.call(task, retry, outcome);
   }
 
   /** Runs a read, and returns the change that reports its outcome. */

@@ -2,6 +2,7 @@ package io.actormesh.runtime.events.delivery;
 
 import io.actormesh.runtime.events.ConsumerSettings;
 import io.actormesh.runtime.events.ConsumerStats;
+import io.actormesh.runtime.replay.RetryState;
 import io.actormesh.runtime.state.EventSource;
 import io.actormesh.runtime.state.StoredEvent;
 import java.time.Duration;
@@ -143,18 +144,17 @@ final class DeliveryScheduler {
   /**
    * Handles the outcome of a delivery.
    *
-   * @param error the description of the failure, or null if the delivery has succeeded
-   * @param delay the minimum time until the retry of a failed delivery
+   * @param failure the failure, or null if the delivery has succeeded
    * @return false if an outcome has already been reported, in which case this one is ignored
    */
-  boolean onDelivered(Task.Deliver task, @Nullable String error, Duration delay) {
+  boolean onDelivered(Task.Deliver task, @Nullable AttemptFailure failure) {
     if (!deliveries.end(task)) {
       return false;
     }
     KeyState state = keys.get(task.key());
     if (state.endTask()) {
-      if (error != null) {
-        deliveries.onFailed(state, task, error, delay);
+      if (failure != null) {
+        deliveries.onFailed(state, task, failure);
         outage.onFailed(task.key());
       } else {
         deliveries.onDelivered(state, task);
@@ -202,7 +202,8 @@ final class DeliveryScheduler {
   void onReadFailed(Task.Read read, @Nullable String error) {
     KeyState state = deliveries.endRead(read);
     if (state.endTask() && error != null) {
-      deliveries.fail(state, state.nextRead(), error, Duration.ZERO);
+      RetryState retry = state.retryState(state.nextRead()).afterUnknownFailure();
+      deliveries.fail(state, state.nextRead(), new AttemptFailure(error, retry, Duration.ZERO));
     } else {
       state.reset();
       serial.pause();

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.events.delivery;
 
+import io.actormesh.runtime.replay.RetryState;
 import io.actormesh.runtime.state.ConsumerStore.Acknowledgement;
 import io.actormesh.runtime.state.DeliveryFailure;
 import io.actormesh.runtime.state.EventPosition;
@@ -187,6 +188,14 @@ final class KeyState {
   int failures(long sequenceNumber) {
     DeliveryFailure failure = earlierFailure;
     return failure != null && failure.sequenceNumber() == sequenceNumber ? failure.attempts() : 0;
+  }
+
+  /** Returns the facts that the failed attempts to deliver an event have left. */
+  RetryState retryState(long sequenceNumber) {
+    DeliveryFailure failure = earlierFailure;
+    return failure != null && failure.sequenceNumber() == sequenceNumber
+        ? failure.retry()
+        : RetryState.INITIAL;
   }
 
   @Nullable DeliveryFailure earlierFailure() {

@@ -13,6 +13,8 @@ import io.actormesh.runtime.events.EventBatch;
 import io.actormesh.runtime.events.EventProcessor;
 import io.actormesh.runtime.replay.DeliveryAttempt;
 import io.actormesh.runtime.replay.DeliveryScope;
+import io.actormesh.runtime.replay.RetryRecorder;
+import io.actormesh.runtime.replay.RetryState;
 import io.actormesh.runtime.state.ConsumerStore.Acknowledgement;
 import io.actormesh.runtime.state.DeletionMarker;
 import io.actormesh.runtime.state.DeliveryFailure;
@@ -79,7 +81,7 @@ final class ProcessorCalls {
    *
    * @param outcome completed with the result; the caller fails it if the delivery times out
    */
-  void call(Task.Deliver task, CompletableFuture<@Nullable Void> outcome) {
+  void call(Task.Deliver task, RetryRecorder retry, CompletableFuture<@Nullable Void> outcome) {
     // A batch of several events has no single cause.
     EventOrigin origin =
         task.events().size() == 1 ? originOf(task.events().get(0)) : EventOrigin.NONE;
@@ -112,7 +114,7 @@ final class ProcessorCalls {
       scope.run(
           () ->
               processor
-                  .process(batch(task, scope))
+                  .process(batch(task, retry, scope))
                   .whenComplete((value, failure) -> complete(result, failure)));
     } catch (Throwable failure) {
       // An Error, such as a failed assertion or a missing class, must also park only this key.
@@ -131,14 +133,17 @@ final class ProcessorCalls {
         : cause.child(environment.random());
   }
 
-  private DeliveryAttempt attempt(Task.Deliver task) {
-    DeliveryFailure previous = task.previous();
+  /** Returns a new attempt for a delivery. */
+  DeliveryAttempt attempt(Task.Deliver task) {
+    DeliveryFailure previous = task.attempt() > 1 ? task.previous() : null;
     return new DeliveryAttempt(
         environment.random().nextLong(),
         task.attempt() - 1,
         previous == null ? "" : previous.error(),
-        previous != null && previous.nextAttempt().equals(DeliveryFailure.REEVALUATE),
-        task.events().get(0).origin() == null);
+        previous == null ? RetryState.INITIAL : previous.retry(),
+        RetryState.NO_TENURE,
+        task.events().get(0).origin() == null,
+        false);
   }
 
   private static void complete(CompletableFuture<?> future, @Nullable Throwable failure) {
@@ -170,7 +175,7 @@ final class ProcessorCalls {
     }
   }
 
-  private EventBatch batch(Task.Deliver task, Scope scope) {
+  private EventBatch batch(Task.Deliver task, RetryRecorder retry, Scope scope) {
     List<Event<Object>> events = new ArrayList<>(task.events().size());
     long deletion = 0;
     for (StoredEvent stored : task.events()) {
@@ -211,7 +216,7 @@ final class ProcessorCalls {
         scope,
         registration,
         new Acknowledgement(task.key(), first, last.position()),
-        attempt(task),
+        retry,
         () -> discarded);
   }
 

@@ -16,12 +16,18 @@ record RetryBackoff(InstantSource clock, RandomGenerator random) {
       new ExponentialBackoff(Duration.ofMillis(100), Duration.ofMinutes(1));
   private static final double JITTER = 0.2;
 
-  DeliveryFailure after(long sequenceNumber, int attempts, String error, Duration requested) {
+  DeliveryFailure after(long sequenceNumber, int attempts, AttemptFailure failure) {
     long millis = DELAYS.after(attempts - 1).toMillis();
     long jittered = (long) (millis * (1 - JITTER * random.nextDouble()));
     // A step that must wait longer than the maximum refuses its calls until then.
-    long delay = Math.max(jittered, Math.min(requested.toMillis() + 1, DELAYS.max().toMillis()));
-    return new DeliveryFailure(sequenceNumber, attempts, error, clock.instant().plusMillis(delay));
+    long delay =
+        Math.max(jittered, Math.min(failure.delay().toMillis() + 1, DELAYS.max().toMillis()));
+    return new DeliveryFailure(
+        sequenceNumber,
+        attempts,
+        failure.error(),
+        clock.instant().plusMillis(delay),
+        failure.retry());
   }
 
   /** Returns the time until the next attempt, or 0 if it is due. */

@@ -49,7 +49,7 @@ final class RetryQueue {
   /** Treats a retry that an operator has requested like a first one. */
   private NavigableSet<PendingKey> queueOf(PendingKey key) {
     DeliveryFailure failure = key.failure().orElseThrow();
-    boolean requested = !failure.nextAttempt().isAfter(DeliveryFailure.REEVALUATE);
+    boolean requested = !failure.nextAttempt().isAfter(Instant.EPOCH);
     return requested || failure.attempts() <= RECENT_ATTEMPTS ? recent : persistent;
   }
 

@@ -13,13 +13,13 @@ import io.actormesh.runtime.events.topic.RelayProtocol.Deliver;
 import io.actormesh.runtime.host.instance.ReplyRef;
 import io.actormesh.runtime.replay.DeliveryScope;
 import io.actormesh.runtime.replay.HandlerOutcome;
+import io.actormesh.runtime.replay.RetryMarks;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.pattern.StatusReply;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The behavior of a subscription's relay. It decodes each message with the subscriber's version of
@@ -54,12 +54,11 @@ public final class Relay<T, C> {
       delivery.replyTo().tell(StatusReply.error(unreadable(e)));
       return Behaviors.same();
     }
-    var unused =
-        handle(delivery, value).handle(Relay::toReply).thenAccept(delivery.replyTo()::tell);
+    var unused = handle(delivery, value).thenAccept(delivery.replyTo()::tell);
     return Behaviors.same();
   }
 
-  private CompletionStage<Done> handle(Deliver delivery, T value) {
+  private CompletionStage<StatusReply<Done>> handle(Deliver delivery, T value) {
     CallContext call = ReplyRef.contextOf(delivery.replyTo()).orElseThrow();
     DeliveryScope topic =
         requireNonNull(DeliveryScope.forCallFrom(call), "Only a topic may call a relay");
@@ -96,11 +95,14 @@ public final class Relay<T, C> {
                     context,
                     () ->
                         handler.handle(
-                            message, node.clients().client(subscription.subscriber(), parent))));
-  }
-
-  private static StatusReply<Done> toReply(@Nullable Done done, @Nullable Throwable failure) {
-    return failure == null ? StatusReply.ack() : StatusReply.error(TopicFailures.describe(failure));
+                            message, node.clients().client(subscription.subscriber(), parent))))
+        .handle(
+            (done, failure) ->
+                failure == null
+                    ? StatusReply.ack()
+                    : StatusReply.error(
+                        RetryMarks.errorOf(
+                            TopicFailures.describe(failure), scope.retry().state())));
   }
 
   private String unreadable(CodecException cause) {

@@ -9,6 +9,7 @@ import io.actormesh.runtime.events.EventProcessor;
 import io.actormesh.runtime.events.topic.RelayProtocol.Deliver;
 import io.actormesh.runtime.events.topic.TopicProtocol.Published;
 import io.actormesh.runtime.replay.DeliveryScope;
+import io.actormesh.runtime.replay.RetryMarks;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
@@ -39,9 +40,17 @@ public final class RelayCalls implements EventProcessor {
             DeliveryScope.of(batch.attempt()).bind(batch.context(), batch.context().service()));
     // Without an explicit timeout, the deadline in the policy of the relay applies.
     return (timeout.equals(RelayProtocol.TIMEOUT) ? client : client.withDeadline(timeout))
-        .askWithStatus(
+        .<Done>askWithStatus(
             replyTo ->
                 new Deliver(
-                    event.key(), event.sequenceNumber(), event.timestamp(), payload, replyTo));
+                    event.key(), event.sequenceNumber(), event.timestamp(), payload, replyTo))
+        .whenComplete(
+            (done, failure) -> {
+              if (failure != null) {
+                batch
+                    .retry()
+                    .adopt(RetryMarks.stateOf(String.valueOf(failure.getMessage())), Duration.ZERO);
+              }
+            });
   }
 }

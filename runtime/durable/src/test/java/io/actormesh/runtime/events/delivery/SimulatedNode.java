@@ -1,6 +1,7 @@
 package io.actormesh.runtime.events.delivery;
 
 import io.actormesh.runtime.events.ConsumerSettings;
+import io.actormesh.runtime.replay.RetryState;
 import io.actormesh.runtime.state.EventPosition;
 import io.actormesh.runtime.state.EventSource;
 import io.actormesh.runtime.state.StoredEvent;
@@ -200,7 +201,11 @@ final class SimulatedNode {
       handled.put(task.key(), last.position());
     }
     check(
-        scheduler.onDelivered(task, outcome == Outcome.SUCCEED ? null : "failed", Duration.ZERO),
+        scheduler.onDelivered(
+            task,
+            outcome == Outcome.SUCCEED
+                ? null
+                : new AttemptFailure("failed", RetryState.UNKNOWN, Duration.ZERO)),
         "ignored");
   }
 

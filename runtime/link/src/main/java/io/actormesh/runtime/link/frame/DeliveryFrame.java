@@ -3,8 +3,12 @@ package io.actormesh.runtime.link.frame;
 import io.actormesh.runtime.replay.CallContent;
 import io.actormesh.runtime.replay.DeliveryAttempt;
 import io.actormesh.runtime.replay.DeliveryTag;
+import io.actormesh.runtime.replay.RetryMarks;
+import io.actormesh.runtime.replay.RetryState;
+import io.actormesh.runtime.replay.RetryStateCodec;
 import io.netty.buffer.ByteBuf;
 import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** The DELIVERY frame, which carries the {@link DeliveryTag} of the next call. */
@@ -20,38 +24,61 @@ public final class DeliveryFrame {
     DeliveryAttempt attempt = tag.attempt();
     FrameFields.writeText(out, tag.deliveryId());
     out.writeLong(attempt.token()).writeInt(attempt.failures());
-    FrameFields.writeText(out, attempt.lastError());
+    FrameFields.writeText(out, RetryMarks.errorOf(attempt));
     out.writeBoolean(attempt.forced()).writeBoolean(attempt.legacy());
     out.writeInt(tag.call()).writeBoolean(tag.nested()).writeBoolean(tag.named());
     out.writeInt(tag.position()).writeInt(tag.occurrence());
     FrameFields.writeText(out, tag.unnamedId());
     out.writeBytes(tag.content().toBytes());
+    // A reader that knows only the marks in the error ignores the rest of the frame.
+    out.writeBoolean(attempt.isRequest()).writeLong(attempt.tenure());
+    if (attempt.failures() > 0) {
+      out.writeBytes(RetryStateCodec.toBytes(attempt.retry()));
+    }
     writer.end(out, start);
   }
 
   public static DeliveryTag read(ByteBuf in) {
     String id = FrameFields.readText(in);
-    DeliveryAttempt attempt =
-        new DeliveryAttempt(
-            in.readLong(),
-            in.readInt(),
-            FrameFields.readText(in),
-            in.readBoolean(),
-            in.readBoolean());
+    long token = in.readLong();
+    int failures = in.readInt();
+    String error = FrameFields.readText(in);
+    boolean forced = in.readBoolean();
+    boolean legacy = in.readBoolean();
+    int call = in.readInt();
+    boolean nested = in.readBoolean();
+    boolean named = in.readBoolean();
+    int position = in.readInt();
+    int occurrence = in.readInt();
+    String unnamedId = FrameFields.readText(in);
     try {
+      ByteBuffer rest = in.nioBuffer();
+      CallContent content = CallContent.read(rest);
+      DeliveryAttempt attempt =
+          rest.hasRemaining()
+              ? readAttempt(rest, token, failures, error, legacy)
+              : RetryMarks.attemptOf(token, failures, error, forced, legacy);
       return new DeliveryTag(
-          id,
-          attempt,
-          in.readInt(),
-          in.readBoolean(),
-          in.readBoolean(),
-          in.readInt(),
-          in.readInt(),
-          FrameFields.readText(in),
-          CallContent.read(in.nioBuffer()));
+          id, attempt, call, nested, named, position, occurrence, unnamedId, content);
     } catch (BufferUnderflowException truncated) {
       throw new LinkProtocolException(
           CloseReason.PROTOCOL_ERROR, "The DELIVERY frame is truncated");
     }
+  }
+
+  private static DeliveryAttempt readAttempt(
+      ByteBuffer in, long token, int failures, String error, boolean legacy) {
+    boolean request = in.get() != 0;
+    long tenure = in.getLong();
+    return failures > 0
+        ? new DeliveryAttempt(
+            token,
+            failures,
+            RetryMarks.descriptionOf(error),
+            RetryStateCodec.read(in),
+            tenure,
+            legacy,
+            request)
+        : new DeliveryAttempt(token, 0, "", RetryState.INITIAL, tenure, legacy, request);
   }
 }
