@@ -59,6 +59,8 @@ const OUTCOMES: Record<WorkflowHistoryEntry["outcome"], [Tone, string]> = {
   TIMED_OUT: ["bad", "timed out"],
   CANCELED: ["warn", "cancellation received"],
   RECEIVED: ["idle", "signal received"],
+  DISCARDED: ["warn", "signal discarded"],
+  OMITTED: ["idle", "omitted"],
 };
 
 function PastStep({ entry }: { entry: WorkflowHistoryEntry }) {

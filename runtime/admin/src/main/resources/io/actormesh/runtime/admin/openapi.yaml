@@ -1629,8 +1629,8 @@ components:
         kind: {type: string, enum: [STEP, UNDO, SETTLE], description: 'The step itself, its compensation, or the action of giveUpAfter.'}
         outcome:
           type: string
-          enum: [SUCCEEDED, REJECTED, UNKNOWN, NOT_STARTED, TIMED_OUT, CANCELED, RECEIVED]
-          description: The outcome. UNKNOWN means that the step has given up, and RECEIVED that a signal has arrived early.
+          enum: [SUCCEEDED, REJECTED, UNKNOWN, NOT_STARTED, TIMED_OUT, CANCELED, RECEIVED, DISCARDED, OMITTED]
+          description: The outcome. UNKNOWN means that the step has given up, RECEIVED that a signal has arrived early, and DISCARDED that its merge has failed. OMITTED stands for the oldest entries of a long history.
         detail: {type: string, description: 'The reason or another explanation, or an empty string.'}
       required: [since, time, step, kind, outcome, detail]
     WorkflowChange:

@@ -57,6 +57,19 @@ public final class StoredCodec {
     return value;
   }
 
+  /**
+   * Returns a hash of a value's stored form that is the same in every JVM.
+   *
+   * @throws CodecException if the value cannot be encoded
+   */
+  public String digest(Object stored) {
+    try {
+      return CanonicalDigest.of(shape, encode(stored));
+    } catch (IOException malformed) {
+      throw FieldProblem.whileReading(malformed).toCodecException();
+    }
+  }
+
   /** Returns a stored subtype's value without its name, or empty if the bytes hold no subtype. */
   public static Optional<byte[]> unwrapSubtype(byte[] bytes) {
     try {

@@ -1,9 +1,13 @@
 package io.actormesh.runtime.workflow;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.actormesh.runtime.codec.CodecException;
+import io.actormesh.runtime.replay.DerivedIds;
 import io.actormesh.runtime.workflow.PlannedStep.Call;
+import io.actormesh.runtime.workflow.PlannedStep.Delay;
 import io.actormesh.runtime.workflow.PlannedStep.Wait;
-import io.actormesh.runtime.workflow.WorkflowEvent.Moved;
+import io.actormesh.runtime.workflow.WorkflowEvent.Advanced;
+import io.actormesh.runtime.workflow.WorkflowEvent.Beginning;
 import io.actormesh.runtime.workflow.WorkflowEvent.Received;
 import io.actormesh.runtime.workflow.WorkflowInstance.HistoryEntry;
 import io.actormesh.runtime.workflow.WorkflowInstance.Origin;
@@ -11,53 +15,79 @@ import io.actormesh.runtime.workflow.WorkflowInstance.Outcome;
 import io.actormesh.runtime.workflow.WorkflowInstance.Phase;
 import io.actormesh.runtime.workflow.WorkflowInstance.Position;
 import io.actormesh.runtime.workflow.WorkflowInstance.Task;
+import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import org.apache.pekko.pattern.StatusReply;
+import java.util.UUID;
 import org.apache.pekko.util.ByteString;
+import org.jspecify.annotations.Nullable;
 
 /** Computes the event with which an instance moves on. It has no side effects. Not thread-safe. */
 final class Move {
 
   private static final int MAX_DETAIL_LENGTH = 1_000;
+  private static final Duration MAX_DELAY = Duration.ofDays(36_500);
 
   private final WorkflowPlan plan;
   private final WorkflowInstance from;
   private final Instant now;
-  private final Deque<Task> undo;
+  private final List<Task> addedUndo = new ArrayList<>();
   private final List<HistoryEntry> history = new ArrayList<>();
-  private Deque<Task> todo;
-  private Optional<Origin> origin = Optional.empty();
+  private List<Task> todo;
+  private Optional<Beginning> beginning = Optional.empty();
   private Optional<StateValue> newState = Optional.empty();
   private Optional<Received> signal = Optional.empty();
-  private boolean compensating;
-  private String reason;
+  private Optional<String> reason = Optional.empty();
+  private Optional<Instant> deadline;
   private Instant since;
+  private int stateBytes;
+private boolean compensating;
+  private boolean reachesNewTask;
+  private @Nullable Throwable obstacle;
 
   Move(WorkflowPlan plan, WorkflowInstance from, Instant now) {
     this.plan = plan;
     this.from = from;
     this.now = now;
-    this.todo = new ArrayDeque<>(from.position().todo());
-    this.undo = new ArrayDeque<>(from.position().undo());
+    this.todo = from.position().todo();
     this.compensating = from.position().phase() == Phase.COMPENSATING;
-    this.reason = from.position().reason();
-    this.since = from.position().since();
+    this.deadline = from.position().deadline();
+    this.since = from.position().since(); this.stateBytes = from.stateBytes();
   }
 
   static String shorten(String detail) {
-    return detail.length() <= MAX_DETAIL_LENGTH ? detail : detail.substring(0, MAX_DETAIL_LENGTH);
+    if (detail.length() <= MAX_DETAIL_LENGTH) {
+      return detail;
+    }
+    // Half of a surrogate pair cannot be encoded.
+    boolean splitsPair = Character.isHighSurrogate(detail.charAt(MAX_DETAIL_LENGTH - 1));
+    return detail.substring(0, MAX_DETAIL_LENGTH - (splitsPair ? 1 : 0));
   }
 
   @CanIgnoreReturnValue
-  Move start(Origin start) {
-    origin = Optional.of(start);
-    todo = new ArrayDeque<>(plan.tasks());
+  Move start(Origin origin) {
+    stateBytes = SizeLimit.check(plan, from, origin.input().value(), Optional.empty());
+List<String> steps = plan.stepsOfNewInstance();
+    beginning = Optional.of(new Beginning(origin, steps));
+    todo = Task.ofSteps(steps);
+    reachesNewTask = true;
+    return restart();
+  }
+
+  /** Lets the current task begin now, as the kind of step that this release declares. */
+  @CanIgnoreReturnValue
+  Move restart() {
     since = now;
+    deadline = Optional.empty();
+    return this;
+  }
+
+  /** Sets the deadline of the current task to now, unless it has one. */
+  @CanIgnoreReturnValue
+  Move overdue() {
+    deadline = deadline.or(() -> Optional.of(now));
     return this;
   }
 
@@ -68,22 +98,30 @@ final class Move {
     return this;
   }
 
+  /** Replaces the state with the result of an action. */
+  void setState(StateValue state) {
+    stateBytes = SizeLimit.check(plan, from, state.value(), Optional.empty());
+    newState = Optional.of(state);
+  }
+
   /** Ends the current task. */
   @CanIgnoreReturnValue
-  Move end(Outcome outcome, String detail, Optional<StateValue> state) {
-    Task task = todo.removeFirst();
+  Move end(Outcome outcome, String detail) {
+    Task task = todo.get(0);
+    todo = todo.subList(1, todo.size());
     history.add(new HistoryEntry(task, outcome, since, now, shorten(detail)));
-    since = now;
-    newState = state.or(() -> newState);
+    
+    reachesNewTask = true;
+    restart();
     if (compensating) {
       return this;
     }
     if (outcome == Outcome.UNKNOWN) {
-      undo.addFirst(new Task(task.step(), Task.Kind.SETTLE));
+      addedUndo.add(0, new Task(task.step(), Task.Kind.SETTLE));
     } else if (outcome == Outcome.SUCCEEDED
         && plan.workOf(task.step()) instanceof Call call
         && call.undo() != null) {
-      undo.addFirst(new Task(task.step(), Task.Kind.UNDO));
+      addedUndo.add(0, new Task(task.step(), Task.Kind.UNDO));
     }
     // After its last step, an instance has completed, and a cancellation has come too late.
     if (outcome != Outcome.SUCCEEDED || (from.cancellation().isPresent() && !todo.isEmpty())) {
@@ -100,64 +138,130 @@ final class Move {
 
   private void compensate(String cause) {
     compensating = true;
-    reason = shorten(cause);
-    todo = new ArrayDeque<>(undo);
-    undo.clear();
+    reason = Optional.of(shorten(cause));
+    todo = new ArrayList<>(addedUndo);
+    todo.addAll(from.position().undo());
   }
 
-  /** Returns the event, after passing all waits whose signals have arrived. */
-  Moved toEvent(long turn, long process) {
+  /**
+   * Returns the event, after passing all waits whose signals have arrived.
+   *
+   * @param tenure the current tenure of the consumer
+   */
+  Advanced toEvent(String id, long turn, long tenure) {
     boolean passed = true;
     while (passed && !compensating && !todo.isEmpty()) {
-      passed = passIfSignaled(todo.getFirst().step());
+      passed = passIfSignaled(todo.get(0));
+    }
+    if (obstacle != null) {
+      deadline = Optional.empty();
+    } else if (deadline.isEmpty() && !compensating && !todo.isEmpty()) {
+      deadline = deadlineOf(plan.workOf(todo.get(0).step()));
     }
     Phase phase =
         compensating
             ? (todo.isEmpty() ? Phase.COMPENSATED : Phase.COMPENSATING)
             : (todo.isEmpty() ? Phase.COMPLETED : Phase.RUNNING);
-    boolean waiting = phase == Phase.RUNNING && isWait(plan, todo.getFirst());
-    Position position =
-        new Position(turn, phase, List.copyOf(todo), List.copyOf(undo), waiting, since, reason);
-    return new Moved(
-        position, origin, newState, signal, List.copyOf(history), isWaiting(plan, from), process);
+    return new Advanced(
+        turn,
+        beginning,
+        from.seed().isPresent() ? Optional.empty() : Optional.of(seedOf(id, turn)),
+        phase,
+        todo.isEmpty() ? Optional.empty() : Optional.of(todo.get(0)),
+        since,
+        deadline,
+        reason,
+        List.copyOf(addedUndo),
+        newState, stateBytes == 0 ? plan.sizeOf(state()) : stateBytes, signal,
+        List.copyOf(history),
+        from.position().waiting() || isWaiting(plan, from),
+        // A task that stays current may have had attempts under its earlier event.
+        reachesNewTask ? tenure : WorkflowEvent.NO_TENURE);
   }
 
+  /**
+   * Returns the exception that has kept the last {@link #toEvent} from beginning a wait or a delay.
+   * The outcome of the previous task must be stored anyway, so the event then has no deadline.
+   */
+  Optional<Throwable> obstacle() {
+    return Optional.ofNullable(obstacle);
+  }
+
+  /** Uses no time and no random number, so that the repeat of a lost start has the same keys. */
+  private UUID seedOf(String id, long turn) {
+    Origin origin = beginning.map(Beginning::origin).or(from::origin).orElseThrow();
+    return DerivedIds.of(
+        plan.name(),
+        id,
+        Long.toString(beginning.isPresent() ? turn : from.firstTurn()),
+        plan.digestOf(origin.input().value()));
+  }
+
+  private Optional<Instant> deadlineOf(PlannedStep.@Nullable Work work) {
+    if (work instanceof Wait wait) {
+      return Optional.of(since.plus(wait.timeout()));
+    }
+    if (!(work instanceof Delay delay)) {
+      return Optional.empty();
+    }
+    try {
+      Instant end = delay.end().apply(plan.copy(state()), since);
+      Instant latest = since.plus(MAX_DELAY);
+      return Optional.of(end.isBefore(since) ? since : end.isAfter(latest) ? latest : end);
+    } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError failure) {
+      obstacle = failure;
+      return Optional.empty();
+    }
+  }
+
+  /** Returns whether the current task only waits, so that no attempt of it can be running. */
   static boolean isWaiting(WorkflowPlan plan, WorkflowInstance instance) {
     Position position = instance.position();
-    return position
-        .task()
-        .filter(task -> plan.workOf(task.step()) == null ? position.waiting() : isWait(plan, task))
-        .isPresent();
-  }
-
-  private static boolean isWait(WorkflowPlan plan, Task task) {
-    PlannedStep.Work work = plan.workOf(task.step());
-    return task.kind() == Task.Kind.STEP && work != null && !(work instanceof Call);
-  }
-
-  private boolean passIfSignaled(String step) {
-    ByteString value =
-        signal
-            .filter(it -> it.step().equals(step))
-            .map(Received::value)
-            .orElse(from.signals().get(step));
-    if (value == null || !(plan.workOf(step) instanceof Wait wait)) {
+    if (position.phase() != Phase.RUNNING || position.task().isEmpty()) {
       return false;
     }
-    Object state =
-        newState.or(() -> origin.map(Origin::input)).or(from::state).orElseThrow().value();
+    PlannedStep.Work work = plan.workOf(position.task().orElseThrow().step());
+    return position.deadline().isPresent()
+        || (work == null ? position.waiting() : !(work instanceof Call));
+  }
+
+  private Object state() {
+    return newState
+        .or(() -> beginning.map(it -> it.origin().input()))
+        .or(from::state)
+        .orElseThrow()
+        .value();
+  }
+
+  private boolean passIfSignaled(Task task) {
+    String step = task.step();
+    Optional<Received> sentNow = signal.filter(it -> it.step().equals(step));
+    ByteString stored = sentNow.map(Received::value).orElse(from.signals().get(step));
+    if (stored == null || !(plan.workOf(step) instanceof Wait wait)) {
+      return false;
+    }
+    Object value;
     try {
-      Object merged = wait.merge().apply(plan.copy(state), plan.decodeSignal(step, value));
-      end(Outcome.SUCCEEDED, "", Optional.of(new StateValue(merged)));
-    } catch (StatusReply.ErrorMessage rejection) {
-      end(Outcome.REJECTED, String.valueOf(rejection.getMessage()), Optional.empty());
-    } catch (RuntimeException | LinkageError | AssertionError failure) {
-      if (signal.filter(it -> it.step().equals(step)).isPresent()) {
-        // The sender can still correct the value.
-        throw failure;
+      value = plan.decodeSignal(step, stored);
+    } catch (CodecException unreadable) {
+      if (sentNow.isPresent()) {
+        throw unreadable;
       }
-      // The previous outcome must be stored. The consumer repeats the merge, and reports its
-      // failure.
+      // The release that has stored the signal can still merge it.
+      obstacle = unreadable;
+      return false;
+    }
+    Merge merge = Merge.attempt(plan, from, wait, state(), value, signal);
+    if (merge instanceof Merge.Merged merged) {
+      newState = Optional.of(merged.state()); stateBytes = merged.bytes(); end(Outcome.SUCCEEDED, "");
+    } else if (merge instanceof Merge.Rejected rejected) {
+      end(Outcome.REJECTED, rejected.reason());
+    } else if (merge instanceof Merge.Failed failed) {
+      if (sentNow.isPresent()) {
+        throw failed.cause();
+      }
+      String detail = shorten("The merge has failed: " + failed.cause());
+      history.add(new HistoryEntry(task, Outcome.DISCARDED, now, now, detail));
       return false;
     }
     return true;

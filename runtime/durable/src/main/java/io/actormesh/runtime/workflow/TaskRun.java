@@ -14,9 +14,9 @@ import io.actormesh.runtime.tracing.Tracing;
 import io.actormesh.runtime.workflow.PlannedStep.Call;
 import io.actormesh.runtime.workflow.PlannedStep.Delay;
 import io.actormesh.runtime.workflow.PlannedStep.Wait;
-import io.actormesh.runtime.workflow.WorkflowInstance.Origin;
 import io.actormesh.runtime.workflow.WorkflowInstance.Outcome;
 import io.actormesh.runtime.workflow.WorkflowInstance.Task;
+import io.actormesh.runtime.workflow.WorkflowProtocol.BeginWait;
 import io.actormesh.runtime.workflow.WorkflowProtocol.Report;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.trace.SpanKind;
@@ -27,7 +27,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.apache.pekko.japi.function.Function2;
-import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 
 /** One attempt of a workflow instance's current task. */
@@ -44,7 +43,7 @@ final class TaskRun {
   private final WorkflowHost host;
   private final String id;
   private final String eventId;
-  private final WorkflowInstance instance;
+  private final LoadedInstance instance;
   private final Task task;
   private final StepAttempt attempt;
   private final DeliveryScope scope;
@@ -55,7 +54,7 @@ final class TaskRun {
       WorkflowRunner runner,
       String id,
       String eventId,
-      WorkflowInstance instance,
+      LoadedInstance instance,
       Task task,
       StepAttempt attempt,
       CallContext delivery,
@@ -70,7 +69,7 @@ final class TaskRun {
     this.scope = scope;
     // A signal or a reminder has its own trace and identity, but the steps continue those of the
     // start.
-    Origin origin = instance.origin().orElseThrow();
+    LoadedInstance.Caller origin = instance.origin().orElseThrow();
     TraceContext trace =
         origin.traceparent().flatMap(text -> TraceContext.parse(text, "")).orElse(delivery.trace());
     Tracing tracing = host.tracing();
@@ -116,28 +115,22 @@ final class TaskRun {
               ? null
               : task.kind() == Task.Kind.UNDO ? call.undo() : call.settle());
     }
+    long turn = instance.position().turn();
+    Optional<Instant> deadline = instance.position().deadline();
+    if (work != null && deadline.isPresent()) {
+      return host.remind(context, id, turn, deadline.get());
+    }
+    if (work instanceof Wait || work instanceof Delay) {
+      return host.client(context).askWithStatus(BeginWait::new, id, turn);
+    }
     Instant since = instance.position().since();
     Duration limit = work instanceof Call call ? call.limit() : null;
     boolean canceled = instance.cancellation().isPresent();
-    if (canceled
-        && (work instanceof Wait
-            || work instanceof Delay
-            || (limit == null && attempt.earlier() == EarlierAttempts.NONE))) {
+    if (canceled && limit == null && attempt.earlier() == EarlierAttempts.NONE) {
       return report(Outcome.NOT_STARTED, "canceled", null);
     }
     if (limit != null && (canceled || !host.clock().instant().isBefore(since.plus(limit)))) {
       return giveUp(canceled ? "canceled" : "gave up after " + limit);
-    }
-    if (work instanceof Delay delay) {
-      Instant end = delay.end().apply(state(), since);
-      return remindAt(end.isBefore(since) ? since : end);
-    }
-    if (work instanceof Wait wait) {
-      ByteString signal = instance.signals().get(task.step());
-      return signal == null
-          ? remindAt(since.plus(wait.timeout()))
-          : perform(
-              (state, run) -> wait.merge().apply(state, plan.decodeSignal(task.step(), signal)));
     }
     return perform(work instanceof Call call ? call.action() : null);
   }
@@ -151,10 +144,6 @@ final class TaskRun {
         attempt.isFirst() ? Outcome.NOT_STARTED : Outcome.UNKNOWN,
         cause + attempt.lastFailure(),
         null);
-  }
-
-  private CompletionStage<Done> remindAt(Instant time) {
-    return host.remind(context, id, instance.position().turn(), time);
   }
 
   private CompletionStage<Done> perform(

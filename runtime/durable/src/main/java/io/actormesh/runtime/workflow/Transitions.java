@@ -1,7 +1,10 @@
 package io.actormesh.runtime.workflow;
 
+import static java.util.Objects.requireNonNull;
+import io.actormesh.runtime.workflow.PlannedStep.Call;
 import io.actormesh.runtime.workflow.PlannedStep.Delay;
 import io.actormesh.runtime.workflow.PlannedStep.Wait;
+import io.actormesh.runtime.workflow.WorkflowEvent.Advanced;
 import io.actormesh.runtime.workflow.WorkflowEvent.Noted;
 import io.actormesh.runtime.workflow.WorkflowEvent.Received;
 import io.actormesh.runtime.workflow.WorkflowInstance.HistoryEntry;
@@ -14,26 +17,33 @@ import io.actormesh.runtime.workflow.WorkflowProtocol.Report;
 import io.actormesh.runtime.workflow.WorkflowProtocol.Resolve;
 import io.actormesh.runtime.workflow.WorkflowProtocol.SignalReply;
 import io.actormesh.runtime.workflow.WorkflowProtocol.SignalValue;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.pattern.StatusReply;
 import org.apache.pekko.util.ByteString;
 
 /**
  * The decisions of one command to a workflow instance. Each returns the event to store, if any, and
- * has no side effects. A rejection is a {@link StatusReply.ErrorMessage}.
+ * has no side effects. A rejection is a {@link StatusReply.ErrorMessage}, and a value beyond the
+ * {@link SizeLimit} fails with {@link io.actormesh.runtime.failure.TooLarge}.
  *
  * @param turn the sequence number of the event to store
- * @param process the number of the node's process
+ * @param tenure the consumer's current tenure for this instance
  */
 public record Transitions(
-    WorkflowPlan plan, WorkflowInstance instance, Instant now, long turn, long process) {
+    WorkflowPlan plan, String id, WorkflowInstance instance, Instant now, long turn, long tenure) {
+
+  /** The accepted difference between this node's clock and the database's, which reminders use. */
+  private static final Duration CLOCK_TOLERANCE = Duration.ofSeconds(1);
 
   /** The result of a signal. */
   public record Signaled(SignalReply reply, Optional<WorkflowEvent> event) {}
 
   public Optional<WorkflowEvent> start(Origin origin) {
     if (!instance.exists()) {
+      
       return finish(move().start(origin));
     }
     Object input = instance.origin().orElseThrow().input().value();
@@ -50,28 +60,77 @@ public record Transitions(
     return Optional.empty();
   }
 
-  public Optional<WorkflowEvent> report(Report report) {
-    return isCurrent(report.turn())
-        ? finish(move().end(report.outcome(), report.detail(), report.state()))
-        : Optional.empty();
+  /** Ends the task of a turn, unless the instance has moved on. */
+  public Optional<WorkflowEvent> report(long taskTurn, Outcome outcome, String detail, Optional<StateValue> state) {
+    if (!isCurrent(taskTurn)) {
+      return Optional.empty();
+    }
+    Move move = move(); state.ifPresent(move::setState); return finish(move.end(outcome, detail));
   }
 
-  /** Ends a wait or a delay. If this release has neither, the consumer runs the step again. */
+  /**
+   * Stores the deadline of a wait or a delay whose move has none. That move is in format 1, has met
+   * another kind of step or none, or has had an {@linkplain Move#obstacle obstacle}.
+   */
+  public Optional<WorkflowEvent> beginWait(long waitTurn) {
+    if (!isCurrent(waitTurn)) {
+      return Optional.empty();
+    }
+    PlannedStep.Work work = plan.workOf(current().step());
+    if (!(work instanceof Wait || work instanceof Delay)) {
+      throw new StatusReply.ErrorMessage(
+          "The step is not a wait or a delay in the release of the instance's node");
+    }
+    if (instance.cancellation().isPresent()) {
+      return finish(move().end(Outcome.NOT_STARTED, "canceled"));
+    }
+    Move move = instance.position().waiting() ? move() : move().restart();
+    Advanced event = move.toEvent(id, turn, tenure);
+    // Another event for the same task would make the consumer repeat this command without backoff.
+    if (move.obstacle().isPresent() && event.task().equals(instance.position().task())) {
+      throw new StatusReply.ErrorMessage(move.obstacle().orElseThrow().toString());
+    }
+    return Optional.of(event);
+  }
+
+  /**
+   * Ends a wait or a delay. If this release has a call instead, the consumer now runs it.
+   *
+   * @throws IllegalStateException if the deadline is ahead, so that the reminder is sent again
+   */
   public Optional<WorkflowEvent> due(long dueTurn) {
     if (!isCurrent(dueTurn)) {
       return Optional.empty();
     }
-    PlannedStep.Work work = plan.workOf(current().step());
-    if (work instanceof Wait wait && !instance.signals().containsKey(current().step())) {
-      return timeOut(wait);
+    Optional<Instant> deadline = instance.position().deadline();
+    if (deadline.filter(now.plus(CLOCK_TOLERANCE)::isBefore).isPresent()) {
+      throw new IllegalStateException(
+          ("The reminder of the " + plan.describe(current()) + " has arrived at " + now)
+              + (", before the deadline " + deadline.orElseThrow() + ", and will be sent again.")
+              + " Synchronize the clocks of the nodes and the database");
     }
-    return finish(
-        work instanceof Delay ? move().end(Outcome.SUCCEEDED, "", Optional.empty()) : move());
+    PlannedStep.Work work = plan.workOf(current().step());
+    if (work instanceof Delay) {
+      return finish(move().end(Outcome.SUCCEEDED, ""));
+    }
+    if (work instanceof Wait && !instance.signals().containsKey(current().step())) {
+      return timeOut();
+    }
+    return finish(work instanceof Call ? move().restart() : move().overdue());
   }
 
-  private Optional<WorkflowEvent> timeOut(Wait wait) {
-    return finish(
-        move().end(Outcome.TIMED_OUT, "no signal within " + wait.timeout(), Optional.empty()));
+  private Optional<WorkflowEvent> timeOut() {
+    Position position = instance.position();
+    String detail =
+        position
+            .deadline()
+            .map(end -> "no signal within " + Duration.between(position.since(), end))
+            .orElse("no signal before the deadline");
+    boolean discarded =
+        instance.history().stream()
+            .anyMatch(it -> it.outcome() == Outcome.DISCARDED && it.task().equals(current()));
+    String note = discarded ? ", except an early one that could not be merged" : "";
+    return finish(move().end(Outcome.TIMED_OUT, detail + note));
   }
 
   public Signaled signal(SignalValue signal) {
@@ -83,32 +142,67 @@ public record Transitions(
               "No instance of " + plan.name() + " has this ID. Start it before you send a signal"));
     }
     Received received = new Received(step, plan.encodeSignal(step, signal.value()));
+    Task task = new Task(step, Task.Kind.STEP);
+    boolean awaited =
+        instance.cancellation().isEmpty() && instance.position().todo().contains(task);
     ByteString earlier = instance.signals().get(step);
     if (earlier != null) {
-      return unchanged(
-          plan.difference(
-                      plan.decodeSignal(step, earlier), plan.decodeSignal(step, received.value()))
-                  .isEmpty()
-              ? new SignalReply.Accepted()
-              : new SignalReply.Conflict(name + " has already been received with another value"));
+      if (plan.difference(
+              plan.decodeSignal(step, earlier), plan.decodeSignal(step, received.value()))
+          .isEmpty()) {
+        return unchanged(new SignalReply.Accepted());
+      }
+      if (!awaited || !corrects(received, new Received(step, earlier))) {
+        return unchanged(
+            new SignalReply.Conflict(name + " has already been received with another value"));
+      }
     }
     SignalReply tooLate = new SignalReply.TooLate(name + " is no longer awaited by this instance");
-    Position position = instance.position();
-    Task task = new Task(step, Task.Kind.STEP);
-    if (instance.cancellation().isPresent() || !position.todo().contains(task)) {
+    if (!awaited) {
       return unchanged(tooLate);
     }
     if (!current().equals(task)) {
-      HistoryEntry entry = new HistoryEntry(task, Outcome.RECEIVED, now, now, "");
-      return new Signaled(
-          new SignalReply.Accepted(),
-          Optional.of(new Noted(Optional.of(received), Optional.empty(), entry)));
+      return noteEarly(task, received, earlier != null);
     }
     // The reminder can be late, as after an outage.
-    return plan.workOf(step) instanceof Wait wait
-            && now.isAfter(position.since().plus(wait.timeout()))
-        ? new Signaled(tooLate, timeOut(wait))
-        : new Signaled(new SignalReply.Accepted(), finish(move().receive(received)));
+    if (instance.position().deadline().filter(now::isAfter).isPresent()) {
+      return new Signaled(tooLate, timeOut());
+    }
+    return new Signaled(new SignalReply.Accepted(), finish(move().receive(received)));
+  }
+
+  /**
+   * Returns whether only the later of two values can be merged. If both fail, the function may need
+   * the state that the remaining steps produce, so the earlier one may be valid.
+   */
+  private boolean corrects(Received later, Received earlier) {
+    return mergeNow(earlier) instanceof Merge.Failed && !(mergeNow(later) instanceof Merge.Failed);
+  }
+
+  private Signaled noteEarly(Task task, Received received, boolean replaces) {
+    SizeLimit.check(plan, instance, state(), Optional.of(received));
+    List<Task> todo = instance.position().todo();
+    boolean stateIsFinal =
+        todo.subList(0, todo.indexOf(task)).stream()
+            .allMatch(before -> plan.workOf(before.step()) instanceof Delay);
+    if (stateIsFinal && mergeNow(received) instanceof Merge.Failed failed) {
+      throw failed.cause();
+    }
+    String detail = replaces ? "It replaces an earlier value that could not be merged" : "";
+    HistoryEntry entry = new HistoryEntry(task, Outcome.RECEIVED, now, now, detail);
+    return new Signaled(
+        new SignalReply.Accepted(),
+        Optional.of(new Noted(Optional.of(received), Optional.empty(), entry)));
+  }
+
+  private Merge mergeNow(Received signal) {
+    Wait wait = (Wait) requireNonNull(plan.workOf(signal.step()));
+    Object value = plan.decodeSignal(signal.step(), signal.value());
+    return Merge.attempt(plan, instance, wait, state(), value, Optional.of(signal));
+  }
+
+  private Object state() {
+    return instance.state().orElseThrow().value();
   }
 
   private static Signaled unchanged(SignalReply reply) {
@@ -124,7 +218,7 @@ public record Transitions(
     }
     String text = Move.shorten(reason);
     if (Move.isWaiting(plan, instance)) {
-      return finish(move().end(Outcome.CANCELED, text, Optional.empty()));
+      return finish(move().end(Outcome.CANCELED, text));
     }
     HistoryEntry entry = new HistoryEntry(current(), Outcome.CANCELED, now, now, text);
     return Optional.of(new Noted(Optional.empty(), Optional.of(text), entry));
@@ -142,7 +236,7 @@ public record Transitions(
     Outcome outcome = resolve.succeeded() ? Outcome.SUCCEEDED : Outcome.REJECTED;
     String detail =
         "resolved by an operator" + (resolve.reason().isEmpty() ? "" : ": " + resolve.reason());
-    return finish(move().end(outcome, detail, Optional.empty()));
+    return finish(move().end(outcome, detail));
   }
 
   private boolean isCurrent(long otherTurn) {
@@ -158,6 +252,6 @@ public record Transitions(
   }
 
   private Optional<WorkflowEvent> finish(Move move) {
-    return Optional.of(move.toEvent(turn, process));
+    return Optional.of(move.toEvent(id, turn, tenure));
   }
 }

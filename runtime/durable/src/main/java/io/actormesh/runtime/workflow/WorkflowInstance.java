@@ -1,5 +1,12 @@
 package io.actormesh.runtime.workflow;
 
+import java.util.UUID;
+import java.util.ArrayList;
+import io.actormesh.runtime.workflow.WorkflowEvent.Advanced;
+import io.actormesh.runtime.workflow.WorkflowEvent.Beginning;
+import io.actormesh.runtime.workflow.WorkflowEvent.Moved;
+import io.actormesh.runtime.workflow.WorkflowEvent.Noted;
+import io.actormesh.runtime.workflow.WorkflowEvent.Received;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -13,23 +20,23 @@ import org.apache.pekko.util.ByteString;
  * not depend on a release. The names of all components and constants are stored.
  *
  * @param origin the start, or empty if the ID has no instance
+ * @param firstTurn the sequence number of the start
+ * @param seed the source of the actions' keys, or empty if all moves are in format 1
+ * @param stateBytes the stored size of the state, or 0 if all moves are in format 1
  * @param signals the accepted signals in their stored form, by the ID of their step
  * @param cancellation the reason of a cancellation that waits for the outcome of the current step
  */
 public record WorkflowInstance(
-    Optional<Origin> origin,
-    Position position,
-    Optional<StateValue> state,
-    Map<String, ByteString> signals,
+    Optional<Origin> origin, long firstTurn, Optional<UUID> seed, Position position,
+    Optional<StateValue> state, int stateBytes, Map<String, ByteString> signals,
     Optional<String> cancellation,
     List<HistoryEntry> history) {
 
   public static final WorkflowInstance NONE =
       new WorkflowInstance(
           Optional.empty(),
-          new Position(0, Phase.RUNNING, List.of(), List.of(), false, Instant.EPOCH, ""),
-          Optional.empty(),
-          Map.of(),
+          0, Optional.empty(), new Position(0, Phase.RUNNING, List.of(), List.of(), false, Instant.EPOCH, Optional.empty(), ""),
+          Optional.empty(), 0, Map.of(),
           Optional.empty(),
           List.of());
 
@@ -51,7 +58,9 @@ public record WorkflowInstance(
     /** The caller has canceled the instance, which ends a wait. */
     CANCELED,
     /** A signal has arrived. */
-    RECEIVED
+    RECEIVED,
+    /** An early signal could not be merged, so the step waits for another one. */
+    DISCARDED
   }
 
   /** The call that has started an instance. Its steps have the same identity and trace. */
@@ -65,6 +74,10 @@ public record WorkflowInstance(
       /** The action of {@code giveUpAfter}. */
       SETTLE
     }
+
+    static List<Task> ofSteps(List<String> steps) {
+      return steps.stream().map(step -> new Task(step, Kind.STEP)).toList();
+    }
   }
 
   /**
@@ -73,7 +86,8 @@ public record WorkflowInstance(
    * @param turn the sequence number of the event with this position, which identifies late outcomes
    * @param todo the current and the later steps, or compensations in that phase
    * @param undo the compensations of the finished steps, latest first
-   * @param waiting whether the current step is known to be a wait, in which no code runs
+   * @param waiting whether the current step has begun as a wait or a delay
+   * @param deadline the end of that wait or delay, which a move in format 1 lacks
    * @param reason the reason for the compensation, or an empty string
    */
   public record Position(
@@ -82,8 +96,7 @@ public record WorkflowInstance(
       List<Task> todo,
       List<Task> undo,
       boolean waiting,
-      Instant since,
-      String reason) {
+      Instant since, Optional<Instant> deadline, String reason) {
 
     public Position {
       todo = List.copyOf(todo);
@@ -91,7 +104,7 @@ public record WorkflowInstance(
     }
 
     public Optional<Task> task() {
-      return todo.stream().findFirst();
+      return todo.isEmpty() ? Optional.empty() : Optional.of(todo.get(0));
     }
   }
 
@@ -104,34 +117,83 @@ public record WorkflowInstance(
 
   /** Returns the state after an event. */
   public WorkflowInstance after(WorkflowEvent event) {
-    if (event instanceof WorkflowEvent.Moved moved) {
+    if (event instanceof Advanced move) {
+      Optional<Origin> start = move.beginning().map(Beginning::origin);
       return new WorkflowInstance(
-          moved.origin().or(() -> origin),
-          moved.position(),
-          moved.state().or(() -> moved.origin().map(Origin::input)).or(() -> state),
-          with(moved.signal()),
+          start.or(() -> origin),
+          start.isPresent() ? move.turn() : firstTurn,
+          move.seed().or(() -> seed),
+          positionAfter(move),
+          move.state().or(() -> start.map(Origin::input)).or(() -> state), move.stateBytes(),
+          signalsAfter(move.history(), move.signal()),
           cancellation,
-          with(moved.history()));
+          concat(history, move.history()));
     }
-    if (event instanceof WorkflowEvent.Noted noted) {
+    if (event instanceof Moved move) {
+      return new WorkflowInstance(
+          move.origin().or(() -> origin),
+          move.origin().isPresent() ? move.turn() : firstTurn,
+          seed,
+          move.position(),
+          move.state().or(() -> move.origin().map(Origin::input)).or(() -> state), 0,
+          signalsAfter(move.history(), move.signal()),
+          cancellation,
+          concat(history, move.history()));
+    }
+    if (event instanceof Noted noted) {
       return new WorkflowInstance(
           origin,
-          position,
-          state,
-          with(noted.signal()),
+          firstTurn,
+          seed,
+          position, state, stateBytes, signalsAfter(List.of(), noted.signal()),
           noted.cancellation().or(() -> cancellation),
-          with(List.of(noted.entry())));
+          concat(history, List.of(noted.entry())));
     }
     return NONE;
   }
 
-  private Map<String, ByteString> with(Optional<WorkflowEvent.Received> signal) {
+  private Position positionAfter(Advanced move) {
+    List<Task> todo = move.beginning().map(it -> Task.ofSteps(it.steps())).orElse(position.todo());
+    List<Task> undo = concat(move.undo(), position.undo());
+    if (move.reason().isPresent()) {
+      todo = undo;
+      undo = List.of();
+    }
+    int current = move.task().map(todo::indexOf).orElse(todo.size());
+    return new Position(
+        move.turn(),
+        move.phase(),
+        todo.subList(current, todo.size()),
+        undo,
+        move.deadline().isPresent(),
+        move.since(),
+        move.deadline(),
+        move.reason().orElse(position.reason()));
+  }
+
+  private Map<String, ByteString> signalsAfter(
+      List<HistoryEntry> entries, Optional<Received> signal) {
+    List<String> discarded =
+        entries.stream()
+            .filter(entry -> entry.outcome() == Outcome.DISCARDED)
+            .map(entry -> entry.task().step())
+            .toList();
+    if (discarded.isEmpty() && signal.isEmpty()) {
+      return signals;
+    }
     Map<String, ByteString> all = new HashMap<>(signals);
+    discarded.forEach(all::remove);
     signal.ifPresent(received -> all.put(received.step(), received.value()));
     return Map.copyOf(all);
   }
 
-  private List<HistoryEntry> with(List<HistoryEntry> entries) {
-    return Stream.concat(history.stream(), entries.stream()).toList();
+  private static <T> List<T> concat(List<T> first, List<T> second) {
+    if (first.isEmpty() || second.isEmpty()) {
+      return List.copyOf(first.isEmpty() ? second : first);
+    }
+    List<T> all = new ArrayList<>(first.size() + second.size());
+    all.addAll(first);
+    all.addAll(second);
+    return List.copyOf(all);
   }
 }

@@ -112,12 +112,9 @@ public final class WorkflowPlan {
     };
   }
 
-  /** Returns the tasks of a new instance. */
-  List<Task> tasks() {
-    return steps.values().stream()
-        .filter(step -> !step.retired())
-        .map(step -> new Task(step.id(), Task.Kind.STEP))
-        .toList();
+  /** Returns the IDs of the steps that are not retired, in their order. */
+  List<String> stepsOfNewInstance() {
+    return steps.values().stream().filter(step -> !step.retired()).map(PlannedStep::id).toList();
   }
 
   /**
@@ -157,6 +154,16 @@ public final class WorkflowPlan {
   Optional<String> difference(Object expected, Object actual) {
     return StateComparison.difference(
         StateLayouts.of(stateType, conversions), expected, actual, StateComparison.Scope.STORED);
+  }
+
+  /** Returns the number of bytes of a stored state. */
+  int sizeOf(Object state) {
+    return stateCodec.encode(state).length;
+  }
+
+  /** Returns a hash of a state that is the same in every JVM. */
+  String digestOf(Object state) {
+    return stateCodec.digest(state);
   }
 
   String toJson(Object state) {

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.workflow;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.actormesh.runtime.contract.OperationBuilder;
 import io.actormesh.runtime.contract.OperationVariant;
 import io.actormesh.runtime.contract.ServiceContract;
@@ -63,8 +64,11 @@ public final class WorkflowProtocol {
       String id, ActorRef<StatusReply<Source<InstanceStatus, NotUsed>>> replyTo)
       implements Command {}
 
-  /** Requests the whole instance for the consumer. */
-  public record Load(String id, ActorRef<WorkflowInstance> replyTo) implements Command {}
+  /** Requests the current task for the consumer. */
+  public record Load(String id, ActorRef<LoadedInstance> replyTo) implements Command {}
+
+  /** The consumer's request to store the deadline of a wait or a delay whose move has none. */
+  public record BeginWait(String id, long turn, ActorRef<StatusReply<Done>> replyTo) implements Command {}
 
   /** The outcome of a task, from the consumer. */
   public record Report(
@@ -79,7 +83,14 @@ public final class WorkflowProtocol {
   /** The reminder at the end of a wait or a delay. */
   public record Due(String id, long turn, ActorRef<Done> replyTo) implements Command {}
 
-  public record Inspect(String id, ActorRef<Optional<Inspection>> replyTo) implements Command {}
+  /**
+   * Requests an instance for an operator.
+   *
+   * @param brief whether to omit the state, the history and all tasks after the current one. A
+   *     node that stores format 1 ignores it
+   */
+  @JsonIgnoreProperties(value = "brief", allowGetters = true, allowSetters = true)
+  public record Inspect(String id, boolean brief,  ActorRef<Optional<Inspection>> replyTo) implements Command {}
 
   /** An operator's outcome for the task of a turn. It is rejected if the instance has moved on. */
   public record Resolve(
@@ -104,18 +115,19 @@ public final class WorkflowProtocol {
    *
    * @param todo the current task, followed by the remaining ones
    * @param missing whether the instance's node lacks the step of the current task
+   * @param deadline the stored end of the current wait or delay
+   * @param history the latest entries
+   * @param omitted the number of entries before {@code history}
    * @param state the state as JSON
    */
   public record Inspection(
       Phase phase,
       long turn,
       Instant since,
-      boolean waiting,
-      boolean missing,
+      boolean waiting, Optional<Instant> deadline, boolean missing,
       Optional<String> reason,
       List<Task> todo,
-      List<HistoryEntry> history,
-      String state) {}
+      List<HistoryEntry> history, int omitted, String state) {}
 
   public sealed interface SignalReply {
     record Accepted() implements SignalReply {}
@@ -157,7 +169,7 @@ public final class WorkflowProtocol {
             .operation(GetStatus.class, operation -> operation.named("status").idempotent())
             .operation(AwaitResult.class, operation -> operation.named("result"));
     for (Class<? extends Command> type :
-        List.of(Load.class, Report.class, Due.class, Inspect.class, Resolve.class)) {
+        List.of(Load.class, BeginWait.class, Report.class, Due.class, Inspect.class, Resolve.class)) {
       builder.operation(type, operation -> operation.internal().idempotent());
     }
     ServiceContract<Command> contract = builder.build();

@@ -10,16 +10,18 @@ import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.events.EventConsumer;
 import io.actormesh.runtime.workflow.InstanceViews;
+import io.actormesh.runtime.workflow.LoadedInstance;
 import io.actormesh.runtime.workflow.PlannedStep;
-import io.actormesh.runtime.workflow.RecentMoves;
 import io.actormesh.runtime.workflow.ResultPoll;
 import io.actormesh.runtime.workflow.Transitions;
 import io.actormesh.runtime.workflow.WorkflowEvent;
+import io.actormesh.runtime.workflow.WorkflowEvent.Movement;
 import io.actormesh.runtime.workflow.WorkflowInstance;
 import io.actormesh.runtime.workflow.WorkflowInstance.Origin;
 import io.actormesh.runtime.workflow.WorkflowPlan;
 import io.actormesh.runtime.workflow.WorkflowProtocol;
 import io.actormesh.runtime.workflow.WorkflowProtocol.AwaitResult;
+import io.actormesh.runtime.workflow.WorkflowProtocol.BeginWait;
 import io.actormesh.runtime.workflow.WorkflowProtocol.Cancel;
 import io.actormesh.runtime.workflow.WorkflowProtocol.Command;
 import io.actormesh.runtime.workflow.WorkflowProtocol.Due;
@@ -47,7 +49,7 @@ final class HostedWorkflow {
   private final Workflow<?> workflow;
   private final WorkflowPlan plan;
   private final InstanceViews views;
-  private final RecentMoves recent;
+
   private final long process = UUID.randomUUID().getLeastSignificantBits();
 
   /** The clients of the workflow's service, or null until the node is assembled. */
@@ -56,25 +58,22 @@ final class HostedWorkflow {
   HostedWorkflow(Workflow<?> workflow) {
     this.workflow = workflow;
     this.plan = workflow.plan();
-    this.recent = new RecentMoves(plan);
+
     this.views = new InstanceViews(plan);
   }
 
   DeclaredConsumer consumer() {
     // A start must not be missed while the registration waits for the database.
-    EventConsumer<WorkflowEvent.Moved> consumer =
+    EventConsumer<Movement> consumer =
         EventConsumer.fromBeginning(
-                WorkflowProtocol.consumerOf(plan.name()),
-                workflow.contract(),
-                WorkflowEvent.Moved.class)
+                WorkflowProtocol.consumerOf(plan.name()), workflow.contract(), Movement.class)
             .withTimeout(workflow.stepTimeout());
     return HandlerProcessor.declareWith(
         consumer,
         node -> {
           clients = node.forService(plan.name()).asService();
           WorkflowRunner runner =
-              new WorkflowRunner(
-                  plan, new NodeWorkflowHost(node, workflow.contract()), process, recent);
+              new WorkflowRunner(plan, new NodeWorkflowHost(node, workflow.contract()), process);
           return (event, bound, context, executor) ->
               runner.handle(event.key(), event.id(), event.value(), context, executor);
         });
@@ -85,12 +84,12 @@ final class HostedWorkflow {
         DurableEntity.builder(workflow.contract(), WorkflowEvent.class, WorkflowInstance.class)
             .emptyState(id -> WorkflowInstance.NONE)
             .fold(WorkflowInstance::after)
+            .foldVersion(2)
             .onStatus(
                 Start.class,
                 Start::replyTo,
                 (instance, start, context) ->
                     store(
-                        context,
                         at(instance, context).start(originOf(start, context)),
                         next -> views.status(start.id(), next).orElseThrow()))
             .on(
@@ -98,24 +97,32 @@ final class HostedWorkflow {
                 Cancel::replyTo,
                 (instance, cancel, context) ->
                     store(
-                        context,
                         at(instance, context).cancel(cancel.reason().orElse("no reason was given")),
                         next -> views.status(cancel.id(), next)))
             .on(
                 Report.class,
                 Report::replyTo,
                 (instance, report, context) ->
-                    store(context, at(instance, context).report(report), next -> Done.done()))
+                    store(
+                        at(instance, context)
+                            .report(
+                                report.turn(), report.outcome(), report.detail(), report.state()),
+                        next -> Done.done()))
+            .onStatus(
+                BeginWait.class,
+                BeginWait::replyTo,
+                (instance, begin, context) ->
+                    store(at(instance, context).beginWait(begin.turn()), next -> Done.done()))
             .on(
                 Due.class,
                 Due::replyTo,
                 (instance, due, context) ->
-                    store(context, at(instance, context).due(due.turn()), next -> Done.done()))
+                    store(at(instance, context).due(due.turn()), next -> Done.done()))
             .onStatus(
                 Resolve.class,
                 Resolve::replyTo,
                 (instance, resolve, context) ->
-                    store(context, at(instance, context).resolve(resolve), next -> Done.done()))
+                    store(at(instance, context).resolve(resolve), next -> Done.done()))
             .on(
                 GetStatus.class,
                 GetStatus::replyTo,
@@ -123,8 +130,12 @@ final class HostedWorkflow {
             .on(
                 Inspect.class,
                 Inspect::replyTo,
-                (instance, inspect) -> EntityDecision.reply(views.inspect(instance)))
-            .on(Load.class, Load::replyTo, (instance, load) -> EntityDecision.reply(instance))
+                (instance, inspect) ->
+                    EntityDecision.reply(views.inspect(instance, inspect.brief())))
+            .on(
+                Load.class,
+                Load::replyTo,
+                (instance, load) -> EntityDecision.reply(LoadedInstance.of(instance)))
             .onStatus(AwaitResult.class, AwaitResult::replyTo, this::awaitResult);
     if (plan.steps().stream().anyMatch(step -> step.work() instanceof PlannedStep.Wait)) {
       entity.on(
@@ -132,14 +143,15 @@ final class HostedWorkflow {
           SendSignal::replyTo,
           (instance, signal, context) -> {
             Transitions.Signaled result = at(instance, context).signal(signal.value());
-            return store(context, result.event(), next -> result.reply());
+            return store(result.event(), next -> result.reply());
           });
     }
     return entity.build();
   }
 
   private Transitions at(WorkflowInstance instance, DecisionContext context) {
-    return new Transitions(plan, instance, context.now(), context.sequenceNumber() + 1, process);
+    return new Transitions(
+        plan, context.key(), instance, context.now(), context.sequenceNumber() + 1, process);
   }
 
   private static Origin originOf(Start start, DecisionContext context) {
@@ -152,16 +164,10 @@ final class HostedWorkflow {
   }
 
   private <R> EntityDecision<WorkflowEvent, WorkflowInstance, R> store(
-      DecisionContext context, Optional<WorkflowEvent> event, Function<WorkflowInstance, R> reply) {
+      Optional<WorkflowEvent> event, Function<WorkflowInstance, R> reply) {
     EntityDecision<WorkflowEvent, WorkflowInstance, R> decision =
-        persistAll(
-            event.stream().toList(),
-            next -> {
-              event.ifPresent(decided -> recent.onDecided(context.key(), decided, next));
-              return reply.apply(next);
-            });
-    return event.orElse(null) instanceof WorkflowEvent.Moved moved
-            && moved.position().task().isEmpty()
+        persistAll(event.stream().toList(), reply);
+    return event.orElse(null) instanceof Movement move && move.task().isEmpty()
         ? expireAfter(decision, plan.retention(), new WorkflowEvent.Expired())
         : decision;
   }

@@ -31,7 +31,7 @@ public final class WorkflowBuilder<S> {
   private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]{0,49}");
   private static final Duration MAX_TIME = Duration.ofDays(36_500);
 
-  /** Each event lists the remaining steps, so the journal grows with the square of their number. */
+  /** Bounds the history, which an instance keeps in memory and sends to an operator. */
   private static final int MAX_STEPS = 200;
 
   private final String name;

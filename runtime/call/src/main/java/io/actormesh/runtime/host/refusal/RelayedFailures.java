@@ -150,6 +150,7 @@ public final class RelayedFailures {
           case VIEW_UNAVAILABLE -> RefusalReason.VIEW_UNAVAILABLE;
           case VIEW_BEHIND -> RefusalReason.VIEW_BEHIND;
           case BAD_REQUEST -> failure.service().isEmpty() ? RefusalReason.BAD_QUERY : null;
+          case TOO_LARGE -> failure.service().isEmpty() ? RefusalReason.TOO_LARGE : null;
           case IDEMPOTENCY_KEY_REUSED -> inDelivery ? RefusalReason.IDEMPOTENCY_KEY_REUSED : null;
           default -> null;
         };

@@ -1,5 +1,7 @@
 package io.actormesh.runtime.events.admin;
 
+
+
 import static java.util.concurrent.CompletableFuture.completedStage;
 
 import io.actormesh.runtime.call.Ticker;
@@ -59,9 +61,7 @@ public record WorkflowOperations(
               (store, it) -> store.workflows().ids(it, onlyStuck, id, request.limit() + 1))
           .thenCompose(ids -> page(request, ids, new ArrayList<>(), deadline));
     }
-    return inspect(id)
-        .thenCompose(
-            found -> found.map(it -> serve(request, it)).orElse(completedStage(NOT_FOUND)));
+    return inspect(id, request.action() != Action.SHOW) .thenCompose( found -> found.map(it -> serve(request, it)).orElse(completedStage(NOT_FOUND)));
   }
 
   private CompletionStage<Reply> serve(WorkflowRequest request, Inspection instance) {
@@ -114,7 +114,7 @@ public record WorkflowOperations(
   private CompletionStage<Reply> resume(String id) {
     return consumers
         .retry(consumer, id)
-        .thenCompose(count -> inspect(id))
+        .thenCompose(count -> inspect(id, true))
         .thenCompose(
             found ->
                 found
@@ -161,7 +161,7 @@ public record WorkflowOperations(
     return progress(id)
         .thenCompose(
             progress ->
-                inspect(id)
+                inspect(id, true)
                     .handle(
                         (found, failure) ->
                             failure == null
@@ -181,8 +181,8 @@ public record WorkflowOperations(
     return consumers.query(consumer, (store, it) -> store.workflows().progress(it, id));
   }
 
-  private CompletionStage<Optional<Inspection>> inspect(String id) {
-    return client().ask(Inspect::new, id);
+  private CompletionStage<Optional<Inspection>> inspect(String id, boolean brief) {
+    return client().ask(Inspect::new, id, brief);
   }
 
   private ServiceClient<Command> client() {

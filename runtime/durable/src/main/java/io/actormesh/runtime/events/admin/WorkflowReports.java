@@ -1,5 +1,10 @@
 package io.actormesh.runtime.events.admin;
 
+import java.util.List;
+import java.util.ArrayList;
+import java.time.Instant;
+import io.actormesh.runtime.workflow.InstanceViews;
+import io.actormesh.runtime.workflow.WorkflowInstance.HistoryEntry;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.actormesh.runtime.state.DeliveryFailure;
 import io.actormesh.runtime.state.WorkflowIndex.Progress;
@@ -13,9 +18,6 @@ final class WorkflowReports {
 
   /** The prefix that distinguishes the compensation of a step from the step. */
   private static final String UNDO = "undo:";
-
-  /** The maximum length of a state, which keeps a reply below Artery's frame size. */
-  private static final int MAX_STATE_CHARS = 40_000;
 
   private static final int MAX_ERROR_CHARS = 1_000;
 
@@ -35,7 +37,8 @@ final class WorkflowReports {
         failure.map(DeliveryFailure::attempts).orElse(0),
         failure.map(DeliveryFailure::error).orElse(missing),
         failure.map(DeliveryFailure::nextAttempt).orElse(null),
-        progress.due().filter(due -> instance.waiting()).orElse(null),
+        // The only deadline of a wait in format 1 is its reminder.
+        instance.deadline().or(() -> progress.due().filter(due -> instance.waiting())).orElse(null),
         failure.isPresent() && progress.stuck(),
         detailed ? details(instance) : null);
   }
@@ -58,30 +61,28 @@ final class WorkflowReports {
   }
 
   private static WorkflowReport.Details details(Inspection instance) {
-    String state = instance.state();
+    List<WorkflowReport.Entry> history = new ArrayList<>();
+    if (instance.omitted() > 0) {
+      Instant time = instance.history().get(0).from();
+      String detail = instance.omitted() + " earlier entries are not shown";
+      history.add(new WorkflowReport.Entry(time, time, "", Task.Kind.STEP.name(), "OMITTED", detail));
+    }
+    for (HistoryEntry it : instance.history()) {
+      history.add(
+          new WorkflowReport.Entry(
+              it.from(),
+              it.to(),
+              nameOf(it.task()),
+              it.task().kind().name(),
+              it.outcome().name(),
+              it.detail()));
+    }
     return new WorkflowReport.Details(
         instance.reason().orElse(""),
-        instance.history().stream()
-            .map(
-                it ->
-                    new WorkflowReport.Entry(
-                        it.from(),
-                        it.to(),
-                        nameOf(it.task()),
-                        it.task().kind().name(),
-                        it.outcome().name(),
-                        it.detail()))
-            .toList(),
+        history,
         instance.todo().stream().map(WorkflowReports::nameOf).toList(),
-        state.length() <= MAX_STATE_CHARS
-            ? state
-            : TextNode.valueOf(
-                    "The state has "
-                        + state.length()
-                        + " characters (maximum: "
-                        + MAX_STATE_CHARS
-                        + "). Request the instance's status to read it.")
-                .toString());
+        // A node that stores format 1 sends the whole state.
+        InstanceViews.shortened(instance.state()));
   }
 
   private static String nameOf(Task task) {
