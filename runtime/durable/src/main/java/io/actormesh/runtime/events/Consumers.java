@@ -1,5 +1,6 @@
 package io.actormesh.runtime.events;
 
+import io.actormesh.runtime.replay.RetryState;
 import io.actormesh.runtime.state.ConsumerStore;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import java.util.List;
@@ -49,6 +50,15 @@ public interface Consumers {
 
   /** Returns a condition that becomes true at the next promotion or restore of the database. */
   BooleanSupplier watchDiscards();
+
+  /**
+   * Returns the token of this node's current tenure for a key. It changes whenever this node may
+   * have missed or forgotten an attempt. If an event stores the token and an attempt to deliver it
+   * has the same one, the event's recorded failures are all of its earlier attempts. Takes no lock.
+   *
+   * @return the token, or {@link RetryState#NO_TENURE} while the consumer is not running
+   */
+  long tenure(String consumer, String key);
 
   /** Stops a consumer on this node, if it runs. Its registration and pending events remain. */
   CompletionStage<Done> stop(String consumer);

@@ -14,6 +14,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -37,6 +38,8 @@ public final class PartitionOwnership {
 
   /** The latest release of each partition that this node has not held since. */
   private final Map<Integer, CompletableFuture<Done>> releases = new ConcurrentHashMap<>();
+
+  private final AtomicLongArray epochs;
 
   private volatile List<Retainer> retainers = List.of();
   private volatile @Nullable ActorRef<KeyedMessage> parent;
@@ -64,6 +67,7 @@ public final class PartitionOwnership {
     this.settings = settings;
     this.leaseCheck = leaseCheck;
     this.timers = timers;
+    this.epochs = new AtomicLongArray(settings.partitions());
   }
 
   public String field() {
@@ -88,6 +92,14 @@ public final class PartitionOwnership {
    */
   public boolean holdsFirstPartition() {
     return holds(0) && holdsLease();
+  }
+
+  /**
+   * Returns a number that grows when this node gains or releases a partition, or is fenced. While
+   * it stays the same, no other node has begun to serve the partition.
+   */
+  public long epoch(int partition) {
+    return epochs.get(partition);
   }
 
   /** Returns a snapshot of the held partitions, for publication to other nodes. */
@@ -127,6 +139,10 @@ public final class PartitionOwnership {
     CompletableFuture<Done> release = releases.remove(partition);
     if (release != null) {
       release.cancel(false);
+    }
+    if (!holds(partition)) {
+      // The epoch changes before the first delivery can start.
+      epochs.incrementAndGet(partition);
     }
     held.putIfAbsent(partition, new CompletableFuture<>());
     stopExpecting(partition);
@@ -197,6 +213,7 @@ public final class PartitionOwnership {
     if (released == null) {
       return CompletableFuture.completedFuture(Done.getInstance());
     }
+    epochs.incrementAndGet(partition);
     releases.put(partition, released);
     send(new ParentRequests.Release(partition, timeout, onRetained, released), released);
     return released;
@@ -209,6 +226,9 @@ public final class PartitionOwnership {
    */
   public void stopAllEntities() {
     entitiesStopped = true;
+    for (int partition = 0; partition < epochs.length(); partition++) {
+      epochs.incrementAndGet(partition);
+    }
     ActorRef<KeyedMessage> current = parent;
     if (current != null) {
       current.tell(ParentRequests.StopAll.NOW);

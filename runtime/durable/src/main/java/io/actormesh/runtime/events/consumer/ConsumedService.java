@@ -56,7 +56,8 @@ record ConsumedService(
               boolean adapted = decoder.hasAdapter() || hasJournalAdapters(system);
               return new ConsumedService(
                   new EventSource(service, sample.prefix(), ownership.partitions().partitions()),
-                  new LocalSource(() -> held(ownership), ownership::serves, decoder::decode),
+                  new LocalSource(
+                      () -> held(ownership), ownership::serves, ownership::epoch, decoder::decode),
                   database.consumers(),
                   adapted ? List.of() : definition.stored(),
                   sample.setups().get(0).deletesEvents());

@@ -3,10 +3,12 @@ package io.actormesh.runtime.events.consumer;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.runtime.events.ConsumerSettings;
 import io.actormesh.runtime.events.ConsumerStats;
+import io.actormesh.runtime.events.Consumers;
 import io.actormesh.runtime.events.EventProcessor;
 import io.actormesh.runtime.events.delivery.DeliveryEngine;
 import io.actormesh.runtime.events.delivery.DeliveryEnvironment;
 import io.actormesh.runtime.events.delivery.LocalSource;
+import io.actormesh.runtime.replay.RetryState;
 import io.actormesh.runtime.state.ConsumerRegistration;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.StoreUnavailableException;
@@ -204,6 +206,12 @@ final class LocalConsumer {
     }
   }
 
+  /** Implements {@link Consumers#tenure}. */
+  long tenure(String key) {
+    DeliveryEngine running = engine;
+    return running == null ? RetryState.NO_TENURE : running.tenure(key);
+  }
+
   void setPaused(boolean value) {
     paused = value;
   }
@@ -215,6 +223,7 @@ final class LocalConsumer {
     return new LocalSource(
         () -> paused ? new BitSet() : source.held().get(),
         key -> !paused && source.serves().test(key),
+        source.epoch(),
         source.decoder());
   }
 

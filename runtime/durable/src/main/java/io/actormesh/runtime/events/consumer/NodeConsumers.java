@@ -19,6 +19,7 @@ import io.actormesh.runtime.fault.FaultSource;
 import io.actormesh.runtime.keyed.KeyedDefinition;
 import io.actormesh.runtime.keyed.PartitionOwnership;
 import io.actormesh.runtime.link.Refusal;
+import io.actormesh.runtime.replay.RetryState;
 import io.actormesh.runtime.state.ConsumerStore;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.ScheduledTask;
@@ -286,6 +287,12 @@ public final class NodeConsumers implements Consumers {
   public BooleanSupplier watchDiscards() {
     long before = discards.get();
     return () -> discards.get() != before;
+  }
+
+  @Override
+  public long tenure(String name, String key) {
+    LocalConsumer consumer = consumers.get(name);
+    return consumer == null ? RetryState.NO_TENURE : consumer.tenure(key);
   }
 
   /** Restarts the consumers after {@link #discardAll}, without blocking. */

@@ -26,6 +26,7 @@ final class Deliveries {
   private final ConsumerSettings settings;
   private final KeyTable keys;
   private final RetryBackoff backoff;
+  private final Tenures tenures;
   private final int pageEvents;
   private final long pageBytes;
 
@@ -41,7 +42,12 @@ final class Deliveries {
   private long failures;
 
   Deliveries(
-      ConsumerSettings settings, DeliveryLimits limits, KeyTable keys, RetryBackoff backoff) {
+      ConsumerSettings settings,
+      DeliveryLimits limits,
+      KeyTable keys,
+      RetryBackoff backoff,
+      Tenures tenures) {
+    this.tenures = tenures;
     this.settings = settings;
     this.keys = keys;
     this.backoff = backoff;
@@ -60,7 +66,12 @@ final class Deliveries {
       int attempt = state.failures(batch.get(0).sequenceNumber()) + 1;
       Task.Deliver task =
           new Task.Deliver(
-              ++lastId, state.key, batch, attempt, attempt > 1 ? state.earlierFailure() : null);
+              ++lastId,
+              state.key,
+              batch,
+              attempt,
+              attempt > 1 ? state.earlierFailure() : null,
+              tenures.current(state.partition));
       inFlight.put(task.id(), new InFlight(task, now + settings.timeout().toMillis()));
       tasks.accept(task);
     }
@@ -121,6 +132,7 @@ final class Deliveries {
 
   void onFailed(KeyState state, Task.Deliver task, AttemptFailure failure) {
     if (task.events().size() > 1) {
+      tenures.onOutcomeDropped(state.partition);
       state.onBatchFailed(task.events());
     } else {
       fail(state, task.events().get(0).sequenceNumber(), failure);

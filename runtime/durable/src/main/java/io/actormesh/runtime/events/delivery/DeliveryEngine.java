@@ -3,9 +3,11 @@ package io.actormesh.runtime.events.delivery;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.runtime.events.ConsumerSettings;
 import io.actormesh.runtime.events.ConsumerStats;
+import io.actormesh.runtime.events.Consumers;
 import io.actormesh.runtime.events.EventProcessor;
 import io.actormesh.runtime.host.dispatch.WorkerPool;
 import io.actormesh.runtime.replay.RetryRecorder;
+import io.actormesh.runtime.replay.RetryState;
 import io.actormesh.runtime.state.ConsumerStore;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.StoreUnavailableException;
@@ -16,6 +18,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -44,6 +47,7 @@ public final class DeliveryEngine {
 
   @GuardedBy("itself") private final DeliveryScheduler scheduler;
 
+  private final Tenures tenures;
   private final WorkerPool workers;
   private final ProcessorCalls calls;
   private final FailureLog deliveryFailures;
@@ -69,6 +73,9 @@ public final class DeliveryEngine {
     this.store = store;
     this.source = source;
     this.environment = environment;
+    // The environment's generator can be seeded, and would then repeat a token after a restart.
+    long seed = UUID.randomUUID().getLeastSignificantBits();
+    this.tenures = new Tenures(seed, consumer.source().partitions(), source.epoch());
     this.scheduler =
         new DeliveryScheduler(
             settings,
@@ -76,7 +83,8 @@ public final class DeliveryEngine {
             DeliveryLimits.DEFAULT,
             source.serves(),
             environment.timers()::nowMillis,
-            new RetryBackoff(environment.clock(), environment.random()));
+            new RetryBackoff(environment.clock(), environment.random()),
+            tenures);
     this.workers =
         new WorkerPool(
             "actormesh-consumer-" + settings.name(), Integer.MAX_VALUE, environment.classLoader());
@@ -126,6 +134,13 @@ public final class DeliveryEngine {
     BitSet held = (BitSet) partitions.clone();
     held.and(source.held().get());
     update(locked -> locked.rescan(held));
+  }
+
+  /** Implements {@link Consumers#tenure}. */
+  public long tenure(String key) {
+    return closed.isDone()
+        ? RetryState.NO_TENURE
+        : tenures.current(consumer.source().partitionOf(key));
   }
 
   public RegisteredConsumer registration() {

@@ -47,7 +47,8 @@ final class DeliveryScheduler {
       DeliveryLimits limits,
       Predicate<String> serves,
       LongSupplier millis,
-      RetryBackoff backoff) {
+      RetryBackoff backoff,
+      Tenures tenures) {
     this.settings = settings;
     this.source = source;
     this.millis = millis;
@@ -58,7 +59,7 @@ final class DeliveryScheduler {
             key -> !stopping && serves.test(key),
             partition -> scans.scanAt(partition, millis.getAsLong()));
     this.backlog = new Backlog(source, limits, keys, scans, backoff);
-    this.deliveries = new Deliveries(settings, limits, keys, backoff);
+    this.deliveries = new Deliveries(settings, limits, keys, backoff, tenures);
     this.serial = new SerialTasks(keys, scans, backlog, millis);
   }
 

@@ -141,7 +141,7 @@ final class ProcessorCalls {
         task.attempt() - 1,
         previous == null ? "" : previous.error(),
         previous == null ? RetryState.INITIAL : previous.retry(),
-        RetryState.NO_TENURE,
+        task.tenure(),
         task.events().get(0).origin() == null,
         false);
   }

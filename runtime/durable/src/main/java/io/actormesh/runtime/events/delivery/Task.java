@@ -18,13 +18,15 @@ sealed interface Task {
    * @param id a number that distinguishes this attempt from all others
    * @param attempt the number of the attempt for the first event, starting at 1
    * @param previous the failure of the previous attempt, or null
+   * @param tenure the tenure in which the attempt starts; see {@link Tenures}
    */
   record Deliver(
       long id,
       String key,
       List<StoredEvent> events,
       int attempt,
-      @Nullable DeliveryFailure previous)
+      @Nullable DeliveryFailure previous,
+      long tenure)
       implements Task {}
 
   /** A read of the pending events of a key. */

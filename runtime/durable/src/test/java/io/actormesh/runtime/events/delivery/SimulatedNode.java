@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -33,7 +34,10 @@ final class SimulatedNode {
 
   final SplittableRandom random;
   final PendingModel database;
-  final DeliveryScheduler scheduler;
+  DeliveryScheduler scheduler;
+  Tenures tenures;
+  final long[] epochs = new long[SOURCE.partitions()];
+  Consumer<Task.Deliver> onAttempt = task -> {};
   final BitSet held = new BitSet();
   Function<StoredEvent, Outcome> handler = event -> Outcome.SUCCEED;
   double databaseFailureRate;
@@ -52,16 +56,24 @@ final class SimulatedNode {
     this.database = new PendingModel(SOURCE, eventSize);
     this.settings = settings;
     this.limits = limits;
-    this.scheduler =
+    restart();
+    held.set(0, SOURCE.partitions());
+    tick();
+  }
+
+  /** Replaces the scheduler and drops the tasks in flight, as a change of the history does. */
+  void restart() {
+    tenures = new Tenures(random.nextLong(), SOURCE.partitions(), partition -> epochs[partition]);
+    scheduler =
         new DeliveryScheduler(
             settings,
             SOURCE,
             limits,
             key -> held.get(SOURCE.partitionOf(key)),
             time::nowMillis,
-            new RetryBackoff(() -> Instant.ofEpochMilli(now()), random));
-    held.set(0, SOURCE.partitions());
-    tick();
+            new RetryBackoff(() -> Instant.ofEpochMilli(now()), random),
+            tenures);
+    inFlight.clear();
   }
 
   /** Commits events, and reports them if this node has written them. */
@@ -108,17 +120,21 @@ final class SimulatedNode {
   }
 
   private void after(long millis, Runnable action) {
+    Tenures engine = tenures;
     time.after(
         millis * 1_000_000,
         () -> {
-          action.run();
-          poll();
+          if (engine.equals(tenures)) {
+            action.run();
+            poll();
+          }
         });
   }
 
   private void tick() {
-    after(50, this::tick);
+    time.after(50_000_000, this::tick);
     scheduler.onTick((BitSet) held.clone()).forEach(task -> finish(task, Outcome.FAIL));
+    poll();
   }
 
   private void poll() {
@@ -179,6 +195,7 @@ final class SimulatedNode {
   private void deliver(Task.Deliver task) {
     StoredEvent first = task.events().get(0);
     attempts++;
+    onAttempt.accept(task);
     check(held.get(SOURCE.partitionOf(task.key())), "delivery of a foreign key");
     check(inFlight.put(task.key(), task.id()) == null, "concurrent deliveries of a key");
     check(inFlight.size() <= settings.concurrency() + settings.slowSlots(), "too many deliveries");
