@@ -53,7 +53,8 @@ final class ConsumerErasure {
       if (!begun
           && consumer.derivedTable().isEmpty()
           && !endsWith(connection, consumer, id, handled)
-          && PendingKeys.first(connection, consumer, consumer.source().keyOf(id)).isPresent()) {
+          && PendingKeys.firstNumber(connection, consumer, consumer.source().keyOf(id))
+              .isPresent()) {
         return Optional.of(problem + describePending(consumer, handled));
       }
     }

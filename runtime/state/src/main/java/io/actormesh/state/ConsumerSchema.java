@@ -2,6 +2,7 @@ package io.actormesh.state;
 
 import com.typesafe.config.Config;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The tables and triggers of event consumers, in format 1.
@@ -49,9 +50,11 @@ final class ConsumerSchema {
         attempts INTEGER,
         next_attempt BIGINT,
         last_error VARCHAR(1000),
+        %s,
         PRIMARY KEY (consumer_id, partition_id, entity_key, last_number)
       )\
-      """;
+      """
+          .formatted(String.join(",\n  ", RetryColumns.DEFINITIONS));
 
   /** The paused consumers. An existing database may lack the table until the first pause. */
   static final String PAUSE =
@@ -260,8 +263,28 @@ final class ConsumerSchema {
 
   /** Returns the statements that create the tables and triggers. They can be repeated. */
   static List<String> statements(Database database, SqlTemplate journal) {
-    return (database == Database.POSTGRESQL ? POSTGRESQL : H2)
-        .stream().map(journal::expand).toList();
+    List<String> creation = database == Database.POSTGRESQL ? POSTGRESQL : H2;
+    return Stream.concat(creation.stream().map(journal::expand), retryColumns(database).stream())
+        .toList();
+  }
+
+  /**
+   * Returns the statements that add the {@link RetryColumns} to a table that lacks them. They can
+   * be repeated, and PostgreSQL rewrites no row for them.
+   */
+  static List<String> retryColumns(Database database) {
+    String alter = "ALTER TABLE actormesh_pending";
+    List<String> additions =
+        RetryColumns.DEFINITIONS.stream()
+            .map(column -> " ADD COLUMN IF NOT EXISTS " + column)
+            .toList();
+    return database == Database.POSTGRESQL
+        ? List.of(alter + "\n " + String.join(",\n ", additions))
+        : additions.stream().map(alter::concat).toList();
+  }
+
+  static String retryScript(Database database) {
+    return String.join(";\n", retryColumns(database)) + ";\n";
   }
 
   static String script(Database database, SqlTemplate journal) {

@@ -34,6 +34,13 @@ final class ConsumerTables {
       "SELECT 1 FROM information_schema.tables"
           + " WHERE table_schema = current_schema AND upper(table_name) = upper(?)";
 
+  private static final String POSTGRESQL_COLUMN =
+      "SELECT 1 FROM pg_attribute WHERE attrelid = to_regclass('actormesh_pending') AND attname = ?";
+
+  private static final String H2_COLUMN =
+      "SELECT 1 FROM information_schema.columns WHERE table_schema = current_schema"
+          + " AND upper(table_name) = 'ACTORMESH_PENDING' AND upper(column_name) = upper(?)";
+
   /** The lock that serializes creation in H2, whose DDL statements are not transactional. */
   private static final Object H2_LOCK = new Object();
 
@@ -42,6 +49,7 @@ final class ConsumerTables {
   private final StateSettings settings;
   private final AtomicInteger attempts = new AtomicInteger();
   private final AtomicBoolean missingTriggerLogged = new AtomicBoolean();
+  private volatile boolean hasRetryColumns;
 
   ConsumerTables(Database database, SqlTemplate journal, StateSettings settings) {
     this.database = database;
@@ -66,7 +74,7 @@ final class ConsumerTables {
     String problem =
         "Pausing a consumer requires the table actormesh_consumer_pause. As the owner of the"
             + " journal table, run "
-            + script();
+            + script("consumers");
     if (!settings.createsTables()) {
       throw new SchemaException(problem);
     }
@@ -87,20 +95,106 @@ final class ConsumerTables {
   }
 
   /**
-   * Creates the tables and triggers if they are missing and the settings allow it.
+   * Creates the tables, columns and triggers if they are missing and the settings allow it.
    *
    * @throws SchemaException if they are missing and cannot be created
    */
   void ensure(Connection connection) throws SQLException {
-    if (verify(connection)) {
-      return;
+    if (!verify(connection)) {
+      ensureTables(connection);
     }
+    // A restore may have removed the columns.
+    hasRetryColumns = false;
+    ensureRetryColumns(connection);
+  }
+
+  /**
+   * Adds the {@link RetryColumns} if they are missing and the settings allow it. Once they exist,
+   * it runs no query.
+   *
+   * @throws SchemaException if they are missing and cannot be added
+   */
+  void ensureRetryColumns(Connection connection) throws SQLException {
+    if (!hasRetryColumns && !findRetryColumns(connection, database)) {
+      addRetryColumns(connection);
+    }
+    hasRetryColumns = true;
+  }
+
+  /**
+   * Adds the {@link RetryColumns} to an H2 database before the node writes to it. H2 replaces a
+   * table to add a column, which fails a concurrent write.
+   */
+  static void prepareH2(Connection connection, StateSettings settings) throws SQLException {
+    synchronized (H2_LOCK) {
+      if (settings.createsTables() && Jdbc.exists(connection, H2_TABLE, "actormesh_pending")) {
+        alter(connection, Database.H2, settings);
+      }
+    }
+  }
+
+  private static boolean findRetryColumns(Connection connection, Database database)
+      throws SQLException {
+    return Jdbc.exists(
+        connection,
+        database == Database.POSTGRESQL ? POSTGRESQL_COLUMN : H2_COLUMN,
+        RetryColumns.LAST);
+  }
+
+  private void addRetryColumns(Connection connection) throws SQLException {
+    String problem =
+        "The table actormesh_pending in " + settings + " lacks the columns of the retry state";
+    String fix = ". As the owner of that table, run " + script("retry-state");
+    if (!settings.createsTables()) {
+      throw new SchemaException(problem + fix + ", or set actormesh.state.create-tables = on");
+    }
+    try {
+      if (database == Database.POSTGRESQL) {
+        var unused =
+            Connections.inTransaction(
+                connection,
+                transaction -> {
+                  Jdbc.execute(transaction, Tables.POSTGRESQL_LOCK);
+                  limitLockWait(transaction);
+                  alter(transaction, database, settings);
+                  return true;
+                });
+      } else {
+        synchronized (H2_LOCK) {
+          alter(connection, database, settings);
+        }
+      }
+    } catch (SQLException e) {
+      if (SqlErrors.isPermanent(e)) {
+        throw new SchemaException(
+            problem + ", and adding them has failed: " + SqlErrors.describe(e) + fix, e);
+      }
+      if (SqlErrors.isLockTimeout(e)) {
+        throw new SQLException(
+            "Cannot add the columns of the retry state while an open transaction, a dump or a vacuum locks actormesh_pending",
+            e.getSQLState());
+      }
+      throw e;
+    }
+  }
+
+  private static void alter(Connection connection, Database database, StateSettings settings)
+      throws SQLException {
+    if (!findRetryColumns(connection, database)) {
+      for (String statement : ConsumerSchema.retryColumns(database)) {
+        Jdbc.execute(connection, statement);
+      }
+      LOG.info("Added the columns of the retry state to actormesh_pending in {}", settings);
+    }
+  }
+
+  private void ensureTables(Connection connection) throws SQLException {
     if (!settings.createsTables()) {
       throw new SchemaException(
           "The database "
               + settings
               + " has no table actormesh_consumer, or lacks its triggers. Run "
-              + script()
+              + script("consumers")
               + ", or set actormesh.state.create-tables = on");
     }
     try {
@@ -119,7 +213,7 @@ final class ConsumerTables {
                 + ": "
                 + SqlErrors.describe(e)
                 + ". As the owner of the journal table, run "
-                + script(),
+                + script("consumers"),
             e);
       }
       if (SqlErrors.isLockTimeout(e)) {
@@ -152,7 +246,7 @@ final class ConsumerTables {
           "The trigger actormesh_capture or actormesh_retain in "
               + settings
               + " is missing or disabled, so consumers may have missed events. Run "
-              + script()
+              + script("consumers")
               + ". To deliver the missed events, retire each consumer and register it from the"
               + " beginning. If a restore has removed the triggers, restore the backup into an"
               + " empty database instead";
@@ -201,12 +295,18 @@ final class ConsumerTables {
               + " actormesh_consumer is not in the search path. Connect with the same schema as the"
               + " other nodes, or drop the triggers if the table has been dropped");
     }
-    // Creating a trigger waits for open writes, and new writes queue behind it, so the wait must be
-    // short. Every tenth attempt exceeds deadlock_timeout, after which autovacuum yields its lock.
-    int timeoutMillis = attempts.incrementAndGet() % 10 == 0 ? 1500 : 200;
-    Jdbc.execute(transaction, "SET LOCAL lock_timeout = " + timeoutMillis);
+    limitLockWait(transaction);
     create(transaction);
     return true;
+  }
+
+  /**
+   * Limits the wait of a schema change for open writes, because new writes queue behind it. Every
+   * tenth attempt exceeds {@code deadlock_timeout}, after which autovacuum yields its lock.
+   */
+  private void limitLockWait(Connection transaction) throws SQLException {
+    int timeoutMillis = attempts.incrementAndGet() % 10 == 0 ? 1500 : 200;
+    Jdbc.execute(transaction, "SET LOCAL lock_timeout = " + timeoutMillis);
   }
 
   private void create(Connection connection) throws SQLException {
@@ -218,9 +318,11 @@ final class ConsumerTables {
     }
   }
 
-  private String script() {
+  private String script(String name) {
     return "the script printed by 'meshctl tables <your jar> "
         + database.name().toLowerCase(Locale.ROOT)
-        + " consumers'";
+        + " "
+        + name
+        + "'";
   }
 }

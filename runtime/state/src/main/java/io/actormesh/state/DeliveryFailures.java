@@ -1,17 +1,19 @@
 package io.actormesh.state;
 
 import io.actormesh.runtime.replay.RetryMarks;
-import io.actormesh.runtime.replay.RetryState;
 import io.actormesh.runtime.state.DeliveryFailure;
 import io.actormesh.runtime.state.PendingKey;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Access to the failures of deliveries. A failure is stored in the pending row of its event, so it
@@ -19,30 +21,39 @@ import java.util.Optional;
  */
 final class DeliveryFailures {
 
-  private static final int MAX_ERROR_LENGTH = 1000;
-
   /** The condition that selects a consumer's failures. It matches the index on failed rows. */
   static final String FAILED = "consumer_id = ? AND failed_number > 0";
 
-  private static final NumberedSql RECORD =
+  private static final String RECORD =
+      "UPDATE actormesh_pending SET " + String.join(" = ?, ", RetryColumns.NAMES) + " = ?";
+
+  /** The clause that selects the row of an event. */
+  private static final NumberedSql OF_EVENT =
       new NumberedSql(
           """
-          UPDATE actormesh_pending
-            SET failed_number = ?4, attempts = ?5, last_error = ?6, next_attempt = ?7
-            WHERE consumer_id = ?1 AND partition_id = ?2 AND entity_key = ?3 AND first_number <= ?4
-              AND last_number = (SELECT last_number FROM actormesh_pending
-                WHERE consumer_id = ?1 AND partition_id = ?2 AND entity_key = ?3 AND last_number >= ?4
-                ORDER BY consumer_id, partition_id, entity_key, last_number LIMIT 1)\
+          WHERE consumer_id = ?1 AND partition_id = ?2 AND entity_key = ?3 AND first_number <= ?4
+            AND last_number = (SELECT last_number FROM actormesh_pending
+              WHERE consumer_id = ?1 AND partition_id = ?2 AND entity_key = ?3 AND last_number >= ?4
+              ORDER BY consumer_id, partition_id, entity_key, last_number LIMIT 1)\
           """);
 
   private static final String PAGE =
       PendingKeys.SELECT + FAILED + " AND entity_key > ? ORDER BY entity_key, last_number LIMIT ?";
 
-  /** The statement keeps a request to reevaluate, which is also due. */
+  /** The statement keeps a request to reevaluate in format 1, which is also due. */
   private static final String RETRY_ALL =
-      "UPDATE actormesh_pending SET next_attempt = CASE next_attempt WHEN 1 THEN 1 ELSE 0 END"
-          + " WHERE "
+      "UPDATE actormesh_pending SET next_attempt = CASE WHEN next_attempt = "
+          + RetryMarks.REEVALUATE_MILLIS
+          + " THEN next_attempt ELSE 0 END WHERE "
           + FAILED;
+
+  /** The statement also makes the request in format 1, for a node or a failure of that format. */
+  private static final String REEVALUATE =
+      "UPDATE actormesh_pending SET reevaluate = TRUE, next_attempt = "
+          + RetryMarks.REEVALUATE_MILLIS
+          + " WHERE "
+          + FAILED
+          + " AND entity_key = ?";
 
   private static final String END_OF_STEP =
       ("SELECT entity_key FROM actormesh_pending WHERE " + FAILED)
@@ -64,26 +75,12 @@ final class DeliveryFailures {
   static void record(
       Connection connection, RegisteredConsumer consumer, String key, DeliveryFailure failure)
       throws SQLException {
-    // PostgreSQL rejects U+0000 in text.
-    RetryState retry = failure.retry();
-    String error =
-        ((retry.started() ? "" : "[unstarted/1] ")
-                + (retry.notBefore().toEpochMilli() == 0
-                    ? ""
-                    : "[not-before/1 " + retry.notBefore().toEpochMilli() + "] ")
-                + RetryMarks.errorOf(failure.error(), retry))
-            .replace('\0', ' ');
-    Jdbc.update(
-        connection,
-        RECORD.text(),
-        RECORD.arguments(
-            consumer.id(),
-            consumer.source().partitionOf(key),
-            key,
-            failure.sequenceNumber(),
-            failure.attempts(),
-            error.substring(0, Math.min(error.length(), MAX_ERROR_LENGTH)),
-            failure.nextAttempt().toEpochMilli()));
+    List<@Nullable Object> arguments = new ArrayList<>(RetryColumns.valuesOf(failure));
+    Collections.addAll(
+        arguments,
+        OF_EVENT.arguments(
+            consumer.id(), consumer.source().partitionOf(key), key, failure.sequenceNumber()));
+    Jdbc.update(connection, RECORD + " " + OF_EVENT.text(), arguments.toArray());
   }
 
   /** Implements {@link ConsumerStore#failingKeys}. */
@@ -116,9 +113,7 @@ final class DeliveryFailures {
   }
 
   static boolean reevaluate(Connection connection, int consumerId, String key) throws SQLException {
-    String sql =
-        "UPDATE actormesh_pending SET next_attempt = ? WHERE " + FAILED + " AND entity_key = ?";
-    return Jdbc.update(connection, sql, RetryMarks.REEVALUATE_MILLIS, consumerId, key) > 0;
+    return Jdbc.update(connection, REEVALUATE, consumerId, key) > 0;
   }
 
   /** Implements {@link ConsumerStore#hasProgressingEvents}. */

@@ -1,6 +1,5 @@
 package io.actormesh.state;
 
-import io.actormesh.runtime.state.PendingKey;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -102,9 +101,9 @@ final class EventDeletion {
         if (!consumer.active()) {
           return 0;
         }
-        Optional<PendingKey> pending =
-            PendingKeys.first(connection, consumer, consumer.source().keyOf(id));
-        lowest = Math.min(lowest, pending.map(PendingKey::first).orElse(Long.MAX_VALUE));
+        Optional<Long> pending =
+            PendingKeys.firstNumber(connection, consumer, consumer.source().keyOf(id));
+        lowest = Math.min(lowest, pending.orElse(Long.MAX_VALUE));
       }
     }
     return lowest;

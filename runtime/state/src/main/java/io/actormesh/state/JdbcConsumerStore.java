@@ -74,7 +74,8 @@ final class JdbcConsumerStore implements ConsumerStore {
     this.warnings = PostgresWarnings.of(system);
     this.positions = positions;
     this.backlogs = new Backlogs(database, clock);
-    this.workflows = new JdbcWorkflowIndex(database, clock, this::run, signals.inspection());
+    this.workflows =
+        new JdbcWorkflowIndex(database, clock, this::runWithFailures, signals.inspection());
     this.cleanUp = new ConsumerCleanUp(database, journal, writers, clock);
     this.listeners = CommitListeners.of(system);
   }
@@ -120,13 +121,13 @@ final class JdbcConsumerStore implements ConsumerStore {
   @Override
   public List<PendingKey> pendingKeys(
       RegisteredConsumer consumer, int partition, String afterKey, int limit) {
-    return run(
+    return runWithFailures(
         connection -> PendingKeys.page(connection, consumer.id(), partition, afterKey, limit));
   }
 
   @Override
   public Map<String, PendingKey> firstPending(RegisteredConsumer consumer, Collection<String> all) {
-    return run(connection -> keys.first(connection, consumer, all));
+    return runWithFailures(connection -> keys.first(connection, consumer, all));
   }
 
   @Override
@@ -157,7 +158,7 @@ final class JdbcConsumerStore implements ConsumerStore {
 
   @Override
   public void recordFailure(RegisteredConsumer consumer, String key, DeliveryFailure failure) {
-    run(
+    runWithFailures(
         connection -> {
           DeliveryFailures.record(connection, consumer, key, failure);
           return true;
@@ -166,7 +167,8 @@ final class JdbcConsumerStore implements ConsumerStore {
 
   @Override
   public List<PendingKey> failingKeys(RegisteredConsumer consumer, String afterKey, int limit) {
-    return run(connection -> DeliveryFailures.page(connection, consumer.id(), afterKey, limit));
+    return runWithFailures(
+        connection -> DeliveryFailures.page(connection, consumer.id(), afterKey, limit));
   }
 
   @Override
@@ -234,7 +236,8 @@ final class JdbcConsumerStore implements ConsumerStore {
 
   @Override
   public boolean reevaluate(RegisteredConsumer consumer, String key) {
-    return run(connection -> DeliveryFailures.reevaluate(connection, consumer.id(), key));
+    return runWithFailures(
+        connection -> DeliveryFailures.reevaluate(connection, consumer.id(), key));
   }
 
   @Override
@@ -285,6 +288,16 @@ final class JdbcConsumerStore implements ConsumerStore {
   @CanIgnoreReturnValue
   private <T> T inTransaction(Work<T> work) {
     return run(connection -> Connections.inTransaction(connection, work));
+  }
+
+  /** Runs work that needs the {@link RetryColumns}, which a node without consumers may also do. */
+  @CanIgnoreReturnValue
+  private <T> T runWithFailures(Work<T> work) {
+    return run(
+        connection -> {
+          tables.ensureRetryColumns(connection);
+          return work.execute(connection);
+        });
   }
 
   @CanIgnoreReturnValue

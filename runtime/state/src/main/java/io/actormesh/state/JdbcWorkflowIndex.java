@@ -159,6 +159,6 @@ final class JdbcWorkflowIndex implements WorkflowIndex {
   /** Returns the condition that selects the pending row of a stuck instance. */
   private String isStuck() {
     return ("failed_number > 0 AND (since <= " + clock.instant().minus(STUCK_AFTER).toEpochMilli())
-        + (" OR last_error LIKE '%" + WorkflowProtocol.MISSING_STEP + "%')");
+        + (" OR (stuck AND " + RetryColumns.CURRENT + "))");
   }
 }

@@ -2,7 +2,6 @@ package io.actormesh.state;
 
 import io.actormesh.runtime.state.EventPosition;
 import io.actormesh.runtime.state.EventSource;
-import io.actormesh.runtime.state.PendingKey;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.StoredEvent;
 import io.actormesh.state.JournalRow.Value;
@@ -65,12 +64,12 @@ final class PendingEvents {
       throws SQLException {
     List<Row> rows = select(connection, consumer, key, after, limit);
     if (rows.isEmpty() && after.equals(EventPosition.START)) {
-      Optional<PendingKey> pending = PendingKeys.first(connection, consumer, key);
+      Optional<Long> pending = PendingKeys.firstNumber(connection, consumer, key);
       if (pending.isPresent()) {
         // Usually the event has committed between the two queries.
         rows = select(connection, consumer, key, after, limit);
-        if (rows.isEmpty() && pending.equals(PendingKeys.first(connection, consumer, key))) {
-          throw missing(consumer, key, pending.get().first());
+        if (rows.isEmpty() && pending.equals(PendingKeys.firstNumber(connection, consumer, key))) {
+          throw missing(consumer, key, pending.get());
         }
       }
     }

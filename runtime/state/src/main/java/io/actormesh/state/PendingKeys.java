@@ -1,7 +1,5 @@
 package io.actormesh.state;
 
-import io.actormesh.runtime.replay.RetryMarks;
-import io.actormesh.runtime.state.DeliveryFailure;
 import io.actormesh.runtime.state.PendingKey;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import java.sql.Connection;
@@ -31,8 +29,12 @@ final class PendingKeys {
 
   /** The columns that {@link #toPendingKey} reads. */
   static final String SELECT =
-      "SELECT entity_key, first_number, since, failed_number, attempts, last_error, next_attempt"
+      "SELECT entity_key, first_number, since, "
+          + String.join(", ", RetryColumns.NAMES)
           + " FROM actormesh_pending WHERE ";
+
+  private static final String FIRST_NUMBER =
+      "SELECT first_number FROM actormesh_pending WHERE " + KEY + IN_ORDER + " LIMIT 1";
 
   private static final String PAGE =
       SELECT + "consumer_id = ? AND partition_id = ? AND entity_key > ?" + IN_ORDER + " LIMIT ?";
@@ -123,23 +125,22 @@ final class PendingKeys {
     return Jdbc.first(connection, FIRST, PendingKeys::toPendingKey, consumer.id(), partition, key);
   }
 
+  /**
+   * Returns the lowest pending sequence number of a key. It needs none of the {@link RetryColumns}.
+   */
+  static Optional<Long> firstNumber(Connection connection, RegisteredConsumer consumer, String key)
+      throws SQLException {
+    int partition = consumer.source().partitionOf(key);
+    return Jdbc.first(
+        connection, FIRST_NUMBER, row -> row.getLong(1), consumer.id(), partition, key);
+  }
+
   static PendingKey toPendingKey(ResultSet row) throws SQLException {
-    long failed = row.getLong(4);
     return new PendingKey(
         row.getString(1),
         row.getLong(2),
         Instant.ofEpochMilli(row.getLong(3)),
-        failed == 0
-            ? Optional.empty()
-            : Optional.of(
-                new DeliveryFailure(
-                    failed,
-                    row.getInt(5),
-                    RetryMarks.descriptionOf(row.getString(6)),
-                    Instant.ofEpochMilli(row.getLong(7) == 1 ? 0 : row.getLong(7)),
-                    row.getLong(7) == 1
-                        ? RetryMarks.stateOf(row.getString(6)).reevaluated()
-                        : RetryMarks.stateOf(row.getString(6)))));
+        RetryColumns.read(row));
   }
 
   /** Returns the pending rows of a key. */

@@ -44,8 +44,8 @@ record Redeliveries(SqlTemplate journal, InstantSource clock) {
               + ". List its events with 'meshctl entities events'");
     }
     long last =
-        PendingKeys.first(transaction, consumer, key)
-            .map(pending -> pending.first() - 1)
+        PendingKeys.firstNumber(transaction, consumer, key)
+            .map(first -> first - 1)
             .orElse(stored.last());
     if (last < from) {
       return 0;

@@ -47,6 +47,9 @@ final class Tables {
   void prepare() {
     try (Connection connection = Connections.open(url, settings)) {
       ensure(connection);
+      if (database == Database.H2) {
+        ConsumerTables.prepareH2(connection, settings);
+      }
     } catch (SQLException e) {
       if (e.getErrorCode() == H2_DATABASE_IN_USE && settings.embedded()) {
         throw new IllegalStateException(

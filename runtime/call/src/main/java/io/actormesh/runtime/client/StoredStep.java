@@ -82,7 +82,9 @@ record StoredStep<C>(
   private CompletionStage<Outcome> resume(Optional<StepRecord> found) {
     DeliveryScope scope = delivery().scope();
     StepRecord stored =
-        found.orElseGet(() -> StepRecord.initial(step.limit() != null && scope.isAlwaysLimited()));
+        withLostAttempts(
+            found.orElseGet(
+                () -> StepRecord.initial(step.limit() != null && scope.isAlwaysLimited())));
     if (stored.complete()) {
       scope.markAlwaysLimited();
     }
@@ -124,6 +126,16 @@ record StoredStep<C>(
             (completed, outcome) -> result.complete(outcome));
     steps.start(again, step, replies, executor);
     return result;
+  }
+
+  /** Adds the attempts that a missing or outdated record may hide after a restore or a failover. */
+  private StepRecord withLostAttempts(StepRecord found) {
+    boolean unproven =
+        found.state() == State.OPEN
+            && !found.mayHaveRun()
+            && !isInWorkflow()
+            && delivery().scope().attempt().mayHaveLostRecords();
+    return unproven ? found.with(EarlierAttempts.UNRECORDED) : found;
   }
 
   private boolean isAnnounced() {

@@ -10,6 +10,8 @@ package io.actormesh.runtime.replay;
  *     people
  * @param retry the facts that the recorded failures have left
  * @param tenure the tenure in which this attempt runs, or {@link RetryState#NO_TENURE}
+ * @param mayHaveLostRecords whether a restore or a failover may have lost the records of an earlier
+ *     attempt
  * @param legacy whether the event is stored without an origin
  * @param isRequest whether the attempt comes from {@link #ofRequest}, so that a client receives its
  *     failures
@@ -20,24 +22,33 @@ public record DeliveryAttempt(
     String lastError,
     RetryState retry,
     long tenure,
+    boolean mayHaveLostRecords,
     boolean legacy,
     boolean isRequest) {
 
   /** Returns an attempt without recorded failures and without a tenure. */
   public static DeliveryAttempt first(long token) {
     return new DeliveryAttempt(
-        token, 0, "", RetryState.INITIAL, RetryState.NO_TENURE, false, false);
+        token, 0, "", RetryState.INITIAL, RetryState.NO_TENURE, false, false, false);
   }
 
   /** Returns the attempt of a request whose idempotency key a stateless service forwards. */
   public static DeliveryAttempt ofRequest(long token) {
-    return new DeliveryAttempt(token, 0, "", RetryState.INITIAL, RetryState.NO_TENURE, false, true);
+    return new DeliveryAttempt(
+        token, 0, "", RetryState.INITIAL, RetryState.NO_TENURE, false, false, true);
   }
 
   /** Returns the attempt that follows if a crash hides this one. */
   public DeliveryAttempt repeated() {
     return new DeliveryAttempt(
-        token + 1, failures, lastError, retry, RetryState.NO_TENURE, legacy, isRequest);
+        token + 1,
+        failures,
+        lastError,
+        retry,
+        RetryState.NO_TENURE,
+        mayHaveLostRecords,
+        legacy,
+        isRequest);
   }
 
   /** Returns whether an operator has requested that the last call be evaluated again. */

@@ -99,6 +99,7 @@ public final class HandlerOutcome {
       return attribute(scope, thrown.getCause());
     }
     scope.retry().setDelay(scope.retryDelay());
+    scope.retry().setGroup(failedTarget(thrown));
     ScopedCall cause = causeOf(scope, thrown);
     ScopedCall call = cause != null ? cause : scope.last();
     Integer id = call == null ? null : call.id();
@@ -116,12 +117,25 @@ public final class HandlerOutcome {
 
   /** Returns the call whose failure is among the causes of an exception, or null. */
   private static @Nullable ScopedCall causeOf(DeliveryScope scope, Throwable thrown) {
-    List<Throwable> causes =
-        Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES).toList();
+    List<Throwable> causes = causesOf(thrown);
     return scope.failed().stream()
         .filter(call -> call.id() != null && causes.contains(call.error) && !isInconclusive(call))
         .findFirst()
         .orElse(null);
+  }
+
+  private static List<Throwable> causesOf(Throwable thrown) {
+    return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES).toList();
+  }
+
+  /** Returns the service whose failure is among the causes of an exception, or an empty string. */
+  private static String failedTarget(Throwable thrown) {
+    for (Throwable cause : causesOf(thrown)) {
+      if (cause instanceof MeshFailure failure) {
+        return failure.service();
+      }
+    }
+    return "";
   }
 
   private static String messageOf(Throwable error) {

@@ -50,6 +50,7 @@ public final class RetryMarks {
         notBefore == null ? Instant.EPOCH : Instant.ofEpochMilli(Long.parseLong(notBefore)),
         "",
         false,
+        0,
         callIn(error),
         reusesIn(error),
         false);
@@ -152,6 +153,7 @@ public final class RetryMarks {
         failures == 0 ? "" : descriptionOf(error),
         forced ? state.reevaluated() : state,
         RetryState.NO_TENURE,
+        false,
         legacy,
         failures == 0 && error.equals(REQUEST));
   }

@@ -16,6 +16,7 @@ public final class RetryRecorder {
   private Instant notBefore;
   private String group;
   private boolean stuck;
+  private long effectCall;
   private @Nullable FailedCall call;
   private List<RefusedReuse> reuses;
   private Duration delay = Duration.ZERO;
@@ -25,6 +26,7 @@ public final class RetryRecorder {
     this.attempt = attempt;
     this.notBefore = earlier.reevaluate() ? Instant.EPOCH : earlier.notBefore();
     this.group = earlier.group();
+    this.effectCall = earlier.effectCall();
     // This attempt may fail before it reaches the step of an earlier refusal.
     this.reuses = earlier.reuses();
   }
@@ -54,6 +56,11 @@ public final class RetryRecorder {
   /** Records that no retry can succeed without a new release or an operator. */
   public synchronized void markStuck() {
     stuck = true;
+  }
+
+  /** Sets {@link RetryState#effectCall}. The default is its value after the last failure. */
+  public synchronized void setEffectCall(long identity) {
+    effectCall = identity;
   }
 
   /** Sets the call that has caused or preceded the failure, or null if there is none. */
@@ -102,6 +109,7 @@ public final class RetryRecorder {
         notBefore,
         group,
         stuck,
+        effectCall,
         call,
         reuses,
         false);

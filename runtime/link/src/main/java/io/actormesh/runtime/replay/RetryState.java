@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * @param group the name of the work that has failed, or an empty string. Failures of one group
  *     share a backoff
  * @param stuck whether no retry can succeed without a new release or an operator
+ * @param effectCall the identity of the only call of a workflow's action that may have taken effect
+ *     in the failed attempts; 0 if none is known, and -1 if there are several. It is not sent to
+ *     other nodes
  * @param call the call that has caused or directly preceded the last failure, or null
  * @param reuses the requests that were refused because another request had used their name, latest
  *     first
@@ -27,6 +30,7 @@ public record RetryState(
     Instant notBefore,
     String group,
     boolean stuck,
+    long effectCall,
     @Nullable FailedCall call,
     List<RefusedReuse> reuses,
     boolean reevaluate) {
@@ -38,7 +42,7 @@ public record RetryState(
 
   /** The state of an event without a recorded failure. */
   public static final RetryState INITIAL =
-      new RetryState(false, NO_TENURE, Instant.EPOCH, "", false, null, List.of(), false);
+      new RetryState(false, NO_TENURE, Instant.EPOCH, "", false, 0, null, List.of(), false);
 
   /** The state after a failure of which nothing is known. */
   public static final RetryState UNKNOWN = INITIAL.afterUnknownFailure();
@@ -51,11 +55,19 @@ public record RetryState(
   /** Returns the state after one more failure, of which nothing is known. */
   public RetryState afterUnknownFailure() {
     return new RetryState(
-        true, NO_TENURE, reevaluate ? Instant.EPOCH : notBefore, group, false, null, reuses, false);
+        true,
+        NO_TENURE,
+        reevaluate ? Instant.EPOCH : notBefore,
+        group,
+        false,
+        effectCall,
+        null,
+        reuses,
+        false);
   }
 
   /** Returns the state after an operator has requested a reevaluation. */
   public RetryState reevaluated() {
-    return new RetryState(started, tenure, notBefore, group, stuck, call, reuses, true);
+    return new RetryState(started, tenure, notBefore, group, stuck, effectCall, call, reuses, true);
   }
 }

@@ -63,6 +63,7 @@ public final class RetryStateCodec {
         notBefore,
         new String(group, StandardCharsets.UTF_8),
         (flags & STUCK) != 0,
+        0,
         (flags & HAS_CALL) == 0 ? null : new FailedCall(call, (flags & CAUSED) != 0, rejection),
         reuses,
         (flags & REEVALUATE) != 0);

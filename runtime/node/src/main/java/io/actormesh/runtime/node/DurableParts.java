@@ -15,6 +15,7 @@ import io.actormesh.runtime.durable.store.HistoryChanges;
 import io.actormesh.runtime.durable.store.StoreVerifier;
 import io.actormesh.runtime.events.consumer.NodeConsumers;
 import io.actormesh.runtime.events.delivery.DeliveryEnvironment;
+import io.actormesh.runtime.events.delivery.KnownHistory;
 import io.actormesh.runtime.keyed.KeyedDefinition;
 import io.actormesh.runtime.view.LocalViews;
 import java.util.HashMap;
@@ -92,6 +93,7 @@ final class DurableParts {
             new DeliveryEnvironment(
                 system.timers,
                 system.applicationClock,
+                new KnownHistory(system.applicationClock),
                 system.random,
                 system.telemetry.tracing(),
                 actors.dynamicAccess().classLoader()));

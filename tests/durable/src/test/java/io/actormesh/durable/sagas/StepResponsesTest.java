@@ -284,24 +284,6 @@ class StepResponsesTest {
     assertThat(results).containsExactly("rejected");
   }
 
-  @Test
-  void unversionedMarkInTheStoredErrorRefusesItsRequest() {
-    String stored =
-        "io.actormesh.runtime.failure.InvalidRequest: MESH-IDEMPOTENCY-KEY-REUSED: partner/POST: The step 'pay' was already used for a different message in this delivery. Use a different one for each call. [request 380ff004]. Use a new key for each new request, and send the same request when you retry.";
-    deliver(
-        clients ->
-            deliveries.get() == 1
-                ? failedFuture(new IllegalStateException(stored))
-                : clients
-                    .external("partner")
-                    .step("pay")
-                    .send(
-                        "/payments",
-                        request -> request.POST(HttpRequest.BodyPublishers.ofString("amex"))));
-    assertThat(calls).isEmpty();
-    assertThat(parkedError()).contains("MESH-IDEMPOTENCY-KEY-REUSED", "[reused/1 ");
-  }
-
   private static void runAsWorkflowStep(ServiceClients clients, EarlierAttempts earlier) {
     requireNonNull(DeliveryStep.scopeOf(clients.client(DESK)))
         .runWorkflowStep(earlier, "key-1", "ship");

@@ -133,7 +133,7 @@ final class ParcelShipping {
     awaitPhase(mesh, COMPLETED, Phase.COMPLETED);
     awaitPhase(mesh, CANCELED, Phase.COMPENSATED);
     awaitStep(mesh, DELAYED, "storage");
-    for (String error : List.of("%balance is broken%", "[unstarted/1]%", "%box is stuck%")) {
+    for (String error : List.of("%balance is broken%", "%MESH-NO-ROUTE%", "%box is stuck%")) {
       await(error)
           .atMost(30, SECONDS)
           .until(

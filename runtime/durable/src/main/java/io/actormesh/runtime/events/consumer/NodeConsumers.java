@@ -297,6 +297,7 @@ public final class NodeConsumers implements Consumers {
 
   /** Restarts the consumers after {@link #discardAll}, without blocking. */
   public void restartAll() {
+    environment.history().onChanged();
     consumers.values().forEach(LocalConsumer::restart);
   }
 

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 public record DeliveryEnvironment(
     Timers timers,
     InstantSource clock,
+    KnownHistory history,
     RandomGenerator random,
     @Nullable Tracing tracing,
     ClassLoader classLoader) {}

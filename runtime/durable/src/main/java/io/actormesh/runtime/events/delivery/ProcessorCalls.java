@@ -142,8 +142,16 @@ final class ProcessorCalls {
         previous == null ? "" : previous.error(),
         previous == null ? RetryState.INITIAL : previous.retry(),
         task.tenure(),
+        mayHaveLostRecords(task.events().get(0)),
         task.events().get(0).origin() == null,
         false);
+  }
+
+  /** Returns whether an attempt can have preceded the database's known history. */
+  private boolean mayHaveLostRecords(StoredEvent event) {
+    KnownHistory history = environment.history();
+    return !history.isCompleteSince(event.time())
+        && !history.isCompleteSince(registration.registeredAt());
   }
 
   private static void complete(CompletableFuture<?> future, @Nullable Throwable failure) {

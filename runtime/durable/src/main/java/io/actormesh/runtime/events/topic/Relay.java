@@ -13,7 +13,6 @@ import io.actormesh.runtime.events.topic.RelayProtocol.Deliver;
 import io.actormesh.runtime.host.instance.ReplyRef;
 import io.actormesh.runtime.replay.DeliveryScope;
 import io.actormesh.runtime.replay.HandlerOutcome;
-import io.actormesh.runtime.replay.RetryMarks;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
@@ -100,9 +99,7 @@ public final class Relay<T, C> {
             (done, failure) ->
                 failure == null
                     ? StatusReply.ack()
-                    : StatusReply.error(
-                        RetryMarks.errorOf(
-                            TopicFailures.describe(failure), scope.retry().state())));
+                    : StatusReply.error(RelayFailures.toError(failure, scope.retry())));
   }
 
   private String unreadable(CodecException cause) {

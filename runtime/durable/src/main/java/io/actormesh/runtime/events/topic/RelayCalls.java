@@ -8,9 +8,10 @@ import io.actormesh.runtime.events.EventBatch;
 import io.actormesh.runtime.events.EventProcessor;
 import io.actormesh.runtime.events.topic.RelayProtocol.Deliver;
 import io.actormesh.runtime.events.topic.TopicProtocol.Published;
+import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.replay.DeliveryScope;
-import io.actormesh.runtime.replay.RetryMarks;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 
@@ -44,13 +45,9 @@ public final class RelayCalls implements EventProcessor {
             replyTo ->
                 new Deliver(
                     event.key(), event.sequenceNumber(), event.timestamp(), payload, replyTo))
-        .whenComplete(
-            (done, failure) -> {
-              if (failure != null) {
-                batch
-                    .retry()
-                    .adopt(RetryMarks.stateOf(String.valueOf(failure.getMessage())), Duration.ZERO);
-              }
-            });
+        .exceptionallyCompose(
+            failure ->
+                CompletableFuture.failedFuture(
+                    RelayFailures.record(StageFailures.unwrap(failure), batch.retry())));
   }
 }

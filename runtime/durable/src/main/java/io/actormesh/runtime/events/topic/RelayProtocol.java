@@ -38,10 +38,35 @@ public final class RelayProtocol {
       ActorRef<StatusReply<Done>> replyTo)
       implements Command {}
 
+  /** The error reply to a message whose handler has failed. */
+  public static final class HandlerFailed extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private final byte[] retryState;
+    private final long delayMillis;
+
+    public HandlerFailed(String message, byte[] retryState, long delayMillis) {
+      super(message, null, false, false);
+      this.retryState = retryState.clone();
+      this.delayMillis = delayMillis;
+    }
+
+    /** Returns the handler's retry state, as {@code RetryStateCodec} writes it. */
+    public byte[] getRetryState() {
+      return retryState.clone();
+    }
+
+    /** Returns the minimum time until the next attempt. */
+    public long getDelayMillis() {
+      return delayMillis;
+    }
+  }
+
   /** Creates the contract of the relay with the given name. */
   public static ServiceContract<Command> contract(String subscription) {
     return ServiceContract.builder(subscription, Command.class)
         .operation(Deliver.class, op -> op.internal().deadline(TIMEOUT))
+        .errors(HandlerFailed.class)
         .build();
   }
 

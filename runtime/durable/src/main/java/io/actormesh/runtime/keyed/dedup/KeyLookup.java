@@ -1,6 +1,7 @@
 package io.actormesh.runtime.keyed.dedup;
 
 import io.actormesh.runtime.call.IdempotencyKeys;
+import io.actormesh.runtime.grpc.DeclaredErrors;
 import io.actormesh.runtime.replay.DeliveryTag;
 import io.actormesh.runtime.state.IdempotencyStore.Found;
 import io.actormesh.runtime.state.IdempotencyStore.KeyEntry;
@@ -233,8 +234,9 @@ final class KeyLookup {
   }
 
   private boolean hasFailedLastAttempt(KeyEntry entry, RecordedCall recorded, DeliveryTag tag) {
-    String text = tag.nested() ? entry.reply().utf8String() : "";
-    // The error refers to a call by its step name, which it may have gained since it was stored.
+    String text = tag.nested() ? DeclaredErrors.messageOf(entry.reply().utf8String()) : "";
+    // The retry state refers to a call by its step name, which it may have gained since it was
+    // stored.
     boolean takenOver =
         tag.named()
             && (entry.id().equals(request.entry().id())

@@ -31,7 +31,9 @@ public final class DeliveryFrame {
     FrameFields.writeText(out, tag.unnamedId());
     out.writeBytes(tag.content().toBytes());
     // A reader that knows only the marks in the error ignores the rest of the frame.
-    out.writeBoolean(attempt.isRequest()).writeLong(attempt.tenure());
+    out.writeBoolean(attempt.isRequest())
+        .writeLong(attempt.tenure())
+        .writeBoolean(attempt.mayHaveLostRecords());
     if (attempt.failures() > 0) {
       out.writeBytes(RetryStateCodec.toBytes(attempt.retry()));
     }
@@ -70,6 +72,7 @@ public final class DeliveryFrame {
       ByteBuffer in, long token, int failures, String error, boolean legacy) {
     boolean request = in.get() != 0;
     long tenure = in.getLong();
+    boolean lost = in.get() != 0;
     return failures > 0
         ? new DeliveryAttempt(
             token,
@@ -77,8 +80,9 @@ public final class DeliveryFrame {
             RetryMarks.descriptionOf(error),
             RetryStateCodec.read(in),
             tenure,
+            lost,
             legacy,
             request)
-        : new DeliveryAttempt(token, 0, "", RetryState.INITIAL, tenure, legacy, request);
+        : new DeliveryAttempt(token, 0, "", RetryState.INITIAL, tenure, lost, legacy, request);
   }
 }

@@ -1,0 +1,29 @@
+package io.actormesh.runtime.events.delivery;
+
+import java.time.Instant;
+import java.time.InstantSource;
+
+/**
+ * The period in which the database has lost no write, as far as this node can prove. It begins with
+ * the node's start, because a restore of a base backup leaves no trace, and again after each
+ * failover. Thread-safe.
+ */
+public final class KnownHistory {
+  private final InstantSource clock;
+  private volatile long sinceMillis;
+
+  public KnownHistory(InstantSource clock) {
+    this.clock = clock;
+    this.sinceMillis = clock.millis();
+  }
+
+  /** Records that the database may have lost writes up to now. */
+  public void onChanged() {
+    sinceMillis = clock.millis() + 1;
+  }
+
+  /** Returns whether the database has all writes from the given time on. */
+  boolean isCompleteSince(Instant time) {
+    return time.toEpochMilli() >= sinceMillis;
+  }
+}

@@ -1,0 +1,43 @@
+package io.actormesh.runtime.events.topic;
+
+import io.actormesh.runtime.events.topic.RelayProtocol.HandlerFailed;
+import io.actormesh.runtime.failure.Rejected;
+import io.actormesh.runtime.replay.RetryMarks;
+import io.actormesh.runtime.replay.RetryRecorder;
+import io.actormesh.runtime.replay.RetryState;
+import io.actormesh.runtime.replay.RetryStateCodec;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+
+/** Carries the retry state of a subscription's handler from its relay to the topic's host. */
+final class RelayFailures {
+  private RelayFailures() {}
+
+  /** Returns the error with which a relay replies if the handler has failed. */
+  static HandlerFailed toError(Throwable failure, RetryRecorder retry) {
+    RetryState state = retry.state();
+    String description = TopicFailures.describe(failure);
+    // A host that sends no tenure stores only the message, and sends its marks back.
+    boolean needsMarks = retry.attempt().tenure() == RetryState.NO_TENURE;
+    return new HandlerFailed(
+        needsMarks ? RetryMarks.errorOf(description, state) : description,
+        RetryStateCodec.toBytes(state),
+        retry.delay().toMillis());
+  }
+
+  /** Records the state in the failure of a call to a relay, and returns the failure to report. */
+  static Throwable record(Throwable failure, RetryRecorder retry) {
+    if (!(failure instanceof Rejected rejected)) {
+      return failure;
+    }
+    String message = rejected.detail().message();
+    if (rejected.getCause() instanceof HandlerFailed failed) {
+      retry.adopt(
+          RetryStateCodec.read(ByteBuffer.wrap(failed.getRetryState())),
+          Duration.ofMillis(failed.getDelayMillis()));
+    } else {
+      retry.adopt(RetryMarks.stateOf(message), Duration.ZERO);
+    }
+    return rejected.withError(RetryMarks.descriptionOf(message), null);
+  }
+}
