@@ -13,6 +13,7 @@ import io.actormesh.runtime.events.Event;
 import io.actormesh.runtime.events.EventBatch;
 import io.actormesh.runtime.events.EventProcessor;
 import io.actormesh.runtime.replay.DeliveryAttempt;
+import io.actormesh.runtime.replay.DeliveryExecutor;
 import io.actormesh.runtime.replay.RetryRecorder;
 import io.actormesh.runtime.state.ConsumerRegistration;
 import io.actormesh.runtime.state.EventSource;
@@ -129,6 +130,21 @@ class ViewRedeliveryTest {
     return fixture.pending(consumer, key);
   }
 
+  private static final class NewThreads implements DeliveryExecutor {
+    @Override
+    public void execute(Runnable task) {
+      new Thread(task).start();
+    }
+
+    @Override
+    public CompletionStage<?> reserve(String group, long bytes) {
+      return CompletableFuture.allOf();
+    }
+
+    @Override
+    public void admit(String group) {}
+  }
+
   private CompletionStage<?> deliver(int node, List<StoredEvent> events) {
     String key = events.get(0).key();
     return writers
@@ -145,7 +161,7 @@ class ViewRedeliveryTest {
                     .toList(),
                 0,
                 new CallContext("", "", "", Priority.SHEDDABLE, 0, 1, null, null, Baggage.EMPTY),
-                task -> new Thread(task).start(),
+                new NewThreads(),
                 consumer,
                 ConsumerFixture.acknowledgement(events).get(0),
                 new RetryRecorder(DeliveryAttempt.first(1)),

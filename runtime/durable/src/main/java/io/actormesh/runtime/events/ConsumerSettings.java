@@ -16,8 +16,11 @@ import org.jetbrains.annotations.ApiStatus;
  * @param timeout the time limit of one {@link EventProcessor#process} call
  * @param maxBatch the maximum number of stored events in one {@link EventBatch}
  * @param derivedTable the table of a view; see {@code ConsumerRegistration}
- * @param slowSlots the number of slow deliveries that do not count against {@code concurrency}; 0
- *     if the concurrency was set explicitly
+ * @param slowSlots the number of slow deliveries per group that do not count against {@code
+ *     concurrency}; 0 if the concurrency was set explicitly
+ * @param supersedable whether a failed event can become obsolete, through a later event or with
+ *     time. A commit then ends the backoff of its key, and the processor calls {@code
+ *     DeliveryExecutor.admit} itself, so that it can drop obsolete work in a group that has no room
  * @hidden
  */
 @ApiStatus.Internal
@@ -29,7 +32,8 @@ public record ConsumerSettings(
     Duration timeout,
     int maxBatch,
     Optional<DerivedTable> derivedTable,
-    int slowSlots) {
+    int slowSlots,
+    boolean supersedable) {
   /** The syntax of names, which must be usable as a meshctl argument and as a URL path segment. */
   private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{0,99}");
 
@@ -73,22 +77,52 @@ public record ConsumerSettings(
         DEFAULT_TIMEOUT,
         1,
         Optional.empty(),
-        DEFAULT_SLOW_SLOTS);
+        DEFAULT_SLOW_SLOTS,
+        false);
   }
 
   public ConsumerSettings withConcurrency(int keys) {
     return new ConsumerSettings(
-        name, service, fromBeginning, keys, timeout, maxBatch, derivedTable, 0);
+        name, service, fromBeginning, keys, timeout, maxBatch, derivedTable, 0, supersedable);
   }
 
   public ConsumerSettings withTimeout(Duration limit) {
     return new ConsumerSettings(
-        name, service, fromBeginning, concurrency, limit, maxBatch, derivedTable, slowSlots);
+        name,
+        service,
+        fromBeginning,
+        concurrency,
+        limit,
+        maxBatch,
+        derivedTable,
+        slowSlots,
+        supersedable);
   }
 
   public ConsumerSettings withMaxBatch(int events) {
     return new ConsumerSettings(
-        name, service, fromBeginning, concurrency, timeout, events, derivedTable, slowSlots);
+        name,
+        service,
+        fromBeginning,
+        concurrency,
+        timeout,
+        events,
+        derivedTable,
+        slowSlots,
+        supersedable);
+  }
+
+  public ConsumerSettings withSupersedableEvents() {
+    return new ConsumerSettings(
+        name,
+        service,
+        fromBeginning,
+        concurrency,
+        timeout,
+        maxBatch,
+        derivedTable,
+        slowSlots,
+        true);
   }
 
   public ConsumerSettings withDerivedTable(DerivedTable table) {
@@ -100,6 +134,7 @@ public record ConsumerSettings(
         timeout,
         maxBatch,
         Optional.of(table),
-        slowSlots);
+        slowSlots,
+        supersedable);
   }
 }

@@ -2,11 +2,11 @@ package io.actormesh.runtime.events;
 
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.replay.DeliveryAttempt;
+import io.actormesh.runtime.replay.DeliveryExecutor;
 import io.actormesh.runtime.replay.RetryRecorder;
 import io.actormesh.runtime.state.ConsumerStore.Acknowledgement;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import java.util.List;
-import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -39,7 +39,7 @@ public record EventBatch(
     List<Event<Object>> events,
     long deletion,
     CallContext context,
-    Executor executor,
+    DeliveryExecutor executor,
     RegisteredConsumer registration,
     Acknowledgement acknowledgement,
     RetryRecorder retry,

@@ -96,7 +96,8 @@ final class DurableParts {
                 new KnownHistory(system.applicationClock),
                 system.random,
                 system.telemetry.tracing(),
-                actors.dynamicAccess().classLoader()));
+                actors.dynamicAccess().classLoader(),
+                system.dispatchers.limits().interruptAfter()));
     views =
         new LocalViews(
             plan.views(),

@@ -7,11 +7,11 @@ import io.actormesh.runtime.events.Event;
 import io.actormesh.runtime.events.EventBatch;
 import io.actormesh.runtime.events.EventConsumer;
 import io.actormesh.runtime.events.EventProcessor;
+import io.actormesh.runtime.replay.DeliveryExecutor;
 import io.actormesh.runtime.replay.DeliveryScope;
 import io.actormesh.runtime.replay.HandlerOutcome;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.apache.pekko.Done;
 
@@ -22,7 +22,7 @@ final class HandlerProcessor<E> implements EventProcessor {
   /** A handler that also receives the context of its calls, and the executor of its delivery. */
   interface Handler<E> {
     CompletionStage<?> handle(
-        Event<E> event, ServiceClients clients, CallContext context, Executor executor)
+        Event<E> event, ServiceClients clients, CallContext context, DeliveryExecutor executor)
         throws Exception;
   }
 

@@ -1,39 +1,45 @@
 package io.actormesh.runtime.events.delivery;
 
+import io.actormesh.runtime.events.ConsumerSettings;
+import io.actormesh.runtime.events.delivery.RetryQueue.Entry;
+import io.actormesh.runtime.events.delivery.RetryQueue.Lane;
 import io.actormesh.runtime.state.DeliveryFailure;
 import io.actormesh.runtime.state.EventSource;
 import io.actormesh.runtime.state.PendingKey;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings the keys that scans find in the database into memory, as far as there is room. Parked keys
- * stay in the database until their retry. Times are in milliseconds. Not thread-safe.
+ * Brings the keys that scans find in the database into memory, as far as there is room, and starts
+ * the retries of parked keys. Times are in milliseconds. Not thread-safe.
  */
 final class Backlog {
-  /** The time after a successful retry during which a scan waits for room in the retry queue. */
-  private static final long RECOVERY_WINDOW = 1000;
-
+  private final ConsumerSettings settings;
   private final EventSource source;
   private final DeliveryLimits limits;
   private final KeyTable keys;
   private final PartitionScans scans;
   private final RetryBackoff backoff;
-  private final RetryQueue retries;
-  private long recoveringUntil = Long.MIN_VALUE;
+  private final ParkedKeys parked;
 
   Backlog(
+      ConsumerSettings settings,
       EventSource source,
       DeliveryLimits limits,
       KeyTable keys,
       PartitionScans scans,
-      RetryBackoff backoff) {
+      RetryBackoff backoff,
+      ParkedKeys parked) {
+    this.settings = settings;
     this.source = source;
     this.limits = limits;
     this.keys = keys;
     this.scans = scans;
     this.backoff = backoff;
-    this.retries = new RetryQueue(limits.retries());
+    this.parked = parked;
   }
 
   /**
@@ -42,8 +48,7 @@ final class Backlog {
    * keys, so that it still finds the healthy ones.
    */
   Task.@Nullable Scan nextScan(long now) {
-    boolean awaitsRetries = now < recoveringUntil && !retries.hasRoomFor(limits.scanPage());
-    return awaitsRetries || keys.size() >= limits.scannedKeys()
+    return keys.size() >= limits.scannedKeys() || parked.isDraining(limits.scanPage(), now)
         ? null
         : scans.nextScan(limits.scanPage(), now);
   }
@@ -57,9 +62,9 @@ final class Backlog {
       }
       if (pending.failure().isPresent()) {
         scans.countParked(partition);
-        schedule(pending, partition, scans.isEager(partition) ? 0 : remainingMillis(pending), now);
+        schedule(pending, partition, false, now);
       } else if (state == null) {
-        load(pending, partition, false, now);
+        load(pending, partition, null, now);
       }
     }
     if (page.size() < scan.limit()) {
@@ -69,57 +74,61 @@ final class Backlog {
     }
   }
 
-  /** Schedules the retry of a key that has a stored failure. */
-  void onParked(PendingKey pending, int partition, long now) {
-    schedule(pending, partition, remainingMillis(pending), now);
-  }
-
-  private long remainingMillis(PendingKey parked) {
-    return backoff.remainingMillis(parked.failure().orElseThrow());
-  }
-
-  private void schedule(PendingKey pending, int partition, long remaining, long now) {
-    if (remaining > 0) {
-      scans.scanAt(partition, now + remaining);
-      return;
-    }
-    scans.onLeftBehind(partition);
-    PendingKey evicted = retries.offer(pending);
-    if (evicted != null) {
-      scans.scanAt(source.partitionOf(evicted.key()), now);
-    }
-  }
-
-  /** Removes a key whose failure has been stored, and schedules its retry. */
+  /** Removes a key whose failure has just been stored, and schedules its retry. */
   void park(KeyState state, DeliveryFailure failure, long now) {
-    keys.remove(state);
-    scans.scanAt(state.partition, now + backoff.remainingMillis(failure));
+    if (failure.attempts() == 1) {
+      parked.queueOf(failure.retry().group()).onFirstFailure(state.key);
+    }
+    // A retry does not need the time at which its event became pending.
+    onParked(
+        state,
+        new PendingKey(state.key, failure.sequenceNumber(), Instant.EPOCH, Optional.of(failure)),
+        now);
   }
 
-  /** Starts retries until {@code maxRetries} are in progress. */
-  void startRetries(int maxRetries, OutageBackoff outage, long now) {
-    while (keys.retrying() < maxRetries && !keys.isFull()) {
-      boolean allowed = outage.allowsRetry(now);
-      PendingKey pending =
-          allowed ? retries.poll() : outage.isTotal() ? null : retries.pollRecent();
-      if (pending == null) {
-        return;
-      }
-      // A key that is in memory is being looked up, which adds it to the queue again.
-      if (keys.find(pending.key()) == null) {
-        load(pending, source.partitionOf(pending.key()), true, now);
-        if (allowed) {
-          outage.onRetry(now);
+  /** Removes a key that has a stored failure, and schedules its retry. */
+  void onParked(KeyState state, PendingKey pending, long now) {
+    keys.remove(state);
+    schedule(pending, state.partition, settings.supersedable() && state.hasNewCommit, now);
+  }
+
+  private void schedule(PendingKey pending, int partition, boolean superseded, long now) {
+    scans.onLeftBehind(partition);
+    Entry evicted = scans.isHeld(partition) ? parked.offer(pending, superseded) : null;
+    if (evicted != null) {
+      scans.scanAt(source.partitionOf(evicted.key()), now + backoff.millisUntil(evicted.due()));
+    }
+  }
+
+  /**
+   * Starts the retries that are due. They get only a part of the slots, so that parked keys cannot
+   * block healthy ones, and first retries have a part of their own.
+   *
+   * @param hasRoom returns whether a group may start another retry in a lane
+   */
+  void startRetries(BiPredicate<String, Lane> hasRoom, long now) {
+    for (Lane lane : Lane.values()) {
+      while (hasRetrySlot(lane) && !keys.isFull()) {
+        Entry entry = parked.poll(lane, hasRoom, now);
+        if (entry == null) {
+          break;
+        }
+        // A key that is in memory is being looked up, which adds it to the queue again.
+        if (keys.find(entry.key()) == null) {
+          load(entry.pending(), source.partitionOf(entry.key()), lane, now);
         }
       }
     }
   }
 
-  void onRetrySucceeded(long now) {
-    recoveringUntil = now + RECOVERY_WINDOW;
+  private boolean hasRetrySlot(Lane lane) {
+    return lane == Lane.LATER
+        ? keys.retrying(lane) < Math.max(1, settings.concurrency() / 2)
+        : keys.retrying(Lane.FIRST) + keys.retrying(Lane.REQUESTED)
+            < Math.max(1, settings.concurrency() / 4);
   }
 
-  private void load(PendingKey pending, int partition, boolean retry, long now) {
+  private void load(PendingKey pending, int partition, @Nullable Lane retry, long now) {
     if (keys.isFull()) {
       scans.scanAt(partition, now);
       return;

@@ -2,13 +2,12 @@ package io.actormesh.runtime.events.delivery;
 
 import io.actormesh.runtime.events.ConsumerSettings;
 import io.actormesh.runtime.events.delivery.KeyState.Step;
+import io.actormesh.runtime.events.delivery.RetryQueue.Lane;
 import io.actormesh.runtime.state.StoredEvent;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -21,7 +20,20 @@ final class Deliveries {
   /** The age at which a delivery gives up its slot, so that it does not delay other keys. */
   private static final long SLOW_AFTER = 500;
 
-  private record InFlight(Task.Deliver task, long deadline) {}
+  private static final class InFlight {
+    final Task.Deliver task;
+    final long deadline;
+    String group;
+
+    /** Whether the delivery has exchanged its slot for a slow one. */
+    boolean slow;
+
+    InFlight(Task.Deliver task, long deadline) {
+      this.task = task;
+      this.deadline = deadline;
+      this.group = task.previousGroup();
+    }
+  }
 
   private final ConsumerSettings settings;
   private final KeyTable keys;
@@ -33,8 +45,7 @@ final class Deliveries {
   /** The deliveries by ID. All have the same timeout, so the first one expires first. */
   private final Map<Long, InFlight> inFlight = new LinkedHashMap<>();
 
-  /** The IDs of the deliveries that have given up their slots. */
-  private final Set<Long> slow = new HashSet<>();
+  private final SlowSlots slow;
 
   private long lastId;
   private int reads;
@@ -50,6 +61,7 @@ final class Deliveries {
     this.tenures = tenures;
     this.settings = settings;
     this.keys = keys;
+    this.slow = new SlowSlots(settings, limits);
     this.backoff = backoff;
     int share = Math.max(MIN_PAGE, limits.events() / settings.concurrency());
     this.pageEvents = Math.min(DeliveryLimits.MAX_PAGE, share);
@@ -57,11 +69,12 @@ final class Deliveries {
   }
 
   void startDeliveries(long now, Consumer<Task> tasks) {
-    while (inFlight.size() - slow.size() < settings.concurrency()) {
+    while (inFlight.size() - slow.total() < settings.concurrency()) {
       KeyState state = keys.take(Step.DELIVER);
       if (state == null) {
         return;
       }
+      state.hasNewCommit = false;
       List<StoredEvent> batch = state.nextBatch(settings.maxBatch());
       int attempt = state.failures(batch.get(0).sequenceNumber()) + 1;
       Task.Deliver task =
@@ -84,7 +97,7 @@ final class Deliveries {
   void startReads(Consumer<Task> tasks) {
     while (reads < DeliveryLimits.MAX_READS
         && keys.canRead()
-        && reads + keys.withReadEvents() < 2 * settings.concurrency() + slow.size()) {
+        && reads + keys.withReadEvents() < 2 * settings.concurrency() + slow.total()) {
       KeyState state = keys.take(Step.READ);
       if (state == null) {
         return;
@@ -96,31 +109,67 @@ final class Deliveries {
 
   /** Ends a delivery. Returns false if it has already ended, by a timeout or its completion. */
   boolean end(Task.Deliver task) {
-    slow.remove(task.id());
-    return inFlight.remove(task.id()) != null;
+    InFlight ended = inFlight.remove(task.id());
+    if (ended != null && ended.slow) {
+      slow.release(ended.group, task.attempt());
+    }
+    return ended != null;
+  }
+
+  /** Assigns a delivery to a group, and returns whether that group has room for it. */
+  boolean admit(Task.Deliver task, String group) {
+    InFlight delivery = inFlight.get(task.id());
+    if (delivery == null) {
+      return false;
+    }
+    boolean wasSlow = delivery.slow;
+    if (wasSlow && delivery.group.equals(group)) {
+      return true;
+    }
+    if (!slow.admits(group, task.attempt())) {
+      return false;
+    }
+    if (wasSlow) {
+      slow.release(delivery.group, task.attempt());
+      delivery.slow = false;
+    }
+    delivery.group = group;
+    if (wasSlow || slow.isSlow(group)) {
+      releaseSlot(delivery);
+    }
+    return true;
+  }
+
+  /** Returns whether a group may start another retry in a lane. */
+  boolean hasRoom(String group, Lane lane) {
+    return slow.hasRoom(group, lane);
   }
 
   /** Frees the slots of slow deliveries, oldest first. */
   void releaseSlowSlots(long now) {
     long latestDeadline = now - SLOW_AFTER + settings.timeout().toMillis();
     for (InFlight each : inFlight.values()) {
-      if (each.deadline() > latestDeadline || slow.size() >= settings.slowSlots()) {
+      if (each.deadline > latestDeadline) {
         return;
       }
-      // Retries that hang again may take only half of the slow slots.
-      if (slow.add(each.task().id()) && slow.size() <= settings.slowSlots() / 2) {
-        keys.setRetrying(keys.get(each.task().key()), false);
-      }
+      releaseSlot(each);
+    }
+  }
+
+  private void releaseSlot(InFlight delivery) {
+    if (!delivery.slow && slow.tryAcquire(delivery.group, delivery.task.attempt())) {
+      delivery.slow = true;
+      keys.setRetrying(keys.get(delivery.task.key()), null);
     }
   }
 
   List<Task.Deliver> expired(long now) {
     List<Task.Deliver> expired = new ArrayList<>();
     for (InFlight each : inFlight.values()) {
-      if (each.deadline() > now) {
+      if (each.deadline > now) {
         break;
       }
-      expired.add(each.task());
+      expired.add(each.task);
     }
     return expired;
   }

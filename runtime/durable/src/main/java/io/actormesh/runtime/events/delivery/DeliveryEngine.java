@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.apache.pekko.Done;
 import org.jspecify.annotations.Nullable;
@@ -88,7 +89,9 @@ public final class DeliveryEngine {
     this.workers =
         new WorkerPool(
             "actormesh-consumer-" + settings.name(), Integer.MAX_VALUE, environment.classLoader());
-    this.calls = new ProcessorCalls(settings, consumer, processor, source, environment, workers);
+    this.calls =
+        new ProcessorCalls(
+            settings, consumer, processor, source, environment, workers, this::admit);
     this.deliveryFailures = new FailureLog(settings.name(), environment.timers());
     this.databaseFailures = new FailureLog(settings.name(), environment.timers());
   }
@@ -242,26 +245,29 @@ public final class DeliveryEngine {
     CompletableFuture<@Nullable Void> outcome = new CompletableFuture<>();
     outcomes.put(task.id(), outcome);
     RetryRecorder retry = new RetryRecorder(calls.attempt(task));
-    var unused =
-        outcome.whenComplete(
-            (done, failure) -> {
-              outcomes.remove(task.id());
-              if (failure == null) {
-                long now = environment.clock().millis();
-                task.events().forEach(event -> delays.record(now - event.time().toEpochMilli()));
-              }
-              AttemptFailure failed =
-                  failure == null
-                      ? null
-                      : new AttemptFailure(
-                          FailureLog.describe(failure), retry.state(), retry.delay());
-              update(locked -> locked.onDelivered(task, failed));
-              if (failure != null && task.events().size() == 1 && !closed.isDone()) {
-                long number = task.events().get(0).sequenceNumber();
-                deliveryFailures.log("handle event " + number + " of key " + task.key(), failure);
-              }
-            });
-    calls.call(task, retry, outcome);
+    calls.call(task, retry, outcome, failure -> onDelivered(task, retry, failure));
+  }
+
+  private void onDelivered(Task.Deliver task, RetryRecorder retry, @Nullable Throwable failure) {
+    outcomes.remove(task.id());
+    if (failure == null) {
+      long now = environment.clock().millis();
+      task.events().forEach(event -> delays.record(now - event.time().toEpochMilli()));
+      update(locked -> locked.onDelivered(task, null));
+      return;
+    }
+    var failed = new AttemptFailure(FailureLog.describe(failure), retry.state(), retry.delay());
+    update(locked -> locked.onDelivered(task, failed));
+    if (task.events().size() == 1 && !closed.isDone()) {
+      long number = task.events().get(0).sequenceNumber();
+      deliveryFailures.log("handle event " + number + " of key " + task.key(), failure);
+    }
+  }
+
+  private boolean admit(Task.Deliver task, String group) {
+    AtomicBoolean admitted = new AtomicBoolean();
+    update(locked -> admitted.set(locked.admit(task, group)));
+    return admitted.get();
   }
 
   /** Runs a read, and returns the change that reports its outcome. */

@@ -8,7 +8,7 @@ package io.actormesh.runtime.events.delivery;
  *     from commits and to those that are read from the database
  * @param bytes the maximum size of each of these two groups. Reads in flight can exceed it, because
  *     the size of an event is unknown before it is read
- * @param retries the maximum number of parked keys that wait in memory for a retry
+ * @param retries the maximum number of parked keys that wait in memory in each lane of retries
  */
 record DeliveryLimits(int keys, int events, long bytes, int retries) {
   static final DeliveryLimits DEFAULT = new DeliveryLimits(8192, 16_384, 8 << 20, 1024);

@@ -31,7 +31,7 @@ final class DeliveryScheduler {
   private final Backlog backlog;
   private final Deliveries deliveries;
   private final SerialTasks serial;
-  private final OutageBackoff outage = new OutageBackoff();
+  private final ParkedKeys parked;
   private boolean stopping;
   private long overflows;
 
@@ -52,13 +52,14 @@ final class DeliveryScheduler {
     this.settings = settings;
     this.source = source;
     this.millis = millis;
-    this.scans = new PartitionScans(source.partitions(), outage::isTotal);
+    this.parked = new ParkedKeys(limits.retries(), backoff);
+    this.scans = new PartitionScans(source.partitions(), parked::hasOutage);
     this.keys =
         new KeyTable(
             limits,
             key -> !stopping && serves.test(key),
             partition -> scans.scanAt(partition, millis.getAsLong()));
-    this.backlog = new Backlog(source, limits, keys, scans, backoff);
+    this.backlog = new Backlog(settings, source, limits, keys, scans, backoff, parked);
     this.deliveries = new Deliveries(settings, limits, keys, backoff, tenures);
     this.serial = new SerialTasks(keys, scans, backlog, millis);
   }
@@ -67,8 +68,7 @@ final class DeliveryScheduler {
   List<Task> poll() {
     long now = millis.getAsLong();
     List<Task> tasks = new ArrayList<>(2);
-    // Retries get at most half of the slots, so that parked keys cannot block healthy ones.
-    backlog.startRetries(Math.max(1, settings.concurrency() / 2), outage, now);
+    backlog.startRetries(deliveries::hasRoom, now);
     deliveries.startDeliveries(now, tasks::add);
     if (!serial.isPaused()) {
       deliveries.startReads(tasks::add);
@@ -107,8 +107,8 @@ final class DeliveryScheduler {
 
   /** Requests a scan of the partitions, whose retries the wall clock has made due early. */
   void rescan(BitSet partitions) {
-    outage.reset();
-    scans.scanAll(false, millis.getAsLong());
+    parked.resetOutages();
+    scans.scanAll(millis.getAsLong());
     partitions.stream().forEach(partition -> scans.scanAt(partition, millis.getAsLong()));
     serial.onTick();
   }
@@ -119,6 +119,7 @@ final class DeliveryScheduler {
   }
 
   void onErased(String key) {
+    parked.remove(key);
     KeyState state = keys.find(key);
     if (state != null) {
       state.onErased();
@@ -135,6 +136,7 @@ final class DeliveryScheduler {
   List<Task.Deliver> onTick(BitSet held) {
     long now = millis.getAsLong();
     if (scans.setHeld(stopping ? new BitSet() : held, now)) {
+      parked.removeIf(key -> !scans.isHeld(source.partitionOf(key)));
       keys.advanceAll();
     }
     serial.onTick();
@@ -156,34 +158,25 @@ final class DeliveryScheduler {
     if (state.endTask()) {
       if (failure != null) {
         deliveries.onFailed(state, task, failure);
-        outage.onFailed(task.key());
+        parked.queueOf(failure.retry().group()).outage.onFailed(task.key(), task.attempt());
       } else {
         deliveries.onDelivered(state, task);
         serial.requestAcknowledgement(state);
-        boolean retry = state.retrying || task.attempt() > 1;
-        onDeliverySucceeded(retry, task.attempt());
-        if (retry) {
-          backlog.onRetrySucceeded(millis.getAsLong());
+        long now = millis.getAsLong();
+        if (task.attempt() > 1
+            && parked.queueOf(task.previousGroup()).outage.onRetrySucceeded(task.attempt(), now)) {
+          scans.scanAll(now);
         }
       }
     }
-    keys.setRetrying(state, false);
+    keys.setRetrying(state, null);
     keys.advance(state);
     return true;
   }
 
-  /** Lifts the backoff of the consumer, and that of all keys if the target has recovered. */
-  private void onDeliverySucceeded(boolean retry, int attempt) {
-    boolean wasTotal = outage.isTotal();
-    boolean retryAll = retry && outage.indicatesRecovery(attempt);
-    if (retry) {
-      outage.reset();
-    } else {
-      outage.onFirstAttemptSucceeded();
-    }
-    if (wasTotal || retryAll) {
-      scans.scanAll(retryAll, millis.getAsLong());
-    }
+  /** Assigns a delivery in flight to a group, and returns whether that group has room for it. */
+  boolean admit(Task.Deliver task, String group) {
+    return deliveries.admit(task, group);
   }
 
   void onRead(Task.Read read, List<StoredEvent> page) {

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.events.delivery;
 
+import io.actormesh.runtime.events.delivery.RetryQueue.Lane;
 import io.actormesh.runtime.replay.RetryState;
 import io.actormesh.runtime.state.ConsumerStore.Acknowledgement;
 import io.actormesh.runtime.state.DeliveryFailure;
@@ -42,8 +43,11 @@ final class KeyState {
   /** Whether a task for this key is in flight, other than an acknowledgement. */
   boolean busy;
 
-  /** Whether this key counts against the limit of concurrent retries. */
-  boolean retrying;
+  /** The lane whose limit of concurrent retries this key counts against, or null. */
+  @Nullable Lane retrying;
+
+  /** Whether an event has been committed since the start of the last delivery. */
+  boolean hasNewCommit;
 
   /** Whether the key was erased during the task in flight, whose outcome is then ignored. */
   private boolean erased;
@@ -111,6 +115,7 @@ final class KeyState {
 
   /** Buffers a commit. Returns false if its events must be read from the database instead. */
   boolean onCommitted(List<StoredEvent> events) {
+    hasNewCommit = true;
     if (events.get(0).sequenceNumber() != appendable || !buffer.offerCommitted(events)) {
       more = true;
       return false;

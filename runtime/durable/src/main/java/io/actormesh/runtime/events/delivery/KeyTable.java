@@ -1,6 +1,7 @@
 package io.actormesh.runtime.events.delivery;
 
 import io.actormesh.runtime.events.delivery.KeyState.Step;
+import io.actormesh.runtime.events.delivery.RetryQueue.Lane;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -23,7 +24,7 @@ final class KeyTable {
   private final Map<String, KeyState> keys = new HashMap<>();
   private final Map<Step, Set<KeyState>> queues = new EnumMap<>(Step.class);
   private final Map<KeyState, Step> queued = new HashMap<>();
-  private int retrying;
+  private final Map<Lane, Integer> retrying = new EnumMap<>(Lane.class);
 
   /**
    * Creates an empty table.
@@ -126,20 +127,23 @@ final class KeyTable {
 
   void remove(KeyState state) {
     dequeue(state);
-    setRetrying(state, false);
+    setRetrying(state, null);
     state.buffer.clear();
     keys.remove(state.key);
   }
 
-  void setRetrying(KeyState state, boolean value) {
-    if (state.retrying != value) {
-      state.retrying = value;
-      retrying += value ? 1 : -1;
+  void setRetrying(KeyState state, @Nullable Lane lane) {
+    if (state.retrying != null) {
+      retrying.merge(state.retrying, -1, Integer::sum);
     }
+    if (lane != null) {
+      retrying.merge(lane, 1, Integer::sum);
+    }
+    state.retrying = lane;
   }
 
-  int retrying() {
-    return retrying;
+  int retrying(Lane lane) {
+    return retrying.getOrDefault(lane, 0);
   }
 
   int size() {

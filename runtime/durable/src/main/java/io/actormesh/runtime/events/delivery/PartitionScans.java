@@ -26,7 +26,7 @@ final class PartitionScans {
   /** The average number of parked keys that scans may pass over in one millisecond. */
   private static final int PARKED_KEYS_PER_MILLI = 10;
 
-  /** The corresponding number while the consumer backs off as a whole. */
+  /** The corresponding number while a group backs off as a whole. */
   private static final int PARKED_KEYS_PER_MILLI_IN_OUTAGE = 4;
 
   private static final class Partition {
@@ -36,10 +36,6 @@ final class PartitionScans {
     /** Whether a key was left behind since the start of the scan. */
     boolean leftBehind;
 
-    /** Whether the current scan, or the next one, retries keys before they are due. */
-    boolean eager;
-
-    boolean nextEager;
     long due;
     long notBefore;
     int parkedInScan;
@@ -109,22 +105,18 @@ final class PartitionScans {
     partitions[partition].due = Math.min(partitions[partition].due, time);
   }
 
-  /**
-   * Requests a scan of all partitions without a pause.
-   *
-   * @param eager whether that scan retries all parked keys
-   */
-  void scanAll(boolean eager, long now) {
+  /** Requests a scan of all partitions without a pause. */
+  void scanAll(long now) {
     for (int index = held.nextSetBit(0); index >= 0; index = held.nextSetBit(index + 1)) {
       Partition partition = partitions[index];
-      partition.nextEager |= eager;
+
       partition.due = Math.min(partition.due, now);
       partition.notBefore = Math.min(partition.notBefore, now + HANDOFF_DELAY);
     }
   }
 
-  boolean isEager(int partition) {
-    return partitions[partition].eager;
+  boolean isHeld(int partition) {
+    return held.get(partition);
   }
 
   void countParked(int partition) {
@@ -136,12 +128,11 @@ final class PartitionScans {
     BitSet due = new BitSet();
     for (int index = held.nextSetBit(0); index >= 0; index = held.nextSetBit(index + 1)) {
       Partition partition = partitions[index];
-      boolean needless = nothingPending && partition.clean && !partition.nextEager;
+      boolean needless = nothingPending && partition.clean;
       if (!needless && !partition.scanning && now >= partition.due && now >= partition.notBefore) {
         partition.scanning = true;
         partition.leftBehind = false;
-        partition.eager = partition.nextEager;
-        partition.nextEager = false;
+
         partition.parkedInScan = 0;
         // The sweeps of all partitions are aligned, so that they share one query.
         partition.due = (Math.floorDiv(now, SWEEP_INTERVAL) + 1) * SWEEP_INTERVAL;

@@ -1,18 +1,14 @@
 package io.actormesh.runtime.events.delivery;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.TraceContext;
-import io.actormesh.runtime.context.RequestOrigin;
-import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.events.ConsumerSettings;
 import io.actormesh.runtime.events.Event;
 import io.actormesh.runtime.events.EventBatch;
 import io.actormesh.runtime.events.EventProcessor;
 import io.actormesh.runtime.replay.DeliveryAttempt;
-import io.actormesh.runtime.replay.DeliveryScope;
 import io.actormesh.runtime.replay.RetryRecorder;
 import io.actormesh.runtime.replay.RetryState;
 import io.actormesh.runtime.state.ConsumerStore.Acknowledgement;
@@ -29,17 +25,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Deserializes events and calls a processor with their call context and span. Thread-safe. */
 final class ProcessorCalls {
-  /** The maximum number of threads that may stay blocked in deliveries that have timed out. */
-  private static final int MAX_ABANDONED_THREADS = 256;
+  /** The limit on the data that attempts load, in bytes. */
+  private static final long ATTEMPT_BYTES = Runtime.getRuntime().maxMemory() / 8;
 
   private static final AttributeKey<Long> SEQUENCE_NUMBER =
       AttributeKey.longKey("mesh.event.sequence_number");
@@ -50,11 +45,8 @@ final class ProcessorCalls {
   private final EventProcessor processor;
   private final LocalSource source;
   private final DeliveryEnvironment environment;
-  private final Executor workers;
+  private final AttemptExecutor.Shared shared;
   private volatile boolean discarded;
-
-  /** The keys whose delivery has failed while a thread is still running the processor. */
-  private final Set<String> abandoned = ConcurrentHashMap.newKeySet();
 
   ProcessorCalls(
       ConsumerSettings settings,
@@ -62,13 +54,23 @@ final class ProcessorCalls {
       EventProcessor processor,
       LocalSource source,
       DeliveryEnvironment environment,
-      Executor workers) {
+      Executor workers,
+      BiPredicate<Task.Deliver, String> slots) {
     this.settings = settings;
     this.registration = registration;
     this.processor = processor;
     this.source = source;
     this.environment = environment;
-    this.workers = workers;
+    this.shared =
+        new AttemptExecutor.Shared(
+            workers,
+            new BlockedThreads(ATTEMPT_BYTES / 2, settings.supersedable()),
+            new AttemptMemory(ATTEMPT_BYTES),
+            slots,
+            () -> discarded,
+            environment.timers(),
+            // A view writes on these threads, and an interrupt would close an H2 database file.
+            settings.derivedTable().isPresent() ? Optional.empty() : environment.interruptAfter());
   }
 
   /** Abandons all deliveries, whose events the database may have lost. */
@@ -80,8 +82,13 @@ final class ProcessorCalls {
    * Runs a delivery on the current thread.
    *
    * @param outcome completed with the result; the caller fails it if the delivery times out
+   * @param report receives the failure, or null, when the attempt has ended
    */
-  void call(Task.Deliver task, RetryRecorder retry, CompletableFuture<@Nullable Void> outcome) {
+  void call(
+      Task.Deliver task,
+      RetryRecorder retry,
+      CompletableFuture<@Nullable Void> outcome,
+      Consumer<@Nullable Throwable> report) {
     // A batch of several events has no single cause.
     EventOrigin origin =
         task.events().size() == 1 ? originOf(task.events().get(0)) : EventOrigin.NONE;
@@ -97,20 +104,21 @@ final class ProcessorCalls {
             span == null ? childOf(origin.trace()) : span.trace(),
             origin.identity(),
             Baggage.EMPTY);
-    Scope scope = new Scope(task.key(), context, span, outcome);
+    AttemptExecutor scope = new AttemptExecutor(shared, task, retry, context, span);
     CompletableFuture<@Nullable Object> result = new CompletableFuture<>();
-    var unusedFailure =
+    var unusedEnd =
         outcome.whenComplete(
             (done, failure) -> {
               // A continuation that fails the handler's stage is still in the scope, but it is not
               // blocked. Only a timeout completes the outcome before the result.
-              if (failure != null && !result.isDone()) {
-                scope.onTimeout();
-              }
+              scope.end(!result.isDone());
+              report.accept(failure);
             });
     try {
-      requireNotDiscarded();
-      requireFreeThread(task.key());
+      scope.requireRunning();
+      if (!settings.supersedable()) {
+        scope.admitThread(task.previousGroup());
+      }
       scope.run(
           () ->
               processor
@@ -162,28 +170,7 @@ final class ProcessorCalls {
     }
   }
 
-  private void requireNotDiscarded() {
-    if (discarded) {
-      throw new RejectedExecutionException(DeliveryScope.ABANDONED);
-    }
-  }
-
-  /** Fails a retry while its predecessor blocks, so that one key cannot use up the threads. */
-  private void requireFreeThread(String key) {
-    if (abandoned.contains(key)) {
-      throw new IllegalStateException(
-          "An earlier attempt has timed out and still blocks its thread. Add a timeout to the"
-              + " blocking call in the handler");
-    }
-    if (abandoned.size() >= MAX_ABANDONED_THREADS) {
-      throw new IllegalStateException(
-          MAX_ABANDONED_THREADS
-              + " deliveries have timed out and still block their threads. Add a timeout to the"
-              + " blocking call in the handler");
-    }
-  }
-
-  private EventBatch batch(Task.Deliver task, RetryRecorder retry, Scope scope) {
+  private EventBatch batch(Task.Deliver task, RetryRecorder retry, AttemptExecutor scope) {
     List<Event<Object>> events = new ArrayList<>(task.events().size());
     long deletion = 0;
     for (StoredEvent stored : task.events()) {
@@ -220,7 +207,7 @@ final class ProcessorCalls {
         last.sequenceNumber(),
         events,
         deletion,
-        scope.context,
+        scope.context(),
         scope,
         registration,
         new Acknowledgement(task.key(), first, last.position()),
@@ -247,70 +234,5 @@ final class ProcessorCalls {
               });
     }
     return span;
-  }
-
-  /** The thread context of one delivery, and the executor of its continuations. */
-  private final class Scope implements Executor, RequestOrigin {
-    private final String key;
-    private final CallContext context;
-    private final @Nullable MeshSpan span;
-    private final CompletableFuture<?> outcome;
-
-    @GuardedBy("this") private int threads;
-
-    @GuardedBy("this") private boolean blocked;
-
-    Scope(String key, CallContext context, @Nullable MeshSpan span, CompletableFuture<?> outcome) {
-      this.key = key;
-      this.context = context;
-      this.span = span;
-      this.outcome = outcome;
-    }
-
-    @Override
-    public CallContext context() {
-      return context;
-    }
-
-    @Override
-    public @Nullable MeshSpan span() {
-      return span;
-    }
-
-    @Override
-    public void execute(Runnable continuation) {
-      if (outcome.isDone()) {
-        throw new RejectedExecutionException("The delivery has timed out");
-      }
-      requireNotDiscarded();
-      workers.execute(() -> run(continuation));
-    }
-
-    void run(Runnable work) {
-      enter();
-      try {
-        WorkScope.continuing(this).run(work);
-      } finally {
-        leave();
-      }
-    }
-
-    private synchronized void enter() {
-      threads++;
-    }
-
-    private synchronized void leave() {
-      if (--threads == 0 && blocked) {
-        blocked = false;
-        abandoned.remove(key);
-      }
-    }
-
-    synchronized void onTimeout() {
-      if (threads > 0) {
-        blocked = true;
-        abandoned.add(key);
-      }
-    }
   }
 }

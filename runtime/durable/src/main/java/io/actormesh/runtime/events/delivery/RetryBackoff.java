@@ -3,6 +3,7 @@ package io.actormesh.runtime.events.delivery;
 import io.actormesh.runtime.state.DeliveryFailure;
 import io.actormesh.runtime.time.ExponentialBackoff;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.random.RandomGenerator;
 
@@ -30,10 +31,17 @@ record RetryBackoff(InstantSource clock, RandomGenerator random) {
         failure.retry());
   }
 
-  /** Returns the time until the next attempt, or 0 if it is due. */
-  long remainingMillis(DeliveryFailure failure) {
-    long millis = Duration.between(clock.instant(), failure.nextAttempt()).toMillis();
+  /** Returns the time of the next attempt. */
+  Instant dueTime(DeliveryFailure failure) {
+    Instant now = clock.instant();
     // A time far beyond the maximum backoff was written by a node with a wrong clock.
-    return millis > 2 * DELAYS.max().toMillis() ? 0 : Math.max(0, millis);
+    Instant latest = now.plus(DELAYS.max().multipliedBy(2));
+    return failure.nextAttempt().isAfter(latest) ? now : failure.nextAttempt();
+  }
+
+  /** Returns the time until an instant in milliseconds, or 0 if it has passed. */
+  long millisUntil(Instant time) {
+    Instant now = clock.instant();
+    return time.isAfter(now) ? Duration.between(now, time).toMillis() : 0;
   }
 }

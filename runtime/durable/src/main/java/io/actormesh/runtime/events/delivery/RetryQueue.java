@@ -3,77 +3,140 @@ package io.actormesh.runtime.events.delivery;
 import io.actormesh.runtime.state.DeliveryFailure;
 import io.actormesh.runtime.state.PendingKey;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.Comparator;
+import java.util.Deque;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A bounded selection of the parked keys that are due for a retry. It keeps the most overdue keys,
- * so that keys which fail permanently cannot starve the others. The keys with few attempts have a
- * separate capacity. Not thread-safe.
+ * The parked keys of one group that wait in memory, in the order of their retries. Not thread-safe.
  */
 final class RetryQueue {
   /** The number of failed attempts up to which a failure is likely to be transient. */
   static final int RECENT_ATTEMPTS = 8;
 
-  private static final Comparator<PendingKey> BY_DUE_TIME =
-      Comparator.comparing(RetryQueue::dueTime).thenComparing(PendingKey::key);
+  private static final int MAX_NEWEST = 8;
 
-  private final int capacity;
-  private final Map<String, PendingKey> keys = new HashMap<>();
-  private final NavigableSet<PendingKey> recent = new TreeSet<>(BY_DUE_TIME);
-  private final NavigableSet<PendingKey> persistent = new TreeSet<>(BY_DUE_TIME);
-
-  RetryQueue(int capacity) {
-    this.capacity = capacity;
+  /** The kinds of retries, in the order of their priority. */
+  enum Lane {
+    /** The first retry of an event. */
+    FIRST,
+    /** A retry that an operator or a later event has requested. */
+    REQUESTED,
+    /** Any other retry. Only these are subject to the {@link OutageBackoff}. */
+    LATER
   }
 
-  private static Instant dueTime(PendingKey key) {
-    return key.failure().orElseThrow().nextAttempt();
-  }
-
-  /** Adds or replaces a key, and returns the key that was evicted for lack of room, if any. */
-  @Nullable PendingKey offer(PendingKey key) {
-    PendingKey outdated = keys.put(key.key(), key);
-    if (outdated != null) {
-      queueOf(outdated).remove(outdated);
+  /** A parked key. */
+  record Entry(PendingKey pending, RetryQueue queue, Lane lane, Instant due) {
+    String key() {
+      return pending.key();
     }
-    NavigableSet<PendingKey> queue = queueOf(key);
-    queue.add(key);
-    return queue.size() > capacity ? forget(queue.pollLast()) : null;
-  }
 
-  /** Treats a retry that an operator has requested like a first one. */
-  private NavigableSet<PendingKey> queueOf(PendingKey key) {
-    DeliveryFailure failure = key.failure().orElseThrow();
-    boolean requested = !failure.nextAttempt().isAfter(Instant.EPOCH);
-    return requested || failure.attempts() <= RECENT_ATTEMPTS ? recent : persistent;
-  }
-
-  /** Removes the most overdue key. */
-  @Nullable PendingKey poll() {
-    boolean recentIsFirst =
-        persistent.isEmpty()
-            || (!recent.isEmpty() && BY_DUE_TIME.compare(recent.first(), persistent.first()) < 0);
-    return recentIsFirst ? pollRecent() : forget(persistent.pollFirst());
-  }
-
-  /** Removes the most overdue of the keys with few attempts. */
-  @Nullable PendingKey pollRecent() {
-    return forget(recent.pollFirst());
-  }
-
-  boolean hasRoomFor(int count) {
-    return keys.size() + count <= capacity;
-  }
-
-  private @Nullable PendingKey forget(@Nullable PendingKey removed) {
-    if (removed != null) {
-      keys.remove(removed.key());
+    DeliveryFailure failure() {
+      return pending.failure().orElseThrow();
     }
-    return removed;
+  }
+
+  private static final Comparator<Entry> BY_DUE_TIME =
+      Comparator.comparing(Entry::due).thenComparing(Entry::key);
+
+  final String group;
+  final OutageBackoff outage = new OutageBackoff();
+  private final Map<String, Entry> entries = new HashMap<>();
+  private final Map<Lane, NavigableSet<Entry>> lanes = new EnumMap<>(Lane.class);
+
+  /**
+   * The keys that have begun to fail most recently, newest first. They get every other retry, so
+   * that a transient failure ends quickly even among many permanent ones.
+   */
+  private final Deque<String> newest = new ArrayDeque<>();
+
+  private boolean newestHasTurn;
+
+  RetryQueue(String group) {
+    this.group = group;
+    for (Lane lane : Lane.values()) {
+      lanes.put(lane, new TreeSet<>(BY_DUE_TIME));
+    }
+  }
+
+  void onFirstFailure(String key) {
+    newest.addFirst(key);
+    if (newest.size() > MAX_NEWEST) {
+      newest.removeLast();
+    }
+  }
+
+  void add(Entry entry) {
+    entries.put(entry.key(), entry);
+    lane(entry.lane()).add(entry);
+  }
+
+  void remove(Entry entry) {
+    entries.remove(entry.key());
+    lane(entry.lane()).remove(entry);
+  }
+
+  /** Returns the key that may be retried now without removing it, or null if there is none. */
+  @Nullable Entry peek(Lane lane, Instant time, long now) {
+    if (lane(lane).isEmpty() || (lane == Lane.LATER && !outage.allowsRetry(now))) {
+      return null;
+    }
+    Entry first = lane(lane).first();
+    if (first.due().isAfter(time)) {
+      boolean early =
+          lane == Lane.LATER
+              && outage.allowsEarlyRetry(now)
+              && !first.failure().retry().notBefore().isAfter(time);
+      return early ? first : null;
+    }
+    if (lane == Lane.FIRST || (lane == Lane.LATER && newestHasTurn)) {
+      for (String key : newest) {
+        Entry entry = entries.get(key);
+        if (entry != null
+            && entry.lane() == lane
+            && entry.failure().attempts() <= RECENT_ATTEMPTS
+            && !entry.due().isAfter(time)) {
+          return entry;
+        }
+      }
+    }
+    return first;
+  }
+
+  void onRetry(Entry entry, Instant time, long now) {
+    if (entry.lane() == Lane.LATER) {
+      newestHasTurn = !newestHasTurn;
+      outage.onRetry(entry.due().isAfter(time), now);
+    }
+  }
+
+  /** Returns the key to evict from a lane that is not empty, which is the last one to be due. */
+  Entry last(Lane lane) {
+    for (Entry entry : lane(lane).descendingSet()) {
+      if (!newest.contains(entry.key())) {
+        return entry;
+      }
+    }
+    return lane(lane).last();
+  }
+
+  int size(Lane lane) {
+    return lane(lane).size();
+  }
+
+  boolean isEmpty() {
+    return entries.isEmpty();
+  }
+
+  private NavigableSet<Entry> lane(Lane lane) {
+    return Objects.requireNonNull(lanes.get(lane));
   }
 }

@@ -136,8 +136,7 @@ final class SerialTasks {
       if (!state.endTask()) {
         keys.advance(state);
       } else if (pending != null && pending.failure().isPresent()) {
-        keys.remove(state);
-        backlog.onParked(pending, state.partition, millis.getAsLong());
+        backlog.onParked(state, pending, millis.getAsLong());
       } else {
         state.onFirstPending(pending);
         keys.advance(state);

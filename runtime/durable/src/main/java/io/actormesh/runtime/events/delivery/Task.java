@@ -27,7 +27,13 @@ sealed interface Task {
       int attempt,
       @Nullable DeliveryFailure previous,
       long tenure)
-      implements Task {}
+      implements Task {
+
+    /** Returns the group of the previous failure, or an empty string. */
+    String previousGroup() {
+      return previous == null ? "" : previous.retry().group();
+    }
+  }
 
   /** A read of the pending events of a key. */
   record Read(String key, EventPosition after, int limit) implements Task {}

@@ -1,0 +1,149 @@
+package io.actormesh.runtime.events.delivery;
+
+import io.actormesh.runtime.events.delivery.RetryQueue.Entry;
+import io.actormesh.runtime.events.delivery.RetryQueue.Lane;
+import io.actormesh.runtime.state.DeliveryFailure;
+import io.actormesh.runtime.state.PendingKey;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A bounded selection of the parked keys, with a {@link RetryQueue} for each group of failures. It
+ * keeps the keys that are due first, so that keys which fail permanently cannot starve the others.
+ * The groups take turns, and the largest one loses a key if there is no room. Not thread-safe.
+ */
+final class ParkedKeys {
+  /** The number of groups above which further ones share the queue of the unnamed group. */
+  private static final int MAX_GROUPS = 256;
+
+  /** The due time of a retry that a later event has requested, which precedes all others. */
+  private static final Instant SUPERSEDED = Instant.MIN;
+
+  private final int capacity;
+  private final RetryBackoff backoff;
+  private final Map<String, Entry> entries = new HashMap<>();
+
+  /** The queues by group, in the order of their turns. */
+  private final Map<String, RetryQueue> queues = new LinkedHashMap<>();
+
+  /**
+   * Creates an empty selection.
+   *
+   * @param capacity the maximum number of keys in each lane
+   */
+  ParkedKeys(int capacity, RetryBackoff backoff) {
+    this.capacity = capacity;
+    this.backoff = backoff;
+  }
+
+  /** Returns the queue of a group, which it creates if necessary. */
+  RetryQueue queueOf(String group) {
+    if (queues.size() >= MAX_GROUPS && !queues.containsKey(group)) {
+      queues.values().removeIf(RetryQueue::isEmpty);
+      return queues.computeIfAbsent(queues.size() < MAX_GROUPS ? group : "", RetryQueue::new);
+    }
+    return queues.computeIfAbsent(group, RetryQueue::new);
+  }
+
+  /**
+   * Adds or replaces a key, and returns the key that was evicted for lack of room, if any.
+   *
+   * @param superseded whether a later event has ended the key's backoff
+   */
+  @Nullable Entry offer(PendingKey pending, boolean superseded) {
+    DeliveryFailure failure = pending.failure().orElseThrow();
+    Entry outdated = remove(pending.key());
+    Instant due =
+        superseded || (outdated != null && outdated.due().equals(SUPERSEDED))
+            ? SUPERSEDED
+            : backoff.dueTime(failure);
+    Lane lane =
+        !due.isAfter(Instant.EPOCH)
+            ? Lane.REQUESTED
+            : failure.attempts() == 1 ? Lane.FIRST : Lane.LATER;
+    Entry entry = new Entry(pending, queueOf(failure.retry().group()), lane, due);
+    entries.put(entry.key(), entry);
+    entry.queue().add(entry);
+    if (entries.size() <= capacity || size(lane) <= capacity) {
+      return null;
+    }
+    RetryQueue largest =
+        queues.values().stream().max(Comparator.comparingInt(it -> it.size(lane))).orElseThrow();
+    return remove(largest.last(lane).key());
+  }
+
+  @Nullable Entry remove(String key) {
+    Entry entry = entries.remove(key);
+    if (entry != null) {
+      entry.queue().remove(entry);
+    }
+    return entry;
+  }
+
+  void removeIf(Predicate<String> key) {
+    entries.keySet().stream().filter(key).toList().forEach(this::remove);
+  }
+
+  /**
+   * Removes the next key to retry in a lane, or returns null if there is none.
+   *
+   * @param hasRoom returns whether a group may start another retry in a lane
+   */
+  @Nullable Entry poll(Lane lane, BiPredicate<String, Lane> hasRoom, long now) {
+    if (entries.isEmpty()) {
+      return null;
+    }
+    Instant time = backoff.clock().instant();
+    for (RetryQueue queue : queues.values()) {
+      Entry entry = queue.peek(lane, time, now);
+      if (entry != null && hasRoom.test(queue.group, lane)) {
+        queue.onRetry(entry, time, now);
+        moveToEnd(queue);
+        return remove(entry.key());
+      }
+    }
+    return null;
+  }
+
+  private void moveToEnd(RetryQueue queue) {
+    queues.remove(queue.group);
+    queues.put(queue.group, queue);
+  }
+
+  /** Returns whether {@code count} more keys would evict keys of a group whose retries succeed. */
+  boolean isDraining(int count, long now) {
+    if (entries.size() + count <= capacity) {
+      return false;
+    }
+    Instant time = backoff.clock().instant();
+    for (RetryQueue queue : queues.values()) {
+      for (Lane lane : Lane.values()) {
+        if (queue.outage.isSucceeding(now)
+            && queue.size(lane) >= count
+            && size(lane) + count > capacity
+            && queue.peek(lane, time, now) != null) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  boolean hasOutage() {
+    return queues.values().stream().anyMatch(queue -> queue.outage.isLimited());
+  }
+
+  void resetOutages() {
+    queues.values().forEach(queue -> queue.outage.reset());
+  }
+
+  private int size(Lane lane) {
+    return queues.values().stream().mapToInt(queue -> queue.size(lane)).sum();
+  }
+}
