@@ -156,11 +156,18 @@ public final class CallerLimits {
     if (externalThrottle == null || !ExternalThrottle.appliesTo(call)) {
       return acquirePolicyLimits(call);
     }
-    Refused rejection = externalThrottle.tryAcquire(call.priority, call.startedNanos);
+    Refused rejection =
+        externalThrottle.tryAcquire(
+            call, ExternalThrottle::resourceOf, call.priority, call.startedNanos);
     if (rejection == null) {
       rejection = acquirePolicyLimits(call);
       if (rejection != null) {
-        externalThrottle.release(Outcome.UNUSED, call.startedNanos, call.startedNanos);
+        externalThrottle.release(
+            call,
+            ExternalThrottle::resourceOf,
+            Outcome.UNUSED,
+            call.startedNanos,
+            call.startedNanos);
       }
     }
     return rejection;
@@ -261,7 +268,12 @@ public final class CallerLimits {
     }
     releaseRates(call, call.service.throttle(), nowNanos);
     if (externalThrottle != null && ExternalThrottle.appliesTo(call)) {
-      externalThrottle.release(ExternalThrottle.outcomeOf(call), call.startedNanos, nowNanos);
+      externalThrottle.release(
+          call,
+          ExternalThrottle::resourceOf,
+          ExternalThrottle.outcomeOf(call),
+          call.startedNanos,
+          nowNanos);
     }
   }
 

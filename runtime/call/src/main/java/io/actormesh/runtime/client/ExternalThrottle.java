@@ -11,13 +11,16 @@ import io.actormesh.throttle.ClientThrottle;
 import io.actormesh.throttle.Decision.Refused;
 import io.actormesh.throttle.Limiter.Outcome;
 import io.actormesh.throttle.Work;
+import java.util.function.ToIntFunction;
 import java.util.random.RandomGenerator;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Adaptive client-side throttling for an external service. Such a service reports no overload
- * level, so the level is inferred from its rejections and timeouts. Thread-safe.
+ * level, so the level is inferred from its rejections and timeouts. Only the calls of resources
+ * that are failing themselves are rejected, so that one failing path does not affect the others.
+ * Thread-safe.
  *
  * @hidden
  */
@@ -28,6 +31,7 @@ public final class ExternalThrottle {
   public static final String NAME = "external.overload";
 
   private final ClientThrottle throttle;
+  private final FailingResources resources = new FailingResources();
   private final LimitStats stats = new LimitStats(NAME);
 
   ExternalThrottle(RandomGenerator random, long nowNanos) {
@@ -39,16 +43,28 @@ public final class ExternalThrottle {
   }
 
   /** Returns null if the call is admitted, in which case {@link #release} must follow. */
-  @Nullable Refused tryAcquire(Priority priority, long nowNanos) {
+  <C> @Nullable Refused tryAcquire(
+      C call, ToIntFunction<C> resourceOf, Priority priority, long nowNanos) {
     if (throttle.tryAcquire(Work.ONE, nowNanos) instanceof Refused rejection) {
-      stats.recordRejection(priority);
-      return rejection;
+      if (resources.isFailing(resourceOf.applyAsInt(call))) {
+        stats.recordRejection(priority);
+        return rejection;
+      }
+      throttle.admitAnyway(Work.ONE, nowNanos);
     }
     return null;
   }
 
-  void release(Outcome outcome, long startedNanos, long nowNanos) {
+  <C> void release(
+      C call, ToIntFunction<C> resourceOf, Outcome outcome, long startedNanos, long nowNanos) {
     throttle.release(Work.ONE, outcome, startedNanos, nowNanos);
+    if (outcome == Outcome.DROPPED || (outcome == Outcome.SUCCESS && resources.isTracking())) {
+      resources.record(resourceOf.applyAsInt(call), outcome == Outcome.DROPPED, nowNanos);
+    }
+  }
+
+  static int resourceOf(Call<?> call) {
+    return call.target.protocol().resourceOf(call);
   }
 
   static Outcome outcomeOf(Call<?> call) {

@@ -48,6 +48,11 @@ public interface TargetProtocol {
   /** Returns whether the latest response implied overload; see {@link #infersOverload}. */
   boolean wasOverloaded(Call<?> call);
 
+  /** Returns a hash of the resource whose overload is inferred separately from that of others. */
+  default int resourceOf(Call<?> call) {
+    return 0;
+  }
+
   /** Returns the reason why the call cannot be hedged, or null if it can. */
   @Nullable HedgeExclusion hedgeExclusion(Call<?> call);
 

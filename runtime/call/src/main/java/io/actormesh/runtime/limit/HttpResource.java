@@ -26,6 +26,19 @@ public record HttpResource(String operation, int pathHash) {
     return new HttpResource(operation, target.substring(0, end).hashCode());
   }
 
+  /**
+   * Returns a hash of the operation and of all segments that do not look like an ID. It separates
+   * {@code /orders/17/charge} from {@code /orders/17/refund}.
+   */
+  public static int templateHash(String operation, String target) {
+    int query = target.indexOf('?');
+    int hash = operation.hashCode();
+    for (String segment : (query < 0 ? target : target.substring(0, query)).split("/", -1)) {
+      hash = 31 * hash + (isId(segment) ? 0 : segment.hashCode());
+    }
+    return hash;
+  }
+
   private static boolean isId(String segment) {
     boolean version = segment.length() <= 3 && segment.startsWith("v");
     return !version && segment.chars().anyMatch(Character::isDigit);

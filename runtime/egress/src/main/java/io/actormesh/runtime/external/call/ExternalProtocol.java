@@ -94,6 +94,11 @@ record ExternalProtocol(ExternalDestination.Discovery discovery, OperationAccess
   }
 
   @Override
+  public int resourceOf(Call<?> call) {
+    return HttpResource.templateHash(call.operation(), requestOf(call).target());
+  }
+
+  @Override
   public HedgeExclusion hedgeExclusion(Call<?> call) {
     return HedgeExclusion.EXTERNAL;
   }
