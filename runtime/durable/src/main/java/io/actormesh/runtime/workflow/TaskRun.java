@@ -7,6 +7,7 @@ import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.TraceContext;
 import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.failure.StageFailures;
+import io.actormesh.runtime.replay.DeliveryExecutor;
 import io.actormesh.runtime.replay.DeliveryScope;
 import io.actormesh.runtime.replay.EarlierAttempts;
 import io.actormesh.runtime.tracing.MeshSpan;
@@ -47,6 +48,7 @@ final class TaskRun {
   private final Task task;
   private final StepAttempt attempt;
   private final DeliveryScope scope;
+  private final DeliveryExecutor executor;
   private final @Nullable MeshSpan span;
   private final CallContext context;
 
@@ -58,7 +60,9 @@ final class TaskRun {
       Task task,
       StepAttempt attempt,
       CallContext delivery,
-      DeliveryScope scope) {
+      DeliveryScope scope,
+      DeliveryExecutor executor) {
+    this.executor = executor;
     this.plan = runner.plan();
     this.host = runner.host();
     this.id = id;
@@ -161,6 +165,7 @@ final class TaskRun {
       scope.delayRedelivery(MAX_PAUSE);
       return CompletableFuture.failedFuture(attempt.stillPaused());
     }
+    executor.admit(plan.describe(task));
     scope.runWorkflowStep(attempt.earlier(), eventId, task.step());
     Object run = host.stepContext(context, id, task.step(), eventId, instance.position().reason());
     CompletionStage<@Nullable Object> result =

@@ -5,12 +5,12 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.failure.StageFailures;
+import io.actormesh.runtime.replay.DeliveryExecutor;
 import io.actormesh.runtime.replay.DeliveryScope;
 import io.actormesh.runtime.workflow.WorkflowEvent.Movement;
 import io.actormesh.runtime.workflow.WorkflowInstance.Task;
 import io.actormesh.runtime.workflow.WorkflowProtocol.Load;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import org.apache.pekko.Done;
 
 /**
@@ -23,7 +23,7 @@ public record WorkflowRunner(WorkflowPlan plan, WorkflowHost host, long process)
 
   /** Runs one attempt of the task to which an instance has moved. */
   public CompletionStage<?> handle(
-      String id, String eventId, Movement moved, CallContext delivery, Executor executor) {
+      String id, String eventId, Movement moved, CallContext delivery, DeliveryExecutor executor) {
     DeliveryScope scope = requireNonNull(DeliveryScope.forCallFrom(delivery));
 
     StepAttempt attempt = new StepAttempt(scope.retry(), moved.tenure() == process);
@@ -33,12 +33,14 @@ public record WorkflowRunner(WorkflowPlan plan, WorkflowHost host, long process)
     }
     Task task = moved.task().orElseThrow();
     return ready
+        .thenCompose(done -> executor.reserve(plan.describe(task), moved.stateBytes()))
         .thenCompose(done -> host.client(delivery).ask(Load::new, id))
-        // The consumer's threads may block, and it repeats no task whose thread is still blocked.
+        // The consumer's threads may block.
         .thenComposeAsync(
             instance ->
                 instance.position().turn() == moved.turn()
-                    ? new TaskRun(this, id, eventId, instance, task, attempt, delivery, scope)
+                    ? new TaskRun(
+                            this, id, eventId, instance, task, attempt, delivery, scope, executor)
                         .start()
                     : DONE,
             executor)

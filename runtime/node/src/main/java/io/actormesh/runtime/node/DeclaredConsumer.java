@@ -11,4 +11,9 @@ import java.util.function.Function;
  * @param processor creates the processor; called once, when the node is assembled
  */
 record DeclaredConsumer(
-    ConsumerSettings settings, Class<?> type, Function<NodeClients, EventProcessor> processor) {}
+    ConsumerSettings settings, Class<?> type, Function<NodeClients, EventProcessor> processor) {
+
+  DeclaredConsumer withSupersedableEvents() {
+    return new DeclaredConsumer(settings.withSupersedableEvents(), type, processor);
+  }
+}

@@ -68,15 +68,18 @@ final class HostedWorkflow {
         EventConsumer.fromBeginning(
                 WorkflowProtocol.consumerOf(plan.name()), workflow.contract(), Movement.class)
             .withTimeout(workflow.stepTimeout());
-    return HandlerProcessor.declareWith(
-        consumer,
-        node -> {
-          clients = node.forService(plan.name()).asService();
-          WorkflowRunner runner =
-              new WorkflowRunner(plan, new NodeWorkflowHost(node, workflow.contract()), process);
-          return (event, bound, context, executor) ->
-              runner.handle(event.key(), event.id(), event.value(), context, executor);
-        });
+    DeclaredConsumer declared =
+        HandlerProcessor.declareWith(
+            consumer,
+            node -> {
+              clients = node.forService(plan.name()).asService();
+              WorkflowRunner runner =
+                  new WorkflowRunner(
+                      plan, new NodeWorkflowHost(node, workflow.contract()), process);
+              return (event, bound, context, executor) ->
+                  runner.handle(event.key(), event.id(), event.value(), context, executor);
+            });
+    return declared.withSupersedableEvents();
   }
 
   DurableEntity<Command, WorkflowEvent, WorkflowInstance> entity() {

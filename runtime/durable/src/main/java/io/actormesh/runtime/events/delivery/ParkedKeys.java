@@ -5,7 +5,9 @@ import io.actormesh.runtime.events.delivery.RetryQueue.Lane;
 import io.actormesh.runtime.state.DeliveryFailure;
 import io.actormesh.runtime.state.PendingKey;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -27,6 +29,7 @@ final class ParkedKeys {
 
   private final int capacity;
   private final RetryBackoff backoff;
+  private final Map<Lane, Integer> sizes = new EnumMap<>(Lane.class);
   private final Map<String, Entry> entries = new HashMap<>();
 
   /** The queues by group, in the order of their turns. */
@@ -68,20 +71,28 @@ final class ParkedKeys {
             ? Lane.REQUESTED
             : failure.attempts() == 1 ? Lane.FIRST : Lane.LATER;
     Entry entry = new Entry(pending, queueOf(failure.retry().group()), lane, due);
+    Entry evicted = size(lane) < capacity ? null : largest(lane).last(lane);
+    if (evicted != null) {
+      if (evicted.queue().equals(entry.queue()) && entry.queue().yields(entry, evicted)) {
+        return entry;
+      }
+      remove(evicted.key());
+    }
     entries.put(entry.key(), entry);
     entry.queue().add(entry);
-    if (entries.size() <= capacity || size(lane) <= capacity) {
-      return null;
-    }
-    RetryQueue largest =
-        queues.values().stream().max(Comparator.comparingInt(it -> it.size(lane))).orElseThrow();
-    return remove(largest.last(lane).key());
+    sizes.merge(lane, 1, Integer::sum);
+    return evicted;
+  }
+
+  private RetryQueue largest(Lane lane) {
+    return Collections.max(queues.values(), Comparator.comparingInt(queue -> queue.size(lane)));
   }
 
   @Nullable Entry remove(String key) {
     Entry entry = entries.remove(key);
     if (entry != null) {
       entry.queue().remove(entry);
+      sizes.merge(entry.lane(), -1, Integer::sum);
     }
     return entry;
   }
@@ -144,6 +155,6 @@ final class ParkedKeys {
   }
 
   private int size(Lane lane) {
-    return queues.values().stream().mapToInt(queue -> queue.size(lane)).sum();
+    return sizes.getOrDefault(lane, 0);
   }
 }

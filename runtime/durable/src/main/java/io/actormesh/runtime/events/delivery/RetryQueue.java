@@ -128,6 +128,11 @@ final class RetryQueue {
     return lane(lane).last();
   }
 
+  /** Returns whether a new entry has less claim to the room than an existing one. */
+  boolean yields(Entry entry, Entry existing) {
+    return BY_DUE_TIME.compare(entry, existing) > 0 && !newest.contains(entry.key());
+  }
+
   int size(Lane lane) {
     return lane(lane).size();
   }

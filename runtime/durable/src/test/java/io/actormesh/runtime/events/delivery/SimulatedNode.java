@@ -18,6 +18,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * A scheduler with a model of its database, in virtual time. Every run fails if an event is
@@ -40,6 +41,7 @@ final class SimulatedNode {
   Consumer<Task.Deliver> onAttempt = task -> {};
   final BitSet held = new BitSet();
   Function<StoredEvent, Outcome> handler = event -> Outcome.SUCCEED;
+  UnaryOperator<String> groupOfKey = key -> "";
   double databaseFailureRate;
   long duplicates;
   long attempts;
@@ -198,14 +200,22 @@ final class SimulatedNode {
     onAttempt.accept(task);
     check(held.get(SOURCE.partitionOf(task.key())), "delivery of a foreign key");
     check(inFlight.put(task.key(), task.id()) == null, "concurrent deliveries of a key");
-    check(inFlight.size() <= settings.concurrency() + settings.slowSlots(), "too many deliveries");
+    int groups = settings.supersedable() ? 2 : 1;
+    check(
+        inFlight.size() <= settings.concurrency() + groups * settings.slowSlots(),
+        "too many deliveries");
     check(first.writer().equals(database.stream(task.key()).writer()), "erased event");
     check(first.sequenceNumber() <= handled(task.key()) + 1, "skipped event");
     duplicates += first.sequenceNumber() <= handled(task.key()) ? 1 : 0;
     Outcome outcome =
         task.events().stream().map(handler).max(Comparator.naturalOrder()).orElseThrow();
-    if (outcome != Outcome.HANG) {
+    if (settings.supersedable() && !scheduler.admit(task, groupOfKey.apply(task.key()))) {
+      after(1, () -> finish(task, Outcome.FAIL));
+    } else if (outcome != Outcome.HANG) {
       after(random.nextInt(3), () -> finish(task, outcome));
+    } else {
+      // An admission can free a slot.
+      after(0, () -> {});
     }
   }
 
@@ -222,8 +232,20 @@ final class SimulatedNode {
             task,
             outcome == Outcome.SUCCEED
                 ? null
-                : new AttemptFailure("failed", RetryState.UNKNOWN, Duration.ZERO)),
+                : new AttemptFailure("failed", failureOf(task.key()), Duration.ZERO)),
         "ignored");
+  }
+
+  private RetryState failureOf(String key) {
+    return new RetryState(
+        true,
+        RetryState.NO_TENURE,
+        Instant.EPOCH,
+        groupOfKey.apply(key),
+        false,
+        null,
+        List.of(),
+        false);
   }
 
   private void check(boolean condition, String problem) {
