@@ -45,6 +45,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.cluster.typed.Leave;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The entry point to a node's cluster membership: joining, draining, leaving, the member view and
@@ -282,6 +283,17 @@ public final class Membership {
   /** Returns the cause as a sentence if this node {@linkplain #lacksMajority lacks a majority}. */
   public Optional<String> missingMajority() {
     return majority.describe();
+  }
+
+  /**
+   * Returns {@link #missingMajority} without addresses, for the error of a call. It is fast while
+   * this node has a majority.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public Optional<String> missingMajorityForCallers() {
+    return majority.describeForCallers();
   }
 
   /** Returns whether neither its settings nor its application make this node exit in a minority. */

@@ -169,6 +169,20 @@ public final class MajorityState {
             + ".");
   }
 
+  /**
+   * Returns the cause for the error of a call if this node lacks a majority. It has no addresses,
+   * because the ingress sends it to clients.
+   */
+  public Optional<String> describeForCallers() {
+    if (!lacksMajority()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        arbiterProblem.get().isPresent() && !lease.hasEnded()
+            ? "This node has no majority, because it cannot reach the database that is the mesh's arbiter."
+            : "This node cannot reach a majority of the mesh's nodes.");
+  }
+
   /** Returns a sentence about a wait before the join that {@link #describe} does not report. */
   public Optional<String> describeWait() {
     String reason = currentWait;

@@ -75,7 +75,7 @@ public final class FairQueue<E extends QueuedWork> {
       before = found;
       found = found.nextArrival;
     }
-    if (found == null || found.promised()) {
+    if (found == null || !found.mayBeShed()) {
       return null;
     }
     scheduler.takeOutOfTurn(found).remove(found);

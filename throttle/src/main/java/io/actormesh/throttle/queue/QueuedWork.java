@@ -3,6 +3,7 @@ package io.actormesh.throttle.queue;
 import static java.util.Objects.requireNonNull;
 
 import io.actormesh.throttle.Work;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,6 +69,16 @@ public abstract class QueuedWork implements Work {
    */
   protected boolean promised() {
     return false;
+  }
+
+  /**
+   * Returns whether the queue may shed this request after admitting it.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  protected boolean mayBeShed() {
+    return !promised();
   }
 
   /** Returns the name of the operation. The number of names must be bounded. */

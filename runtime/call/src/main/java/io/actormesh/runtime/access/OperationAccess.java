@@ -45,7 +45,21 @@ public final class OperationAccess {
    * @param policy the effective access policy
    */
   public @Nullable Refusal refusal(AccessPolicy policy, InboundCall call) {
-    return refusal(policy, call.node(), call.caller(), call.identity());
+    return isBookkeeping(call) && call.caller().equals(target.service())
+        ? null
+        : refusal(policy, call.node(), call.caller(), call.identity());
+  }
+
+  /**
+   * Returns whether a call is the runtime's own bookkeeping, which no limit refuses. A node with a
+   * restricted certificate can claim this only for a service that it may act as.
+   */
+  public boolean isBookkeeping(InboundCall call) {
+    if (!call.values().bookkeeping()) {
+      return false;
+    }
+    CallingNode node = call.node();
+    return node == null || !node.identity().limited() || node.identity().mayActAs(target.service());
   }
 
   @Nullable Refusal refusal(

@@ -75,6 +75,19 @@ record CallDefaults(
     return with(copy -> copy.detached = true).withDeadline(newDeadline);
   }
 
+  /** Returns defaults that keep only the parent call, the owner, the identity and the key. */
+  CallDefaults forBookkeeping() {
+    return DEFAULT.with(
+        copy -> {
+          copy.priority = Priority.CRITICAL;
+          copy.binding = binding;
+          copy.detached = true;
+          copy.owner = owner;
+          copy.values = values.withBookkeeping(true);
+          copy.identity = identity;
+        });
+  }
+
   CallDefaults withHeader(String name, String value) {
     return with(copy -> copy.baggage = baggage.with(name, value));
   }

@@ -23,6 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.slf4j.Logger;
@@ -42,6 +43,10 @@ final class CallFactory<C> {
   private final CallSettingsResolver resolver;
   final CallValidation<C> validation;
   final StoredSteps steps;
+
+  /** Supplies the client for the {@link Bookkeeping} calls to the same service. */
+  final Supplier<RoutedClient<C>> bookkeeping;
+
   private final Map<Operation<C>, StepReplies> stepReplies = new ConcurrentHashMap<>();
 
   CallFactory(
@@ -49,7 +54,9 @@ final class CallFactory<C> {
       Map<Operation<C>, OperationTarget<C>> targets,
       PublishedPolicy policy,
       ClientEnvironment environment,
-      StoredSteps steps) {
+      StoredSteps steps,
+      Supplier<RoutedClient<C>> bookkeeping) {
+    this.bookkeeping = bookkeeping;
     this.steps = steps;
     this.contract = contract;
     this.targets = targets;

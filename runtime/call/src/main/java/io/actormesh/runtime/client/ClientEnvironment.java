@@ -18,7 +18,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -84,7 +83,7 @@ public record ClientEnvironment(
    * @param routes returns the route for a service name
    * @param links returns the link to an endpoint's node
    * @param quotas this node's state of the cluster-wide quotas
-   * @param lacksMajority a fast test of whether this node has no majority
+   * @param missingMajority supplies the cause if this node has no majority, and is otherwise fast
    * @hidden
    */
   public record Routing(
@@ -92,7 +91,7 @@ public record ClientEnvironment(
       Function<Endpoint, Link> links,
       Policies policies,
       QuotaNode quotas,
-      BooleanSupplier lacksMajority) {
+      Supplier<Optional<String>> missingMajority) {
 
     /** Creates the dependencies of a node that is not part of a cluster. */
     public Routing(
@@ -100,7 +99,7 @@ public record ClientEnvironment(
         Function<Endpoint, Link> links,
         Policies policies,
         QuotaNode quotas) {
-      this(routes, links, policies, quotas, () -> false);
+      this(routes, links, policies, quotas, Optional::empty);
     }
   }
 

@@ -33,8 +33,10 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
@@ -54,6 +56,7 @@ public final class Clients implements AutoCloseable {
 
   final ClientEnvironment environment;
   final CallPath path;
+  private final CallPath bookkeepingPath;
   private final Map<String, MirrorStats> mirrored;
   private final RecentFailures failures;
   final CallbackLanes lanes;
@@ -62,6 +65,9 @@ public final class Clients implements AutoCloseable {
   private final ClientRefs refs;
   private final ConcurrentMap<ServiceContract<?>, RoutedClient<?>> clients =
       new ConcurrentHashMap<>();
+  private final ConcurrentMap<ServiceContract<?>, RoutedClient<?>> bookkeepingClients =
+      new ConcurrentHashMap<>();
+  private final Queue<ServiceBulkhead> bookkeepingBulkheads = new ConcurrentLinkedQueue<>();
   private final ConcurrentMap<String, ServiceBulkhead> bulkheads = new ConcurrentHashMap<>();
   private final ConcurrentMap<String, DestinationCalls<?, ?>> externals = new ConcurrentHashMap<>();
 
@@ -69,12 +75,14 @@ public final class Clients implements AutoCloseable {
   public Clients(
       ClientEnvironment environment,
       CallPath path,
+      CallPath bookkeepingPath,
       Map<String, MirrorStats> mirrored,
       RecentFailures failures) {
     this.environment = environment;
     this.mirrored = mirrored;
     this.failures = failures;
     this.path = path;
+    this.bookkeepingPath = bookkeepingPath;
     this.steps = new StoredSteps(environment.node());
     this.lanes = new CallbackLanes(environment);
     this.tells =
@@ -143,9 +151,16 @@ public final class Clients implements AutoCloseable {
     externals.put(calls.service(), calls);
   }
 
-  @SuppressWarnings("unchecked") // Each client is created from the contract that is its map key.
   private <C> RoutedClient<C> routedClient(ServiceContract<C> contract) {
-    return (RoutedClient<C>) clients.computeIfAbsent(contract, this::newClient);
+    return cached(clients, contract, this::newClient);
+  }
+
+  @SuppressWarnings("unchecked") // Each client is created from the contract that is its map key.
+  private static <C> RoutedClient<C> cached(
+      Map<ServiceContract<?>, RoutedClient<?>> cache,
+      ServiceContract<C> contract,
+      Function<ServiceContract<?>, RoutedClient<?>> factory) {
+    return (RoutedClient<C>) cache.computeIfAbsent(contract, factory);
   }
 
   /**
@@ -161,19 +176,44 @@ public final class Clients implements AutoCloseable {
    */
   public void clearEdgeCache() {
     clients.values().forEach(RoutedClient::clearEdgeCache);
+    bookkeepingClients.values().forEach(RoutedClient::clearEdgeCache);
     externals.values().forEach(DestinationCalls::clearEdgeCache);
   }
 
   private <C> RoutedClient<C> newClient(ServiceContract<C> contract) {
     environment.routing().policies().registerClient(contract);
     PublishedPolicy policy = environment.routing().policies().of(contract.name());
+    return newClient(
+        contract, path, policy, bulkheads.computeIfAbsent(contract.name(), this::newBulkhead));
+  }
+
+  private <C> RoutedClient<C> newBookkeepingClient(ServiceContract<C> contract) {
+    ServicePolicy configured = environment.routing().policies().of(contract.name()).current();
+    PublishedPolicy policy = new PublishedPolicy(Bookkeeping.policy(contract, configured));
+    ServiceBulkhead bulkhead = newBulkhead(contract.name(), policy);
+    bookkeepingBulkheads.add(bulkhead);
+    return newClient(contract, bookkeepingPath, policy, bulkhead);
+  }
+
+  private <C> RoutedClient<C> newClient(
+      ServiceContract<C> contract,
+      CallPath layers,
+      PublishedPolicy policy,
+      ServiceBulkhead bulkhead) {
     ServicePolicy initial = policy.current();
     Map<Operation<C>, OperationTarget<C>> targets = new HashMap<>();
     for (Operation<C> operation : contract.operations()) {
-      targets.put(operation, newTarget(contract, operation, initial));
+      targets.put(operation, newTarget(contract, operation, initial, bulkhead));
     }
-    CallFactory<C> factory = new CallFactory<>(contract, targets, policy, environment, steps);
-    return new RoutedClient<>(factory, path, lanes, refs, CallDefaults.DEFAULT, false);
+    CallFactory<C> factory =
+        new CallFactory<>(
+            contract,
+            targets,
+            policy,
+            environment,
+            steps,
+            () -> cached(bookkeepingClients, contract, this::newBookkeepingClient));
+    return new RoutedClient<>(factory, layers, lanes, refs, CallDefaults.DEFAULT, false);
   }
 
   /**
@@ -286,6 +326,8 @@ public final class Clients implements AutoCloseable {
   public void close() {
     tells.close();
     path.close();
+    bookkeepingPath.close();
+    bookkeepingBulkheads.forEach(bulkhead -> bulkhead.waiting().close());
     bulkheads.values().forEach(bulkhead -> bulkhead.waiting().close());
     externals.values().forEach(external -> external.bulkhead().waiting().close());
     lanes.endBursts();
@@ -363,7 +405,10 @@ public final class Clients implements AutoCloseable {
   }
 
   private ServiceBulkhead newBulkhead(String service) {
-    PublishedPolicy policy = environment.routing().policies().of(service);
+    return newBulkhead(service, environment.routing().policies().of(service));
+  }
+
+  private ServiceBulkhead newBulkhead(String service, PublishedPolicy policy) {
     Supplier<Throttle> throttle = () -> policy.current().throttle();
     Consumer<LimitHolder> holders = environment.observation().metrics().limitHolders()::record;
     return new ServiceBulkhead(
@@ -382,10 +427,12 @@ public final class Clients implements AutoCloseable {
   }
 
   private <C> OperationTarget<C> newTarget(
-      ServiceContract<C> contract, Operation<C> operation, ServicePolicy policy) {
+      ServiceContract<C> contract,
+      Operation<C> operation,
+      ServicePolicy policy,
+      ServiceBulkhead bulkhead) {
     WireFormats<C> formats =
         new WireFormats<>(contract.name(), operation, policy, environment.encoding().codecs());
-    ServiceBulkhead bulkhead = bulkheads.computeIfAbsent(contract.name(), this::newBulkhead);
     return new OperationTarget<>(
         operation,
         new MessageFields(operation),

@@ -3,7 +3,8 @@ package io.actormesh.runtime.client;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.Started;
 import java.time.Duration;
-import java.util.function.BooleanSupplier;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -17,15 +18,10 @@ public final class MajorityCheck {
 
   private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
-  /** The cause. It omits the missing nodes' addresses, because the ingress sends it to clients. */
-  private static final String MESSAGE =
-      "This node cannot reach a majority of the mesh's nodes, which singletons, keyed services and"
-          + " topics require.";
-
-  private final BooleanSupplier lacksMajority;
+  private final Supplier<Optional<String>> missingMajority;
 
   public MajorityCheck(ClientEnvironment.Routing routing) {
-    this.lacksMajority = routing.lacksMajority();
+    this.missingMajority = routing.missingMajority();
   }
 
   /** Returns whether the call must fail instead of being sent or waiting. */
@@ -35,7 +31,10 @@ public final class MajorityCheck {
 
   /** Fails the call, unless it has already completed. */
   public void fail(Call<?> call) {
-    call.fail(FailureCode.NO_MAJORITY, Started.NO, MESSAGE, RETRY_AFTER);
+    // The majority may have returned since the check.
+    String cause = missingMajority.get().orElse("This node had no majority.");
+    String message = cause + " Singletons, keyed services and topics require a majority.";
+    call.fail(FailureCode.NO_MAJORITY, Started.NO, message, RETRY_AFTER);
   }
 
   /** Returns the likely cause if a call finds no endpoint, or an empty string with a majority. */
@@ -46,7 +45,7 @@ public final class MajorityCheck {
   }
 
   boolean lacksMajority() {
-    return lacksMajority.getAsBoolean();
+    return missingMajority.get().isPresent();
   }
 
   /**

@@ -223,6 +223,10 @@ final class RoutedClient<C> implements ServiceClient<C>, ConfiguredDeadlines {
    * Returns a client that identifies itself with the given service name when a call has no parent
    * call.
    */
+  RoutedClient<C> forBookkeeping() {
+    return callFactory.bookkeeping.get().with(defaults.forBookkeeping());
+  }
+
   RoutedClient<C> withOwner(String service) {
     return with(defaults.withOwner(service));
   }
@@ -309,6 +313,10 @@ final class RoutedClient<C> implements ServiceClient<C>, ConfiguredDeadlines {
       Operation<C> operation, C message, CallOptions options, CallCompletionListener<C> listener) {
     defaults.binding().require(defaults.owner(), contract().name());
     Call<C> call = callFactory.call(path, operation, message, defaults, options, listener);
+    if (call.given.bookkeeping()) {
+      // The call is idempotent, so it needs no key and takes no part in a delivery.
+      return call;
+    }
     call.invalid = callFactory.validation.validate(call);
     // An invalid message must also use up the attempts of its step.
     if (call.invalid == null || defaults.step().limit() != null) {

@@ -141,7 +141,10 @@ public final class TestClients implements AutoCloseable {
                     endpoint -> brokenLinks.apply(endpoint).orElse(link),
                     configured,
                     new QuotaNode("home", time.nowNanos()),
-                    () -> lacksMajority),
+                    () ->
+                        lacksMajority
+                            ? Optional.of("This node cannot reach a majority of the mesh's nodes.")
+                            : Optional.empty()),
                 new ClientEnvironment.Encoding(
                     Codecs::named,
                     UnpooledByteBufAllocator.DEFAULT,

@@ -38,7 +38,7 @@ public enum FailureCode {
       "MESH-NO-MAJORITY",
       503,
       NO,
-      "The operation needs a majority of the nodes, which is unreachable.",
+      "A majority of the nodes, or the database that is their arbiter, is unreachable.",
       "Send the request to a node on the majority side, or retry when the cluster has recovered;"
           + " meshctl check lists the missing nodes, and an unreachable arbiter."
           + " Stateless services are not affected."),

@@ -25,7 +25,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
@@ -61,13 +60,9 @@ public final class RoutedEntities implements Entities {
 
   private static final Duration RETRY_DELAY = Duration.ofMillis(250);
 
-  private static final String NO_MAJORITY =
-      "MESH-NO-MAJORITY: This node cannot reach a majority of the mesh's nodes, so the request has"
-          + " not started. Retry it when a majority is back";
-
   private final ActorSystem<?> system;
   private final Supplier<RegistrySnapshot> registry;
-  private final BooleanSupplier lacksMajority;
+  private final Supplier<Optional<String>> missingMajority;
   private final String service;
   private final Predicate<String> defersErasure;
   private final @Nullable Supplier<CallOrigin> origin;
@@ -75,15 +70,15 @@ public final class RoutedEntities implements Entities {
   public RoutedEntities(
       ActorSystem<?> system,
       Supplier<RegistrySnapshot> registry,
-      BooleanSupplier lacksMajority,
+      Supplier<Optional<String>> missingMajority,
       String service) {
-    this(system, registry, lacksMajority, service, key -> false, null);
+    this(system, registry, missingMajority, service, key -> false, null);
   }
 
   private RoutedEntities(
       ActorSystem<?> system,
       Supplier<RegistrySnapshot> registry,
-      BooleanSupplier lacksMajority,
+      Supplier<Optional<String>> missingMajority,
       String service,
       Predicate<String> defersErasure,
       @Nullable Supplier<CallOrigin> origin) {
@@ -91,7 +86,7 @@ public final class RoutedEntities implements Entities {
     this.defersErasure = defersErasure;
     this.system = system;
     this.registry = registry;
-    this.lacksMajority = lacksMajority;
+    this.missingMajority = missingMajority;
     this.service = service;
   }
 
@@ -120,12 +115,12 @@ public final class RoutedEntities implements Entities {
   }
 
   RoutedEntities deferring(Predicate<String> erasure) {
-    return new RoutedEntities(system, registry, lacksMajority, service, erasure, origin);
+    return new RoutedEntities(system, registry, missingMajority, service, erasure, origin);
   }
 
   /** Returns a copy whose requests are subject to the service's access rules. */
   public RoutedEntities from(Supplier<CallOrigin> caller) {
-    return new RoutedEntities(system, registry, lacksMajority, service, defersErasure, caller);
+    return new RoutedEntities(system, registry, missingMajority, service, defersErasure, caller);
   }
 
   CompletionStage<Integer> eraseAfter(String key, String consumer, long sequenceNumber) {
@@ -200,7 +195,7 @@ public final class RoutedEntities implements Entities {
             .sorted(Comparator.comparing(address -> -preferred.lastIndexOf(address)))
             .iterator();
     if (!hosts.hasNext()) {
-      return CompletableFuture.failedStage(new IllegalStateException(NO_MAJORITY));
+      return CompletableFuture.failedStage(noMajority());
     }
     return askInTurn(
             hosts,
@@ -238,8 +233,8 @@ public final class RoutedEntities implements Entities {
             || action == Action.ERASE
             || action == Action.RELEASE_KEYS
             || action == Action.EXPIRE;
-    if (lacksMajority.getAsBoolean() && (needsOwner || hostingInstances().isEmpty())) {
-      return CompletableFuture.failedStage(new IllegalStateException(NO_MAJORITY));
+    if (missingMajority.get().isPresent() && (needsOwner || hostingInstances().isEmpty())) {
+      return CompletableFuture.failedStage(noMajority());
     }
     CallOrigin caller = origin == null ? null : origin.get();
     return ScopedStages.of(
@@ -251,6 +246,13 @@ public final class RoutedEntities implements Entities {
         .thenApply(reply -> orThrow(action, reply));
   }
 
+  private IllegalStateException noMajority() {
+    return new IllegalStateException(
+        "MESH-NO-MAJORITY: "
+            + missingMajority.get().orElse("This node had no majority.")
+            + " The request has not started. Retry it when a majority is back");
+  }
+
   private Optional<String> validate(Action action, String key, String name, int limit) {
     if (limit < 1 || limit > MAX_LIMIT) {
       return Optional.of("limit: " + limit + " (expected: 1 to " + MAX_LIMIT + ")");
@@ -259,7 +261,7 @@ public final class RoutedEntities implements Entities {
       return Optional.of("name: '" + name + "' (expected: 1 to 100 characters)");
     }
     // Without a majority, the hosts of a valid service may be unknown to this node.
-    if (hostingInstances().isEmpty() && !lacksMajority.getAsBoolean()) {
+    if (hostingInstances().isEmpty() && missingMajority.get().isEmpty()) {
       return Optional.of(
           "service: "
               + service

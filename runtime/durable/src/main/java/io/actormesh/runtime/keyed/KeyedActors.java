@@ -297,7 +297,7 @@ public final class KeyedActors<C> {
       }
     }
     int maxCalls = settings.maxCalls(actor.isInTimeFor(call, now));
-    if (actor.isFull(maxCalls)) {
+    if (actor.isFull(maxCalls) && !call.isBookkeeping()) {
       reject(call, instance.running().keyBusy(key, maxCalls));
       return;
     }

@@ -3,6 +3,7 @@ package io.actormesh.runtime.reminder;
 import io.actormesh.router.keyed.HeldPartitions;
 import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.client.Bookkeeping;
 import io.actormesh.runtime.client.CallOptions;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.failure.FailureCode;
@@ -328,8 +329,10 @@ public final class ReminderSender<C> {
   private void deliver(Lane lane, StoredReminder reminder, boolean firstDelivery) {
     try {
       ReminderMessages.Decoded<C> stored = messages.decode(reminder.type(), reminder.message());
+      ServiceClient<C> sender =
+          stored.message() instanceof BookkeepingReminder ? Bookkeeping.of(client) : client;
       CompletableFuture<?> call =
-          (hasKeyField ? client : client.forKey(reminder.key()))
+          (hasKeyField ? sender : sender.forKey(reminder.key()))
               .call(stored.operation(), stored.message(), callOptions(reminder));
       calls.add(call);
       if (window.isDiscarded(reminder.key(), reminder.name())) {

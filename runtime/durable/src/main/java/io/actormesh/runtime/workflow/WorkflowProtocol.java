@@ -5,6 +5,7 @@ import io.actormesh.runtime.contract.OperationBuilder;
 import io.actormesh.runtime.contract.OperationVariant;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.contract.TypeConversion;
+import io.actormesh.runtime.reminder.BookkeepingReminder;
 import io.actormesh.runtime.workflow.PlannedStep.Wait;
 import io.actormesh.runtime.workflow.WorkflowInstance.HistoryEntry;
 import io.actormesh.runtime.workflow.WorkflowInstance.Outcome;
@@ -81,7 +82,8 @@ public final class WorkflowProtocol {
       implements Command {}
 
   /** The reminder at the end of a wait or a delay. */
-  public record Due(String id, long turn, ActorRef<Done> replyTo) implements Command {}
+  public record Due(String id, long turn, ActorRef<Done> replyTo)
+      implements Command, BookkeepingReminder {}
 
   /**
    * Requests an instance for an operator.

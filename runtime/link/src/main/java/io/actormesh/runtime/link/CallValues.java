@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param inherited the values that the handler can read and that nested calls inherit
  * @param order the place of a message from an actor reference, or null if the call is not ordered
  * @param upload the rule by which the request stream postpones the deadline
+ * @param bookkeeping whether the runtime makes the call for itself, so that no policy limits it
  */
 public record CallValues(
     int client,
@@ -25,13 +26,22 @@ public record CallValues(
     @Nullable DeliveryTag delivery,
     InheritedValues inherited,
     @Nullable MessageOrder order,
-    UploadTimeout upload) {
+    UploadTimeout upload,
+    boolean bookkeeping) {
 
   private static final int MAX_REQUEST_ID = 128;
 
   public static final CallValues NONE =
       new CallValues(
-          0, Baggage.EMPTY, null, null, null, InheritedValues.NONE, null, UploadTimeout.FIXED);
+          0,
+          Baggage.EMPTY,
+          null,
+          null,
+          null,
+          InheritedValues.NONE,
+          null,
+          UploadTimeout.FIXED,
+          false);
 
   /** Returns the given values, without allocating if all are absent. */
   public static CallValues of(
@@ -58,34 +68,54 @@ public record CallValues(
             delivery,
             inherited,
             order,
-            UploadTimeout.FIXED);
+            UploadTimeout.FIXED,
+            false);
   }
 
   public CallValues withUpload(UploadTimeout rule) {
     return rule.isFixed() && upload.isFixed()
         ? this
         : new CallValues(
-            client, baggage, entityKey, idempotencyKey, delivery, inherited, order, rule);
+            client,
+            baggage,
+            entityKey,
+            idempotencyKey,
+            delivery,
+            inherited,
+            order,
+            rule,
+            bookkeeping);
+  }
+
+  public CallValues withBookkeeping(boolean value) {
+    return value == bookkeeping
+        ? this
+        : new CallValues(
+            client, baggage, entityKey, idempotencyKey, delivery, inherited, order, upload, value);
+  }
+
+  private CallValues withRulesOf(CallValues other) {
+    return withUpload(other.upload).withBookkeeping(other.bookkeeping);
   }
 
   public CallValues withEntityKey(@Nullable String key) {
-    return of(client, baggage, key, idempotencyKey, delivery, inherited, order).withUpload(upload);
+    return of(client, baggage, key, idempotencyKey, delivery, inherited, order).withRulesOf(this);
   }
 
   /** Returns the caller's values together with those that the call path computes. */
   public CallValues forAttempt(
       int clientHash, Baggage merged, @Nullable String key, @Nullable DeliveryTag tag) {
-    return of(clientHash, merged, entityKey, key, tag, inherited, order).withUpload(upload);
+    return of(clientHash, merged, entityKey, key, tag, inherited, order).withRulesOf(this);
   }
 
   public CallValues withInherited(InheritedValues values) {
     return of(client, baggage, entityKey, idempotencyKey, delivery, values, order)
-        .withUpload(upload);
+        .withRulesOf(this);
   }
 
   public CallValues withOrder(MessageOrder place) {
     return of(client, baggage, entityKey, idempotencyKey, delivery, inherited, place)
-        .withUpload(upload);
+        .withRulesOf(this);
   }
 
   public boolean ordered() {

@@ -205,7 +205,7 @@ final class NodeParts {
             network.links::linkTo,
             plan.policies(),
             quotas,
-            network.membership::lacksMajority),
+            network.membership::missingMajorityForCallers),
         new ClientEnvironment.Encoding(
             name -> Codecs.named(name, node.references),
             PooledByteBufAllocator.DEFAULT,
@@ -436,7 +436,8 @@ final class NodeParts {
   }
 
   RoutedEntities entities(String service) {
-    return new RoutedEntities(system(), registry()::snapshot, membership()::lacksMajority, service);
+    return new RoutedEntities(
+        system(), registry()::snapshot, membership()::missingMajorityForCallers, service);
   }
 
   /** Returns the clients of the node itself. */

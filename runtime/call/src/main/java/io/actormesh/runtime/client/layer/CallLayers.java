@@ -44,18 +44,20 @@ public final class CallLayers {
       // Tracing is outermost, so that the span covers the entire call even if it is rejected.
       layers.add(new TracingLayer(tracing));
     }
-    layers.addAll(
-        List.of(
-            // Observation precedes validation, the deadline check and admission, so that it also
-            // records the
-            // calls that those layers reject.
-            new ObservationLayer(
-                ticker,
-                environment.observation().overload(),
-                failures,
-                environment.observation().tap(),
-                environment.node().name()),
-            new ValidationLayer()));
+    // Observation precedes validation, the deadline check and admission, so that it also records
+    // the calls that those layers reject.
+    layers.add(
+        new ObservationLayer(
+            ticker,
+            environment.observation().overload(),
+            failures,
+            environment.observation().tap(),
+            environment.node().name()));
+    // Bookkeeping is observed and retried like any call, but passes no layer that applies a policy.
+    List<CallLayer> bookkeeping = new ArrayList<>(layers);
+    stubs.ifPresent(bookkeeping::add);
+    bookkeeping.addAll(sendingLayers(environment, hedging, seededFaults));
+    layers.add(new ValidationLayer());
     // Stubs precede mirroring, so that no instance receives a call for a stubbed service.
     stubs.ifPresent(layers::add);
     layers.addAll(
@@ -71,18 +73,27 @@ public final class CallLayers {
       // failover, which would otherwise hide the injected failures by retrying.
       layers.add(new FaultLayer(environment.node().timers(), environment.node().random()));
     }
-    layers.addAll(
-        List.of(
-            // Failover follows admission, so that a call takes one permit for all its attempts. It
-            // precedes picking, so that each attempt picks an endpoint again.
-            new FailoverLayer(environment.node().timers(), environment.node().random()),
-            // The endpoint is picked last, so that the choice is based on the most recent load
-            // information.
-            seededFaults == null
-                ? new AttemptLayer(
-                    ticker, environment.routing(), environment.encoding(), hedging, true)
-                : FaultyAttemptLayer.create(environment, hedging, seededFaults)));
-    return new Clients(environment, new CallPath(layers, hedging), mirroredCalls.stats(), failures);
+    layers.addAll(sendingLayers(environment, hedging, seededFaults));
+    return new Clients(
+        environment,
+        new CallPath(layers, hedging),
+        new CallPath(bookkeeping, hedging),
+        mirroredCalls.stats(),
+        failures);
+  }
+
+  private static List<CallLayer> sendingLayers(
+      ClientEnvironment environment, Hedging hedging, @Nullable FaultSource seededFaults) {
+    Ticker ticker = environment.node().timers();
+    return List.of(
+        // Failover follows admission, so that a call takes one permit for all its attempts. It
+        // precedes picking, so that each attempt picks an endpoint again.
+        new FailoverLayer(environment.node().timers(), environment.node().random()),
+        // The endpoint is picked last, so that the choice is based on the most recent load
+        // information.
+        seededFaults == null
+            ? new AttemptLayer(ticker, environment.routing(), environment.encoding(), hedging, true)
+            : FaultyAttemptLayer.create(environment, hedging, seededFaults));
   }
 
   /**

@@ -28,6 +28,9 @@ abstract class AdmittedCall<C> extends QueuedWork implements Claimant {
   final OperationBinding<C> binding;
   final Instance<C> instance;
 
+  /** Whether the call is the runtime's own, so that only the node's memory can refuse it. */
+  private final boolean bookkeeping;
+
   // These are the call's shares of the limits. Each is null unless it has been acquired.
   @Nullable Share queueShare;
   @Nullable Share queueBytesShare;
@@ -76,6 +79,7 @@ abstract class AdmittedCall<C> extends QueuedWork implements Claimant {
     this.inbound = inbound;
     this.binding = binding;
     this.instance = instance;
+    this.bookkeeping = binding.access().isBookkeeping(inbound);
     // The wait behind the sender's own messages does not indicate overload.
     this.arrivedNanos =
         inbound.values().followsAnother() ? instance.nowNanos() : inbound.arrivedNanos();
@@ -181,7 +185,21 @@ abstract class AdmittedCall<C> extends QueuedWork implements Claimant {
 
   /** Returns the maximum size of the encoded reply. */
   public int maxReplyBytes() {
-    return instance.maxPayload();
+    return maxPayload();
+  }
+
+  /** Returns the maximum size of the encoded request or reply. The link has its own limit. */
+  final int maxPayload() {
+    return bookkeeping ? Integer.MAX_VALUE : instance.maxPayload();
+  }
+
+  public final boolean isBookkeeping() {
+    return bookkeeping;
+  }
+
+  @Override
+  protected final boolean mayBeShed() {
+    return !promised && !bookkeeping;
   }
 
   public boolean oneWay() {
@@ -283,7 +301,7 @@ abstract class AdmittedCall<C> extends QueuedWork implements Claimant {
   /** Returns whether the reply would miss the deadline even if this call started immediately. */
   boolean isTooLate(long nowNanos) {
     return !retained
-        && !promised
+        && mayBeShed()
         && binding.lateCallDetector().isLate(deadlineNanos() - nowNanos, timeoutNanos());
   }
 

@@ -218,7 +218,10 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable, Re
    */
   public C message() {
     return binding.message(
-        requireNonNull(body), replyRef == null ? null : replyRef.typed(), openRequestStream());
+        requireNonNull(body),
+        replyRef == null ? null : replyRef.typed(),
+        openRequestStream(),
+        maxPayload());
   }
 
   /** Returns the message of this call. If it cannot be decoded, fails the call and returns null. */
@@ -492,7 +495,7 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable, Re
       SendResult sent =
           binding
               .replySender()
-              .send(inbound, reply, instance.streams(), instance.maxPayload(), loadReport());
+              .send(inbound, reply, instance.streams(), maxPayload(), loadReport());
       replyStream = sent.stream();
       return sent;
     } finally {

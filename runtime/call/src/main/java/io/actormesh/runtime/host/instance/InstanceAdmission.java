@@ -76,8 +76,8 @@ final class InstanceAdmission<C> {
   @Nullable Refusal tryAdmit(HostedCall<C> call, long nowNanos) {
     ServicePolicy policy = service.policy();
     InboundCall inbound = call.inbound();
-    if (call.payloadBytes() > policy.maxPayload()) {
-      return RefusalMessages.tooLarge(call.payloadBytes(), policy.maxPayload());
+    if (call.payloadBytes() > call.maxPayload()) {
+      return RefusalMessages.tooLarge(call.payloadBytes(), call.maxPayload());
     }
     if (nowNanos - inbound.deadlineNanos() >= 0) {
       return Refusal.of(
@@ -85,6 +85,9 @@ final class InstanceAdmission<C> {
     }
     if (call.reentrant) {
       return tryReserveMemory(call);
+    }
+    if (call.isBookkeeping()) {
+      return admitBookkeeping(call, nowNanos);
     }
     ServicePolicy.Throttle throttle = policy.throttle();
     if (queue.tryAdmit(call, nowNanos) instanceof Refused refused) {
@@ -120,6 +123,15 @@ final class InstanceAdmission<C> {
     if (rejection != null) {
       call.releaseQueueCapacity();
       queue.release(call, Outcome.UNUSED, nowNanos);
+    }
+    return rejection;
+  }
+
+  /** Admits a call beyond all limits except the node's memory. It still counts as load. */
+  private @Nullable Refusal admitBookkeeping(HostedCall<C> call, long nowNanos) {
+    Refusal rejection = tryReserveMemory(call);
+    if (rejection == null && !queue.tryAdmit(call, nowNanos).admitted()) {
+      queue.admitAnyway(call, nowNanos);
     }
     return rejection;
   }

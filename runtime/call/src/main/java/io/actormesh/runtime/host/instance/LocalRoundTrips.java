@@ -64,21 +64,24 @@ public final class LocalRoundTrips<C> {
   }
 
   Optional<C> message(
-      C message, @Nullable ActorRef<?> replyTo, @Nullable Source<Object, NotUsed> argument) {
+      C message,
+      @Nullable ActorRef<?> replyTo,
+      @Nullable Source<Object, NotUsed> argument,
+      int maxBytes) {
     return copy(
         "message",
         operation.message(),
         message,
-        () -> codec.encodeRequest(message, HEAP, maxPayload.getAsInt()),
+        () -> codec.encodeRequest(message, HEAP, maxBytes),
         bytes -> codec.decodeRequest(bytes, replyTo, argument));
   }
 
-  Optional<Object> reply(Object reply) {
+  Optional<Object> reply(Object reply, int maxBytes) {
     return copy(
         "reply",
         operation.reply().orElseThrow(),
         reply,
-        () -> codec.encodeReply(reply, HEAP, maxPayload.getAsInt()),
+        () -> codec.encodeReply(reply, HEAP, maxBytes),
         codec::decodeReply);
   }
 

@@ -190,11 +190,15 @@ public final class OperationBinding<C> {
    *
    * @param body the encoded message, which is released even if decoding fails, or the message
    *     object for a local call
+   * @param maxBytes the maximum size of a local message, if this node serializes local calls
    */
   public C message(
-      Object body, @Nullable ActorRef<?> replyTo, @Nullable Source<Object, NotUsed> argument) {
+      Object body,
+      @Nullable ActorRef<?> replyTo,
+      @Nullable Source<Object, NotUsed> argument,
+      int maxBytes) {
     if (!(body instanceof ByteBuf payload)) {
-      return localMessage(body, replyTo, argument);
+      return localMessage(body, replyTo, argument, maxBytes);
     }
     try {
       return codec.decodeRequest(payload, replyTo, argument);
@@ -204,10 +208,15 @@ public final class OperationBinding<C> {
   }
 
   private C localMessage(
-      Object body, @Nullable ActorRef<?> replyTo, @Nullable Source<Object, NotUsed> argument) {
+      Object body,
+      @Nullable ActorRef<?> replyTo,
+      @Nullable Source<Object, NotUsed> argument,
+      int maxBytes) {
     C message = operation.messageType().cast(body);
     C decoded =
-        roundTrips == null ? null : roundTrips.message(message, replyTo, argument).orElse(null);
+        roundTrips == null
+            ? null
+            : roundTrips.message(message, replyTo, argument, maxBytes).orElse(null);
     if (decoded != null) {
       return decoded;
     }

@@ -55,7 +55,8 @@ public final class ReplySender {
   private final Map<String, CompositeShape> errors;
   private final @Nullable Class<?> replyClass;
   private final OperationCodec<?> codec;
-  private final UnaryOperator<Object> localCopy;
+  private final UnaryOperator<Object> copier;
+  private final @Nullable LocalRoundTrips<?> roundTrips;
   private final @Nullable StreamReplies streamReplies;
 
   ReplySender(
@@ -66,12 +67,8 @@ public final class ReplySender {
     this.replyClass = operation.replyType().map(ReplySender::rawClass).orElse(null);
     this.codec = codec;
     this.errors = operation.errors();
-    UnaryOperator<Object> copier =
-        operation.reply().map(LocalCopies::of).orElseGet(UnaryOperator::identity);
-    this.localCopy =
-        roundTrips == null
-            ? copier
-            : reply -> roundTrips.reply(reply).orElseGet(() -> copier.apply(reply));
+    this.copier = operation.reply().map(LocalCopies::of).orElseGet(UnaryOperator::identity);
+    this.roundTrips = roundTrips;
     this.streamReplies =
         operation
             .replyElement()
@@ -127,11 +124,17 @@ public final class ReplySender {
           streamReplies.send(call, (Source<Object, NotUsed>) value, streams, maxBytes, load);
       return new SendResult(false, null, stream);
     } else if (call.local()) {
-      var unused = call.replyLocal(localCopy.apply(value), false, load);
+      var unused = call.replyLocal(localCopy(value, maxBytes), false, load);
     } else {
       var unused = call.reply(codec.encodeReply(value, call.allocator(), maxBytes), false, load);
     }
     return SendResult.REPLY;
+  }
+
+  private Object localCopy(Object reply, int maxBytes) {
+    return roundTrips == null
+        ? copier.apply(reply)
+        : roundTrips.reply(reply, maxBytes).orElseGet(() -> copier.apply(reply));
   }
 
   private SendResult sendError(InboundCall call, String text, int maxBytes, LoadReport load) {

@@ -48,12 +48,12 @@ public final class RunningCalls<C> {
   /** Gives a call one of the free permits. Returns null on success, or the rejection. */
   @Nullable Refusal tryAcquire(HostedCall<C> call, long nowNanos) {
     if (permits.isDefault()) {
-      return acquire(call, !call.promised(), nowNanos);
+      return acquire(call, call.mayBeShed(), nowNanos);
     }
     HangDetector detector = call.binding.hangDetector();
     detector.onStarted(nowNanos);
     return acquire(
-        call, !call.promised() && detector.isHung(call.timeoutNanos(), nowNanos), nowNanos);
+        call, call.mayBeShed() && detector.isHung(call.timeoutNanos(), nowNanos), nowNanos);
   }
 
   private @Nullable Refusal acquire(HostedCall<C> call, boolean mayReject, long nowNanos) {
@@ -95,7 +95,11 @@ public final class RunningCalls<C> {
       if (permit.hasHolder()) {
         call.releasePermit();
         boolean hung = call.binding.hangDetector().isOverlong(waitedNanos, call.timeoutNanos());
-        refusal = acquire(call, hung || (pending > 0 && permits.isDefault()), nowNanos);
+        refusal =
+            acquire(
+                call,
+                !call.isBookkeeping() && (hung || (pending > 0 && permits.isDefault())),
+                nowNanos);
       }
       if (refusal == null && call.memoryShare != null && call.memoryShare.hasHolder()) {
         call.releaseMemory();

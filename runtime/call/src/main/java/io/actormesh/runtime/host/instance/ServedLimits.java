@@ -35,7 +35,7 @@ public final class ServedLimits {
    */
   @Nullable Refusal tryAcquire(HostedCall<?> call, Throttle throttle, long nowNanos) {
     List<CallLimit> limits = throttle.limits();
-    if (!hasServerSideLimit(limits)) {
+    if (!hasServerSideLimit(limits) || call.isBookkeeping()) {
       return null;
     }
     InboundCall inbound = call.inbound();

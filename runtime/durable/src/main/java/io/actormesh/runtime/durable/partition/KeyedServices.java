@@ -228,7 +228,8 @@ public final class KeyedServices {
     services.put(name, service);
     publishers.add(publish);
     RoutedEntities entities =
-        new RoutedEntities(node.system(), registry::snapshot, membership::lacksMajority, name);
+        new RoutedEntities(
+            node.system(), registry::snapshot, membership::missingMajorityForCallers, name);
     persistence
         .reminders()
         .addSender(

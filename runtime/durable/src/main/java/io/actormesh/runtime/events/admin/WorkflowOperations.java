@@ -5,6 +5,7 @@ package io.actormesh.runtime.events.admin;
 import static java.util.concurrent.CompletableFuture.completedStage;
 
 import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.client.Bookkeeping;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.events.ConsumerChange;
 import io.actormesh.runtime.events.Consumers;
@@ -186,7 +187,7 @@ public record WorkflowOperations(
   }
 
   private ServiceClient<Command> client() {
-    return clients.get().withDeadline(CALL_DEADLINE);
+    return Bookkeeping.of(clients.get()).withDeadline(CALL_DEADLINE);
   }
 
   private static Reply replyWith(WorkflowReport instance) {

@@ -3,6 +3,7 @@ package io.actormesh.runtime.events.topic;
 import io.actormesh.membership.ServiceInstance;
 import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.client.Bookkeeping;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.events.Subscription;
 import io.actormesh.runtime.events.topic.TopicProtocol.Subscribe;
@@ -42,7 +43,9 @@ public final class SubscriptionRegistration {
     this.ticker = node.timers();
     this.waitingSinceNanos = ticker.nowNanos();
     this.topic =
-        node.clients().client(subscription.topic().contract(), subscription.subscriber().name());
+        Bookkeeping.of(
+            node.clients()
+                .client(subscription.topic().contract(), subscription.subscriber().name()));
   }
 
   /** Starts registering. The stage completes after the first attempt, even if that fails. */

@@ -24,6 +24,7 @@ public final class CallValueFrames {
   private InheritedValues inherited = InheritedValues.NONE;
   private @Nullable MessageOrder order;
   private UploadTimeout upload = UploadTimeout.FIXED;
+  private boolean bookkeeping;
 
   /** Writes one frame for each value that is present. */
   public static void write(FrameWriter writer, ByteBuf out, CallValues values) {
@@ -74,6 +75,9 @@ public final class CallValueFrames {
       writeUpload(out, values.upload());
       writer.end(out, start);
     }
+    if (values.bookkeeping()) {
+      writer.end(out, writer.begin(out, FrameType.BOOKKEEPING, FrameType.OPTIONAL));
+    }
     DeliveryFrame.write(writer, out, values.delivery());
   }
 
@@ -103,6 +107,7 @@ public final class CallValueFrames {
       case FrameType.AUTHORITIES -> inherited = inherited.withAuthorities(readAuthorities(body));
       case FrameType.CHAIN -> inherited = inherited.withChain(readChain(body));
       case FrameType.UPLOAD -> upload = readUpload(body);
+      case FrameType.BOOKKEEPING -> bookkeeping = true;
       case FrameType.ORDERED -> order = MessageOrder.UNNUMBERED;
       case FrameType.SEQUENCE ->
           order = new MessageOrder(body.readLong(), body.readLong(), body.readLong());
@@ -137,7 +142,9 @@ public final class CallValueFrames {
   public CallValues take() {
     CallValues values =
         CallValues.of(client, baggage, entityKey, idempotencyKey, delivery, inherited, order)
-            .withUpload(upload);
+            .withUpload(upload)
+            .withBookkeeping(bookkeeping);
+    bookkeeping = false;
     client = 0;
     baggage = Baggage.EMPTY;
     entityKey = null;

@@ -103,6 +103,9 @@ public final class FrameType {
   /** Lets the request stream of the next CALL frame postpone its deadline. Always optional. */
   public static final int UPLOAD = 28;
 
+  /** Marks the next CALL frame as the runtime's own bookkeeping. Always optional. */
+  public static final int BOOKKEEPING = 29;
+
   /** Grants credits for more elements and bytes of a stream. Sent by the stream's reader. */
   public static final int STREAM_DEMAND = 32;
 
