@@ -1,5 +1,7 @@
 package io.actormesh.runtime.workflow;
 
+import io.actormesh.runtime.call.Priority;
+import io.actormesh.runtime.client.Bookkeeping;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.StageFailures;
@@ -20,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * Queries a workflow instance until it has finished. A call that stayed open instead would delay
  * drains, and would count as the service's latency. The result completes in the callback of a
  * query, so the application's code never runs on the timer's thread.
+ *
+ * <p>A wait counts as one call: after the first reply, the queries are {@link Bookkeeping}.
  */
 public final class ResultPoll {
 
@@ -30,7 +34,7 @@ public final class ResultPoll {
   /** The statuses of the failures that an outage, a move or an overload causes. */
   private static final Set<Integer> TEMPORARY = Set.of(429, 502, 503, 504);
 
-  private final ServiceClient<Command> client;
+  private volatile ServiceClient<Command> client;
   private final String id;
   private final Duration timeout;
   private final Timers timers = Timers.system();
@@ -57,12 +61,17 @@ public final class ResultPoll {
   public static Source<InstanceStatus, NotUsed> stream(ServiceClient<Command> client, String id) {
     return Source.lazySource(
             () -> {
-              var result = start(client, id, MAX_TIMEOUT);
+              var result = start(forPolls(client), id, MAX_TIMEOUT);
               return Source.completionStage(result)
                   .watchTermination(
                       (none, ended) -> ended.whenComplete((done, failure) -> result.cancel(false)));
             })
         .mapMaterializedValue(ended -> NotUsed.getInstance());
+  }
+
+  /** Returns a client whose queries neither count as calls nor precede the calls in a queue. */
+  private static ServiceClient<Command> forPolls(ServiceClient<Command> client) {
+    return Bookkeeping.of(client).withPriority(Priority.NORMAL);
   }
 
   private void query(long delayNanos) {
@@ -89,6 +98,7 @@ public final class ResultPoll {
                   } else if (status.get().finished()) {
                     result.complete(status.get());
                   } else {
+                    client = forPolls(client);
                     repeat(delayNanos, null);
                   }
                 });

@@ -3,7 +3,6 @@ package io.actormesh.runtime.workflow;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.actormesh.runtime.call.CallContext;
-import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.TraceContext;
 import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.failure.StageFailures;
@@ -210,8 +209,6 @@ final class TaskRun {
     long turn = instance.position().turn();
     Optional<StateValue> next = Optional.ofNullable(state).map(StateValue::new);
     return host.client(context)
-        // Shedding the outcome would repeat the work.
-        .withPriority(Priority.NORMAL)
         .ask(replyTo -> new Report(id, turn, outcome, detail, next, replyTo));
   }
 }

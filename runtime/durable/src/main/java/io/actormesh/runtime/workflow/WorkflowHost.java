@@ -19,7 +19,10 @@ public interface WorkflowHost {
   /** Returns the node's tracing, or null if it is disabled. */
   @Nullable Tracing tracing();
 
-  /** Returns a client of the workflow's own service, whose calls have the given parent. */
+  /**
+   * Returns a client for bookkeeping calls to the workflow's service. They continue the trace of
+   * the parent, but have their own deadline, and no policy refuses them.
+   */
   ServiceClient<Command> client(CallContext parent);
 
   /** Schedules the reminder that ends the wait or delay of a turn, and replaces an earlier one. */

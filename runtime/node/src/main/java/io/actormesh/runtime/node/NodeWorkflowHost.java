@@ -1,6 +1,7 @@
 package io.actormesh.runtime.node;
 
 import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.client.Bookkeeping;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.tracing.Tracing;
@@ -31,7 +32,7 @@ record NodeWorkflowHost(NodeClients node, ServiceContract<Command> contract)
 
   @Override
   public ServiceClient<Command> client(CallContext parent) {
-    return clients(parent).client(contract);
+    return Bookkeeping.of(clients(parent).client(contract));
   }
 
   @Override

@@ -130,10 +130,14 @@ final class InstanceAdmission<C> {
   /** Admits a call beyond all limits except the node's memory. It still counts as load. */
   private @Nullable Refusal admitBookkeeping(HostedCall<C> call, long nowNanos) {
     Refusal rejection = tryReserveMemory(call);
-    if (rejection == null && !queue.tryAdmit(call, nowNanos).admitted()) {
+    if (rejection != null) {
+      return rejection;
+    }
+    if (!queue.tryAdmit(call, nowNanos).admitted()) {
       queue.admitAnyway(call, nowNanos);
     }
-    return rejection;
+    call.queueShare = load.queue().acquire(call, 1);
+    return null;
   }
 
   private @Nullable Refusal tryReserveQueueCapacity(
