@@ -43,7 +43,7 @@ final class Move {
   private Optional<Instant> deadline;
   private Instant since;
   private int stateBytes;
-private boolean compensating;
+  private boolean compensating;
   private boolean reachesNewTask;
   private @Nullable Throwable obstacle;
 
@@ -54,7 +54,8 @@ private boolean compensating;
     this.todo = from.position().todo();
     this.compensating = from.position().phase() == Phase.COMPENSATING;
     this.deadline = from.position().deadline();
-    this.since = from.position().since(); this.stateBytes = from.stateBytes();
+    this.since = from.position().since();
+    this.stateBytes = from.stateBytes();
   }
 
   static String shorten(String detail) {
@@ -69,7 +70,7 @@ private boolean compensating;
   @CanIgnoreReturnValue
   Move start(Origin origin) {
     stateBytes = SizeLimit.check(plan, from, origin.input().value(), Optional.empty());
-List<String> steps = plan.stepsOfNewInstance();
+    List<String> steps = plan.stepsOfNewInstance();
     beginning = Optional.of(new Beginning(origin, steps));
     todo = Task.ofSteps(steps);
     reachesNewTask = true;
@@ -98,10 +99,13 @@ List<String> steps = plan.stepsOfNewInstance();
     return this;
   }
 
-  /** Replaces the state with the result of an action. */
+  /** Replaces the state with the result of an action, unless it has the same stored form. */
   void setState(StateValue state) {
-    stateBytes = SizeLimit.check(plan, from, state.value(), Optional.empty());
-    newState = Optional.of(state);
+    int bytes = SizeLimit.check(plan, from, state.value(), Optional.empty());
+    if (bytes != stateBytes || !plan.haveSameStoredForm(state(), state.value())) {
+      newState = Optional.of(state);
+      stateBytes = bytes;
+    }
   }
 
   /** Ends the current task. */
@@ -110,7 +114,7 @@ List<String> steps = plan.stepsOfNewInstance();
     Task task = todo.get(0);
     todo = todo.subList(1, todo.size());
     history.add(new HistoryEntry(task, outcome, since, now, shorten(detail)));
-    
+
     reachesNewTask = true;
     restart();
     if (compensating) {
@@ -172,7 +176,9 @@ List<String> steps = plan.stepsOfNewInstance();
         deadline,
         reason,
         List.copyOf(addedUndo),
-        newState, stateBytes == 0 ? plan.sizeOf(state()) : stateBytes, signal,
+        newState,
+        stateBytes == 0 ? plan.sizeOf(state()) : stateBytes,
+        signal,
         List.copyOf(history),
         from.position().waiting() || isWaiting(plan, from),
         // A task that stays current may have had attempts under its earlier event.
@@ -253,7 +259,9 @@ List<String> steps = plan.stepsOfNewInstance();
     }
     Merge merge = Merge.attempt(plan, from, wait, state(), value, signal);
     if (merge instanceof Merge.Merged merged) {
-      newState = Optional.of(merged.state()); stateBytes = merged.bytes(); end(Outcome.SUCCEEDED, "");
+      newState = Optional.of(merged.state());
+      stateBytes = merged.bytes();
+      end(Outcome.SUCCEEDED, "");
     } else if (merge instanceof Merge.Rejected rejected) {
       end(Outcome.REJECTED, rejected.reason());
     } else if (merge instanceof Merge.Failed failed) {

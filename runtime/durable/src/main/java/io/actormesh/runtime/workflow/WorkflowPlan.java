@@ -14,6 +14,7 @@ import io.actormesh.runtime.workflow.PlannedStep.Wait;
 import io.actormesh.runtime.workflow.WorkflowInstance.Task;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -159,6 +160,10 @@ public final class WorkflowPlan {
   /** Returns the number of bytes of a stored state. */
   int sizeOf(Object state) {
     return stateCodec.encode(state).length;
+  }
+
+  boolean haveSameStoredForm(Object state, Object other) {
+    return Arrays.equals(stateCodec.encode(state), stateCodec.encode(other));
   }
 
   /** Returns a hash of a state that is the same in every JVM. */

@@ -1,31 +1,16 @@
 package io.actormesh.runtime.workflow;
 
-import static io.actormesh.runtime.workflow.Journal.START;
-import static io.actormesh.runtime.workflow.Journal.await;
 import static io.actormesh.runtime.workflow.Journal.call;
-import static io.actormesh.runtime.workflow.Journal.delay;
-import static io.actormesh.runtime.workflow.Journal.step;
 import static java.time.Duration.ofDays;
-import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.actormesh.runtime.failure.TooLarge;
 import io.actormesh.runtime.workflow.Journal.Order;
-import io.actormesh.runtime.workflow.PlannedStep.Delay;
-import io.actormesh.runtime.workflow.PlannedStep.Wait;
-import io.actormesh.runtime.workflow.WorkflowEvent.Noted;
-import io.actormesh.runtime.workflow.WorkflowEvent.Received;
-import io.actormesh.runtime.workflow.WorkflowInstance.HistoryEntry;
 import io.actormesh.runtime.workflow.WorkflowInstance.Outcome;
 import io.actormesh.runtime.workflow.WorkflowInstance.Task;
 import io.actormesh.runtime.workflow.WorkflowProtocol.Inspection;
-import io.actormesh.runtime.workflow.WorkflowProtocol.SignalReply;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
-import org.apache.pekko.pattern.StatusReply;
 import org.junit.jupiter.api.Test;
 
 class JournalFormatTest {
@@ -66,6 +51,17 @@ class JournalFormatTest {
   }
 
   @Test
+  void stateIsStoredOnlyIfItHasChanged() {
+    Journal journal = withSteps(3).start(new Order("a", 1));
+
+    journal.report(Outcome.SUCCEEDED, new Order("a", 1));
+    assertThat(journal.lastMove().state()).isEmpty();
+    journal.report(Outcome.SUCCEEDED, new Order("b", 1));
+
+    assertThat(journal.state().note()).isEqualTo("b");
+  }
+
+  @Test
   void stepThatHasGivenUpIsSettledBeforeTheEarlierStepsAreCompensated() {
     Journal journal = withSteps(3).start();
     journal.succeed();
@@ -101,7 +97,8 @@ class JournalFormatTest {
 
   @Test
   void seedOfARecordedStartDoesNotChangeBetweenReleases() {
-    assertThat(seedOf(withSteps(1).start(new Order("gift", 3)))).hasToString("2d26f36d-238e-8d4f-ab0b-d2128d65abfc");
+    assertThat(seedOf(withSteps(1).start(new Order("gift", 3))))
+        .hasToString("2d26f36d-238e-8d4f-ab0b-d2128d65abfc");
   }
 
   @Test
@@ -122,7 +119,8 @@ class JournalFormatTest {
     Journal journal = withSteps(200).start();
     journal.succeed();
 
-    Inspection brief = new InstanceViews(journal.plan).inspect(journal.instance, true).orElseThrow();
+    Inspection brief =
+        new InstanceViews(journal.plan).inspect(journal.instance, true).orElseThrow();
 
     assertThat(brief.todo()).containsExactly(new Task("step-1", Task.Kind.STEP));
     assertThat(brief.history()).isEmpty();
@@ -137,7 +135,8 @@ class JournalFormatTest {
           it -> it.report(journal.turn(), Outcome.SUCCEEDED, "€".repeat(2_000), Optional.empty()));
     }
 
-    Inspection full = new InstanceViews(journal.plan).inspect(journal.instance, false).orElseThrow();
+    Inspection full =
+        new InstanceViews(journal.plan).inspect(journal.instance, false).orElseThrow();
 
     assertThat(journal.codecOf(Inspection.class).encode(full).length).isLessThan(100_000);
     assertThat(full.history()).hasSize(200 - full.omitted());
