@@ -234,7 +234,8 @@ abstract class PendingDeletionContract extends ConsumerStoreContract {
     String numbers = db.url.startsWith("jdbc:h2:") ? "SYSTEM_RANGE" : "generate_series";
     Sql.execute(
         db.url,
-        ("insert into actormesh_pending (consumer_id, partition_id, first_number, last_number, since, entity_key, failed_number, attempts, next_attempt, last_error) select "
+        ("insert into actormesh_pending (consumer_id, partition_id, first_number, last_number,"
+                + " since, entity_key, failed_number, attempts, next_attempt, last_error) select "
                 + consumer.id()
                 + ", mod(x, 8), 1, 2, x, 'k' || x, 1, 9, 5, 'e'")
             + (" from " + numbers + "(1, " + keys + ") n(x)"));

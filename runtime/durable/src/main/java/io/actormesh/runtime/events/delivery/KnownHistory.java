@@ -4,9 +4,9 @@ import java.time.Instant;
 import java.time.InstantSource;
 
 /**
- * The period in which the database has lost no write, as far as this node can prove. It begins with
- * the node's start, because a restore of a base backup leaves no trace, and again after each
- * failover. Thread-safe.
+ * The period in which this node would have noticed a restore or a failover of the database. It
+ * begins with the node's start, because the restore of a base backup leaves no trace, and begins
+ * again after each failover. Thread-safe.
  */
 public final class KnownHistory {
   private final InstantSource clock;
