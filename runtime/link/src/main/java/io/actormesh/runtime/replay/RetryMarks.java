@@ -155,7 +155,8 @@ public final class RetryMarks {
         RetryState.NO_TENURE,
         false,
         legacy,
-        failures == 0 && error.equals(REQUEST));
+        failures == 0 && error.equals(REQUEST),
+        true);
   }
 
   private static String shorten(String description) {

@@ -17,8 +17,8 @@ final class RelayFailures {
   static HandlerFailed toError(Throwable failure, RetryRecorder retry) {
     RetryState state = retry.state();
     String description = TopicFailures.describe(failure);
-    // A host that sends no tenure stores only the message, and sends its marks back.
-    boolean needsMarks = retry.attempt().tenure() == RetryState.NO_TENURE;
+    // A host that knows only the marks stores the message, and sends it back with the next attempt.
+    boolean needsMarks = retry.attempt().converted();
     return new HandlerFailed(
         needsMarks ? RetryMarks.errorOf(description, state) : description,
         RetryStateCodec.toBytes(state),

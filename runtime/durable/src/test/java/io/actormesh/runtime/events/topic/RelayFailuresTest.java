@@ -9,6 +9,7 @@ import io.actormesh.runtime.failure.Rejected;
 import io.actormesh.runtime.grpc.DeclaredErrors;
 import io.actormesh.runtime.replay.DeliveryAttempt;
 import io.actormesh.runtime.replay.FailedCall;
+import io.actormesh.runtime.replay.RetryMarks;
 import io.actormesh.runtime.replay.RetryRecorder;
 import io.actormesh.runtime.replay.RetryState;
 import java.time.Duration;
@@ -49,7 +50,7 @@ class RelayFailuresTest {
 
   @Test
   void hostOfFormat1ReceivesMarks() {
-    RetryRecorder relay = recorder(RetryState.NO_TENURE);
+    RetryRecorder relay = new RetryRecorder(RetryMarks.attemptOf(1, 0, "", false, false));
     relay.setCall(FailedCall.preceding(1));
 
     assertThat(RelayFailures.toError(thrown, relay))

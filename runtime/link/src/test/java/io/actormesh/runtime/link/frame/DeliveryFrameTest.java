@@ -76,10 +76,14 @@ class DeliveryFrameTest {
     assertThat(read.lastError()).isEqualTo(RETRY.lastError());
     assertThat(read.retry().started()).isTrue();
     assertThat(read.retry().reuses()).isEqualTo(STATE.reuses());
+    assertThat(read.converted()).isTrue();
     assertThat(read.forced()).isTrue();
     assertThat(read.failedAt(-2)).isTrue();
     for (DeliveryAttempt each : List.of(DeliveryAttempt.first(1), DeliveryAttempt.ofRequest(1))) {
-      assertThat(readWithout(APPENDED_BYTES, each)).isEqualTo(each);
+      assertThat(readWithout(APPENDED_BYTES, each))
+          .usingRecursiveComparison()
+          .ignoringFields("converted")
+          .isEqualTo(each);
     }
   }
 }
