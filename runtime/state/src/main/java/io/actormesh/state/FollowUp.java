@@ -30,16 +30,16 @@ record FollowUp(String service, String key, long delayMillis, Value event) {
   private static final String NO_ERASURE = " AND message_type <> '" + LifecycleStore.ERASURE + "'";
 
   /**
-   * The statement that removes a key's reminders of some types. {@code OFFSET 0} makes PostgreSQL
+   * The statement that removes a key's reminders of some types. {@code ORDER BY name} makes PostgreSQL
    * use the primary key for each key, even if it planned the statement while the table was empty.
    */
-  private static final ExtraRow.Statement REMOVE =
+  static final ExtraRow.Statement REMOVE =
       new ExtraRow.Statement(
           ("DELETE FROM " + ReminderTable.NAME + " WHERE ctid = ANY (ARRAY(SELECT r.ctid")
               + " FROM unnest([varchar], [varchar], [varchar]) AS e(owner, id, types)"
               + (" CROSS JOIN LATERAL (SELECT ctid FROM " + ReminderTable.NAME)
               + " WHERE service = e.owner AND actor_key = e.id AND message_type LIKE e.types"
-              + (NO_ERASURE + " OFFSET 0 FOR UPDATE) r))"),
+              + (NO_ERASURE + " ORDER BY name FOR UPDATE) r))"),
           ("DELETE FROM " + ReminderTable.NAME)
               + (" WHERE service = ? AND actor_key = ? AND message_type LIKE ?" + NO_ERASURE));
 

@@ -35,10 +35,6 @@ record JdbcLifecycleStore(
   private static final String LATER_EVENT =
       "SELECT 1 FROM {event_journal} WHERE {persistenceId} = ? AND {sequenceNumber} > ? LIMIT 1";
 
-  private static final String EXPIRY_MESSAGE =
-      ("SELECT message FROM " + ReminderTable.NAME)
-          + " WHERE service = ? AND actor_key = ? AND name = ? AND message_type = ?";
-
   /** The lock keeps an operator's erasure from restarting the sequence numbers during a step. */
   private static final String LOCK_MARKER =
       "SELECT 1 FROM {event_journal} WHERE {persistenceId} = ? AND {sequenceNumber} = ? AND "
@@ -54,11 +50,14 @@ record JdbcLifecycleStore(
 
   @Override
   public CompletionStage<Done> expire(String service, String key, String reminderName) {
+    String sql =
+        ("SELECT message FROM " + ReminderTable.NAME + ReminderTable.ofServiceByKey(database))
+            + " AND actor_key = ? AND name = ? AND message_type = ?";
     Object[] values = {service, key, reminderName, EXPIRY};
     Optional<LifecycleTask> task =
         pool.run(
                 connection ->
-                    Jdbc.first(connection, EXPIRY_MESSAGE, row -> row.getBytes(1), values))
+                    Jdbc.first(connection, sql, row -> row.getBytes(1), values))
             .map(LifecycleTask::read);
     if (task.isEmpty()) {
       return CompletableFuture.completedStage(Done.done());

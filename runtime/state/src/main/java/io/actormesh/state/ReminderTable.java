@@ -27,18 +27,19 @@ final class ReminderTable implements ReminderStore {
 
   static final String NAME = "actormesh_reminder";
 
-  private static final String BY_NAME = " WHERE service = ? AND actor_key = ? AND name = ?";
+  private static final String OF_SERVICE = " WHERE service = ?";
+  private static final String BY_NAME = " AND actor_key = ? AND name = ?";
 
   /**
    * A SQL condition that matches a reminder only if the actor has not rescheduled the reminder
-   * since the row was read.
+   * since the row was read. The addition excludes the index on {@code next_try}, in which any number of reminders can be equal.
    */
-  private static final String UNCHANGED = BY_NAME + " AND due = ? AND next_try = ?";
+  private static final String UNCHANGED = BY_NAME + " AND due = ? AND next_try + 0 = ?";
 
   private static final String COLUMNS =
       "service, actor_key, name, due, every, next_try, failures, message_type";
   private static final String SELECT =
-      "SELECT " + COLUMNS + ", message FROM " + NAME + " WHERE service = ?";
+      "SELECT " + COLUMNS + ", message FROM " + NAME;
 
   /** The number of index entries that a query reads if no index has its order or condition. */
   private static final int INDEX_PAGE = 10_000;
@@ -52,8 +53,7 @@ final class ReminderTable implements ReminderStore {
   private static final String REPLACE =
       "UPDATE "
           + NAME
-          + " SET due = ?, every = ?, next_try = ?, failures = ?, message_type = ?, message = ?"
-          + BY_NAME;
+          + " SET due = ?, every = ?, next_try = ?, failures = ?, message_type = ?, message = ?" + OF_SERVICE + BY_NAME;
 
   private static final String VALUES = "(?, ?, ?, ?, ?, ?, ?, ?, ?)";
 
@@ -120,8 +120,18 @@ final class ReminderTable implements ReminderStore {
     return new ReminderTable(storeId, database, new HikariDataSource(pool), settings, signals);
   }
 
-  @Override
-  public long currentTimeMillis() {
+  /**
+   * Returns the start of a WHERE clause that selects a service and continues with a key. Without
+   * statistics, PostgreSQL expects one row per service, and would read all of its rows from the
+   * index on {@code next_try}. It expects more rows for an array, and then uses the primary key.
+   */
+  static String ofServiceByKey(Database database) {
+    return database == Database.POSTGRESQL
+        ? " WHERE service = ANY (ARRAY(SELECT ?::varchar))"
+        : OF_SERVICE;
+  }
+
+  @Override public long currentTimeMillis() {
     return run(connection -> Jdbc.query(connection, database.timeQuery(), row -> row.getLong(1)))
         .get(0);
   }
@@ -179,8 +189,7 @@ final class ReminderTable implements ReminderStore {
     }
     String insert = INSERT + (", " + VALUES).repeat(reminders.size() - 1);
     String select =
-        SELECT
-            + " AND actor_key IN (?"
+        SELECT + ofServiceByKey(database) + " AND actor_key IN (?"
             + ", ?".repeat(reminders.size() - 1)
             + ") ORDER BY due, name";
     List<Object> rows = new ArrayList<>();
@@ -243,7 +252,7 @@ final class ReminderTable implements ReminderStore {
   public boolean remove(String service, String key, String name) {
     return run(
             connection ->
-                Jdbc.update(connection, "DELETE FROM " + NAME + BY_NAME, service, key, name))
+                Jdbc.update(connection, "DELETE FROM " + NAME + ofServiceByKey(database) + BY_NAME, service, key, name))
         > 0;
   }
 
@@ -297,16 +306,15 @@ final class ReminderTable implements ReminderStore {
     String message =
         hasOctetLength() ? "CASE WHEN octet_length(message) <= 1024 THEN message END" : "message";
     String rows =
-        "SELECT " + COLUMNS + ", " + message + " AS message FROM " + NAME + " WHERE service = ?";
+        "SELECT " + COLUMNS + ", " + message + " AS message FROM " + NAME;
     // The due time has no index, but differs from the next attempt only while a reminder fails.
     String sql =
         key.isEmpty()
             ? "SELECT * FROM ("
-                + rows
-                + " ORDER BY service, next_try"
+                + rows + OF_SERVICE + " ORDER BY service, next_try"
                 + database.limit(0, INDEX_PAGE)
                 + ") earliest ORDER BY due, actor_key, name"
-            : rows + " AND actor_key = ? ORDER BY due, name";
+            : rows + ofServiceByKey(database) + " AND actor_key = ? ORDER BY due, name";
     Object[] values = key.isEmpty() ? new Object[] {service} : new Object[] {service, key};
     return run(
         connection ->
@@ -328,9 +336,9 @@ final class ReminderTable implements ReminderStore {
     String sql;
     List<Object> values = new ArrayList<>();
     if (next == null) {
-      sql = "DELETE FROM " + NAME + UNCHANGED;
+      sql = "DELETE FROM " + NAME + ofServiceByKey(database) + UNCHANGED;
     } else {
-      sql = "UPDATE " + NAME + " SET due = ?, next_try = ?, failures = ?" + UNCHANGED;
+      sql = "UPDATE " + NAME + " SET due = ?, next_try = ?, failures = ?" + ofServiceByKey(database) + UNCHANGED;
       values.addAll(List.of(next.dueMillis(), next.tryMillis(), next.failures()));
     }
     values.addAll(
@@ -351,7 +359,7 @@ final class ReminderTable implements ReminderStore {
   private List<StoredReminder> select(String condition, String order, int limit, Object... values) {
     // H2 reads an index in order only if the query sorts by all of its columns.
     String indexOrder = (order.endsWith("DESC") ? "service DESC, " : "service, ") + order;
-    String page = SELECT + condition + " ORDER BY " + indexOrder + database.limit(0, limit);
+    String page = SELECT + OF_SERVICE + condition + " ORDER BY " + indexOrder + database.limit(0, limit);
     String sql = hasOctetLength() ? ByteLimit.upTo(PAGE_BYTES, page, "message", order) : page;
     return run(connection -> Jdbc.query(connection, sql, ReminderTable::read, values));
   }

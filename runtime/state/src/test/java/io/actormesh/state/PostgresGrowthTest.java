@@ -146,7 +146,26 @@ class PostgresGrowthTest {
   }
 
   @Test
-  void pollAndListOfRemindersReadAPageOfTheIndex() throws Exception {
+  void remindersOfOneKeyAreFoundByThePrimaryKeyWithoutStatistics() throws Exception {
+    server.execute(
+        "insert into actormesh_reminder select 'lease', 'k' || n, 'due', 1, 0, 1, 0, 't', 'm' from generate_series(1, 1000) n");
+    long before = reads();
+
+    try (ReminderStore reminders = new JdbcStateStore().reminders(settings())) {
+      assertThat(reminders.remove("lease", "k1", "due")).isTrue();
+      reminders.compareAndSet(reminders.list("lease", "k2", 10).get(0), null);
+    }
+    String removal = FollowUp.REMOVE.postgresql();
+    for (String value : List.of("lease", "k3", "%")) {
+      removal = removal.replaceFirst("\\[varchar]", "ARRAY['" + value + "']");
+    }
+    server.execute("set enable_seqscan = off; " + removal);
+
+    assertThat(reads() - before).isLessThan(50);
+    assertThat(server.count("actormesh_reminder where service = 'lease'")).isEqualTo(997);
+  }
+
+  @Test void pollAndListOfRemindersReadAPageOfTheIndex() throws Exception {
     for (int size : SIZES) {
       server.execute(
           String.format(
