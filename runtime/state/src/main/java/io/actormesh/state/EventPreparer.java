@@ -1,5 +1,6 @@
 package io.actormesh.state;
 
+import io.actormesh.runtime.reminder.FinalExpiry;
 import io.actormesh.runtime.state.EntityFunctions.Ending;
 import io.actormesh.runtime.state.EventOrigin;
 import io.actormesh.runtime.state.EventOrigins;
@@ -70,7 +71,12 @@ final class EventPreparer {
     return new PreparedEvent(
         event.value(),
         event.origin(),
-        new FollowUp(service, key, expiry.delay().toMillis(), serialize(expiry.event())));
+        new FollowUp(
+            service,
+            key,
+            expiry.delay().toMillis(),
+            serialize(expiry.event()),
+            expiry.event() instanceof FinalExpiry));
   }
 
   /** Returns the copies of an event or a state, or the object itself if it has no serializer. */

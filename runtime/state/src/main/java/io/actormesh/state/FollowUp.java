@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
  * reminder table.
  *
  * @param event the event of an expiry, or the deletion marker for an erasure
+ * @param replacesAll whether it replaces all of the key's reminders, and not only its expiry
  */
-record FollowUp(String service, String key, long delayMillis, Value event) {
+record FollowUp(String service, String key, long delayMillis, Value event, boolean replacesAll) {
 
   private static final String INSERT =
       ("INSERT INTO " + ReminderTable.NAME)
@@ -30,8 +31,9 @@ record FollowUp(String service, String key, long delayMillis, Value event) {
   private static final String NO_ERASURE = " AND message_type <> '" + LifecycleStore.ERASURE + "'";
 
   /**
-   * The statement that removes a key's reminders of some types. {@code ORDER BY name} makes PostgreSQL
-   * use the primary key for each key, even if it planned the statement while the table was empty.
+   * The statement that removes a key's reminders of some types. {@code ORDER BY name} makes
+   * PostgreSQL use the primary key for each key, even if it planned the statement while the table
+   * was empty.
    */
   static final ExtraRow.Statement REMOVE =
       new ExtraRow.Statement(
@@ -53,20 +55,21 @@ record FollowUp(String service, String key, long delayMillis, Value event) {
     int deletion = JournalRow.lastDeletion(events);
     if (deletion >= 0) {
       FollowUp erasure = requireNonNull(followUps.get(deletion));
-      rows.add(erasure.remove("%"));
+      rows.add(erasure.removeReplaced());
       rows.add(erasure.add(LifecycleStore.ERASURE, events.get(deletion)));
     }
     FollowUp expiry = deletion == last ? null : followUps.get(last);
     if (expiry != null) {
       if (deletion < 0) {
-        rows.add(expiry.remove(LifecycleStore.EXPIRY));
+        rows.add(expiry.removeReplaced());
       }
       rows.add(expiry.add(LifecycleStore.EXPIRY, events.get(last)));
     }
     return rows;
   }
 
-  private ExtraRow remove(String types) {
+  private ExtraRow removeReplaced() {
+    String types = replacesAll ? "%" : LifecycleStore.EXPIRY;
     return new ExtraRow(REMOVE, List.of(service, key, types), committed -> {});
   }
 

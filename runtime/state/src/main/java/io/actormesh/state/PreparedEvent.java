@@ -21,6 +21,6 @@ record PreparedEvent(Value value, @Nullable EventOrigin origin, @Nullable Follow
   /** Returns a deletion marker. It has no origin, because it outlasts the erasure. */
   static PreparedEvent deletion(String service, String key) {
     Value marker = new Value(StateSerializer.IDENTIFIER, DeletionMarker.MANIFEST, new byte[0]);
-    return new PreparedEvent(marker, EventOrigin.NONE, new FollowUp(service, key, 0, marker));
+    return new PreparedEvent(marker, EventOrigin.NONE, new FollowUp(service, key, 0, marker, true));
   }
 }

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.workflow;
 
+import io.actormesh.runtime.reminder.FinalExpiry;
 import io.actormesh.runtime.workflow.WorkflowInstance.HistoryEntry;
 import io.actormesh.runtime.workflow.WorkflowInstance.Origin;
 import io.actormesh.runtime.workflow.WorkflowInstance.Phase;
@@ -73,7 +74,9 @@ public sealed interface WorkflowEvent {
       Instant since,
       Optional<Instant> deadline,
       Optional<String> reason,
-      List<Task> undo, Optional<StateValue> state, int stateBytes,
+      List<Task> undo,
+      Optional<StateValue> state,
+      int stateBytes,
       Optional<Received> signal,
       List<HistoryEntry> history,
       boolean endsWait,
@@ -109,9 +112,13 @@ public sealed interface WorkflowEvent {
 
     @Override
     public long tenure() {
-      return NO_TENURE; }
+      return NO_TENURE;
+    }
 
-@Override public int stateBytes() { return 0; }
+    @Override
+    public int stateBytes() {
+      return 0;
+    }
   }
 
   /**
@@ -122,5 +129,5 @@ public sealed interface WorkflowEvent {
       implements WorkflowEvent {}
 
   /** The end of a finished instance's retention. */
-  record Expired() implements WorkflowEvent {}
+  record Expired() implements WorkflowEvent, FinalExpiry {}
 }

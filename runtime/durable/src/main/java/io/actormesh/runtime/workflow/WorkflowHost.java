@@ -21,7 +21,8 @@ public interface WorkflowHost {
 
   /**
    * Returns a client for bookkeeping calls to the workflow's service. They continue the trace of
-   * the parent, but have their own deadline, and no policy refuses them.
+   * the parent, but have their own deadline, and no policy refuses them. Their callbacks run on the
+   * replying thread, and must not block.
    */
   ServiceClient<Command> client(CallContext parent);
 

@@ -27,13 +27,12 @@ public record WorkflowRunner(WorkflowPlan plan, WorkflowHost host, long process)
     DeliveryScope scope = requireNonNull(DeliveryScope.forCallFrom(delivery));
 
     StepAttempt attempt = new StepAttempt(scope.retry(), moved.tenure() == process);
-    CompletionStage<Done> ready = moved.endsWait() ? host.cancelReminder(delivery, id) : DONE;
     if (moved.task().isEmpty()) {
-      return ready;
+      // The last move has removed the reminder, unless the wait was still scheduling it.
+      return moved.endsWait() ? host.cancelReminder(delivery, id) : DONE;
     }
     Task task = moved.task().orElseThrow();
-    return ready
-        .thenCompose(done -> executor.reserve(plan.describe(task), moved.stateBytes()))
+    return DONE.thenCompose(done -> executor.reserve(plan.describe(task), moved.stateBytes()))
         .thenCompose(done -> host.client(delivery).ask(Load::new, id))
         // The consumer's threads may block.
         .thenComposeAsync(

@@ -32,7 +32,7 @@ record NodeWorkflowHost(NodeClients node, ServiceContract<Command> contract)
 
   @Override
   public ServiceClient<Command> client(CallContext parent) {
-    return Bookkeeping.of(clients(parent).client(contract));
+    return Bookkeeping.of(clients(parent).client(contract)).inline();
   }
 
   @Override
