@@ -1,6 +1,7 @@
 package io.actormesh.runtime.workflow;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import io.actormesh.runtime.contract.BoundedReply;
 import io.actormesh.runtime.contract.OperationBuilder;
 import io.actormesh.runtime.contract.OperationVariant;
 import io.actormesh.runtime.contract.ServiceContract;
@@ -39,7 +40,7 @@ public final class WorkflowProtocol {
 
   /** Starts an instance, unless the ID has one. Another initial state is rejected. */
   public record Start(String id, StateValue state, ActorRef<StatusReply<InstanceStatus>> replyTo)
-      implements Command {}
+      implements Command, BoundedReply {}
 
   /** The value of a signal, which the operation of its step converts to the signal's type. */
   public record SignalValue(String step, Object value) {}
@@ -55,21 +56,22 @@ public final class WorkflowProtocol {
 
   public record Cancel(
       String id, Optional<String> reason, ActorRef<Optional<InstanceStatus>> replyTo)
-      implements Command {}
+      implements Command, BoundedReply {}
 
   public record GetStatus(String id, ActorRef<Optional<InstanceStatus>> replyTo)
-      implements Command {}
+      implements Command, BoundedReply {}
 
   /** Requests a stream whose only element is the status of the finished instance. */
   public record AwaitResult(
       String id, ActorRef<StatusReply<Source<InstanceStatus, NotUsed>>> replyTo)
-      implements Command {}
+      implements Command, BoundedReply {}
 
   /** Requests the current task for the consumer. */
   public record Load(String id, ActorRef<LoadedInstance> replyTo) implements Command {}
 
   /** The consumer's request to store the deadline of a wait or a delay whose move has none. */
-  public record BeginWait(String id, long turn, ActorRef<StatusReply<Done>> replyTo) implements Command {}
+  public record BeginWait(String id, long turn, ActorRef<StatusReply<Done>> replyTo)
+      implements Command {}
 
   /** The outcome of a task, from the consumer. */
   public record Report(
@@ -88,11 +90,12 @@ public final class WorkflowProtocol {
   /**
    * Requests an instance for an operator.
    *
-   * @param brief whether to omit the state, the history and all tasks after the current one. A
-   *     node that stores format 1 ignores it
+   * @param brief whether to omit the state, the history and all tasks after the current one. A node
+   *     that stores format 1 ignores it
    */
   @JsonIgnoreProperties(value = "brief", allowGetters = true, allowSetters = true)
-  public record Inspect(String id, boolean brief,  ActorRef<Optional<Inspection>> replyTo) implements Command {}
+  public record Inspect(String id, boolean brief, ActorRef<Optional<Inspection>> replyTo)
+      implements Command {}
 
   /** An operator's outcome for the task of a turn. It is rejected if the instance has moved on. */
   public record Resolve(
@@ -126,10 +129,14 @@ public final class WorkflowProtocol {
       Phase phase,
       long turn,
       Instant since,
-      boolean waiting, Optional<Instant> deadline, boolean missing,
+      boolean waiting,
+      Optional<Instant> deadline,
+      boolean missing,
       Optional<String> reason,
       List<Task> todo,
-      List<HistoryEntry> history, int omitted, String state) {}
+      List<HistoryEntry> history,
+      int omitted,
+      String state) {}
 
   public sealed interface SignalReply {
     record Accepted() implements SignalReply {}
@@ -171,7 +178,8 @@ public final class WorkflowProtocol {
             .operation(GetStatus.class, operation -> operation.named("status").idempotent())
             .operation(AwaitResult.class, operation -> operation.named("result"));
     for (Class<? extends Command> type :
-        List.of(Load.class, BeginWait.class, Report.class, Due.class, Inspect.class, Resolve.class)) {
+        List.of(
+            Load.class, BeginWait.class, Report.class, Due.class, Inspect.class, Resolve.class)) {
       builder.operation(type, operation -> operation.internal().idempotent());
     }
     ServiceContract<Command> contract = builder.build();

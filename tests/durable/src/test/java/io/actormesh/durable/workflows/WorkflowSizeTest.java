@@ -107,14 +107,13 @@ class WorkflowSizeTest {
 
   private static void assertTooLarge(CompletableFuture<?> call) {
     Throwable thrown = get(call.handle((value, failure) -> failure));
- assertThat(thrown)
-        .hasCauseInstanceOf(TooLarge.class)
-        .hasMessageContaining("maximum: 4177920");
+    assertThat(thrown).hasCauseInstanceOf(TooLarge.class).hasMessageContaining("maximum: 4177920");
   }
 
   private int send(MeshNode node, String method, String path, String body) {
     HttpRequest request =
-        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + node.httpPort() + path))
+        HttpRequest.newBuilder(
+                URI.create("http://127.0.0.1:" + node.httpPort().orElseThrow() + path))
             .header("Content-Type", "application/json")
             .method(method, HttpRequest.BodyPublishers.ofString(body))
             .build();

@@ -185,7 +185,7 @@ abstract class AdmittedCall<C> extends QueuedWork implements Claimant {
 
   /** Returns the maximum size of the encoded reply. */
   public int maxReplyBytes() {
-    return maxPayload();
+    return binding.hasBoundedReply() ? Integer.MAX_VALUE : maxPayload();
   }
 
   /** Returns the maximum size of the encoded request or reply. The link has its own limit. */

@@ -495,7 +495,7 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable, Re
       SendResult sent =
           binding
               .replySender()
-              .send(inbound, reply, instance.streams(), maxPayload(), loadReport());
+              .send(inbound, reply, instance.streams(), maxReplyBytes(), loadReport());
       replyStream = sent.stream();
       return sent;
     } finally {

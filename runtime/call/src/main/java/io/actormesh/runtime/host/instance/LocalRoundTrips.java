@@ -6,6 +6,7 @@ import io.actormesh.runtime.codec.LocalCopies;
 import io.actormesh.runtime.codec.LocalSerialization;
 import io.actormesh.runtime.codec.OperationCodec;
 import io.actormesh.runtime.codec.UnsentFields;
+import io.actormesh.runtime.contract.BoundedReply;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.Shape;
 import io.actormesh.runtime.contract.Shapes;
@@ -87,16 +88,21 @@ public final class LocalRoundTrips<C> {
 
   Source<Object, NotUsed> requestStream(Source<Object, NotUsed> source) {
     Shape shape = operation.argumentElement().orElseThrow();
-    return stream("request stream", shape, codec.argumentElements(), source);
+    return stream("request stream", shape, codec.argumentElements(), maxPayload, source);
   }
 
   Source<Object, NotUsed> replyStream(Source<Object, NotUsed> source) {
     Shape shape = operation.replyElement().orElseThrow();
-    return stream("reply stream", shape, codec.replyElements(), source);
+    IntSupplier maxBytes = BoundedReply.appliesTo(operation) ? () -> Integer.MAX_VALUE : maxPayload;
+    return stream("reply stream", shape, codec.replyElements(), maxBytes, source);
   }
 
   private Source<Object, NotUsed> stream(
-      String part, Shape shape, ElementCodec elements, Source<Object, NotUsed> source) {
+      String part,
+      Shape shape,
+      ElementCodec elements,
+      IntSupplier maxBytes,
+      Source<Object, NotUsed> source) {
     UnaryOperator<Object> unserialized = LocalCopies.of(shape);
     return source.map(
         element -> {
@@ -105,7 +111,7 @@ public final class LocalRoundTrips<C> {
                     part,
                     shape,
                     element,
-                    () -> elements.encode(element, HEAP, maxPayload.getAsInt()),
+                    () -> elements.encode(element, HEAP, maxBytes.getAsInt()),
                     elements::decode)
                 .orElseGet(() -> unserialized.apply(element));
           } catch (CodecException e) {

@@ -8,6 +8,7 @@ import io.actormesh.runtime.call.OverloadPropagation;
 import io.actormesh.runtime.codec.IncomingValues;
 import io.actormesh.runtime.codec.LocalCopies;
 import io.actormesh.runtime.codec.OperationCodec;
+import io.actormesh.runtime.contract.BoundedReply;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.link.InboundCall;
@@ -37,6 +38,7 @@ public final class OperationBinding<C> {
   private final ReplySender replySender;
   private final OverloadPropagation.Operation downstreamOverload;
   private final OperationAccess access;
+  private final boolean boundedReply;
   private final @Nullable Function<Object, @Nullable Object[]> localFields;
   private final UnaryOperator<Source<Object, NotUsed>> localElements;
   private final @Nullable LocalRoundTrips<C> roundTrips;
@@ -80,6 +82,7 @@ public final class OperationBinding<C> {
     this.roundTrips = roundTrips;
     this.downstreamOverload = downstreamOverload;
     this.access = access;
+    this.boundedReply = BoundedReply.appliesTo(operation);
     this.operation = operation;
     this.codec = codec;
     this.localFields = LocalCopies.ofFields(operation.message()).orElse(null);
@@ -88,6 +91,11 @@ public final class OperationBinding<C> {
             ? roundTrips::requestStream
             : LocalCopies.ofStream(operation.argumentElement());
     this.replySender = new ReplySender(operation, codec, roundTrips);
+  }
+
+  /** Returns whether {@code max-payload} does not apply to the reply. */
+  boolean hasBoundedReply() {
+    return boundedReply;
   }
 
   /** Returns the chain that consists of one call to this operation. */
