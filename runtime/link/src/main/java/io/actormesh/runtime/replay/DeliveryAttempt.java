@@ -9,7 +9,8 @@ package io.actormesh.runtime.replay;
  * @param lastError the description of the last recorded failure, or an empty string. It is only for
  *     people
  * @param retry the facts that the recorded failures have left
- * @param tenure the tenure in which this attempt runs, or {@link RetryState#NO_TENURE}
+ * @param tenure the tenure in which this attempt runs, or {@link RetryState#NO_TENURE}. Unless the
+ *     event stores its own tenure, it is set only if the event was committed in it
  * @param mayHaveLostRecords whether a restore or a failover may have lost the records of an earlier
  *     attempt
  * @param legacy whether the event is stored without an origin
@@ -64,6 +65,11 @@ public record DeliveryAttempt(
         mayHaveLostRecords,
         legacy,
         isRequest);
+  }
+
+  /** Returns whether no earlier attempt can exist, if the event stores no tenure of its own. */
+  public boolean isCertainlyFirst() {
+    return failures == 0 && (tenure != RetryState.NO_TENURE || isRequest);
   }
 
   /** Returns whether an operator has requested that the last call be evaluated again. */

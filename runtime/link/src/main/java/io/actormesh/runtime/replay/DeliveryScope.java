@@ -182,7 +182,7 @@ public final class DeliveryScope implements DeliveryContext {
    * version of it may have made a call of which there is no record.
    */
   public boolean isAlwaysLimited() {
-    return alwaysLimited || attempt().failures() == 0;
+    return alwaysLimited || attempt().isCertainlyFirst();
   }
 
   public void markAlwaysLimited() {

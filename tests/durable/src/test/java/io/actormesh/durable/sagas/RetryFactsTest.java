@@ -108,8 +108,9 @@ class RetryFactsTest {
       mesh.advance(Duration.ofSeconds(1));
       MeshNode second = mesh.start();
       mesh.drain(first);
-      Item.persist(mesh, "after", Item.put("after"));
       get(second.consumers().change("late", ConsumerChange.RESUME, "", 0));
+      mesh.awaitConsumers("late");
+      Item.persist(mesh, "after", Item.put("after"));
       mesh.awaitConsumers("late");
 
       assertThat(outcomes)

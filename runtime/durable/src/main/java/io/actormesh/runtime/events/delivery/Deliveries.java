@@ -3,6 +3,7 @@ package io.actormesh.runtime.events.delivery;
 import io.actormesh.runtime.events.ConsumerSettings;
 import io.actormesh.runtime.events.delivery.KeyState.Step;
 import io.actormesh.runtime.events.delivery.RetryQueue.Lane;
+import io.actormesh.runtime.replay.RetryState;
 import io.actormesh.runtime.state.StoredEvent;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -84,10 +85,21 @@ final class Deliveries {
               batch,
               attempt,
               attempt > 1 ? state.earlierFailure() : null,
-              tenures.current(state.partition));
+              tenureOf(state, batch.get(0)));
       inFlight.put(task.id(), new InFlight(task, now + settings.timeout().toMillis()));
       tasks.accept(task);
     }
+  }
+
+  /**
+   * Returns the current tenure, if it can prove anything about an event. A supersedable event
+   * stores its own tenure. For any other, this node must have seen the commit.
+   */
+  private long tenureOf(KeyState state, StoredEvent event) {
+    long tenure = tenures.current(state.partition);
+    return settings.supersedable() || state.wasCommittedIn(tenure, event.sequenceNumber())
+        ? tenure
+        : RetryState.NO_TENURE;
   }
 
   /**

@@ -32,6 +32,7 @@ final class DeliveryScheduler {
   private final Deliveries deliveries;
   private final SerialTasks serial;
   private final ParkedKeys parked;
+  private final Tenures tenures;
   private boolean stopping;
   private long overflows;
 
@@ -52,6 +53,7 @@ final class DeliveryScheduler {
     this.settings = settings;
     this.source = source;
     this.millis = millis;
+    this.tenures = tenures;
     this.parked = new ParkedKeys(limits.retries(), backoff);
     this.scans = new PartitionScans(source.partitions(), parked::hasOutage);
     this.keys =
@@ -99,7 +101,7 @@ final class DeliveryScheduler {
       state = keys.add(first.key(), partition);
       state.expect(first.sequenceNumber(), contiguous && scans.isClean(partition));
     }
-    if (!state.onCommitted(events)) {
+    if (!state.onCommitted(events, tenures.current(state.partition))) {
       overflows += events.size();
     }
     keys.advance(state);

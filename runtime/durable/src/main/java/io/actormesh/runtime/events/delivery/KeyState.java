@@ -72,6 +72,12 @@ final class KeyState {
   /** The last event of a failed batch. Events up to it are delivered one at a time. */
   private long singleUntil;
 
+  /** The tenure of the latest commit. */
+  private long commitTenure;
+
+  /** The first event that is known to have been committed in {@link #commitTenure}. */
+  private long firstInTenure = Long.MAX_VALUE;
+
   private @Nullable Acknowledgement unacknowledged;
   private @Nullable DeliveryFailure earlierFailure;
   private @Nullable DeliveryFailure unstoredFailure;
@@ -114,9 +120,12 @@ final class KeyState {
   }
 
   /** Buffers a commit. Returns false if its events must be read from the database instead. */
-  boolean onCommitted(List<StoredEvent> events) {
+  boolean onCommitted(List<StoredEvent> events, long tenure) {
+    long first = events.get(0).sequenceNumber();
+    firstInTenure = tenure == commitTenure ? Math.min(firstInTenure, first) : first;
+    commitTenure = tenure;
     hasNewCommit = true;
-    if (events.get(0).sequenceNumber() != appendable || !buffer.offerCommitted(events)) {
+    if (first != appendable || !buffer.offerCommitted(events)) {
       more = true;
       return false;
     }
@@ -125,6 +134,10 @@ final class KeyState {
     more = false;
     readLimit = 0;
     return true;
+  }
+
+  boolean wasCommittedIn(long tenure, long sequenceNumber) {
+    return tenure == commitTenure && sequenceNumber >= firstInTenure;
   }
 
   void startLookUp() {
@@ -253,6 +266,7 @@ final class KeyState {
   void onErased() {
     reset();
     erased = busy;
+    firstInTenure = Long.MAX_VALUE;
     singleUntil = 0;
     unacknowledged = null;
     earlierFailure = null;

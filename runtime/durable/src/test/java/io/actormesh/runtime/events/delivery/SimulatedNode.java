@@ -1,6 +1,8 @@
 package io.actormesh.runtime.events.delivery;
 
 import io.actormesh.runtime.events.ConsumerSettings;
+import io.actormesh.runtime.replay.DeliveryAttempt;
+import io.actormesh.runtime.replay.RetryRecorder;
 import io.actormesh.runtime.replay.RetryState;
 import io.actormesh.runtime.state.EventPosition;
 import io.actormesh.runtime.state.EventSource;
@@ -237,15 +239,9 @@ final class SimulatedNode {
   }
 
   private RetryState failureOf(String key) {
-    return new RetryState(
-        true,
-        RetryState.NO_TENURE,
-        Instant.EPOCH,
-        groupOfKey.apply(key),
-        false,
-        null,
-        List.of(),
-        false);
+    RetryRecorder recorder = new RetryRecorder(DeliveryAttempt.first(1));
+    recorder.setGroup(groupOfKey.apply(key));
+    return recorder.state();
   }
 
   private void check(boolean condition, String problem) {

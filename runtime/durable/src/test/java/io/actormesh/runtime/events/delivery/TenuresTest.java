@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.runtime.events.ConsumerSettings;
 import io.actormesh.runtime.events.delivery.SimulatedNode.Outcome;
+import io.actormesh.runtime.replay.RetryState;
 import io.actormesh.runtime.state.StoredEvent;
 import io.actormesh.test.Tier;
 import java.time.Duration;
@@ -27,11 +28,13 @@ class TenuresTest {
     final Map<EventId, Long> tenures = new HashMap<>();
     final Map<EventId, Integer> attempts = new HashMap<>();
     final boolean[] elsewhere = new boolean[SOURCE.partitions()];
+    final boolean storesTenure;
     boolean paused;
     int proofs;
 
     Witness(int seed, ConsumerSettings settings, DeliveryLimits limits) {
       node = new SimulatedNode(seed, settings, limits, 100);
+      storesTenure = settings.supersedable();
       node.onAttempt = this::onAttempt;
     }
 
@@ -49,7 +52,10 @@ class TenuresTest {
       for (StoredEvent event : task.events()) {
         EventId id = id(task.key(), event.sequenceNumber());
         int real = attempts.merge(id, 1, Integer::sum);
-        if (task.tenure() == tenures.getOrDefault(id, 0L)) {
+        // Only a workflow can compare the attempt's tenure with that of its event.
+        if (storesTenure
+            ? task.tenure() == tenures.getOrDefault(id, 0L)
+            : task.tenure() != RetryState.NO_TENURE) {
           assertThat(task.attempt()).as("%s at %d ms", id, node.now()).isEqualTo(real);
           proofs++;
         }
@@ -85,7 +91,9 @@ class TenuresTest {
     for (int seed = 0; seed < Tier.seeds(60); seed++) {
       DeliveryLimits limits =
           seed % 4 == 0 ? DeliveryLimits.DEFAULT : new DeliveryLimits(8, 24, 8000, 2);
-      Witness witness = new Witness(seed, SETTINGS.withMaxBatch(1 + seed % 3 / 2), limits);
+      ConsumerSettings settings =
+          seed % 3 == 0 ? SETTINGS.withSupersedableEvents() : SETTINGS.withMaxBatch(seed % 3);
+      Witness witness = new Witness(seed, settings, limits);
       SimulatedNode node = witness.node;
       node.databaseFailureRate = seed % 2 * 0.02;
       node.handler =
@@ -118,7 +126,7 @@ class TenuresTest {
 
   @Test
   void pauseKeepsTheProofOfABacklog() {
-    Witness witness = new Witness(1, SETTINGS, DeliveryLimits.DEFAULT);
+    Witness witness = new Witness(1, SETTINGS.withSupersedableEvents(), DeliveryLimits.DEFAULT);
     witness.setPaused(true);
     IntStream.range(0, 100).forEach(i -> witness.commit("k" + i));
     witness.node.runFor(10_000);
