@@ -140,6 +140,9 @@ public abstract class DestinationCalls<M, R> {
       call.priority = rulePriority;
     }
     future.onCancel(() -> RoutedClient.cancel(call));
+    if (!CallEffects.tryBeginExternal(call, future, step, isSafe(message))) {
+      return future;
+    }
     if (step.name() == null) {
       path.start(call);
     } else {
@@ -186,16 +189,20 @@ public abstract class DestinationCalls<M, R> {
       completions.add(
           () -> {
             delivery.scope().onCompleted(delivery.scoped(), outcome.failure(), outcome.failure());
-            complete(future, response, outcome);
+            complete(call, future, response, outcome);
           });
     } else if (options.inline()) {
-      WorkScope.NONE.run(() -> complete(future, response, outcome));
+      WorkScope.NONE.run(() -> complete(call, future, response, outcome));
     } else {
-      completions.add(() -> complete(future, response, outcome));
+      completions.add(() -> complete(call, future, response, outcome));
     }
   }
 
-  private void complete(MeshFuture<R> future, @Nullable R response, Outcome outcome) {
+  /** Returns whether a request cannot change the state of its target. */
+  protected abstract boolean isSafe(M message);
+
+  private void complete(Call<M> call, MeshFuture<R> future, @Nullable R response, Outcome outcome) {
+    CallEffects.end(call, future, outcome);
     if (response == null) {
       future.completeExceptionally(outcome.failure());
     } else if (!future.complete(response)) {

@@ -301,8 +301,12 @@ final class RoutedClient<C> implements ServiceClient<C>, ConfiguredDeadlines {
     return future;
   }
 
-  /** Makes the delivery of an event wait for a one-way call, unless that call is detached. */
+  /**
+   * Records a call of a workflow's action, and makes a delivery wait for a one-way call that is not
+   * detached.
+   */
   private void joinDelivery(Call<C> call, MeshFuture<Object> future) {
+    CallEffects.begin(call, future, defaults);
     if (call.delivery != null && call.target.operation().oneWay() && !defaults.detached()) {
       future.tells = call.delivery.scope().tells();
       future.tells.onStarted();
@@ -376,6 +380,7 @@ final class RoutedClient<C> implements ServiceClient<C>, ConfiguredDeadlines {
           .scope()
           .onCompleted(delivery.scoped(), failure, error == null ? failure : error.getError());
     }
+    CallEffects.end(call, future, outcome);
 
     if (reply != null) {
       boolean delivered = future.complete(asStatus ? StatusReply.success(reply) : reply);

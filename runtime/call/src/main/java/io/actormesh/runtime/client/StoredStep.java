@@ -261,6 +261,7 @@ record StoredStep<C>(
     StepRecord known = accepted ? before.with(EarlierAttempts.NONE) : before;
     var rules = new StepResult.Rules(known.earlier(), step.limit() != null, isInWorkflow());
 
+    delivery().scoped().setReplyEffect(CallEffects.ofReply(sent));
     StepResult result = StepResult.of(sent, replies, rules, steps.node.clock().instant());
     return switch (result.kind()) {
       case SUCCEEDED -> storeReply(before, result.outcome());

@@ -3,19 +3,15 @@ package io.actormesh.runtime.workflow;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.FailureDetail;
 import io.actormesh.runtime.failure.MeshFailure;
-import io.actormesh.runtime.failure.Rejected;
-import io.actormesh.runtime.failure.Started;
-import io.actormesh.runtime.replay.EarlierAttempts;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.pattern.StatusReply;
 import org.jspecify.annotations.Nullable;
 
-/** Classifies the results and exceptions of workflow actions. */
+/** Unwraps the results of workflow actions, and describes their exceptions. */
 public final class StepResults {
 
   private StepResults() {}
@@ -55,36 +51,11 @@ public final class StepResults {
         FailureDetail.of(FailureCode.REJECTED, "", "", String.valueOf(error.getMessage())));
   }
 
-  /**
-   * Returns the text of a rejection, or empty for another failure. An invalid message is a
-   * rejection.
-   */
-  public static Optional<String> rejectionOf(Throwable failure, EarlierAttempts earlier) {
-    if (failure instanceof StatusReply.ErrorMessage) {
-      return Optional.of(String.valueOf(failure.getMessage()))
-          .filter(text -> earlier != EarlierAttempts.STARTED);
-    }
-    return failure instanceof MeshFailure mesh
-            && (mesh instanceof Rejected
-                || (mesh.code() == FailureCode.BAD_REQUEST
-                    && hasNotStarted(mesh)
-                    && earlier != EarlierAttempts.STARTED))
-        ? Optional.of(mesh.detail().message())
-        : Optional.empty();
-  }
-
-  public static boolean hasNotStarted(Throwable failure) {
-    return failure instanceof MeshFailure mesh && mesh.started() == Started.NO;
-  }
-
-  /**
-   * Returns whether a rejection may result from an earlier attempt that took effect. The mesh knows
-   * that for its own calls, but not for a rejection that the action throws.
-   */
-  public static boolean isInDoubt(Throwable failure, EarlierAttempts earlier) {
-    return failure instanceof MeshFailure mesh
-        ? mesh.code() == FailureCode.STEP_ABANDONED
-        : failure instanceof StatusReply.ErrorMessage && earlier != EarlierAttempts.NONE;
+  /** Returns the text of a rejection, as the status of an instance shows it. */
+  static String reasonOf(Throwable rejection) {
+    return rejection instanceof MeshFailure mesh && mesh.code() != FailureCode.STEP_ABANDONED
+        ? mesh.detail().message()
+        : describe(rejection);
   }
 
   /** Describes a failure without the advice of its code, which is meant for a caller. */

@@ -7,6 +7,7 @@ import io.actormesh.runtime.workflow.WorkflowProtocol.Command;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.jspecify.annotations.Nullable;
 
@@ -36,5 +37,6 @@ public interface WorkflowHost {
    *
    * @param reason the reason for the compensation, or an empty string
    */
-  Object stepContext(CallContext parent, String id, String step, String key, String reason);
+  Object stepContext(
+      CallContext parent, String id, String step, Supplier<String> key, String reason);
 }

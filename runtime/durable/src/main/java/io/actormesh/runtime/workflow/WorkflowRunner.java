@@ -17,7 +17,7 @@ import org.apache.pekko.Done;
  * The consumer of a workflow. It runs the task of each move, and reports its outcome, which becomes
  * the next move. A failure parks the instance, so the consumer's backoff repeats the task.
  */
-public record WorkflowRunner(WorkflowPlan plan, WorkflowHost host, long process) {
+public record WorkflowRunner(WorkflowPlan plan, WorkflowHost host) {
 
   private static final CompletionStage<Done> DONE = completedFuture(Done.done());
 
@@ -26,26 +26,27 @@ public record WorkflowRunner(WorkflowPlan plan, WorkflowHost host, long process)
       String id, String eventId, Movement moved, CallContext delivery, DeliveryExecutor executor) {
     DeliveryScope scope = requireNonNull(DeliveryScope.forCallFrom(delivery));
 
-    StepAttempt attempt = new StepAttempt(scope.retry(), moved.tenure() == process);
     if (moved.task().isEmpty()) {
       // The last move has removed the reminder, unless the wait was still scheduling it.
       return moved.endsWait() ? host.cancelReminder(delivery, id) : DONE;
     }
     Task task = moved.task().orElseThrow();
+    TaskDelivery attempt = new TaskDelivery(id, eventId, moved, task, scope, executor);
     return DONE.thenCompose(done -> executor.reserve(plan.describe(task), moved.stateBytes()))
         .thenCompose(done -> host.client(delivery).ask(Load::new, id))
         // The consumer's threads may block.
         .thenComposeAsync(
             instance ->
                 instance.position().turn() == moved.turn()
-                    ? new TaskRun(
-                            this, id, eventId, instance, task, attempt, delivery, scope, executor)
-                        .start()
+                    ? new TaskRun(this, attempt, instance, delivery).start()
                     : DONE,
             executor)
         .exceptionally(
             failure -> {
-              throw attempt.failure(plan.describe(task), StageFailures.unwrap(failure));
+              if (scope.workflowStep() == null) {
+                scope.retry().markUnstarted();
+              }
+              throw TaskFailure.of(plan.describe(task), StageFailures.unwrap(failure));
             });
   }
 }

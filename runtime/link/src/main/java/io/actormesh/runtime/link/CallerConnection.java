@@ -363,6 +363,7 @@ final class CallerConnection implements Connection, ConnectionMonitor.Monitored,
     }
     call.recordServerTimes(queued, served);
     call.replayed = (flags & FrameType.REPLAYED) != 0;
+    call.unchanged = (flags & FrameType.UNCHANGED) != 0;
     if ((flags & FrameType.STREAM) != 0) {
       StreamReader elements = streams.openReader(call.linkId);
       remove(call);

@@ -17,6 +17,7 @@ public abstract class InboundCall {
   private int queuedMicros;
   private int servedMicros;
   private boolean replayed;
+  private boolean unchanged;
 
   /**
    * Records the queue time and service time of the call, which are reported to the caller on
@@ -194,5 +195,14 @@ public abstract class InboundCall {
   /** Marks the reply as replayed. Must be called on the thread that then completes the call. */
   public final void markReplayed() {
     replayed = true;
+  }
+
+  /** Returns whether the service has decided on the reply without an event. */
+  public final boolean isUnchanged() {
+    return unchanged;
+  }
+
+  public final void setUnchanged(boolean value) {
+    unchanged = value;
   }
 }

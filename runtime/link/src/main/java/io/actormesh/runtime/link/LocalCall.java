@@ -172,6 +172,7 @@ final class LocalCall extends InboundCall {
     if (first) {
       call.recordServerTimes(queuedMicros(), servedMicros());
       call.replayed = isReplayed();
+      call.unchanged = isUnchanged();
     }
     return first;
   }

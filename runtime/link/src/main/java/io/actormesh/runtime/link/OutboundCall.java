@@ -193,6 +193,11 @@ public abstract class OutboundCall extends OutboundSlot implements Claimant {
     return replayed;
   }
 
+  /** Returns whether the target is known to have stored no event for the reply. */
+  public final boolean isUnchanged() {
+    return unchanged;
+  }
+
   /**
    * Returns whether this call was written to a link, whose peer accepts a window of ordered
    * messages.

@@ -43,6 +43,9 @@ abstract class OutboundSlot {
   boolean replyIsError;
   boolean replayed;
 
+  /** Whether the target has stored no event for the reply. */
+  boolean unchanged;
+
   /** The queue time reported by the serving node in microseconds, or 0 until it is reported. */
   int queuedMicros;
 

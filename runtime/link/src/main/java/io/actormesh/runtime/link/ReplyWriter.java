@@ -227,7 +227,10 @@ final class ReplyWriter {
         writer.begin(
             out,
             FrameType.REPLY,
-            error | (call.isReplayed() ? FrameType.REPLAYED : 0) | (more ? FrameType.MORE : 0));
+            error
+                | (call.isReplayed() ? FrameType.REPLAYED : 0)
+                | (call.isUnchanged() ? FrameType.UNCHANGED : 0)
+                | (more ? FrameType.MORE : 0));
     out.writeLong(call.id());
     FrameWriter.writeLoad(out, call.load());
     FrameWriter.writeTimes(out, call.queuedMicros(), call.servedMicros());

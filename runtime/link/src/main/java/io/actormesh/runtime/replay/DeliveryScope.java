@@ -161,10 +161,16 @@ public final class DeliveryScope implements DeliveryContext {
    *
    * @param idempotencyKey the key of the external requests that have the step's name. The keys for
    *     other names are derived from it
+   * @param deliveryId the ID from which the keys of the calls within the mesh are derived
    * @param name the name of the workflow's step
+   * @return the log of the calls
    */
-  public void runWorkflowStep(EarlierAttempts earlier, String idempotencyKey, String name) {
-    workflowStep = new WorkflowStepScope(earlier, idempotencyKey, name);
+  public synchronized EffectLog runWorkflowStep(
+      EarlierAttempts earlier, String idempotencyKey, String deliveryId, String name) {
+    WorkflowStepScope step = new WorkflowStepScope(retry, earlier, idempotencyKey, name);
+    id = deliveryId;
+    workflowStep = step;
+    return step.effects();
   }
 
   /** Returns the workflow step that this delivery runs, or null. */

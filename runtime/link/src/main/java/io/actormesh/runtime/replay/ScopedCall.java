@@ -31,6 +31,9 @@ public final class ScopedCall {
   /** Whether the call has been sent to a host that deduplicates it. */
   volatile boolean honored;
 
+  /** The effect of the reply to the copy that a stored step has sent, or null. */
+  private volatile @Nullable CallEffect replyEffect;
+
   /** Whether the name comes from a workflow's step; see {@link #markImplicit}. */
   boolean implicit;
 
@@ -114,6 +117,14 @@ public final class ScopedCall {
   /** Sets the function that hashes the part of the request that the content does not cover. */
   public void setStreamedBody(@Nullable Supplier<CompletionStage<String>> hash) {
     streamedBody = hash;
+  }
+
+  public @Nullable CallEffect replyEffect() {
+    return replyEffect;
+  }
+
+  public void setReplyEffect(CallEffect effect) {
+    replyEffect = effect;
   }
 
   public void onDeduplicated() {

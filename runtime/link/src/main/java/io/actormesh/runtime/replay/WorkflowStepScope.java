@@ -15,12 +15,19 @@ public final class WorkflowStepScope {
   private final StepRecord initial;
   private final String idempotencyKey;
   private final String name;
+  private final EffectLog effects;
   private final Map<String, StepRecord> records = new ConcurrentHashMap<>();
 
-  WorkflowStepScope(EarlierAttempts earlier, String idempotencyKey, String name) {
+  WorkflowStepScope(
+      RetryRecorder retry, EarlierAttempts earlier, String idempotencyKey, String name) {
+    this.effects = new EffectLog(retry, idempotencyKey);
     this.initial = StepRecord.initial(false).with(earlier);
     this.idempotencyKey = idempotencyKey;
     this.name = name;
+  }
+
+  public EffectLog effects() {
+    return effects;
   }
 
   /** Returns the {@code Idempotency-Key} of the external requests with the given step name. */

@@ -7,6 +7,7 @@ import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.codec.LocalCopies;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.host.instance.HostedCall;
+import io.actormesh.runtime.host.instance.ReplyRef;
 import io.actormesh.runtime.state.EntityFunctions.Decided;
 import io.actormesh.runtime.state.EntityFunctions.Handler;
 import io.actormesh.runtime.state.EntityFunctions.Position;
@@ -61,7 +62,13 @@ final class EntityHandler<E, S> implements Handler<S> {
 
   @Override
   public Decided<S> decide(S state, Object command, Position position) {
-    return decide(state, command, () -> DecisionContext.of(position, callOf(command)));
+    Decided<S> decided =
+        decide(state, command, () -> DecisionContext.of(position, callOf(command)));
+    ActorRef<?> caller = replyTo.apply(command);
+    if (caller != null && ReplyRef.toClassic(caller) instanceof ReplyRef local) {
+      local.call().onDecided(!decided.events().isEmpty());
+    }
+    return decided;
   }
 
   Decided<S> decide(S state, Object command, Supplier<DecisionContext> context) {

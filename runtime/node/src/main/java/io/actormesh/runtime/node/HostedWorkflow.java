@@ -8,6 +8,7 @@ import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.TraceContext;
 import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.client.ServiceClient;
+import io.actormesh.runtime.events.Consumers;
 import io.actormesh.runtime.events.EventConsumer;
 import io.actormesh.runtime.workflow.InstanceViews;
 import io.actormesh.runtime.workflow.LoadedInstance;
@@ -35,7 +36,6 @@ import io.actormesh.runtime.workflow.WorkflowProtocol.SendSignal;
 import io.actormesh.runtime.workflow.WorkflowProtocol.Start;
 import io.actormesh.runtime.workflow.WorkflowRunner;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
@@ -50,7 +50,10 @@ final class HostedWorkflow {
   private final WorkflowPlan plan;
   private final InstanceViews views;
 
-  private final long process = UUID.randomUUID().getLeastSignificantBits();
+  private final String consumerName;
+
+  /** The consumers of the node, or null until it is assembled. */
+  private volatile @Nullable Consumers consumers;
 
   /** The clients of the workflow's service, or null until the node is assembled. */
   private volatile @Nullable ServiceClients clients;
@@ -59,23 +62,23 @@ final class HostedWorkflow {
     this.workflow = workflow;
     this.plan = workflow.plan();
 
+    this.consumerName = WorkflowProtocol.consumerOf(plan.name());
     this.views = new InstanceViews(plan);
   }
 
   DeclaredConsumer consumer() {
     // A start must not be missed while the registration waits for the database.
     EventConsumer<Movement> consumer =
-        EventConsumer.fromBeginning(
-                WorkflowProtocol.consumerOf(plan.name()), workflow.contract(), Movement.class)
+        EventConsumer.fromBeginning(consumerName, workflow.contract(), Movement.class)
             .withTimeout(workflow.stepTimeout());
     DeclaredConsumer declared =
         HandlerProcessor.declareWith(
             consumer,
             node -> {
+              consumers = node.consumers();
               clients = node.forService(plan.name()).asService();
               WorkflowRunner runner =
-                  new WorkflowRunner(
-                      plan, new NodeWorkflowHost(node, workflow.contract()), process);
+                  new WorkflowRunner(plan, new NodeWorkflowHost(node, workflow.contract()));
               return (event, bound, context, executor) ->
                   runner.handle(event.key(), event.id(), event.value(), context, executor);
             });
@@ -153,8 +156,11 @@ final class HostedWorkflow {
   }
 
   private Transitions at(WorkflowInstance instance, DecisionContext context) {
+    Consumers running = consumers;
+    long tenure =
+        running == null ? WorkflowEvent.NO_TENURE : running.tenure(consumerName, context.key());
     return new Transitions(
-        plan, context.key(), instance, context.now(), context.sequenceNumber() + 1, process);
+        plan, context.key(), instance, context.now(), context.sequenceNumber() + 1, tenure);
   }
 
   private static Origin originOf(Start start, DecisionContext context) {

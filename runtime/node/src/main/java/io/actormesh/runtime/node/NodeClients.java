@@ -8,6 +8,7 @@ import io.actormesh.runtime.client.RequestBinding;
 import io.actormesh.runtime.durable.NodeReminders;
 import io.actormesh.runtime.entity.Entities;
 import io.actormesh.runtime.entity.RoutedEntities;
+import io.actormesh.runtime.events.Consumers;
 import io.actormesh.runtime.external.Externals;
 import io.actormesh.runtime.tracing.Tracing;
 import io.actormesh.runtime.view.LocalViews;
@@ -23,6 +24,7 @@ record NodeClients(
     NodeReminders reminders,
     Function<String, RoutedEntities> entities,
     LocalViews views,
+    Consumers consumers,
     StoredDataAccess access,
     InstantSource clock,
     StreamThrottles throttles,

@@ -132,6 +132,7 @@ final class NodeParts {
             durable.persistence.reminders(),
             this::entities,
             durable.views,
+            durable.consumers,
             new StoredDataAccess(network.accessGate, plan.policies()),
             node.applicationClock,
             new StreamThrottles(name(), quotas, timers()),

@@ -12,6 +12,7 @@ import io.actormesh.runtime.workflow.WorkflowProtocol.Due;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.pekko.Done;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +50,7 @@ record NodeWorkflowHost(NodeClients node, ServiceContract<Command> contract)
 
   @Override
   public StepContext stepContext(
-      CallContext parent, String id, String step, String key, String reason) {
+      CallContext parent, String id, String step, Supplier<String> key, String reason) {
     return new StepContext(clients(parent), id, step, key, reason);
   }
 

@@ -14,6 +14,7 @@ import io.actormesh.runtime.view.ViewClient;
 import io.actormesh.throttle.Rate;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.stream.javadsl.Flow;
@@ -21,19 +22,24 @@ import org.apache.pekko.stream.javadsl.Flow;
 /**
  * The clients of one action of a workflow instance. Their calls have the workflow as their caller,
  * and the identity that started the instance. Each call of a deduplicated operation takes effect
- * once for all attempts, and an external request has the header {@code Idempotency-Key}.
- * Thread-safe.
+ * once for all attempts, and an external request has the header {@code Idempotency-Key}. A step
+ * whose call may have taken effect cannot end with a plain rejection. Use {@link #asService} for a
+ * call that only reads, unless it is a {@code GET} or goes to a {@link DurableEntity}. Thread-safe.
  */
 public final class StepContext implements ServiceClients {
 
   private final ServiceClients clients;
   private final String id;
   private final String step;
-  private final String idempotencyKey;
+  private final Supplier<String> idempotencyKey;
   private final String reason;
 
   StepContext(
-      ServiceClients clients, String id, String step, String idempotencyKey, String reason) {
+      ServiceClients clients,
+      String id,
+      String step,
+      Supplier<String> idempotencyKey,
+      String reason) {
     this.clients = clients;
     this.id = id;
     this.step = step;
@@ -46,9 +52,13 @@ public final class StepContext implements ServiceClients {
     return id;
   }
 
-  /** Returns a key that is the same in all attempts of this action, and differs for any other. */
+  /**
+   * Returns a key that is the same in all attempts of this action, also after a restore, and
+   * differs for any other action. Unless the action passes it to a call of these clients, the
+   * workflow assumes that it has used the key for an effect of its own, such as a JDBC statement.
+   */
   public String idempotencyKey() {
-    return idempotencyKey;
+    return idempotencyKey.get();
   }
 
   /**

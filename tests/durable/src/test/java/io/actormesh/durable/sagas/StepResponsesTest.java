@@ -286,7 +286,7 @@ class StepResponsesTest {
 
   private static void runAsWorkflowStep(ServiceClients clients, EarlierAttempts earlier) {
     requireNonNull(DeliveryStep.scopeOf(clients.client(DESK)))
-        .runWorkflowStep(earlier, "key-1", "ship");
+        .runWorkflowStep(earlier, "key-1", "delivery-1", "ship");
   }
 
   @ParameterizedTest

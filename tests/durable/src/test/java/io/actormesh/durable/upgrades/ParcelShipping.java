@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.events.Event;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.SignalOutcome;
 import io.actormesh.runtime.node.StepContext;
@@ -21,8 +22,10 @@ import io.actormesh.testkit.MeshCluster;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.pattern.StatusReply;
@@ -63,6 +66,9 @@ final class ParcelShipping {
   /** A service that no node hosts. */
   private static final ServiceContract<Weigh> ABSENT = ServiceContract.of("absent", Weigh.class);
 
+  /** The keys that the actions have received, by action and instance. */
+  private final Map<String, String> keys = new ConcurrentHashMap<>();
+
   private final boolean writer;
   private final Workflow<Shipment> workflow;
 
@@ -98,12 +104,14 @@ final class ParcelShipping {
           ? run.client(ABSENT).withDeadline(Duration.ofSeconds(1)).ask(Weigh::new)
           : failedFuture(new StatusReply.ErrorMessage("Too heavy"));
     }
+    keys.put("weigh " + run.id(), run.idempotencyKey());
     return writer && run.id().equals(FAILING)
         ? failedFuture(new IllegalStateException("The balance is broken"))
         : record(shipment, "weigh");
   }
 
   private CompletionStage<?> unpack(Shipment shipment, StepContext run) {
+    keys.put("unpack " + run.id(), run.idempotencyKey());
     return writer && run.id().equals(COMPENSATING)
         ? failedFuture(new IllegalStateException("The box is stuck"))
         : record(shipment, "unpack");
@@ -149,10 +157,20 @@ final class ParcelShipping {
     assertCompensated(mesh, UNSTARTED, "Too heavy", "unpack by reader");
     assertCompleted(mesh, FAILING, "weigh by reader", "early courier", "deliver by reader");
 
+    assertThat(keys)
+        .containsEntry("weigh " + FAILING, eventId(mesh, FAILING, 2))
+        .containsEntry("unpack " + COMPENSATING, eventId(mesh, COMPENSATING, 4));
+
     assertThat(status(mesh, WAITING).step()).contains("pickup");
     pickUp(mesh, WAITING, "courier");
     assertCompleted(mesh, WAITING, "weigh by writer", "courier", "deliver by reader");
     assertThat(status(mesh, DELAYED).step()).contains("storage");
+  }
+
+  /** Returns the ID of a stored event, which is the key of a task that the writer has begun. */
+  private static String eventId(MeshCluster mesh, String id, long sequenceNumber) {
+    Instant time = get(mesh.entities("shipping").events(id, sequenceNumber, 1)).get(0).time();
+    return Event.idOf("shipping|", id, sequenceNumber, time, 0);
   }
 
   /** Checks that the delay has ended, after the clock has passed {@link RecordedRelease#DUE}. */

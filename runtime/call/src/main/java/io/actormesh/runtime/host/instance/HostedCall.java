@@ -447,6 +447,11 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable, Re
     fail(timedOut ? DeadlineSweep.timeoutOf(this) : refusal, Limiter.Outcome.IGNORED);
   }
 
+  /** Records whether an entity stores an event, by which a workflow recognizes a read. */
+  public void onDecided(boolean storesEvents) {
+    inbound.setUnchanged(!storesEvents && delivery() != null);
+  }
+
   /** Completes the call with the reply of an earlier call that had the same idempotency key. */
   public void replay(Object message) {
     inbound.markReplayed();

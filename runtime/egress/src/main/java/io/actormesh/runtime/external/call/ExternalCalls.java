@@ -59,10 +59,24 @@ public final class ExternalCalls extends DestinationCalls<ExternalExchange, Upst
       ExternalRequest request, String name, RequestBinding binding) {
     DeliveryScope scope = DeliveryStep.scopeOf(binding);
     WorkflowStepScope workflow = scope == null ? null : scope.workflowStep();
-    return StepRequests.withHashedBody(
-        workflow == null
-            ? request
-            : StepRequests.withIdempotencyKey(request, workflow.idempotencyKey(name)));
+    if (workflow == null) {
+      return StepRequests.withHashedBody(request, chunk -> {});
+    }
+    ExternalRequest keyed = StepRequests.withIdempotencyKey(request, workflow.idempotencyKey(name));
+    if (request.isSafe()) {
+      return StepRequests.withHashedBody(keyed, chunk -> {});
+    }
+    ExternalRequest step =
+        StepRequests.withHashedBody(keyed, new KeySearch(workflow.effects(), request.http()));
+    if (step.http().stream() instanceof StepBody body) {
+      workflow.effects().onStreamedContent(body::hash);
+    }
+    return step;
+  }
+
+  @Override
+  protected boolean isSafe(ExternalExchange message) {
+    return message.request().isSafe();
   }
 
   @Override

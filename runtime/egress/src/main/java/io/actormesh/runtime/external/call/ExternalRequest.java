@@ -29,6 +29,11 @@ public record ExternalRequest(
     @Nullable Supplier<UpstreamRequest> recreate,
     @Nullable Duration attemptTimeout) {
 
+  /** Returns whether the request's method cannot change the state of its target. */
+  boolean isSafe() {
+    return http.method().equals("GET") || http.method().equals("HEAD");
+  }
+
   /** Returns whether the request is a gRPC call, which requires HTTP/2. */
   public boolean isGrpc() {
     String type = http.headers().get(HttpHeaderNames.CONTENT_TYPE);

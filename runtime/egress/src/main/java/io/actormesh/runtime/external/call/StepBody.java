@@ -10,6 +10,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Subscriber;
@@ -24,12 +25,19 @@ final class StepBody implements StreamedBody {
   private static final int MAX_KEPT_BYTES = 1024 * 1024;
 
   private final StreamedBody source;
+  private final Consumer<ByteString> observer;
   private volatile @Nullable String hash;
   private volatile @Nullable String comparedHash;
   private volatile @Nullable ByteString kept;
 
-  StepBody(StreamedBody source) {
+  /**
+   * Creates a body.
+   *
+   * @param observer receives each chunk that is read from the source
+   */
+  StepBody(StreamedBody source, Consumer<ByteString> observer) {
     this.source = source;
+    this.observer = observer;
   }
 
   /** Returns the hash, and reads the body unless it has been sent. An unreadable one is unique. */
@@ -94,6 +102,7 @@ final class StepBody implements StreamedBody {
     @Override
     public void onNext(ByteString chunk) {
       digest.update(chunk.toArrayUnsafe());
+      observer.accept(chunk);
       downstream.onNext(chunk);
     }
 

@@ -5,9 +5,11 @@ import io.actormesh.runtime.replay.StepRequest;
 import io.actormesh.runtime.util.Sha256;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.apache.pekko.util.ByteString;
 
 /** Summarizes the request of a step, without the headers that each attempt may renew. */
 final class StepRequests {
@@ -64,7 +66,7 @@ final class StepRequests {
   }
 
   /** Returns the request with a body whose hash is known after it has been sent. */
-  static ExternalRequest withHashedBody(ExternalRequest request) {
+  static ExternalRequest withHashedBody(ExternalRequest request, Consumer<ByteString> observer) {
     UpstreamRequest http = request.http();
     if (http.stream() == null) {
       return request;
@@ -76,7 +78,7 @@ final class StepRequests {
             http.target(),
             http.headers(),
             http.body(),
-            new StepBody(http.stream()),
+            new StepBody(http.stream(), observer),
             http.idempotent(),
             http.aggregateLimit()),
         request.proxied(),

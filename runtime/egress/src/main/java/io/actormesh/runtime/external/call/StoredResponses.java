@@ -22,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The outcome and the stored form of the response to an HTTP or gRPC step. */
 record StoredResponses(ExternalExchange exchange) implements StepReplies {
-  private static final Set<String> SAFE_METHODS = Set.of("GET", "HEAD");
 
   /** The statuses that gRPC also reports for calls that have started. */
   private static final Set<GrpcStatus> INCONCLUSIVE =
@@ -68,7 +67,7 @@ record StoredResponses(ExternalExchange exchange) implements StepReplies {
 
   @Override
   public boolean isUnsafeRequest() {
-    return !SAFE_METHODS.contains(exchange.request().http().method());
+    return !exchange.request().isSafe();
   }
 
   @Override

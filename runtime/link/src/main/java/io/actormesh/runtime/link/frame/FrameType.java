@@ -138,6 +138,9 @@ public final class FrameType {
   /** A flag of REPLY frames, set if the reply is that of an earlier call with the same key. */
   public static final int REPLAYED = 0x02;
 
+  /** A flag of REPLY frames, set if an entity has answered a delivery's call without an event. */
+  public static final int UNCHANGED = 0x08;
+
   /**
    * A flag of CALL frames, set if the identity on whose behalf the call is made precedes the
    * payload.

@@ -1,0 +1,138 @@
+package io.actormesh.runtime.workflow;
+
+import io.actormesh.runtime.replay.ActionEffects;
+import io.actormesh.runtime.replay.CallEffect;
+import io.actormesh.runtime.replay.DeliveryAttempt;
+import io.actormesh.runtime.replay.EarlierAttempts;
+import io.actormesh.runtime.replay.RetryState;
+
+/**
+ * Decides what follows from one attempt of a task. It has no side effects. A step ends without a
+ * compensation of its own only with proof that no attempt has taken effect.
+ *
+ * @param first whether the action has certainly not been called before
+ * @param effectCall the result of {@link ActionEffects#effectCall} for the failed attempts
+ */
+record AttemptRules(Action action, EarlierAttempts earlier, boolean first, long effectCall) {
+
+  /** The ways in which a task can end without success. */
+  enum Action {
+    /** A step without {@code giveUpAfter}. */
+    STEP,
+
+    /** A step with {@code giveUpAfter}. */
+    LIMITED_STEP,
+
+    /**
+     * A step with {@code giveUpAfter} that an event of format 1 has begun. That event proves
+     * nothing about hidden attempts, so the answer to the repeat counts.
+     */
+    LIMITED_STEP_OF_FORMAT_1,
+
+    /** An {@code undo} or a {@code giveUpAfter} action, which must succeed. */
+    COMPENSATION;
+
+    boolean canSettle() {
+      return this == LIMITED_STEP || this == LIMITED_STEP_OF_FORMAT_1;
+    }
+  }
+
+  enum Verdict {
+    /** The action runs now, or again after the backoff. */
+    RUN,
+
+    /** The step ends without an attempt that can have taken effect. */
+    NOT_STARTED,
+
+    /** The step ends with a rejection, and without effect. */
+    REJECTED,
+
+    /** The step ends, and its {@code giveUpAfter} action runs. */
+    SETTLE,
+
+    /** The step cannot end. It runs again, and is reported to the operator. */
+    STUCK
+  }
+
+  /**
+   * Returns the rules of a delivery.
+   *
+   * @param tenure the tenure in which the task has begun
+   */
+  static AttemptRules of(Action action, DeliveryAttempt attempt, long tenure) {
+    RetryState retry = attempt.retry();
+    boolean allRecorded =
+        tenure != RetryState.NO_TENURE
+            && tenure == attempt.tenure()
+            && (attempt.failures() == 0 || tenure == retry.tenure());
+    EarlierAttempts earlier =
+        retry.started()
+            ? EarlierAttempts.STARTED
+            : allRecorded ? EarlierAttempts.NONE : EarlierAttempts.UNRECORDED;
+    return new AttemptRules(
+        action,
+        earlier,
+        earlier == EarlierAttempts.NONE && attempt.failures() == 0,
+        retry.effectCall());
+  }
+
+  /** Returns whether the action runs, or how the step ends without it. */
+  Verdict beforeAction(boolean canceled, boolean limitReached) {
+    if (action.canSettle() && (canceled || limitReached)) {
+      return first ? Verdict.NOT_STARTED : Verdict.SETTLE;
+    }
+    return action == Action.STEP && canceled && earlier == EarlierAttempts.NONE
+        ? Verdict.NOT_STARTED
+        : Verdict.RUN;
+  }
+
+  /** Returns what follows from a failure of the action. */
+  Verdict afterFailure(ActionFailure failure, ActionEffects effects) {
+    if (action == Action.COMPENSATION || !failure.isRejection()) {
+      return Verdict.RUN;
+    }
+    if (!mayHaveEffect(failure, effects) && rulesOutEarlierEffects(effects)) {
+      return Verdict.REJECTED;
+    }
+    return action.canSettle() ? Verdict.SETTLE : Verdict.STUCK;
+  }
+
+  /** Returns whether a failed attempt may itself have taken effect. */
+  static boolean mayHaveEffect(ActionFailure failure, ActionEffects effects) {
+    return failure == ActionFailure.OTHER
+        || failure == ActionFailure.DOUBTFUL_REJECTION
+        || effects.has(CallEffect.SUCCEEDED)
+        || effects.has(CallEffect.UNKNOWN)
+        || (effects.ownIo() && failure != ActionFailure.OWN_REJECTION);
+  }
+
+  private boolean rulesOutEarlierEffects(ActionEffects effects) {
+    if (earlier == EarlierAttempts.NONE) {
+      return true;
+    }
+    // The action can speak only for this attempt of its own I/O.
+    if (effects.ownIo()) {
+      return false;
+    }
+    if (earlier == EarlierAttempts.STARTED) {
+      return effectCall == ActionEffects.NO_CALL
+          ? isRejectedAtItsFirstEffect(effects)
+          : effects.has(effectCall, CallEffect.REJECTED)
+              || effects.has(effectCall, CallEffect.UNCHANGED);
+    }
+    // The target has the key of any hidden attempt, so its answer counts if nothing can settle.
+    return action != Action.LIMITED_STEP
+        && (isRejectedAtItsFirstEffect(effects)
+            || (action == Action.STEP && hasOnlyInvalidCalls(effects)));
+  }
+
+  /** A rejected read proves nothing, because an earlier attempt may have passed it. */
+  private static boolean isRejectedAtItsFirstEffect(ActionEffects effects) {
+    return effects.has(CallEffect.REJECTED) && !effects.has(CallEffect.UNCHANGED_NOW);
+  }
+
+  /** Returns whether the rejection follows from the state alone, which all attempts share. */
+  private static boolean hasOnlyInvalidCalls(ActionEffects effects) {
+    return effects.calls().stream().allMatch(call -> call.effect() == CallEffect.INVALID);
+  }
+}
