@@ -199,6 +199,28 @@ class AccessTest {
         .contains("only to other callers");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+          probe,    ,         true,  true,  true
+          probe,    probe,    true,  true,  true
+          probe,    ,         false, false, false
+          probe,    checkout, true,  false, false
+          checkout, ,         true,  true,  false
+          checkout, checkout, true,  false, false
+          """)
+  void onlyTheBookkeepingOfTheServiceItselfPassesDenyRules(
+      String caller, @Nullable String certified, boolean marked, boolean exempt, boolean allowed) {
+    CallingNode node = certified == null ? INNER : certifiedNode("desk-1", List.of(certified), false);
+    FakeCall call = call(caller, node, null);
+    call.bookkeeping = marked;
+    var access = gate(true).of("probe", "say");
+
+    assertThat(access.isBookkeeping(call)).isEqualTo(exempt);
+    assertThat(access.refusal(access("rules = [{ deny = [anyone] }]"), call) == null).isEqualTo(allowed);
+  }
+
   private String refusal(AccessPolicy policy, String caller, CallingNode node) {
     Refusal refusal = gate(false).of("probe", "say").refusal(policy, call(caller, node, null));
     return refusal == null ? "" : refusal.detail();
