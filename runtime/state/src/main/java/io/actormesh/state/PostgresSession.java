@@ -44,7 +44,7 @@ final class PostgresSession {
   private static final String READ_COMMITTED =
       "SET default_transaction_isolation = 'read committed'";
 
-  /** The initialization SQL for the connections that actors use to persist and recover. */
+  /** The initialization SQL for the pooled connections of entities, views and reminders. */
   static final String INIT_SQL =
       String.join(
           "; ",

@@ -116,6 +116,7 @@ final class ReminderTable implements ReminderStore {
       // Do not cache query plans, because a plan created for an empty table may use the wrong
       // index.
       pool.addDataSourceProperty("prepareThreshold", "0");
+ pool.setConnectionInitSql(PostgresSession.INIT_SQL);
     }
     return new ReminderTable(storeId, database, new HikariDataSource(pool), settings, signals);
   }
@@ -189,7 +190,7 @@ final class ReminderTable implements ReminderStore {
     }
     String insert = INSERT + (", " + VALUES).repeat(reminders.size() - 1);
     String select =
-        SELECT + ofServiceByKey(database) + " AND actor_key IN (?"
+        SELECT + OF_SERVICE + " AND actor_key IN (?"
             + ", ?".repeat(reminders.size() - 1)
             + ") ORDER BY due, name";
     List<Object> rows = new ArrayList<>();

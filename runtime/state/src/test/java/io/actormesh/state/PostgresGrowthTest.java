@@ -148,7 +148,7 @@ class PostgresGrowthTest {
   @Test
   void remindersOfOneKeyAreFoundByThePrimaryKeyWithoutStatistics() throws Exception {
     server.execute(
-        "insert into actormesh_reminder select 'lease', 'k' || n, 'due', 1, 0, 1, 0, 't', 'm' from generate_series(1, 1000) n");
+        "insert into actormesh_reminder select 'lease', 'k' || n, 'due', n, 0, n, 0, 't', 'm' from generate_series(1, 1000) n");
     long before = reads();
 
     try (ReminderStore reminders = new JdbcStateStore().reminders(settings())) {
