@@ -26,6 +26,12 @@ final class CborThreadBuffers {
    */
   private static final int MAX_BYTES_PER_PARSER = INPUT_BUFFER_BYTES;
 
+  /**
+   * The output size above which a generator is discarded. It keeps a buffer for the longest string
+   * that it has written, which would cost each thread up to twice the size of a message.
+   */
+  private static final int MAX_BYTES_PER_CACHED_WRITE = 64 << 10;
+
   private static final CBORFactory FACTORY = CborCodec.FACTORY;
   private static final ThreadLocal<CborThreadBuffers> THREAD_LOCAL =
       ThreadLocal.withInitial(CborThreadBuffers::new);
@@ -74,8 +80,9 @@ final class CborThreadBuffers {
       CBORGenerator out = cached == null ? FACTORY.createGenerator(sink) : cached;
       type.writeNonNull(out, value);
       out.flush();
-      generator = out;
-      return sink.take();
+      ByteBuf encoded = sink.take();
+      generator = encoded.readableBytes() <= MAX_BYTES_PER_CACHED_WRITE ? out : null;
+      return encoded;
     } finally {
       sink.discard();
       inUse = false;
