@@ -13,6 +13,7 @@ import io.actormesh.runtime.events.EventConsumer;
 import io.actormesh.runtime.workflow.InstanceViews;
 import io.actormesh.runtime.workflow.LoadedInstance;
 import io.actormesh.runtime.workflow.PlannedStep;
+import io.actormesh.runtime.workflow.ResidentInstances;
 import io.actormesh.runtime.workflow.ResultPoll;
 import io.actormesh.runtime.workflow.Transitions;
 import io.actormesh.runtime.workflow.WorkflowEvent;
@@ -54,6 +55,11 @@ final class HostedWorkflow {
 
   /** The consumers of the node, or null until it is assembled. */
   private volatile @Nullable Consumers consumers;
+
+  /** An instance also retains its input, so the entities take up to twice this limit. */
+  private final ResidentInstances resident =
+      new ResidentInstances(Runtime.getRuntime().maxMemory() / 16, this::passivate);
+
 
   /** The clients of the workflow's service, or null until the node is assembled. */
   private volatile @Nullable ServiceClients clients;
@@ -97,7 +103,7 @@ final class HostedWorkflow {
                 (instance, start, context) ->
                     store(
                         at(instance, context).start(originOf(start, context)),
-                        next -> views.status(start.id(), next).orElseThrow()))
+                        next -> views.status(start.id(), used(start.id(), next)).orElseThrow()))
             .on(
                 Cancel.class,
                 Cancel::replyTo,
@@ -132,16 +138,19 @@ final class HostedWorkflow {
             .on(
                 GetStatus.class,
                 GetStatus::replyTo,
-                (instance, get) -> EntityDecision.reply(views.status(get.id(), instance)))
+                (instance, get) ->
+                    EntityDecision.reply(views.status(get.id(), used(get.id(), instance))))
             .on(
                 Inspect.class,
                 Inspect::replyTo,
                 (instance, inspect) ->
-                    EntityDecision.reply(views.inspect(instance, inspect.brief())))
+                    EntityDecision.reply(
+                        views.inspect(used(inspect.id(), instance), inspect.brief())))
             .on(
                 Load.class,
                 Load::replyTo,
-                (instance, load) -> EntityDecision.reply(LoadedInstance.of(instance)))
+                (instance, load) ->
+                    EntityDecision.reply(LoadedInstance.of(used(load.id(), instance))))
             .onStatus(AwaitResult.class, AwaitResult::replyTo, this::awaitResult);
     if (plan.steps().stream().anyMatch(step -> step.work() instanceof PlannedStep.Wait)) {
       entity.on(
@@ -155,12 +164,23 @@ final class HostedWorkflow {
     return entity.build();
   }
 
+  /** Counts an instance as resident, and returns it. */
+  private WorkflowInstance used(String id, WorkflowInstance instance) {
+    resident.onUsed(id, instance.stateBytes());
+    return instance;
+  }
+
+  private void passivate(String id) {
+    // After a failure, the entity is still passivated when it is idle.
+    var unused = requireNonNull(clients).entities(plan.name()).passivate(id);
+  }
+
   private Transitions at(WorkflowInstance instance, DecisionContext context) {
     Consumers running = consumers;
     long tenure =
         running == null ? WorkflowEvent.NO_TENURE : running.tenure(consumerName, context.key());
     return new Transitions(
-        plan, context.key(), instance, context.now(), context.sequenceNumber() + 1, tenure);
+plan, context.key(), used(context.key(), instance), context.now(), context.sequenceNumber() + 1, tenure);
   }
 
   private static Origin originOf(Start start, DecisionContext context) {

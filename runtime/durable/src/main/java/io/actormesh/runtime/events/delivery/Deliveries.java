@@ -21,6 +21,12 @@ final class Deliveries {
   /** The age at which a delivery gives up its slot, so that it does not delay other keys. */
   private static final long SLOW_AFTER = 500;
 
+  /** The size of an event after which reads run one at a time. */
+  private static final int LARGE_EVENT_BYTES = 256 << 10;
+
+  /** The number of reads without a large event after which reads run concurrently again. */
+  private static final int SERIAL_READS = 16;
+
   private static final class InFlight {
     final Task.Deliver task;
     final long deadline;
@@ -50,6 +56,10 @@ final class Deliveries {
 
   private long lastId;
   private int reads;
+
+  /** The remaining reads that must run alone. The size of the first one is unknown. */
+  private int serialReads = 1;
+
   private long delivered;
   private long failures;
 
@@ -107,7 +117,7 @@ final class Deliveries {
    * database, so that a backlog delays new commits by only a few deliveries.
    */
   void startReads(Consumer<Task> tasks) {
-    while (reads < DeliveryLimits.MAX_READS
+    while (reads < (serialReads > 0 ? 1 : DeliveryLimits.MAX_READS)
         && keys.canRead()
         && reads + keys.withReadEvents() < 2 * settings.concurrency() + slow.total()) {
       KeyState state = keys.take(Step.READ);
@@ -211,6 +221,8 @@ final class Deliveries {
   }
 
   void onRead(KeyState state, Task.Read read, List<StoredEvent> page) {
+    boolean large = page.stream().anyMatch(event -> event.size() > LARGE_EVENT_BYTES);
+    serialReads = large ? SERIAL_READS : Math.max(0, serialReads - 1);
     state.onRead(read, page, pageEvents, pageBytes);
   }
 

@@ -11,7 +11,10 @@ package io.actormesh.runtime.events.delivery;
  * @param retries the maximum number of parked keys that wait in memory in each lane of retries
  */
 record DeliveryLimits(int keys, int events, long bytes, int retries) {
-  static final DeliveryLimits DEFAULT = new DeliveryLimits(8192, 16_384, 8 << 20, 1024);
+  /** An event needs several times its size while it is decoded, so a small heap holds fewer. */
+  static final DeliveryLimits DEFAULT =
+      new DeliveryLimits(
+          8192, 16_384, Math.min(8 << 20, Runtime.getRuntime().maxMemory() / 64), 1024);
 
   /** The maximum number of concurrent reads of events, which share the entities' connections. */
   static final int MAX_READS = 3;

@@ -52,7 +52,7 @@ final class SlowSlots {
     }
   }
 
-  /** Returns whether so many deliveries of a group are slow that the next one will be slow too. */
+  /** Returns whether the slow deliveries of a group amount to half of the concurrency. */
   boolean isSlow(String group) {
     return used(group) >= Math.max(1, settings.concurrency() / 2);
   }
