@@ -50,13 +50,13 @@ final class Customers implements AutoCloseable {
   }
 
   private void place(String order) {
-    send("PUT", order, "", "{\"approver\":\"\"}");
+    start(order);
     switch (OrderKind.of(order)) {
       case DECLINED, DOWN, NOT_APPROVED -> {}
       case APPROVED_EARLY -> approve(order);
       case CANCELED -> {
         poll().until(() -> partner.attempts(order, "reserve") > 0);
-        send("POST", order, "/cancel", "{\"reason\":\"changed my mind\"}");
+        cancel(order);
       }
       default -> {
         poll().until(() -> partner.attempts(order, "charge") > 0);
@@ -65,7 +65,20 @@ final class Customers implements AutoCloseable {
     }
   }
 
-  private void approve(String order) {
+  void start(String order) {
+    send("PUT", order, "", "{\"approver\":\"\"}");
+  }
+
+  void cancel(String order) {
+    send("POST", order, "/cancel", "{\"reason\":\"changed my mind\"}");
+  }
+
+  /** Waits until an order is at a step. */
+  void awaitStep(String order, String step) {
+    poll().alias(order).until(() -> send("GET", order, "", "").path("step").asText().equals(step));
+  }
+
+  void approve(String order) {
     send("POST", order, "/signals/approval", "{\"approver\":\"ann\"}");
     partner.onApproved(order);
   }
@@ -80,7 +93,7 @@ final class Customers implements AutoCloseable {
   }
 
   private JsonNode send(String method, String order, String suffix, String body) {
-    String path = "/" + OrderKind.of(order).workflow() + "/" + order + suffix;
+    String path = "/" + OrderKind.workflowOf(order) + "/" + order + suffix;
     HttpResponse<String> response =
         poll()
             .alias(method + " " + path)
@@ -106,7 +119,7 @@ final class Customers implements AutoCloseable {
         BodyHandlers.ofString());
   }
 
-  private static ConditionFactory poll() {
+  static ConditionFactory poll() {
     return await()
         .atMost(TIMEOUT)
         .pollInSameThread()

@@ -34,9 +34,12 @@ enum OrderKind {
     return valueOf(id.substring(0, id.indexOf('-')));
   }
 
-  /** Returns the workflow. Only orders that must time out have short limits. */
-  String workflow() {
-    return this == DOWN || this == NOT_APPROVED ? OrderNode.URGENT_ORDERS : OrderNode.ORDERS;
+  /** Returns the workflow of an order. Only orders that must time out have short limits. */
+  static String workflowOf(String id) {
+    if (id.contains(OrderNode.PATIENT_ORDERS)) {
+      return OrderNode.PATIENT_ORDERS;
+    }
+    return of(id) == DOWN || of(id) == NOT_APPROVED ? OrderNode.URGENT_ORDERS : OrderNode.ORDERS;
   }
 
   String finalPhase() {

@@ -1,6 +1,10 @@
 package io.actormesh.it.workflows;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toSet;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -10,8 +14,10 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -24,11 +30,22 @@ final class Partner implements AutoCloseable {
 
   record Request(String order, String operation, String key, long pid) {}
 
+  /** The handling of a request. */
+  enum Treatment {
+    /** The kind of the order determines the response. */
+    USUAL,
+    /** The request gets 429, and has no effect. */
+    REFUSED,
+    /** The request takes effect without a response. A repeat gets 409. */
+    IN_PROGRESS
+  }
+
   private final HttpServer server;
   private final List<Request> requests = new ArrayList<>();
   private final List<Request> effects = new ArrayList<>();
   private final Set<String> appliedKeys = new HashSet<>();
   private final Set<String> approved = new HashSet<>();
+  private Function<Request, Treatment> treatments = request -> Treatment.USUAL;
   private Predicate<Request> toWithhold = request -> false;
   private CompletableFuture<Request> withheld = new CompletableFuture<>();
 
@@ -47,6 +64,21 @@ final class Partner implements AutoCloseable {
     toWithhold = filter;
     withheld = new CompletableFuture<>();
     return withheld;
+  }
+
+  /** Selects the treatment of each later request. */
+  synchronized void treat(Function<Request, Treatment> selector) {
+    treatments = selector;
+  }
+
+  /** Asserts that all attempts of a step have had the same key, which no other step has had. */
+  synchronized void assertOneKeyPerStep() {
+    Map<String, Set<String>> keys =
+        requests.stream()
+            .collect(
+                groupingBy(r -> r.order() + " " + r.operation(), mapping(Request::key, toSet())));
+    assertThat(keys).allSatisfy((step, ofStep) -> assertThat(ofStep).as(step).hasSize(1));
+    assertThat(keys.values()).doesNotHaveDuplicates().doesNotContain(Set.of(""));
   }
 
   synchronized void onApproved(String order) {
@@ -79,7 +111,17 @@ final class Partner implements AutoCloseable {
             exchange.getRequestHeaders().getOrDefault("Idempotency-Key", List.of("")).get(0),
             Long.parseLong(exchange.getRequestHeaders().getOrDefault(PID, List.of("0")).get(0)));
     requests.add(request);
-    int status = apply(request);
+    Treatment treatment = treatments.apply(request);
+    if (treatment == Treatment.IN_PROGRESS && appliedKeys.add(request.key())) {
+      effects.add(request);
+      return;
+    }
+    int status =
+        switch (treatment) {
+          case USUAL -> apply(request);
+          case REFUSED -> 429;
+          case IN_PROGRESS -> 409;
+        };
     if (!withheld.isDone() && toWithhold.test(request)) {
       withheld.complete(request);
       return;
@@ -104,7 +146,9 @@ final class Partner implements AutoCloseable {
       return 503;
     }
     // A refund also voids a charge that is still in flight.
-    if ((charge && effects(request.order()).contains("refund"))
+    if ((charge
+            && !appliedKeys.contains(request.key())
+            && effects(request.order()).contains("refund"))
         || (ship && kind == OrderKind.NOT_SHIPPABLE)) {
       return 422;
     }

@@ -1,9 +1,6 @@
 package io.actormesh.it.workflows;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
-import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.mapping;
-import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -12,10 +9,7 @@ import io.actormesh.test.StartsJvms;
 import io.actormesh.test.database.PostgresDatabase;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
-import io.actormesh.testkit.jvm.JvmNodeBuilder;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -41,12 +35,15 @@ class WorkflowCrashTest {
     try (PostgresDatabase database = PostgresDatabase.create();
         Partner partner = new Partner();
         Customers customers = new Customers(mesh, partner)) {
-      mesh.start(Stream.of("a", "b", "c").map(n -> node(mesh, n, database, partner)).toList());
+      mesh.start(
+          Stream.of("a", "b", "c")
+              .map(n -> OrderNode.of(mesh, n, database.url(), partner))
+              .toList());
 
       var charge = withhold(partner, "SHIPPED-50", "charge");
       var firstHalf = customers.place(ORDERS.subList(0, 100));
       killSender(mesh, charge);
-      mesh.start(List.of(node(mesh, "d", database, partner)));
+      mesh.start(List.of(OrderNode.of(mesh, "d", database.url(), partner)));
       firstHalf.get(TIMEOUT_SECONDS, SECONDS);
 
       var refund = withhold(partner, "NOT_SHIPPABLE-116", "refund");
@@ -55,7 +52,7 @@ class WorkflowCrashTest {
       secondHalf.get(TIMEOUT_SECONDS, SECONDS);
 
       assertResultsMatchEffects(customers, partner);
-      assertOneKeyPerStep(partner.requests());
+      partner.assertOneKeyPerStep();
       for (Request interrupted : List.of(charge.get(), refund.get())) {
         assertThat(partner.requests())
             .as("a retry of %s by another node", interrupted)
@@ -63,15 +60,6 @@ class WorkflowCrashTest {
       }
       System.out.println("RESULT the partner received " + partner.requests().size() + " requests");
     }
-  }
-
-  private static JvmNodeBuilder node(
-      JvmMesh mesh, String name, PostgresDatabase database, Partner partner) {
-    return mesh.node(name)
-        .jvm("-Dactormesh.keyed.partitions=12")
-        .arguments(partner.address())
-        .env("MESH_STATE_URL", database.url())
-        .env("MESH_STATE_USER", "shop");
   }
 
   private static CompletableFuture<Request> withhold(
@@ -102,14 +90,5 @@ class WorkflowCrashTest {
       }
     }
     softly.assertAll();
-  }
-
-  private static void assertOneKeyPerStep(List<Request> requests) {
-    Map<String, Set<String>> keys =
-        requests.stream()
-            .collect(
-                groupingBy(r -> r.order() + " " + r.operation(), mapping(Request::key, toSet())));
-    assertThat(keys).allSatisfy((step, ofStep) -> assertThat(ofStep).as(step).hasSize(1));
-    assertThat(keys.values()).doesNotHaveDuplicates().doesNotContain(Set.of(""));
   }
 }
