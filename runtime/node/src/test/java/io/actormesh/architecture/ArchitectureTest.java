@@ -208,6 +208,30 @@ class ArchitectureTest {
           .because("the protocol layers must be testable without the routing above them");
 
   @ArchTest
+  static final ArchRule THE_WORKFLOW_ENGINE_KNOWS_NO_NODE =
+      noClasses()
+          .that()
+          .resideInAPackage("io.actormesh.runtime.workflow")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(
+              "..runtime.node..",
+              "..runtime.events..",
+              "..runtime.durable..")
+          .because("the engine reaches its node only through WorkflowHost");
+
+  @ArchTest
+  static final ArchRule WORKFLOW_TRANSITIONS_ARE_PURE =
+      noClasses()
+          .that(
+              nameMatching(".*\\.workflow\\.(Transitions|Move|WorkflowInstance|AttemptRules)\\b.*"))
+          .should()
+          .dependOnClassesThat(
+              nameMatching(".*\\.(WorkflowHost|InstantSource|Clock|Ticker|Timers|Random)")
+                  .or(nameMatching("java\\.util\\.concurrent\\..*|.*\\.runtime\\.client\\..*")))
+          .because("a decision depends only on the instance, the command and the given time");
+
+  @ArchTest
   static final ArchRule NO_CYCLES_BETWEEN_PACKAGES =
       slices()
           .matching("io.actormesh.(membership|router|throttle).(**)")

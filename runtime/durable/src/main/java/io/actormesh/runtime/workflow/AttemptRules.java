@@ -7,8 +7,8 @@ import io.actormesh.runtime.replay.EarlierAttempts;
 import io.actormesh.runtime.replay.RetryState;
 
 /**
- * Decides what follows from one attempt of a task. It has no side effects. A step ends without a
- * compensation of its own only with proof that no attempt has taken effect.
+ * The rules that determine the outcome of one attempt of a task. They have no side effects. A step
+ * ends without a compensation of its own only with proof that no attempt has taken effect.
  *
  * @param first whether the action has certainly not been called before
  * @param effectCall the result of {@link ActionEffects#effectCall} for the failed attempts
@@ -86,7 +86,7 @@ record AttemptRules(Action action, EarlierAttempts earlier, boolean first, long 
         : Verdict.RUN;
   }
 
-  /** Returns what follows from a failure of the action. */
+  /** Returns the verdict after a failure of the action. */
   Verdict afterFailure(ActionFailure failure, ActionEffects effects) {
     if (action == Action.COMPENSATION || !failure.isRejection()) {
       return Verdict.RUN;
@@ -110,7 +110,7 @@ record AttemptRules(Action action, EarlierAttempts earlier, boolean first, long 
     if (earlier == EarlierAttempts.NONE) {
       return true;
     }
-    // The action can speak only for this attempt of its own I/O.
+    // A thrown rejection does not rule out an effect of the action's own I/O in an earlier attempt.
     if (effects.ownIo()) {
       return false;
     }
@@ -120,7 +120,8 @@ record AttemptRules(Action action, EarlierAttempts earlier, boolean first, long 
           : effects.has(effectCall, CallEffect.REJECTED)
               || effects.has(effectCall, CallEffect.UNCHANGED);
     }
-    // The target has the key of any hidden attempt, so its answer counts if nothing can settle.
+    // A hidden attempt had the same key, so the target's rejection is final unless the step has a
+    // giveUpAfter action.
     return action != Action.LIMITED_STEP
         && (isRejectedAtItsFirstEffect(effects)
             || (action == Action.STEP && hasOnlyInvalidCalls(effects)));

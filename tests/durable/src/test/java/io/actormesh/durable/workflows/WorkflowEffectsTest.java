@@ -59,6 +59,7 @@ class WorkflowEffectsTest {
   private final Map<String, AtomicInteger> attempts = new ConcurrentHashMap<>();
   private final Set<String> settled = ConcurrentHashMap.newKeySet();
   private final CompletableFuture<Boolean> lateResult = new CompletableFuture<>();
+  private final CompletableFuture<Boolean> unblocked = new CompletableFuture<>();
   private final Workflow<Script> plain = builder("plain").build();
   private final Workflow<Script> limited =
       builder("limited")
@@ -145,6 +146,7 @@ class WorkflowEffectsTest {
       case "publish" -> run.publisher(NEWS).publish(new Script(""));
       case "own" -> completedFuture(run.idempotencyKey());
       case "late" -> lateResult;
+      case "block" -> completedFuture(get(unblocked));
       case "hang" -> new CompletableFuture<>();
       default -> failedFuture(new StatusReply.ErrorMessage("declined"));
     };
@@ -244,6 +246,17 @@ class WorkflowEffectsTest {
     get(plain.client(mesh).cancel(id, "no longer needed"));
 
     assertThat(endOf(plain, id)).isEqualTo(COMPENSATED);
+  }
+
+  @Test
+  void successOfABlockingActionIsStoredAfterItsTimeout() {
+    String id = begin(hasty, "block; hang");
+
+    await().atMost(TIMEOUT).during(Duration.ofSeconds(2)).until(() -> attemptsOf(id).get() == 1);
+
+    unblocked.complete(true);
+
+    assertThat(endOf(hasty, id)).isEqualTo(COMPLETED);
   }
 
   @Test
