@@ -62,8 +62,14 @@ class CanonicalDigestTest {
 
   @Test
   void digestOfARecordedValueDoesNotChangeBetweenReleases() {
-    var value = new Scalars(new UUID(1, 2), Instant.ofEpochSecond(3, 4), new BigDecimal("5.60"), 2e23);
+    var value =
+        new Scalars(
+            new UUID(1, 2),
+            Instant.ofEpochSecond(3, 4),
+            new BigDecimal("5.60"),
+            0x1.52d02c7e14af6p77);
 
-    assertThat(digest(value)).isEqualTo("668f0127cec1216707b54ecd4b567b67b71d8726d3f89cd42850b5156828d5d3");
+    assertThat(digest(value))
+        .isEqualTo("668f0127cec1216707b54ecd4b567b67b71d8726d3f89cd42850b5156828d5d3");
   }
 }

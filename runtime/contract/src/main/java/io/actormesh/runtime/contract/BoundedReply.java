@@ -3,8 +3,8 @@ package io.actormesh.runtime.contract;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * A message whose service limits the size of the reply itself, when it stores the reply's content.
- * {@code max-payload} then limits only the request, so that every node can read what is stored.
+ * A message whose reply contains stored data that has its own size limit. {@code max-payload}
+ * applies only to the request, so that the data can be read from every node.
  *
  * @hidden
  */

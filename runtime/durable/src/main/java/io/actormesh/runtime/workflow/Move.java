@@ -77,7 +77,7 @@ final class Move {
     return restart();
   }
 
-  /** Lets the current task begin now, as the kind of step that this release declares. */
+  /** Resets the start time of the current task, and removes its deadline. */
   @CanIgnoreReturnValue
   Move restart() {
     since = now;
