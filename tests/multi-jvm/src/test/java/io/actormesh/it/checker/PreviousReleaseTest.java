@@ -21,8 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Updates a mesh of the previous release to this build and rolls it back, one node at a time, while
  * clients write to entities and run workflows. PostgreSQL is the arbiter and the only discovery
- * method. No request may fail, not even once. Each release continues with the entities, workflows,
- * pending events, idempotency keys, view and topic that the other has stored.
+ * method. No request may fail, not even once. Each release continues with the entities, pending
+ * events, idempotency keys, view and topic that the other has stored. Workflow instances continue
+ * through the update, and finish before the rollback, as the changelog requires.
  */
 @Tag("extended")
 @StartsJvms
@@ -63,12 +64,17 @@ class PreviousReleaseTest {
       run.awaitProgress();
 
       deployment.useApplication(OrdersNode.class, EarlierRelease.EDITION);
-      replaceNodes(run, orders);
+      orders.placeWaitingOrders();
+      replaceNodes(run);
+      orders.finishWaitingOrders();
+      int orderCount = orders.stop();
+
       deployment.useApplication(OrdersNode.class, released);
-      replaceNodes(run, orders);
+      replaceNodes(run);
+      orders.placeWaitingOrders();
+      orders.finishWaitingOrders();
 
       List<Write> writes = run.workload().stop();
-      int orderCount = orders.stop();
       System.out.printf(
           "RESULT update from %s and rollback: %d writes, %d workflow instances%n",
           release.commit(), writes.size(), orderCount);
@@ -78,18 +84,13 @@ class PreviousReleaseTest {
     }
   }
 
-  /** Replaces all nodes. The new ones finish orders that only the old ones can have started. */
-  private static void replaceNodes(Run run, Orders orders) throws Exception {
-    orders.placeWaitingOrders();
+  private static void replaceNodes(Run run) throws Exception {
     for (JvmNode node : run.deployment().nodes()) {
       run.deployment().addNode();
       awaitVoters(run);
       run.deployment().drain(node);
       run.workload().repeatEarlierWrites(REPEATED_WRITES);
-      run.awaitProgress();
-    }
-    orders.finishWaitingOrders();
-  }
+      run.awaitProgress(); } }
 
   /** Waits until each node has a vote in the arbiter, which only a voter can give to a new node. */
   private static void awaitVoters(Run run) {

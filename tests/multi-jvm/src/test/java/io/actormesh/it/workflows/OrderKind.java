@@ -50,7 +50,8 @@ enum OrderKind {
   List<List<String>> validEffects() {
     return switch (this) {
       case SHIPPED, FLAKY, IN_PROGRESS, UNAUTHORIZED_ONCE, APPROVED_EARLY -> List.of(DELIVERED);
-      case DECLINED -> List.of(RELEASED);
+      // A crash can hide an attempt of the charge, which the workflow then voids.
+      case DECLINED -> List.of(RELEASED, VOIDED);
       case NOT_SHIPPABLE -> List.of(REFUNDED);
       // The limit of the charge can expire before its first attempt reaches the partner.
       case DOWN, NOT_APPROVED -> List.of(REFUNDED, VOIDED);
