@@ -11,6 +11,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.config.Findings;
+import io.actormesh.runtime.entity.EntityReminder;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.ServiceClients;
 import io.actormesh.runtime.node.Workflow;
@@ -127,6 +128,25 @@ class WorkflowPoliciesTest {
       assertThat(get(results.get(i)).phase()).isEqualTo(COMPLETED);
       assertThat(EFFECTS).containsOnlyOnce(ids.get(i) + " pack", ids.get(i) + " ship");
     }
+  }
+
+  @Test
+  void finishedInstanceKeepsNoReminderOfItsDelay() throws Exception {
+    packed("early").complete("done");
+    get(PARCELS.client(mesh).start("early", new Parcel("")));
+    mesh.awaitConsumers();
+    assertThat(reminderNames("early")).containsExactly("due");
+
+    admin("POST", "resolve?step=pickup&outcome=succeeded&reason=Collected&id=early");
+    get(PARCELS.client(mesh).result("early", TIMEOUT));
+
+    assertThat(reminderNames("early")).doesNotContain("due");
+  }
+
+  private static List<String> reminderNames(String id) {
+    return get(mesh.entities("parcels").reminders(id, 10)).stream()
+        .map(EntityReminder::name)
+        .toList();
   }
 
   @Test
