@@ -214,10 +214,7 @@ class ArchitectureTest {
           .resideInAPackage("io.actormesh.runtime.workflow")
           .should()
           .dependOnClassesThat()
-          .resideInAnyPackage(
-              "..runtime.node..",
-              "..runtime.events..",
-              "..runtime.durable..")
+          .resideInAnyPackage("..runtime.node..", "..runtime.events..", "..runtime.durable..")
           .because("the engine reaches its node only through WorkflowHost");
 
   @ArchTest

@@ -55,9 +55,7 @@ record JdbcLifecycleStore(
             + " AND actor_key = ? AND name = ? AND message_type = ?";
     Object[] values = {service, key, reminderName, EXPIRY};
     Optional<LifecycleTask> task =
-        pool.run(
-                connection ->
-                    Jdbc.first(connection, sql, row -> row.getBytes(1), values))
+        pool.run(connection -> Jdbc.first(connection, sql, row -> row.getBytes(1), values))
             .map(LifecycleTask::read);
     if (task.isEmpty()) {
       return CompletableFuture.completedStage(Done.done());

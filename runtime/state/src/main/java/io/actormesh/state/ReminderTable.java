@@ -32,14 +32,14 @@ final class ReminderTable implements ReminderStore {
 
   /**
    * A SQL condition that matches a reminder only if the actor has not rescheduled the reminder
-   * since the row was read. The addition excludes the index on {@code next_try}, in which any number of reminders can be equal.
+   * since the row was read. The addition excludes the index on {@code next_try}, in which any
+   * number of reminders can be equal.
    */
   private static final String UNCHANGED = BY_NAME + " AND due = ? AND next_try + 0 = ?";
 
   private static final String COLUMNS =
       "service, actor_key, name, due, every, next_try, failures, message_type";
-  private static final String SELECT =
-      "SELECT " + COLUMNS + ", message FROM " + NAME;
+  private static final String SELECT = "SELECT " + COLUMNS + ", message FROM " + NAME;
 
   /** The number of index entries that a query reads if no index has its order or condition. */
   private static final int INDEX_PAGE = 10_000;
@@ -53,7 +53,9 @@ final class ReminderTable implements ReminderStore {
   private static final String REPLACE =
       "UPDATE "
           + NAME
-          + " SET due = ?, every = ?, next_try = ?, failures = ?, message_type = ?, message = ?" + OF_SERVICE + BY_NAME;
+          + " SET due = ?, every = ?, next_try = ?, failures = ?, message_type = ?, message = ?"
+          + OF_SERVICE
+          + BY_NAME;
 
   private static final String VALUES = "(?, ?, ?, ?, ?, ?, ?, ?, ?)";
 
@@ -116,7 +118,7 @@ final class ReminderTable implements ReminderStore {
       // Do not cache query plans, because a plan created for an empty table may use the wrong
       // index.
       pool.addDataSourceProperty("prepareThreshold", "0");
- pool.setConnectionInitSql(PostgresSession.INIT_SQL);
+      pool.setConnectionInitSql(PostgresSession.INIT_SQL);
     }
     return new ReminderTable(storeId, database, new HikariDataSource(pool), settings, signals);
   }
@@ -132,7 +134,8 @@ final class ReminderTable implements ReminderStore {
         : OF_SERVICE;
   }
 
-  @Override public long currentTimeMillis() {
+  @Override
+  public long currentTimeMillis() {
     return run(connection -> Jdbc.query(connection, database.timeQuery(), row -> row.getLong(1)))
         .get(0);
   }
@@ -190,7 +193,9 @@ final class ReminderTable implements ReminderStore {
     }
     String insert = INSERT + (", " + VALUES).repeat(reminders.size() - 1);
     String select =
-        SELECT + OF_SERVICE + " AND actor_key IN (?"
+        SELECT
+            + OF_SERVICE
+            + " AND actor_key IN (?"
             + ", ?".repeat(reminders.size() - 1)
             + ") ORDER BY due, name";
     List<Object> rows = new ArrayList<>();
@@ -253,7 +258,12 @@ final class ReminderTable implements ReminderStore {
   public boolean remove(String service, String key, String name) {
     return run(
             connection ->
-                Jdbc.update(connection, "DELETE FROM " + NAME + ofServiceByKey(database) + BY_NAME, service, key, name))
+                Jdbc.update(
+                    connection,
+                    "DELETE FROM " + NAME + ofServiceByKey(database) + BY_NAME,
+                    service,
+                    key,
+                    name))
         > 0;
   }
 
@@ -306,13 +316,14 @@ final class ReminderTable implements ReminderStore {
   public List<StoredReminder> list(String service, String key, int limit) {
     String message =
         hasOctetLength() ? "CASE WHEN octet_length(message) <= 1024 THEN message END" : "message";
-    String rows =
-        "SELECT " + COLUMNS + ", " + message + " AS message FROM " + NAME;
+    String rows = "SELECT " + COLUMNS + ", " + message + " AS message FROM " + NAME;
     // The due time has no index, but differs from the next attempt only while a reminder fails.
     String sql =
         key.isEmpty()
             ? "SELECT * FROM ("
-                + rows + OF_SERVICE + " ORDER BY service, next_try"
+                + rows
+                + OF_SERVICE
+                + " ORDER BY service, next_try"
                 + database.limit(0, INDEX_PAGE)
                 + ") earliest ORDER BY due, actor_key, name"
             : rows + ofServiceByKey(database) + " AND actor_key = ? ORDER BY due, name";
@@ -339,7 +350,12 @@ final class ReminderTable implements ReminderStore {
     if (next == null) {
       sql = "DELETE FROM " + NAME + ofServiceByKey(database) + UNCHANGED;
     } else {
-      sql = "UPDATE " + NAME + " SET due = ?, next_try = ?, failures = ?" + ofServiceByKey(database) + UNCHANGED;
+      sql =
+          "UPDATE "
+              + NAME
+              + " SET due = ?, next_try = ?, failures = ?"
+              + ofServiceByKey(database)
+              + UNCHANGED;
       values.addAll(List.of(next.dueMillis(), next.tryMillis(), next.failures()));
     }
     values.addAll(
@@ -360,7 +376,8 @@ final class ReminderTable implements ReminderStore {
   private List<StoredReminder> select(String condition, String order, int limit, Object... values) {
     // H2 reads an index in order only if the query sorts by all of its columns.
     String indexOrder = (order.endsWith("DESC") ? "service DESC, " : "service, ") + order;
-    String page = SELECT + OF_SERVICE + condition + " ORDER BY " + indexOrder + database.limit(0, limit);
+    String page =
+        SELECT + OF_SERVICE + condition + " ORDER BY " + indexOrder + database.limit(0, limit);
     String sql = hasOctetLength() ? ByteLimit.upTo(PAGE_BYTES, page, "message", order) : page;
     return run(connection -> Jdbc.query(connection, sql, ReminderTable::read, values));
   }

@@ -165,7 +165,8 @@ class PostgresGrowthTest {
     assertThat(server.count("actormesh_reminder where service = 'lease'")).isEqualTo(997);
   }
 
-  @Test void pollAndListOfRemindersReadAPageOfTheIndex() throws Exception {
+  @Test
+  void pollAndListOfRemindersReadAPageOfTheIndex() throws Exception {
     for (int size : SIZES) {
       server.execute(
           String.format(

@@ -62,12 +62,16 @@ class BookkeepingTest {
   @Test
   void usesNoTokenOfOtherCallsAndDoesNotMarkThem() {
     ServiceClient<TestContract.Command> client =
-        caller("throttle.limits = [{ name = starts, rate = 1 }]").clients.client(TestContract.CONTRACT);
+        caller("throttle.limits = [{ name = starts, rate = 1 }]")
+            .clients
+            .client(TestContract.CONTRACT);
 
     assertThat(run(Bookkeeping.of(client))).isNotDone();
     assertThat(run(client)).isNotDone();
     assertThat(run(client)).isCompletedExceptionally();
-    assertThat(received).extracting(call -> call.values().bookkeeping()).containsExactly(true, false);
+    assertThat(received)
+        .extracting(call -> call.values().bookkeeping())
+        .containsExactly(true, false);
   }
 
   @Test
@@ -75,10 +79,19 @@ class BookkeepingTest {
     TestClients caller = caller("");
     CallContext parent =
         new CallContext(
-            "front", "ask", "home", Priority.SHEDDABLE, time.nowNanos(), 1, null, null, Baggage.EMPTY);
+            "front",
+            "ask",
+            "home",
+            Priority.SHEDDABLE,
+            time.nowNanos(),
+            1,
+            null,
+            null,
+            Baggage.EMPTY);
     caller.advance(Duration.ofSeconds(5));
 
-    assertThat(run(Bookkeeping.of(caller.clients.client(TestContract.CONTRACT, parent)))).isNotDone();
+    assertThat(run(Bookkeeping.of(caller.clients.client(TestContract.CONTRACT, parent))))
+        .isNotDone();
     assertThat(received).extracting(InboundCall::priority).containsExactly(Priority.CRITICAL);
   }
 

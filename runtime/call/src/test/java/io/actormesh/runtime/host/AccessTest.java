@@ -212,13 +212,15 @@ class AccessTest {
           """)
   void onlyTheBookkeepingOfTheServiceItselfPassesDenyRules(
       String caller, @Nullable String certified, boolean marked, boolean exempt, boolean allowed) {
-    CallingNode node = certified == null ? INNER : certifiedNode("desk-1", List.of(certified), false);
+    CallingNode node =
+        certified == null ? INNER : certifiedNode("desk-1", List.of(certified), false);
     FakeCall call = call(caller, node, null);
     call.bookkeeping = marked;
     var access = gate(true).of("probe", "say");
 
     assertThat(access.isBookkeeping(call)).isEqualTo(exempt);
-    assertThat(access.refusal(access("rules = [{ deny = [anyone] }]"), call) == null).isEqualTo(allowed);
+    assertThat(access.refusal(access("rules = [{ deny = [anyone] }]"), call) == null)
+        .isEqualTo(allowed);
   }
 
   private String refusal(AccessPolicy policy, String caller, CallingNode node) {

@@ -29,13 +29,7 @@ final class CanonicalDigest {
 
   private static final Set<Object> DEFAULTS =
       Set.of(
-          JsonToken.VALUE_NULL,
-          false,
-          0L,
-          0f,
-          0d,
-          new Elements(List.of()),
-          new Fields(Map.of()));
+          JsonToken.VALUE_NULL, false, 0L, 0f, 0d, new Elements(List.of()), new Fields(Map.of()));
 
   private CanonicalDigest() {}
 

@@ -1,13 +1,14 @@
 package io.actormesh.runtime.workflow;
 
-import java.util.List;
 import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.actormesh.runtime.workflow.WorkflowInstance.HistoryEntry;
 import io.actormesh.runtime.workflow.WorkflowInstance.Phase;
 import io.actormesh.runtime.workflow.WorkflowInstance.Position;
 import io.actormesh.runtime.workflow.WorkflowInstance.Task;
 import io.actormesh.runtime.workflow.WorkflowProtocol.Inspection;
 import io.actormesh.runtime.workflow.WorkflowProtocol.InstanceStatus;
+import java.util.List;
 import java.util.Optional;
 
 /** Describes the instances of a workflow with the current names of their steps. */
@@ -19,7 +20,6 @@ public record InstanceViews(WorkflowPlan plan) {
 
   /** The serialized size of a history entry without its step and its detail. */
   private static final int ENTRY_BYTES = 150;
-
 
   public Optional<InstanceStatus> status(String id, WorkflowInstance instance) {
     Position position = instance.position();
@@ -49,7 +49,10 @@ public record InstanceViews(WorkflowPlan plan) {
                     position.deadline(),
                     position.task().filter(task -> plan.workOf(task.step()) == null).isPresent(),
                     reasonOf(instance),
-                    position.todo().stream().limit(brief ? 1 : Long.MAX_VALUE).map(this::renamed).toList(),
+                    position.todo().stream()
+                        .limit(brief ? 1 : Long.MAX_VALUE)
+                        .map(this::renamed)
+                        .toList(),
                     history.stream().map(this::renamed).toList(),
                     instance.history().size() - history.size(),
                     brief ? "" : shortened(plan.toJson(state.value()))));

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.workflow;
 
 import static java.util.Objects.requireNonNull;
+
 import io.actormesh.runtime.workflow.PlannedStep.Call;
 import io.actormesh.runtime.workflow.PlannedStep.Delay;
 import io.actormesh.runtime.workflow.PlannedStep.Wait;
@@ -13,7 +14,6 @@ import io.actormesh.runtime.workflow.WorkflowInstance.Outcome;
 import io.actormesh.runtime.workflow.WorkflowInstance.Phase;
 import io.actormesh.runtime.workflow.WorkflowInstance.Position;
 import io.actormesh.runtime.workflow.WorkflowInstance.Task;
-import io.actormesh.runtime.workflow.WorkflowProtocol.Report;
 import io.actormesh.runtime.workflow.WorkflowProtocol.Resolve;
 import io.actormesh.runtime.workflow.WorkflowProtocol.SignalReply;
 import io.actormesh.runtime.workflow.WorkflowProtocol.SignalValue;
@@ -43,7 +43,7 @@ public record Transitions(
 
   public Optional<WorkflowEvent> start(Origin origin) {
     if (!instance.exists()) {
-      
+
       return finish(move().start(origin));
     }
     Object input = instance.origin().orElseThrow().input().value();
@@ -61,11 +61,14 @@ public record Transitions(
   }
 
   /** Ends the task of a turn, unless the instance has moved on. */
-  public Optional<WorkflowEvent> report(long taskTurn, Outcome outcome, String detail, Optional<StateValue> state) {
+  public Optional<WorkflowEvent> report(
+      long taskTurn, Outcome outcome, String detail, Optional<StateValue> state) {
     if (!isCurrent(taskTurn)) {
       return Optional.empty();
     }
-    Move move = move(); state.ifPresent(move::setState); return finish(move.end(outcome, detail));
+    Move move = move();
+    state.ifPresent(move::setState);
+    return finish(move.end(outcome, detail));
   }
 
   /**

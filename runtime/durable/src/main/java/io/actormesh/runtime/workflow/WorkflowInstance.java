@@ -1,18 +1,17 @@
 package io.actormesh.runtime.workflow;
 
-import java.util.UUID;
-import java.util.ArrayList;
 import io.actormesh.runtime.workflow.WorkflowEvent.Advanced;
 import io.actormesh.runtime.workflow.WorkflowEvent.Beginning;
 import io.actormesh.runtime.workflow.WorkflowEvent.Moved;
 import io.actormesh.runtime.workflow.WorkflowEvent.Noted;
 import io.actormesh.runtime.workflow.WorkflowEvent.Received;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.UUID;
 import org.apache.pekko.util.ByteString;
 
 /**
@@ -27,16 +26,26 @@ import org.apache.pekko.util.ByteString;
  * @param cancellation the reason of a cancellation that waits for the outcome of the current step
  */
 public record WorkflowInstance(
-    Optional<Origin> origin, long firstTurn, Optional<UUID> seed, Position position,
-    Optional<StateValue> state, int stateBytes, Map<String, ByteString> signals,
+    Optional<Origin> origin,
+    long firstTurn,
+    Optional<UUID> seed,
+    Position position,
+    Optional<StateValue> state,
+    int stateBytes,
+    Map<String, ByteString> signals,
     Optional<String> cancellation,
     List<HistoryEntry> history) {
 
   public static final WorkflowInstance NONE =
       new WorkflowInstance(
           Optional.empty(),
-          0, Optional.empty(), new Position(0, Phase.RUNNING, List.of(), List.of(), false, Instant.EPOCH, Optional.empty(), ""),
-          Optional.empty(), 0, Map.of(),
+          0,
+          Optional.empty(),
+          new Position(
+              0, Phase.RUNNING, List.of(), List.of(), false, Instant.EPOCH, Optional.empty(), ""),
+          Optional.empty(),
+          0,
+          Map.of(),
           Optional.empty(),
           List.of());
 
@@ -96,7 +105,9 @@ public record WorkflowInstance(
       List<Task> todo,
       List<Task> undo,
       boolean waiting,
-      Instant since, Optional<Instant> deadline, String reason) {
+      Instant since,
+      Optional<Instant> deadline,
+      String reason) {
 
     public Position {
       todo = List.copyOf(todo);
@@ -124,7 +135,8 @@ public record WorkflowInstance(
           start.isPresent() ? move.turn() : firstTurn,
           move.seed().or(() -> seed),
           positionAfter(move),
-          move.state().or(() -> start.map(Origin::input)).or(() -> state), move.stateBytes(),
+          move.state().or(() -> start.map(Origin::input)).or(() -> state),
+          move.stateBytes(),
           signalsAfter(move.history(), move.signal()),
           cancellation,
           concat(history, move.history()));
@@ -135,7 +147,8 @@ public record WorkflowInstance(
           move.origin().isPresent() ? move.turn() : firstTurn,
           seed,
           move.position(),
-          move.state().or(() -> move.origin().map(Origin::input)).or(() -> state), 0,
+          move.state().or(() -> move.origin().map(Origin::input)).or(() -> state),
+          0,
           signalsAfter(move.history(), move.signal()),
           cancellation,
           concat(history, move.history()));
@@ -145,7 +158,10 @@ public record WorkflowInstance(
           origin,
           firstTurn,
           seed,
-          position, state, stateBytes, signalsAfter(List.of(), noted.signal()),
+          position,
+          state,
+          stateBytes,
+          signalsAfter(List.of(), noted.signal()),
           noted.cancellation().or(() -> cancellation),
           concat(history, List.of(noted.entry())));
     }

@@ -6,25 +6,18 @@ import static io.actormesh.runtime.workflow.Journal.call;
 import static io.actormesh.runtime.workflow.Journal.delay;
 import static io.actormesh.runtime.workflow.Journal.step;
 import static java.time.Duration.ofDays;
-import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.actormesh.runtime.failure.TooLarge;
 import io.actormesh.runtime.workflow.Journal.Order;
-import io.actormesh.runtime.workflow.PlannedStep.Delay;
 import io.actormesh.runtime.workflow.PlannedStep.Wait;
 import io.actormesh.runtime.workflow.WorkflowEvent.Noted;
 import io.actormesh.runtime.workflow.WorkflowEvent.Received;
 import io.actormesh.runtime.workflow.WorkflowInstance.HistoryEntry;
 import io.actormesh.runtime.workflow.WorkflowInstance.Outcome;
 import io.actormesh.runtime.workflow.WorkflowInstance.Task;
-import io.actormesh.runtime.workflow.WorkflowProtocol.Inspection;
 import io.actormesh.runtime.workflow.WorkflowProtocol.SignalReply;
-import java.time.Instant;
 import java.util.Optional;
-import java.util.UUID;
-import java.util.stream.IntStream;
 import org.apache.pekko.pattern.StatusReply;
 import org.junit.jupiter.api.Test;
 
@@ -78,7 +71,8 @@ class EarlySignalTest {
   void signalWhoseMergeNeedsALaterStateIsKept() {
     journal.release(
         call("reserve"),
-        await("amount", ofDays(1), (order, signal) -> new Order(signal.text(), 8 / order.amount())));
+        await(
+            "amount", ofDays(1), (order, signal) -> new Order(signal.text(), 8 / order.amount())));
 
     assertThat(journal.signal("amount", "first")).isInstanceOf(SignalReply.Accepted.class);
     assertThat(journal.signal("amount", "second")).isInstanceOf(SignalReply.Conflict.class);

@@ -15,7 +15,6 @@ import io.actormesh.runtime.workflow.WorkflowInstance.Outcome;
 import io.actormesh.runtime.workflow.WorkflowInstance.Phase;
 import io.actormesh.runtime.workflow.WorkflowInstance.Position;
 import io.actormesh.runtime.workflow.WorkflowInstance.Task;
-import io.actormesh.runtime.workflow.WorkflowProtocol.Report;
 import io.actormesh.runtime.workflow.WorkflowProtocol.SignalReply;
 import io.actormesh.runtime.workflow.WorkflowProtocol.SignalValue;
 import java.time.Duration;

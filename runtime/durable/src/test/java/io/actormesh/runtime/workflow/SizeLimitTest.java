@@ -1,31 +1,15 @@
 package io.actormesh.runtime.workflow;
 
-import static io.actormesh.runtime.workflow.Journal.START;
 import static io.actormesh.runtime.workflow.Journal.await;
 import static io.actormesh.runtime.workflow.Journal.call;
-import static io.actormesh.runtime.workflow.Journal.delay;
-import static io.actormesh.runtime.workflow.Journal.step;
 import static java.time.Duration.ofDays;
-import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.actormesh.runtime.failure.TooLarge;
 import io.actormesh.runtime.workflow.Journal.Order;
-import io.actormesh.runtime.workflow.PlannedStep.Delay;
-import io.actormesh.runtime.workflow.PlannedStep.Wait;
-import io.actormesh.runtime.workflow.WorkflowEvent.Noted;
-import io.actormesh.runtime.workflow.WorkflowEvent.Received;
-import io.actormesh.runtime.workflow.WorkflowInstance.HistoryEntry;
 import io.actormesh.runtime.workflow.WorkflowInstance.Outcome;
-import io.actormesh.runtime.workflow.WorkflowInstance.Task;
-import io.actormesh.runtime.workflow.WorkflowProtocol.Inspection;
 import io.actormesh.runtime.workflow.WorkflowProtocol.SignalReply;
-import java.time.Instant;
-import java.util.Optional;
-import java.util.UUID;
-import java.util.stream.IntStream;
-import org.apache.pekko.pattern.StatusReply;
 import org.junit.jupiter.api.Test;
 
 class SizeLimitTest {
@@ -59,7 +43,8 @@ class SizeLimitTest {
     assertThat(journal.lastMove().stateBytes()).isBetween(1, 100);
   }
 
-  @Test void earlySignalsCountTogetherWithTheResultOfAStep() {
+  @Test
+  void earlySignalsCountTogetherWithTheResultOfAStep() {
     journal.start().signal("b", HALF);
 
     assertThatThrownBy(() -> journal.signal("a", HALF)).isInstanceOf(TooLarge.class);

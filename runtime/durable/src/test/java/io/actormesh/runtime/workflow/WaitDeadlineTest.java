@@ -10,21 +10,11 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.actormesh.runtime.failure.TooLarge;
 import io.actormesh.runtime.workflow.Journal.Order;
 import io.actormesh.runtime.workflow.PlannedStep.Delay;
-import io.actormesh.runtime.workflow.PlannedStep.Wait;
-import io.actormesh.runtime.workflow.WorkflowEvent.Noted;
-import io.actormesh.runtime.workflow.WorkflowEvent.Received;
-import io.actormesh.runtime.workflow.WorkflowInstance.HistoryEntry;
-import io.actormesh.runtime.workflow.WorkflowInstance.Outcome;
-import io.actormesh.runtime.workflow.WorkflowInstance.Task;
-import io.actormesh.runtime.workflow.WorkflowProtocol.Inspection;
 import io.actormesh.runtime.workflow.WorkflowProtocol.SignalReply;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.UUID;
-import java.util.stream.IntStream;
 import org.apache.pekko.pattern.StatusReply;
 import org.junit.jupiter.api.Test;
 

@@ -60,7 +60,6 @@ final class HostedWorkflow {
   private final ResidentInstances resident =
       new ResidentInstances(Runtime.getRuntime().maxMemory() / 16, this::passivate);
 
-
   /** The clients of the workflow's service, or null until the node is assembled. */
   private volatile @Nullable ServiceClients clients;
 
@@ -180,7 +179,12 @@ final class HostedWorkflow {
     long tenure =
         running == null ? WorkflowEvent.NO_TENURE : running.tenure(consumerName, context.key());
     return new Transitions(
-plan, context.key(), used(context.key(), instance), context.now(), context.sequenceNumber() + 1, tenure);
+        plan,
+        context.key(),
+        used(context.key(), instance),
+        context.now(),
+        context.sequenceNumber() + 1,
+        tenure);
   }
 
   private static Origin originOf(Start start, DecisionContext context) {

@@ -1,6 +1,5 @@
 package io.actormesh.durable.workflows;
 
-import java.util.function.BiFunction;
 import static io.actormesh.runtime.node.WorkflowStatus.Phase.COMPENSATED;
 import static io.actormesh.runtime.node.WorkflowStatus.Phase.COMPLETED;
 import static io.actormesh.test.Stages.get;
@@ -32,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.Order;
@@ -137,33 +137,38 @@ class WorkflowIsolationTest {
     Set<String> blocked = ConcurrentHashMap.newKeySet();
     Set<String> settled = ConcurrentHashMap.newKeySet();
     WorkflowStep<Order> nothing = (order, run) -> completedStage(order);
-    BiFunction<String, Duration, Workflow<Order>> blocking = (name, limit) -> Workflow.builder(name, Order.class) .stepTimeout(ofSeconds(2))
-            .step("reserve", nothing)
-            .step(
-                "charge",
-                (order, run) -> {
-                  blocked.add(run.id());
-                  try {
-                    library.acquire();
-                  } catch (InterruptedException ignored) {
-                    interrupts.incrementAndGet();
-                    library.acquireUninterruptibly();
-                  }
-                  return completedStage(order);
-                })
-            .giveUpAfter(
-                limit,
-                (order, run) -> {
-                  settled.add(run.id());
-                  return completedStage(order);
-                })
-            .step("ship", nothing).build();
- Workflow<Order> workflow = blocking.apply("orders", ofMinutes(10));
- Workflow<Order> urgent = blocking.apply("urgent", ofSeconds(3));
+    BiFunction<String, Duration, Workflow<Order>> blocking =
+        (name, limit) ->
+            Workflow.builder(name, Order.class)
+                .stepTimeout(ofSeconds(2))
+                .step("reserve", nothing)
+                .step(
+                    "charge",
+                    (order, run) -> {
+                      blocked.add(run.id());
+                      try {
+                        library.acquire();
+                      } catch (InterruptedException ignored) {
+                        interrupts.incrementAndGet();
+                        library.acquireUninterruptibly();
+                      }
+                      return completedStage(order);
+                    })
+                .giveUpAfter(
+                    limit,
+                    (order, run) -> {
+                      settled.add(run.id());
+                      return completedStage(order);
+                    })
+                .step("ship", nothing)
+                .build();
+    Workflow<Order> workflow = blocking.apply("orders", ofMinutes(10));
+    Workflow<Order> urgent = blocking.apply("urgent", ofSeconds(3));
     try (MeshCluster mesh =
         MeshCluster.builder()
             .nodes(1)
-            .config("actormesh.node.interrupt-functions-after = 1 s").each((node, index) -> node.host(workflow).host(urgent))
+            .config("actormesh.node.interrupt-functions-after = 1 s")
+            .each((node, index) -> node.host(workflow).host(urgent))
             .start()) {
       try {
         WorkflowClient<Order> orders = workflow.client(mesh);
@@ -188,7 +193,8 @@ class WorkflowIsolationTest {
         assertThat(get(orders.result(ids.get(1), PROMPTLY)).phase()).isEqualTo(COMPLETED);
 
         get(urgent.client(mesh).start("expiring", new Order()));
- assertThat(get(urgent.client(mesh).result("expiring", PROMPTLY)).phase()).isEqualTo(COMPENSATED);
+        assertThat(get(urgent.client(mesh).result("expiring", PROMPTLY)).phase())
+            .isEqualTo(COMPENSATED);
         assertThat(blocked).doesNotContain("new");
       } finally {
         library.release(1000);

@@ -90,7 +90,9 @@ class PreviousReleaseTest {
       awaitVoters(run);
       run.deployment().drain(node);
       run.workload().repeatEarlierWrites(REPEATED_WRITES);
-      run.awaitProgress(); } }
+      run.awaitProgress();
+    }
+  }
 
   /** Waits until each node has a vote in the arbiter, which only a voter can give to a new node. */
   private static void awaitVoters(Run run) {

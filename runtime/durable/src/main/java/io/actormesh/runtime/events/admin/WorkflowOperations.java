@@ -1,7 +1,5 @@
 package io.actormesh.runtime.events.admin;
 
-
-
 import static java.util.concurrent.CompletableFuture.completedStage;
 
 import io.actormesh.runtime.call.Ticker;
@@ -62,7 +60,9 @@ public record WorkflowOperations(
               (store, it) -> store.workflows().ids(it, onlyStuck, id, request.limit() + 1))
           .thenCompose(ids -> page(request, ids, new ArrayList<>(), deadline));
     }
-    return inspect(id, request.action() != Action.SHOW) .thenCompose( found -> found.map(it -> serve(request, it)).orElse(completedStage(NOT_FOUND)));
+    return inspect(id, request.action() != Action.SHOW)
+        .thenCompose(
+            found -> found.map(it -> serve(request, it)).orElse(completedStage(NOT_FOUND)));
   }
 
   private CompletionStage<Reply> serve(WorkflowRequest request, Inspection instance) {

@@ -1,16 +1,15 @@
 package io.actormesh.runtime.events.admin;
 
-import java.util.List;
-import java.util.ArrayList;
-import java.time.Instant;
-import io.actormesh.runtime.workflow.InstanceViews;
-import io.actormesh.runtime.workflow.WorkflowInstance.HistoryEntry;
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.actormesh.runtime.state.DeliveryFailure;
 import io.actormesh.runtime.state.WorkflowIndex.Progress;
+import io.actormesh.runtime.workflow.InstanceViews;
+import io.actormesh.runtime.workflow.WorkflowInstance.HistoryEntry;
 import io.actormesh.runtime.workflow.WorkflowInstance.Task;
 import io.actormesh.runtime.workflow.WorkflowProtocol;
 import io.actormesh.runtime.workflow.WorkflowProtocol.Inspection;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /** Describes workflow instances for an operator. The methods have no side effects. */
@@ -65,7 +64,8 @@ final class WorkflowReports {
     if (instance.omitted() > 0) {
       Instant time = instance.history().get(0).from();
       String detail = instance.omitted() + " earlier entries are not shown";
-      history.add(new WorkflowReport.Entry(time, time, "", Task.Kind.STEP.name(), "OMITTED", detail));
+      history.add(
+          new WorkflowReport.Entry(time, time, "", Task.Kind.STEP.name(), "OMITTED", detail));
     }
     for (HistoryEntry it : instance.history()) {
       history.add(
