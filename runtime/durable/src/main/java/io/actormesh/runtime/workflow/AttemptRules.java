@@ -17,8 +17,11 @@ record AttemptRules(Action action, EarlierAttempts earlier, boolean first, long 
 
   /** The ways in which a task can end without success. */
   enum Action {
-    /** A step without {@code giveUpAfter}. */
+    /** A step with neither {@code undo} nor {@code giveUpAfter}, or one without a limit in format 1. */
     STEP,
+
+    /** A step with {@code undo}, which therefore has an effect, and without {@code giveUpAfter}. */
+    UNDOABLE_STEP,
 
     /** A step with {@code giveUpAfter}. */
     LIMITED_STEP,
@@ -81,7 +84,7 @@ record AttemptRules(Action action, EarlierAttempts earlier, boolean first, long 
     if (action.canSettle() && (canceled || limitReached)) {
       return first ? Verdict.NOT_STARTED : Verdict.SETTLE;
     }
-    return action == Action.STEP && canceled && earlier == EarlierAttempts.NONE
+    return action != Action.COMPENSATION && canceled && earlier == EarlierAttempts.NONE
         ? Verdict.NOT_STARTED
         : Verdict.RUN;
   }
@@ -132,7 +135,10 @@ record AttemptRules(Action action, EarlierAttempts earlier, boolean first, long 
     return effects.has(CallEffect.REJECTED) && !effects.has(CallEffect.UNCHANGED_NOW);
   }
 
-  /** Returns whether the rejection follows from the state alone, which all attempts share. */
+  /**
+   * Returns whether the rejection seems to follow from the state alone, which all attempts share.
+   * That is not enough for a step with {@code undo}, because its action may also read the clock.
+   */
   private static boolean hasOnlyInvalidCalls(ActionEffects effects) {
     return effects.calls().stream().allMatch(call -> call.effect() == CallEffect.INVALID);
   }

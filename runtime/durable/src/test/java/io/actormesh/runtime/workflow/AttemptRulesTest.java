@@ -88,7 +88,18 @@ class AttemptRulesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "NONE, CALL_FAILURE, false",
+    "NONE, -, OWN_REJECTION, REJECTED",
+    "UNRECORDED, -, OWN_REJECTION, STUCK",
+    "UNRECORDED, REJECTED, CALL_REJECTION, REJECTED"
+  })
+  void onlyItsTargetCanRuleOutTheHiddenEffectOfAStepWithUndo(
+      EarlierAttempts earlier, String calls, ActionFailure failure, Verdict verdict) {
+    AttemptRules rules = new AttemptRules(Action.UNDOABLE_STEP, earlier, false, ActionEffects.NO_CALL);
+
+    assertThat(rules.afterFailure(failure, effects(calls))).isEqualTo(verdict);
+  }
+
+  @ParameterizedTest @CsvSource({ "NONE, CALL_FAILURE, false",
     "UNCHANGED NONE, CALL_FAILURE, false",
     "SUCCEEDED NONE, CALL_FAILURE, true",
     "NONE UNKNOWN, CALL_FAILURE, true",
