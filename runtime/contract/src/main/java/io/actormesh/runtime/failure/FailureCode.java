@@ -160,7 +160,7 @@ public enum FailureCode {
       413,
       NO,
       "The request exceeds the maximum payload size.",
-      "Send a smaller request, or raise max-payload in the service's policy."),
+      "Send a smaller request. If the limit is max-payload, raise it in the service's policy."),
   REPLY_TOO_LARGE(
       "MESH-REPLY-TOO-LARGE",
       502,
