@@ -54,7 +54,7 @@ final class OutageBackoff {
   boolean onRetrySucceeded(int attempt, long now) {
     boolean recovering = now < recoveringUntil;
     boolean begins = !recovering && (isLimited() || attempt > RetryQueue.RECENT_ATTEMPTS);
-    // A brief failure of one key says nothing about the keys that have failed for a long time.
+    // A key that recovers from a brief failure does not indicate that older failures have ended.
     if (attempt > 2 && (begins || recovering)) {
       int remaining = recovering ? earlyRetries : 0;
       earlyRetries = Math.min(MAX_EARLY_RETRIES, remaining + EARLY_RETRIES_PER_SUCCESS);

@@ -138,7 +138,10 @@ public final class FrameType {
   /** A flag of REPLY frames, set if the reply is that of an earlier call with the same key. */
   public static final int REPLAYED = 0x02;
 
-  /** A flag of REPLY frames, set if an entity has answered a delivery's call without an event. */
+  /**
+   * A flag of REPLY frames, set if an entity has answered a delivery's call without storing an
+   * event.
+   */
   public static final int UNCHANGED = 0x08;
 
   /**
