@@ -50,9 +50,12 @@ final class TaskFailure extends RuntimeException {
             + task
             + " has failed: "
             + text.substring(0, Math.min(text.length(), MAX_QUOTED_LENGTH))
-            + ". It is rejected, but may have taken effect, and has no giveUpAfter action. Look up"
-            + " its effect at the target. Then run 'meshctl workflows resolve' with 'succeeded' to"
-            + " keep the effect, or with 'rejected' once no effect remains.",
+            + ". It is rejected, but may have taken effect, and has no giveUpAfter action. Pause"
+            + " the workflow's consumer, and look up the effect at the target. Then run 'meshctl"
+            + " workflows resolve' with 'succeeded' to keep the effect, or with 'rejected' once no"
+            + " effect remains. Every successful call counts as an effect, except GET, HEAD and a"
+            + " read of a DurableEntity, and so does reading run.idempotencyKey(). Make other reads"
+            + " through run.asService().",
         rejection);
   }
 

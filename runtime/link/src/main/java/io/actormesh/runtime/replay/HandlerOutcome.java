@@ -112,7 +112,10 @@ public final class HandlerOutcome {
     String rejection = call.error == null ? "" : messageOf(call.error);
     boolean caused = cause != null ? !scope.hasActedOn(cause) : quotes(thrown, rejection);
     scope.retry().setCall(caused ? FailedCall.causing(id, rejection) : FailedCall.preceding(id));
-    return describe(scope, thrown, caused || call.error == null ? "" : REPLAY_ADVICE);
+    // A workflow stores no outcomes of calls, so only a deduplicating target can replay one.
+    boolean replayed =
+        call.error != null && !caused && (scope.workflowStep() == null || call.deduplicated);
+    return describe(scope, thrown, replayed ? REPLAY_ADVICE : "");
   }
 
   /** Returns the call whose failure is among the causes of an exception, or null. */
