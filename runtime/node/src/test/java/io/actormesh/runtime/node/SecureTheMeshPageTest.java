@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands and settings of {@code docs/how-to/secure-the-mesh.md} verbatim. */
-@Tag("extended")
+@Tag("full")
 class SecureTheMeshPageTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
