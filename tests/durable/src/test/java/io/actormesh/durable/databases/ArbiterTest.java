@@ -113,6 +113,20 @@ class ArbiterTest {
   }
 
   @Test
+  void callNamesTheDatabaseAfterALongOutage() {
+    MeshNode node = start("cluster.max-time-without-arbiter = 30 s");
+    await().atMost(60, SECONDS).until(() -> isVoter(node));
+    server.crash();
+
+    await()
+        .atMost(120, SECONDS)
+        .untilAsserted(
+            () ->
+                assertThatThrownBy(() -> append(node))
+                    .hasMessageContainingAll("MESH-NO-MAJORITY", "cannot reach the database"));
+  }
+
+  @Test
   void arbiterIsSwitchedOnAndOffWhileTheNodesKeepTheirSeeds() {
     MeshNode before = start("cluster.arbiter = none");
     assertThatThrownBy(() -> start("")).hasMessageContainingAll("already runs diary", "MESH_SEEDS");
