@@ -97,12 +97,16 @@ class WorkflowInterruptionsTest {
         first.sigterm();
         first.awaitEnd(Customers.TIMEOUT);
 
-        keepInProgress("charge");
+        partner.treat(
+            request ->
+                charging.contains(request.order()) && request.operation().equals("charge")
+                    ? Treatment.IN_PROGRESS
+                    : Treatment.USUAL);
         restarted.start(List.of(node(restarted, "b", restored.url())));
         unstarted.forEach(returning::start);
         // A cancellation cannot compensate a step that only the lost history has reached.
         Stream.concat(reserving.stream(), unstarted.stream())
-            .forEach(order -> returning.awaitStep(order, "charge"));
+            .forEach(order -> returning.awaitStep(order, "approval"));
         of(OrderKind.CANCELED, all).forEach(returning::cancel);
 
         finish("restore", returning, all);
