@@ -70,7 +70,9 @@ final class ActionRun {
     if (delivery.task().kind() != Task.Kind.STEP) {
       return Action.COMPENSATION;
     }
-    if (step == null) { return Action.STEP; }
+    if (step == null) {
+      return Action.STEP;
+    }
     if (step.limit() == null) {
       return step.undo() == null || delivery.isFormat1() ? Action.STEP : Action.UNDOABLE_STEP;
     }

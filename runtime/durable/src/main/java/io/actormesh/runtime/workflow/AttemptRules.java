@@ -17,7 +17,9 @@ record AttemptRules(Action action, EarlierAttempts earlier, boolean first, long 
 
   /** The ways in which a task can end without success. */
   enum Action {
-    /** A step with neither {@code undo} nor {@code giveUpAfter}, or one without a limit in format 1. */
+    /**
+     * A step with neither {@code undo} nor {@code giveUpAfter}, or one without a limit in format 1.
+     */
     STEP,
 
     /** A step with {@code undo}, which therefore has an effect, and without {@code giveUpAfter}. */

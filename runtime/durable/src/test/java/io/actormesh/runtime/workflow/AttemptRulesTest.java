@@ -94,12 +94,15 @@ class AttemptRulesTest {
   })
   void onlyItsTargetCanRuleOutTheHiddenEffectOfAStepWithUndo(
       EarlierAttempts earlier, String calls, ActionFailure failure, Verdict verdict) {
-    AttemptRules rules = new AttemptRules(Action.UNDOABLE_STEP, earlier, false, ActionEffects.NO_CALL);
+    AttemptRules rules =
+        new AttemptRules(Action.UNDOABLE_STEP, earlier, false, ActionEffects.NO_CALL);
 
     assertThat(rules.afterFailure(failure, effects(calls))).isEqualTo(verdict);
   }
 
-  @ParameterizedTest @CsvSource({ "NONE, CALL_FAILURE, false",
+  @ParameterizedTest
+  @CsvSource({
+    "NONE, CALL_FAILURE, false",
     "UNCHANGED NONE, CALL_FAILURE, false",
     "SUCCEEDED NONE, CALL_FAILURE, true",
     "NONE UNKNOWN, CALL_FAILURE, true",
