@@ -50,11 +50,11 @@ final class ConsumerSchema {
         attempts INTEGER,
         next_attempt BIGINT,
         last_error VARCHAR(1000),
-        %s,
+        @retryColumns,
         PRIMARY KEY (consumer_id, partition_id, entity_key, last_number)
       )\
       """
-          .formatted(String.join(",\n  ", RetryColumns.DEFINITIONS));
+          .replace("@retryColumns", String.join(",\n  ", RetryColumns.DEFINITIONS));
 
   /** The paused consumers. An existing database may lack the table until the first pause. */
   static final String PAUSE =
