@@ -2,7 +2,7 @@ package io.actormesh.runtime.events.delivery;
 
 import io.actormesh.runtime.events.ConsumerSettings;
 import io.actormesh.runtime.events.delivery.RetryQueue.Entry;
-import io.actormesh.runtime.events.delivery.RetryQueue.Lane;
+import io.actormesh.runtime.events.delivery.RetryQueue.RetryKind;
 import io.actormesh.runtime.state.DeliveryFailure;
 import io.actormesh.runtime.state.EventSource;
 import io.actormesh.runtime.state.PendingKey;
@@ -104,31 +104,31 @@ final class Backlog {
    * Starts the retries that are due. They get only a part of the slots, so that parked keys cannot
    * block healthy ones, and first retries have a part of their own.
    *
-   * @param hasRoom returns whether a group may start another retry in a lane
+   * @param hasRoom returns whether a group may start another retry of a kind
    */
-  void startRetries(BiPredicate<String, Lane> hasRoom, long now) {
-    for (Lane lane : Lane.values()) {
-      while (hasRetrySlot(lane) && !keys.isFull()) {
-        Entry entry = parked.poll(lane, hasRoom, now);
+  void startRetries(BiPredicate<String, RetryKind> hasRoom, long now) {
+    for (RetryKind kind : RetryKind.values()) {
+      while (hasRetrySlot(kind) && !keys.isFull()) {
+        Entry entry = parked.poll(kind, hasRoom, now);
         if (entry == null) {
           break;
         }
         // A key that is in memory is being looked up, which adds it to the queue again.
         if (keys.find(entry.key()) == null) {
-          load(entry.pending(), source.partitionOf(entry.key()), lane, now);
+          load(entry.pending(), source.partitionOf(entry.key()), kind, now);
         }
       }
     }
   }
 
-  private boolean hasRetrySlot(Lane lane) {
-    return lane == Lane.LATER
-        ? keys.retrying(lane) < Math.max(1, settings.concurrency() / 2)
-        : keys.retrying(Lane.FIRST) + keys.retrying(Lane.REQUESTED)
+  private boolean hasRetrySlot(RetryKind kind) {
+    return kind == RetryKind.LATER
+        ? keys.retrying(kind) < Math.max(1, settings.concurrency() / 2)
+        : keys.retrying(RetryKind.FIRST) + keys.retrying(RetryKind.REQUESTED)
             < Math.max(1, settings.concurrency() / 4);
   }
 
-  private void load(PendingKey pending, int partition, @Nullable Lane retry, long now) {
+  private void load(PendingKey pending, int partition, @Nullable RetryKind retry, long now) {
     if (keys.isFull()) {
       scans.scanAt(partition, now);
       return;

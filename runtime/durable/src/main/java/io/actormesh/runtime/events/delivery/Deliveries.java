@@ -2,7 +2,7 @@ package io.actormesh.runtime.events.delivery;
 
 import io.actormesh.runtime.events.ConsumerSettings;
 import io.actormesh.runtime.events.delivery.KeyState.Step;
-import io.actormesh.runtime.events.delivery.RetryQueue.Lane;
+import io.actormesh.runtime.events.delivery.RetryQueue.RetryKind;
 import io.actormesh.runtime.replay.RetryState;
 import io.actormesh.runtime.state.StoredEvent;
 import java.util.ArrayList;
@@ -162,9 +162,9 @@ final class Deliveries {
     return true;
   }
 
-  /** Returns whether a group may start another retry in a lane. */
-  boolean hasRoom(String group, Lane lane) {
-    return slow.hasRoom(group, lane);
+  /** Returns whether a group may start another retry of a kind. */
+  boolean hasRoom(String group, RetryKind kind) {
+    return slow.hasRoom(group, kind);
   }
 
   /** Frees the slots of slow deliveries, oldest first. */

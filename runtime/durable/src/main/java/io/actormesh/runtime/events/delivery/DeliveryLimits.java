@@ -8,7 +8,7 @@ package io.actormesh.runtime.events.delivery;
  *     from commits and to those that are read from the database
  * @param bytes the maximum size of each of these two groups. Reads in flight can exceed it, because
  *     the size of an event is unknown before it is read
- * @param retries the maximum number of parked keys that wait in memory in each lane of retries
+ * @param retries the maximum number of parked keys that wait in memory for each kind of retry
  */
 record DeliveryLimits(int keys, int events, long bytes, int retries) {
   /** An event needs several times its size while it is decoded, so a small heap holds fewer. */

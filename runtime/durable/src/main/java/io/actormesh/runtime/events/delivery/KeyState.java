@@ -1,6 +1,6 @@
 package io.actormesh.runtime.events.delivery;
 
-import io.actormesh.runtime.events.delivery.RetryQueue.Lane;
+import io.actormesh.runtime.events.delivery.RetryQueue.RetryKind;
 import io.actormesh.runtime.replay.RetryState;
 import io.actormesh.runtime.state.ConsumerStore.Acknowledgement;
 import io.actormesh.runtime.state.DeliveryFailure;
@@ -43,8 +43,8 @@ final class KeyState {
   /** Whether a task for this key is in flight, other than an acknowledgement. */
   boolean busy;
 
-  /** The lane whose limit of concurrent retries this key counts against, or null. */
-  @Nullable Lane retrying;
+  /** The kind of retry whose limit of concurrent retries this key counts against, or null. */
+  @Nullable RetryKind retrying;
 
   /** Whether an event has been committed since the start of the last delivery. */
   boolean hasNewCommit;

@@ -1,7 +1,7 @@
 package io.actormesh.runtime.events.delivery;
 
 import io.actormesh.runtime.events.delivery.KeyState.Step;
-import io.actormesh.runtime.events.delivery.RetryQueue.Lane;
+import io.actormesh.runtime.events.delivery.RetryQueue.RetryKind;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -24,7 +24,7 @@ final class KeyTable {
   private final Map<String, KeyState> keys = new HashMap<>();
   private final Map<Step, Set<KeyState>> queues = new EnumMap<>(Step.class);
   private final Map<KeyState, Step> queued = new HashMap<>();
-  private final Map<Lane, Integer> retrying = new EnumMap<>(Lane.class);
+  private final Map<RetryKind, Integer> retrying = new EnumMap<>(RetryKind.class);
 
   /**
    * Creates an empty table.
@@ -132,18 +132,18 @@ final class KeyTable {
     keys.remove(state.key);
   }
 
-  void setRetrying(KeyState state, @Nullable Lane lane) {
+  void setRetrying(KeyState state, @Nullable RetryKind kind) {
     if (state.retrying != null) {
       retrying.merge(state.retrying, -1, Integer::sum);
     }
-    if (lane != null) {
-      retrying.merge(lane, 1, Integer::sum);
+    if (kind != null) {
+      retrying.merge(kind, 1, Integer::sum);
     }
-    state.retrying = lane;
+    state.retrying = kind;
   }
 
-  int retrying(Lane lane) {
-    return retrying.getOrDefault(lane, 0);
+  int retrying(RetryKind kind) {
+    return retrying.getOrDefault(kind, 0);
   }
 
   int size() {

@@ -1,7 +1,7 @@
 package io.actormesh.runtime.events.delivery;
 
 import io.actormesh.runtime.events.delivery.RetryQueue.Entry;
-import io.actormesh.runtime.events.delivery.RetryQueue.Lane;
+import io.actormesh.runtime.events.delivery.RetryQueue.RetryKind;
 import io.actormesh.runtime.state.DeliveryFailure;
 import io.actormesh.runtime.state.PendingKey;
 import java.time.Instant;
@@ -29,7 +29,7 @@ final class ParkedKeys {
 
   private final int capacity;
   private final RetryBackoff backoff;
-  private final Map<Lane, Integer> sizes = new EnumMap<>(Lane.class);
+  private final Map<RetryKind, Integer> sizes = new EnumMap<>(RetryKind.class);
   private final Map<String, Entry> entries = new HashMap<>();
 
   /** The queues by group, in the order of their turns. */
@@ -38,7 +38,7 @@ final class ParkedKeys {
   /**
    * Creates an empty selection.
    *
-   * @param capacity the maximum number of keys in each lane
+   * @param capacity the maximum number of keys for each kind of retry
    */
   ParkedKeys(int capacity, RetryBackoff backoff) {
     this.capacity = capacity;
@@ -66,12 +66,12 @@ final class ParkedKeys {
         superseded || (outdated != null && outdated.due().equals(SUPERSEDED))
             ? SUPERSEDED
             : backoff.dueTime(failure);
-    Lane lane =
+    RetryKind kind =
         !due.isAfter(Instant.EPOCH)
-            ? Lane.REQUESTED
-            : failure.attempts() == 1 ? Lane.FIRST : Lane.LATER;
-    Entry entry = new Entry(pending, queueOf(failure.retry().group()), lane, due);
-    Entry evicted = size(lane) < capacity ? null : largest(lane).last(lane);
+            ? RetryKind.REQUESTED
+            : failure.attempts() == 1 ? RetryKind.FIRST : RetryKind.LATER;
+    Entry entry = new Entry(pending, queueOf(failure.retry().group()), kind, due);
+    Entry evicted = size(kind) < capacity ? null : largest(kind).last(kind);
     if (evicted != null) {
       if (evicted.queue().equals(entry.queue()) && entry.queue().yields(entry, evicted)) {
         return entry;
@@ -80,19 +80,19 @@ final class ParkedKeys {
     }
     entries.put(entry.key(), entry);
     entry.queue().add(entry);
-    sizes.merge(lane, 1, Integer::sum);
+    sizes.merge(kind, 1, Integer::sum);
     return evicted;
   }
 
-  private RetryQueue largest(Lane lane) {
-    return Collections.max(queues.values(), Comparator.comparingInt(queue -> queue.size(lane)));
+  private RetryQueue largest(RetryKind kind) {
+    return Collections.max(queues.values(), Comparator.comparingInt(queue -> queue.size(kind)));
   }
 
   @Nullable Entry remove(String key) {
     Entry entry = entries.remove(key);
     if (entry != null) {
       entry.queue().remove(entry);
-      sizes.merge(entry.lane(), -1, Integer::sum);
+      sizes.merge(entry.kind(), -1, Integer::sum);
     }
     return entry;
   }
@@ -102,18 +102,18 @@ final class ParkedKeys {
   }
 
   /**
-   * Removes the next key to retry in a lane, or returns null if there is none.
+   * Removes the next key for a kind of retry, or returns null if there is none.
    *
-   * @param hasRoom returns whether a group may start another retry in a lane
+   * @param hasRoom returns whether a group may start another retry of a kind
    */
-  @Nullable Entry poll(Lane lane, BiPredicate<String, Lane> hasRoom, long now) {
+  @Nullable Entry poll(RetryKind kind, BiPredicate<String, RetryKind> hasRoom, long now) {
     if (entries.isEmpty()) {
       return null;
     }
     Instant time = backoff.clock().instant();
     for (RetryQueue queue : queues.values()) {
-      Entry entry = queue.peek(lane, time, now);
-      if (entry != null && hasRoom.test(queue.group, lane)) {
+      Entry entry = queue.peek(kind, time, now);
+      if (entry != null && hasRoom.test(queue.group, kind)) {
         queue.onRetry(entry, time, now);
         moveToEnd(queue);
         return remove(entry.key());
@@ -134,11 +134,11 @@ final class ParkedKeys {
     }
     Instant time = backoff.clock().instant();
     for (RetryQueue queue : queues.values()) {
-      for (Lane lane : Lane.values()) {
+      for (RetryKind kind : RetryKind.values()) {
         if (queue.outage.isSucceeding(now)
-            && queue.size(lane) >= count
-            && size(lane) + count > capacity
-            && queue.peek(lane, time, now) != null) {
+            && queue.size(kind) >= count
+            && size(kind) + count > capacity
+            && queue.peek(kind, time, now) != null) {
           return true;
         }
       }
@@ -154,7 +154,7 @@ final class ParkedKeys {
     queues.values().forEach(queue -> queue.outage.reset());
   }
 
-  private int size(Lane lane) {
-    return sizes.getOrDefault(lane, 0);
+  private int size(RetryKind kind) {
+    return sizes.getOrDefault(kind, 0);
   }
 }

@@ -24,7 +24,7 @@ final class RetryQueue {
   private static final int MAX_NEWEST = 8;
 
   /** The kinds of retries, in the order of their priority. */
-  enum Lane {
+  enum RetryKind {
     /** The first retry of an event. */
     FIRST,
     /** A retry that an operator or a later event has requested. */
@@ -34,7 +34,7 @@ final class RetryQueue {
   }
 
   /** A parked key. */
-  record Entry(PendingKey pending, RetryQueue queue, Lane lane, Instant due) {
+  record Entry(PendingKey pending, RetryQueue queue, RetryKind kind, Instant due) {
     String key() {
       return pending.key();
     }
@@ -50,7 +50,7 @@ final class RetryQueue {
   final String group;
   final OutageBackoff outage = new OutageBackoff();
   private final Map<String, Entry> entries = new HashMap<>();
-  private final Map<Lane, NavigableSet<Entry>> lanes = new EnumMap<>(Lane.class);
+  private final Map<RetryKind, NavigableSet<Entry>> kinds = new EnumMap<>(RetryKind.class);
 
   /**
    * The keys that have begun to fail most recently, newest first. They get every other retry, so
@@ -62,8 +62,8 @@ final class RetryQueue {
 
   RetryQueue(String group) {
     this.group = group;
-    for (Lane lane : Lane.values()) {
-      lanes.put(lane, new TreeSet<>(BY_DUE_TIME));
+    for (RetryKind kind : RetryKind.values()) {
+      kinds.put(kind, new TreeSet<>(BY_DUE_TIME));
     }
   }
 
@@ -76,32 +76,32 @@ final class RetryQueue {
 
   void add(Entry entry) {
     entries.put(entry.key(), entry);
-    lane(entry.lane()).add(entry);
+    kind(entry.kind()).add(entry);
   }
 
   void remove(Entry entry) {
     entries.remove(entry.key());
-    lane(entry.lane()).remove(entry);
+    kind(entry.kind()).remove(entry);
   }
 
   /** Returns the key that may be retried now without removing it, or null if there is none. */
-  @Nullable Entry peek(Lane lane, Instant time, long now) {
-    if (lane(lane).isEmpty() || (lane == Lane.LATER && !outage.allowsRetry(now))) {
+  @Nullable Entry peek(RetryKind kind, Instant time, long now) {
+    if (kind(kind).isEmpty() || (kind == RetryKind.LATER && !outage.allowsRetry(now))) {
       return null;
     }
-    Entry first = lane(lane).first();
+    Entry first = kind(kind).first();
     if (first.due().isAfter(time)) {
       boolean early =
-          lane == Lane.LATER
+          kind == RetryKind.LATER
               && outage.allowsEarlyRetry(now)
               && !first.failure().retry().notBefore().isAfter(time);
       return early ? first : null;
     }
-    if (lane == Lane.FIRST || (lane == Lane.LATER && newestHasTurn)) {
+    if (kind == RetryKind.FIRST || (kind == RetryKind.LATER && newestHasTurn)) {
       for (String key : newest) {
         Entry entry = entries.get(key);
         if (entry != null
-            && entry.lane() == lane
+            && entry.kind() == kind
             && entry.failure().attempts() <= RECENT_ATTEMPTS
             && !entry.due().isAfter(time)) {
           return entry;
@@ -112,20 +112,20 @@ final class RetryQueue {
   }
 
   void onRetry(Entry entry, Instant time, long now) {
-    if (entry.lane() == Lane.LATER) {
+    if (entry.kind() == RetryKind.LATER) {
       newestHasTurn = !newestHasTurn;
       outage.onRetry(entry.due().isAfter(time), now);
     }
   }
 
-  /** Returns the key to evict from a lane that is not empty, which is the last one to be due. */
-  Entry last(Lane lane) {
-    for (Entry entry : lane(lane).descendingSet()) {
+  /** Returns the key to evict from a kind that has keys, which is the last one to be due. */
+  Entry last(RetryKind kind) {
+    for (Entry entry : kind(kind).descendingSet()) {
       if (!newest.contains(entry.key())) {
         return entry;
       }
     }
-    return lane(lane).last();
+    return kind(kind).last();
   }
 
   /** Returns whether a new entry has less claim to the room than an existing one. */
@@ -133,15 +133,15 @@ final class RetryQueue {
     return BY_DUE_TIME.compare(entry, existing) > 0 && !newest.contains(entry.key());
   }
 
-  int size(Lane lane) {
-    return lane(lane).size();
+  int size(RetryKind kind) {
+    return kind(kind).size();
   }
 
   boolean isEmpty() {
     return entries.isEmpty();
   }
 
-  private NavigableSet<Entry> lane(Lane lane) {
-    return Objects.requireNonNull(lanes.get(lane));
+  private NavigableSet<Entry> kind(RetryKind kind) {
+    return Objects.requireNonNull(kinds.get(kind));
   }
 }

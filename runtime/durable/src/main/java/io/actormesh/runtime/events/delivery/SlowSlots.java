@@ -1,7 +1,7 @@
 package io.actormesh.runtime.events.delivery;
 
 import io.actormesh.runtime.events.ConsumerSettings;
-import io.actormesh.runtime.events.delivery.RetryQueue.Lane;
+import io.actormesh.runtime.events.delivery.RetryQueue.RetryKind;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -66,10 +66,10 @@ final class SlowSlots {
     return settings.slowSlots() == 0 || used(group) < settings.slowSlots() - reserved;
   }
 
-  /** Returns whether a group may start another retry in a lane. */
-  boolean hasRoom(String group, Lane lane) {
+  /** Returns whether a group may start another retry of a kind. */
+  boolean hasRoom(String group, RetryKind kind) {
     Usage usage = groups.get(group);
-    if (usage == null || lane == Lane.REQUESTED) {
+    if (usage == null || kind == RetryKind.REQUESTED) {
       return true;
     }
     // A retry that would be refused waits instead. Others may start before it is admitted.
@@ -78,7 +78,7 @@ final class SlowSlots {
       return false;
     }
     // Retries that hang again may take only half of the slots.
-    return lane == Lane.FIRST || usage.laterRetries < settings.slowSlots() / 2;
+    return kind == RetryKind.FIRST || usage.laterRetries < settings.slowSlots() / 2;
   }
 
   int total() {
