@@ -33,7 +33,8 @@ public record ConsumerSettings(
     int maxBatch,
     Optional<DerivedTable> derivedTable,
     int slowSlots,
-    boolean supersedable) {
+    boolean supersedable,
+    LaneSettings lanes) {
   /** The syntax of names, which must be usable as a meshctl argument and as a URL path segment. */
   private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{0,99}");
 
@@ -78,12 +79,22 @@ public record ConsumerSettings(
         1,
         Optional.empty(),
         DEFAULT_SLOW_SLOTS,
-        false);
+        false,
+        LaneSettings.NONE);
   }
 
   public ConsumerSettings withConcurrency(int keys) {
     return new ConsumerSettings(
-        name, service, fromBeginning, keys, timeout, maxBatch, derivedTable, 0, supersedable);
+        name,
+        service,
+        fromBeginning,
+        keys,
+        timeout,
+        maxBatch,
+        derivedTable,
+        0,
+        supersedable,
+        lanes);
   }
 
   public ConsumerSettings withTimeout(Duration limit) {
@@ -96,7 +107,8 @@ public record ConsumerSettings(
         maxBatch,
         derivedTable,
         slowSlots,
-        supersedable);
+        supersedable,
+        lanes);
   }
 
   public ConsumerSettings withMaxBatch(int events) {
@@ -109,7 +121,8 @@ public record ConsumerSettings(
         events,
         derivedTable,
         slowSlots,
-        supersedable);
+        supersedable,
+        lanes);
   }
 
   public ConsumerSettings withSupersedableEvents() {
@@ -122,7 +135,8 @@ public record ConsumerSettings(
         maxBatch,
         derivedTable,
         slowSlots,
-        true);
+        true,
+        lanes);
   }
 
   public ConsumerSettings withDerivedTable(DerivedTable table) {
@@ -135,6 +149,21 @@ public record ConsumerSettings(
         maxBatch,
         Optional.of(table),
         slowSlots,
-        supersedable);
+        supersedable,
+        lanes);
+  }
+
+  public ConsumerSettings withLanes(LaneSettings value) {
+    return new ConsumerSettings(
+        name,
+        service,
+        fromBeginning,
+        concurrency,
+        timeout,
+        maxBatch,
+        derivedTable,
+        slowSlots,
+        supersedable,
+        value);
   }
 }

@@ -1,9 +1,11 @@
 package io.actormesh.runtime.events;
 
+import io.actormesh.runtime.lane.LaneLimits;
 import io.actormesh.runtime.replay.RetryState;
 import io.actormesh.runtime.state.ConsumerStore;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
@@ -59,6 +61,12 @@ public interface Consumers {
    * @return the token, or {@link RetryState#NO_TENURE} while the consumer is not running
    */
   long tenure(String consumer, String key);
+
+  /** Returns the default limits of a consumer's lanes, if it runs on this node and declares any. */
+  Optional<LaneLimits> laneDefaults(String consumer);
+
+  /** Tells the node that runs a lane that its limits have changed. The message may be lost. */
+  void wakeLane(String consumer, String lane);
 
   /** Stops a consumer on this node, if it runs. Its registration and pending events remain. */
   CompletionStage<Done> stop(String consumer);

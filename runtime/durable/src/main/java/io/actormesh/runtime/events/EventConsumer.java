@@ -3,6 +3,7 @@ package io.actormesh.runtime.events;
 import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.lane.LaneLimits;
 import java.time.Duration;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -71,6 +72,19 @@ public final class EventConsumer<E> {
    */
   public EventConsumer<E> withTimeout(Duration timeout) {
     return new EventConsumer<>(settings.withTimeout(timeout), type);
+  }
+
+  /**
+   * Returns a copy whose keys belong to lanes. The lanes take turns, and each has its own limits in
+   * the whole mesh. A key's lane is its prefix before the first separator, or the whole key if it
+   * has none. With {@code ":"}, the key {@code acme:order-7} belongs to the lane {@code acme}.
+   *
+   * @param limits the default limits of each lane
+   * @throws IllegalArgumentException if the separator does not have 1 to 10 characters
+   */
+  public EventConsumer<E> withLanes(String separator, LaneLimits limits) {
+    return new EventConsumer<>(
+        settings.withLanes(LaneSettings.byKeyPrefix(separator, type, limits)), type);
   }
 
   /** Returns the name of the consumer. */

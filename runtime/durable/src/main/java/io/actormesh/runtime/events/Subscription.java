@@ -2,6 +2,7 @@ package io.actormesh.runtime.events;
 
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.events.topic.RelayProtocol;
+import io.actormesh.runtime.lane.LaneLimits;
 import java.time.Duration;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -76,6 +77,19 @@ public final class Subscription<T, C> {
    */
   public Subscription<T, C> withTimeout(Duration timeout) {
     return new Subscription<>(topic, subscriber, settings.withTimeout(timeout));
+  }
+
+  /**
+   * Returns a copy whose ordering keys belong to lanes, as in {@link EventConsumer#withLanes}.
+   *
+   * @param limits the default limits of each lane
+   * @throws IllegalArgumentException if the separator does not have 1 to 10 characters
+   */
+  public Subscription<T, C> withLanes(String separator, LaneLimits limits) {
+    return new Subscription<>(
+        topic,
+        subscriber,
+        settings.withLanes(LaneSettings.byKeyPrefix(separator, Object.class, limits)));
   }
 
   /**

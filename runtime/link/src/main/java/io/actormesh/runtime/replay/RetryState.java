@@ -37,6 +37,12 @@ public record RetryState(
   /** The tenure that equals no node's current tenure. */
   public static final long NO_TENURE = 0;
 
+  /**
+   * The tenure of the attempts in a lane, on any node, for as long as no claim of their event has
+   * expired. Each attempt has a stored claim, so the recorded failures are all earlier attempts.
+   */
+  public static final long LANE_TENURE = 1;
+
   public static final int MAX_GROUP_LENGTH = 300;
   public static final int MAX_REUSES = 32;
 

@@ -2,6 +2,7 @@ package io.actormesh.runtime.node;
 
 import io.actormesh.runtime.events.ConsumerSettings;
 import io.actormesh.runtime.events.EventProcessor;
+import io.actormesh.runtime.events.LaneSettings;
 import java.util.function.Function;
 
 /**
@@ -12,6 +13,10 @@ import java.util.function.Function;
  */
 record DeclaredConsumer(
     ConsumerSettings settings, Class<?> type, Function<NodeClients, EventProcessor> processor) {
+
+  DeclaredConsumer withLanes(LaneSettings lanes) {
+    return new DeclaredConsumer(settings.withLanes(lanes), type, processor);
+  }
 
   DeclaredConsumer withSupersedableEvents() {
     return new DeclaredConsumer(settings.withSupersedableEvents(), type, processor);

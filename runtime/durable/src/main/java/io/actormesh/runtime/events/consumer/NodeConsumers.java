@@ -18,6 +18,7 @@ import io.actormesh.runtime.fault.FaultSetup;
 import io.actormesh.runtime.fault.FaultSource;
 import io.actormesh.runtime.keyed.KeyedDefinition;
 import io.actormesh.runtime.keyed.PartitionOwnership;
+import io.actormesh.runtime.lane.LaneLimits;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.replay.RetryState;
 import io.actormesh.runtime.state.ConsumerStore;
@@ -294,6 +295,14 @@ public final class NodeConsumers implements Consumers {
     LocalConsumer consumer = consumers.get(name);
     return consumer == null ? RetryState.NO_TENURE : consumer.tenure(key);
   }
+
+  @Override
+  public Optional<LaneLimits> laneDefaults(String name) {
+    return Optional.ofNullable(consumers.get(name)).flatMap(it -> it.settings().lanes().limits());
+  }
+
+  @Override
+  public void wakeLane(String name, String lane) {}
 
   /** Restarts the consumers after {@link #discardAll}, without blocking. */
   public void restartAll() {
