@@ -10,6 +10,7 @@ import io.actormesh.runtime.state.ConsumerStore.Acknowledgement;
 import io.actormesh.runtime.state.DeliveryFailure;
 import io.actormesh.runtime.state.EventPosition;
 import io.actormesh.runtime.state.EventSource;
+import io.actormesh.runtime.state.LaneStore;
 import io.actormesh.runtime.state.PendingKey;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.StoreUnavailableException;
@@ -250,6 +251,11 @@ final class JdbcConsumerStore implements ConsumerStore {
   @Override
   public WorkflowIndex workflows() {
     return workflows;
+  }
+
+  @Override
+  public LaneStore lanes() {
+    throw new UnsupportedOperationException("lanes");
   }
 
   @Override

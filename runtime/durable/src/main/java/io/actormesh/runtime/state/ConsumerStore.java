@@ -224,6 +224,9 @@ public interface ConsumerStore {
   /** Returns the index of the workflows whose steps the consumers of this store run. */
   WorkflowIndex workflows();
 
+  /** Returns the lanes of the consumers of this store. */
+  LaneStore lanes();
+
   /**
    * Returns whether the node's last check of the database has found no pending event of a consumer.
    * Does not block.
