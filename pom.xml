@@ -41,6 +41,7 @@
 
     <kryo.version>5.6.2</kryo.version>
     <pekko-persistence-jdbc.version>1.1.1</pekko-persistence-jdbc.version>
+    <cron-utils.version>9.2.1</cron-utils.version>
     <hikari.version>7.1.0</hikari.version>
     <h2.version>2.4.240</h2.version>
     <postgresql.version>42.7.15</postgresql.version>
@@ -142,6 +143,11 @@
         <groupId>com.zaxxer</groupId>
         <artifactId>HikariCP</artifactId>
         <version>${hikari.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.cronutils</groupId>
+        <artifactId>cron-utils</artifactId>
+        <version>${cron-utils.version}</version>
       </dependency>
       <dependency>
         <groupId>com.h2database</groupId>

@@ -24,6 +24,10 @@
       <artifactId>actormesh-call</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.cronutils</groupId>
+      <artifactId>cron-utils</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.actormesh</groupId>
       <artifactId>actormesh-test-support</artifactId>
       <scope>test</scope>

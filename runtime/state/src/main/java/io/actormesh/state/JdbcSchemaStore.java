@@ -2,6 +2,7 @@ package io.actormesh.state;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.actormesh.runtime.state.ReminderStore.StoredReminder;
 import io.actormesh.runtime.state.SchemaStore;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -85,8 +86,12 @@ final class JdbcSchemaStore implements SchemaStore {
   @Override
   public boolean hasReminder(String service, String messageType) {
     String sql =
-        ("SELECT 1 FROM " + ReminderTable.NAME + " WHERE service = ? AND message_type = ?")
+        ("SELECT 1 FROM "
+                + ReminderTable.NAME
+                + " WHERE service = ? AND (message_type = ? OR message_type LIKE ?)")
             + (" ORDER BY service" + database.limit(0, 1));
-    return store.run(connection -> Jdbc.exists(connection, sql, service, "1/" + messageType));
+    String type = "1/" + messageType;
+    String onCalendar = StoredReminder.calendarPrefix("%") + type;
+    return store.run(connection -> Jdbc.exists(connection, sql, service, type, onCalendar));
   }
 }

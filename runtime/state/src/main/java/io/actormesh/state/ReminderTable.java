@@ -35,7 +35,8 @@ final class ReminderTable implements ReminderStore {
    * since the row was read. The addition excludes the index on {@code next_try}, in which any
    * number of reminders can be equal.
    */
-  private static final String UNCHANGED = BY_NAME + " AND due = ? AND next_try + 0 = ?";
+  private static final String UNCHANGED =
+      BY_NAME + " AND due = ? AND next_try + 0 = ? AND every = ?";
 
   private static final String COLUMNS =
       "service, actor_key, name, due, every, next_try, failures, message_type";
@@ -79,7 +80,7 @@ final class ReminderTable implements ReminderStore {
   private static final String BOUNDS =
       """
       SELECT concat_ws(' ', coalesce(min(due), @never), coalesce(max(greatest(
-          CASE WHEN every > 0 THEN due - every ELSE 0 END,
+          CASE WHEN every > 0 THEN due - every ELSE -every END,
           CASE WHEN next_try > due THEN next_try - @backoff ELSE 0 END)), 0),
           CASE WHEN count(*) < @rows THEN @never ELSE max(next_try) END)
         FROM (SELECT due, every, next_try FROM actormesh_reminder WHERE service = @service
@@ -165,6 +166,28 @@ final class ReminderTable implements ReminderStore {
                 throw e;
               }
             });
+  }
+
+  @Override
+  public void putKeepingOccurrence(StoredReminder reminder) {
+    String sql =
+        ("UPDATE "
+                + NAME
+                + " SET message_type = ?, message = ?"
+                + ofServiceByKey(database)
+                + BY_NAME)
+            + " AND message_type LIKE ?";
+    Object[] values = {
+      reminder.type(),
+      reminder.message().toArrayUnsafe(),
+      reminder.service(),
+      reminder.key(),
+      reminder.name(),
+      StoredReminder.calendarPrefix(reminder.schedule()) + "%"
+    };
+    if (run(connection -> Jdbc.update(connection, sql, values)) == 0) {
+      put(reminder);
+    }
   }
 
   private static Object[] values(StoredReminder reminder) {
@@ -283,7 +306,8 @@ final class ReminderTable implements ReminderStore {
   public List<StoredReminder> findScheduledAhead(
       String service, long nowMillis, long maxBackoffMillis, int limit) {
     String ahead =
-        " AND next_try > ? AND next_try <= ? AND (every > 0 AND due - every > ? OR next_try > due AND next_try > ?)";
+        " AND next_try > ? AND next_try <= ? AND (CASE WHEN every > 0 THEN due - every ELSE -every END > ?"
+            + " OR next_try > due AND next_try > ?)";
     String endOfRange =
         ("SELECT next_try FROM "
                 + NAME
@@ -353,10 +377,11 @@ final class ReminderTable implements ReminderStore {
       sql =
           "UPDATE "
               + NAME
-              + " SET due = ?, next_try = ?, failures = ?"
+              + " SET due = ?, every = ?, next_try = ?, failures = ?"
               + ofServiceByKey(database)
               + UNCHANGED;
-      values.addAll(List.of(next.dueMillis(), next.tryMillis(), next.failures()));
+      values.addAll(
+          List.of(next.dueMillis(), next.everyMillis(), next.tryMillis(), next.failures()));
     }
     values.addAll(
         List.of(
@@ -364,7 +389,8 @@ final class ReminderTable implements ReminderStore {
             reminder.key(),
             reminder.name(),
             reminder.dueMillis(),
-            reminder.tryMillis()));
+            reminder.tryMillis(),
+            reminder.everyMillis()));
     var unused = run(connection -> Jdbc.update(connection, sql, values.toArray()));
   }
 

@@ -7,6 +7,8 @@ import io.actormesh.runtime.node.Placement;
 import io.actormesh.runtime.reminder.Reminders;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.time.LocalTime;
+import java.time.ZoneId;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.persistence.typed.PersistenceId;
@@ -56,6 +58,11 @@ final class RemindersSnippets {
           replyTo -> new Expire(cartId, replyTo));
       reminders.<Done>every("report", Duration.ofHours(1), replyTo -> new Report(cartId, replyTo));
       reminders.cancel(cartId, "expiry");
+
+      ZoneId zone = ZoneId.of("Europe/Berlin");
+      reminders.<Done>daily(
+          "digest", LocalTime.of(9, 0), zone, replyTo -> new Report(cartId, replyTo));
+      reminders.<Done>cron("weekly", "30 8 * * MON", zone, replyTo -> new Report(cartId, replyTo));
     }
 
     @Override

@@ -173,17 +173,27 @@ final class EntitiesCommand {
   }
 
   private void printReminders(JsonNode response) {
-    Table table = Table.of("KEY", "NAME", "DUE", ">FAILURES", "MESSAGE");
+    Table table = Table.of("KEY", "NAME", "DUE", "SCHEDULE", ">FAILURES", "MESSAGE");
     for (JsonNode reminder : response.path("reminders")) {
       table.row(
           printable(reminder.path("key").asText()),
           printable(reminder.path("name").asText()),
           reminder.path("due").asText(),
+          scheduleOf(reminder),
           reminder.path("failures").asText(),
           reminder.path("type").asText()
               + (reminder.path("readable").asBoolean() ? "" : " (unknown type)"));
     }
     context.println(table);
+  }
+
+  private static String scheduleOf(JsonNode reminder) {
+    long intervalMillis = reminder.path("intervalMs").asLong();
+    if (intervalMillis > 0) {
+      return "every " + TextFormats.duration(intervalMillis);
+    }
+    String schedule = reminder.path("schedule").asText();
+    return schedule.isEmpty() ? "once" : printable(schedule);
   }
 
   private static AdminRequest request(String method, String service, String action) {

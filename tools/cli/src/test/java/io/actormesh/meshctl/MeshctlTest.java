@@ -110,6 +110,19 @@ class MeshctlTest {
   }
 
   @Test
+  void remindersAreListedWithTheirSchedules() {
+    node.on(
+        "GET /mesh/v1/entities/cart/reminders?limit=100",
+        200,
+        """
+        {"reminders":[{"schedule":"0 9 * * MON UTC"},{"intervalMs":300000},{"intervalMs":0}]}
+        """);
+
+    assertThat(node.meshctl("entities", "reminders", "cart").out())
+        .containsSubsequence("SCHEDULE", "0 9 * * MON UTC", "every 5 min", "once");
+  }
+
+  @Test
   void verificationFollowsItsCursorAndExitsWithOneAfterADifference() {
     String verify = "POST /mesh/v1/entities/cart/verify";
     node.on(

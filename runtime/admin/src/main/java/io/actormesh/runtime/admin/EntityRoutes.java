@@ -129,6 +129,7 @@ final class EntityRoutes {
     json.put("name", reminder.name());
     json.put("due", reminder.due().toString());
     json.put("intervalMs", reminder.interval().toMillis());
+    json.put("schedule", reminder.schedule());
     json.put("failures", reminder.failures());
     json.put("type", reminder.type());
     json.put("readable", reminder.readable());

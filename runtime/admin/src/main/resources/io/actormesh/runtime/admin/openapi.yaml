@@ -1458,11 +1458,12 @@ components:
               key: {type: string, description: The key.}
               name: {type: string, description: The name of the reminder.}
               due: {type: string, description: The time of the next delivery.}
-              intervalMs: {type: integer, description: 'The interval, or 0 if the reminder does not repeat.'}
+              intervalMs: {type: integer, description: 'The interval, or 0 for a one-time or calendar reminder.'}
+              schedule: {type: string, description: 'The local time or cron expression of a calendar reminder, followed by its zone. Otherwise empty.'}
               failures: {type: integer, description: The number of consecutive failed deliveries.}
               type: {type: string, description: The stored name of the message type.}
               readable: {type: boolean, description: Whether the running version can read the message.}
-            required: [key, name, due, intervalMs, failures, type, readable]
+            required: [key, name, due, intervalMs, schedule, failures, type, readable]
       required: [reminders]
     VerificationPage:
       type: object

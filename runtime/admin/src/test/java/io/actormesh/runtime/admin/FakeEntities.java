@@ -41,7 +41,7 @@ final class FakeEntities implements Entities {
     return CompletableFuture.completedStage(
         List.of(
             new EntityReminder(
-                "ann", "expiry", Instant.EPOCH, Duration.ZERO, 0, "1/cart/expire", true)));
+                "ann", "expiry", Instant.EPOCH, Duration.ZERO, "", 0, "1/cart/expire", true)));
   }
 
   @Override

@@ -181,7 +181,12 @@ public record StoredEntities(
             all ->
                 page(
                     all,
-                    reminder -> utf8Length(reminder.key() + reminder.name() + reminder.type())));
+                    reminder ->
+                        utf8Length(
+                            reminder.key()
+                                + reminder.name()
+                                + reminder.schedule()
+                                + reminder.type())));
   }
 
   private EntityReminder reminder(StoredReminder stored) {
@@ -189,10 +194,11 @@ public record StoredEntities(
         stored.key(),
         stored.name(),
         Instant.ofEpochMilli(stored.dueMillis()),
-        Duration.ofMillis(stored.everyMillis()),
+        Duration.ofMillis(Math.max(0, stored.everyMillis())),
+        stored.schedule(),
         stored.failures(),
-        stored.type(),
-        deliverable.test(stored.type()));
+        stored.messageType(),
+        deliverable.test(stored.messageType()));
   }
 
   CompletionStage<Done> expire(String key, String reminderName) {

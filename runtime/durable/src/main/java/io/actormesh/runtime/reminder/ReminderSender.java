@@ -328,7 +328,12 @@ public final class ReminderSender<C> {
   @SuppressWarnings("CollectionUndefinedEquality") // The futures are compared by identity.
   private void deliver(Lane lane, StoredReminder reminder, boolean firstDelivery) {
     try {
-      ReminderMessages.Decoded<C> stored = messages.decode(reminder.type(), reminder.message());
+      ReminderMessages.Decoded<C> stored =
+          messages.decode(reminder.messageType(), reminder.message());
+      if (!reminder.schedule().isEmpty()) {
+        // If this JDK lacks the zone, the reminder could be delivered, but never rescheduled.
+        var unused = CalendarSchedule.parse(reminder.schedule());
+      }
       ServiceClient<C> sender =
           stored.message() instanceof BookkeepingReminder ? Bookkeeping.of(client) : client;
       CompletableFuture<?> call =
@@ -364,22 +369,27 @@ public final class ReminderSender<C> {
   /**
    * Names the caller, so that a reminder is not reported as a call that has lost its request. The
    * key omits the attempts, so it is the same for a retry and for an equal reminder that a
-   * redelivery has scheduled again.
+   * redelivery has scheduled again. An occurrence of a calendar reminder survives the replacement
+   * of its message, so its key omits that too.
    */
   private CallOptions callOptions(StoredReminder reminder) {
     UUID occurrence =
         DerivedIds.of(
             reminder.name(),
             Long.toString(reminder.dueMillis()),
-            reminder.message().encodeBase64().utf8String());
+            reminder.schedule().isEmpty()
+                ? reminder.message().encodeBase64().utf8String()
+                : reminder.schedule());
     return CallOptions.of(null, null, client.contract().name(), Baggage.EMPTY)
         .withReminderKey(occurrence.toString());
   }
 
   /** Returns whether a failure shows that the entity has handled the reminder. */
-  private static boolean wasHandled(Throwable failure) {
+  private static boolean wasHandled(StoredReminder reminder, Throwable failure) {
+    FailureCode code = failure instanceof MeshFailure mesh ? mesh.code() : null;
     return failure instanceof Rejected
-        || (failure instanceof MeshFailure mesh && mesh.code() == FailureCode.REPLY_LOST);
+        || code == FailureCode.REPLY_LOST
+        || (code == FailureCode.IDEMPOTENCY_KEY_REUSED && !reminder.schedule().isEmpty());
   }
 
   private void onDeliveryCompleted(
@@ -413,11 +423,15 @@ public final class ReminderSender<C> {
       StoredReminder reminder, @Nullable Throwable failure) {
     long now = clock.millis();
     Throwable cause = StageFailures.unwrapOrNull(failure);
-    if (cause != null && !wasHandled(cause)) {
+    if (cause != null && !wasHandled(reminder, cause)) {
       long backoffMillis = backoff(reminder.failures()).toMillis();
       failures.add(reminder, cause);
       return reminder.rescheduled(
           reminder.dueMillis(), now + backoffMillis, reminder.failures() + 1);
+    }
+    if (!reminder.schedule().isEmpty()) {
+      return CalendarSchedule.parse(reminder.schedule())
+          .advance(reminder, Math.max(now, reminder.dueMillis()));
     }
     long intervalMillis = reminder.everyMillis();
     if (intervalMillis == 0) {

@@ -2,6 +2,8 @@ package io.actormesh.runtime.reminder;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalTime;
+import java.time.ZoneId;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.Done;
@@ -9,9 +11,9 @@ import org.apache.pekko.actor.typed.ActorRef;
 
 /**
  * Schedules durable reminders for the entities of a keyed service. A reminder is a message that is
- * delivered at a given time or periodically, even if the entity was passivated, its node crashed,
- * or the whole mesh was stopped in the meantime. Reminders that became due during an outage are
- * delivered as soon as the service runs again.
+ * delivered at a given time, periodically or by the calendar, even if the entity was passivated,
+ * its node crashed, or the whole mesh was stopped in the meantime. Reminders that became due during
+ * an outage are delivered as soon as the service runs again.
  *
  * <p>A reminder is a request of the service's contract, and is delivered at least once. Until the
  * entity replies, delivery is retried with a backoff that grows from 1 second to 1 hour. All
@@ -66,6 +68,37 @@ public interface Reminders<C> {
    */
   <R> CompletionStage<Done> every(
       String name, Duration interval, Function<ActorRef<R>, ? extends C> message);
+
+  /**
+   * Schedules a message to be delivered each day at a local time, with the rules of {@link #cron}.
+   *
+   * @param <R> the reply type, as for {@link #at}
+   */
+  default <R> CompletionStage<Done> daily(
+      String name, LocalTime time, ZoneId zone, Function<ActorRef<R>, ? extends C> message) {
+    throw new UnsupportedOperationException(getClass().getName() + " does not implement daily");
+  }
+
+  /**
+   * Schedules a message to be delivered at the local times that match a cron expression. Deliveries
+   * that are missed while the mesh is down are coalesced into one. If the reminder already exists
+   * with the same expression and zone, only its message is replaced, so repeating this call neither
+   * skips nor repeats an occurrence.
+   *
+   * <p>The times that a daylight saving change skips are delivered once, at the end of the gap. A
+   * time that it repeats is delivered only the first time, unless the hour field matches every
+   * hour.
+   *
+   * @param expression the five fields of crontab, as in {@code 0 9 * * MON-FRI}: minute, hour, day
+   *     of month, month and day of week. If both day fields are restricted, a day must match either
+   * @param <R> the reply type, as for {@link #at}
+   * @throws IllegalArgumentException if the expression is invalid, never matches, or has more than
+   *     100 characters
+   */
+  default <R> CompletionStage<Done> cron(
+      String name, String expression, ZoneId zone, Function<ActorRef<R>, ? extends C> message) {
+    throw new UnsupportedOperationException(getClass().getName() + " does not implement cron");
+  }
 
   /**
    * Cancels a reminder if it exists. A delivery that is already in flight may still arrive.

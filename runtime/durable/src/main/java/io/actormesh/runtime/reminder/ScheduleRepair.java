@@ -19,7 +19,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A periodic reminder has no initial delay other than its interval, so it is never legitimately
  * due more than one interval from now. Likewise, a retry is never further away than the maximum
- * backoff. The due time of a one-time reminder is the application's choice, and is never changed.
+ * backoff. A calendar reminder stores the time from which its due time is valid. The due time of a
+ * one-time reminder is the application's choice, and is never changed.
  */
 final class ScheduleRepair {
 
@@ -128,6 +129,9 @@ final class ScheduleRepair {
   }
 
   private static StoredReminder correct(StoredReminder reminder, long nowMillis) {
+    if (!reminder.schedule().isEmpty() && reminder.validFromMillis() > nowMillis) {
+      return CalendarSchedule.parse(reminder.schedule()).advance(reminder, nowMillis);
+    }
     long interval = reminder.everyMillis();
     if (interval > 0 && reminder.dueMillis() - interval > nowMillis) {
       return reminder.rescheduled(nowMillis + interval, nowMillis + interval, 0);

@@ -8,6 +8,8 @@ import io.actormesh.runtime.state.ReminderStore.StoredReminder;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.LocalTime;
+import java.time.ZoneId;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -131,6 +133,32 @@ public final class StoredReminders<C> implements Reminders<C> {
                 name,
                 new Occurrence(clock.millis() + intervalMillis, encoded.type(), encoded.bytes()),
                 intervalMillis));
+  }
+
+  @Override
+  public <R> CompletionStage<Done> daily(
+      String name, LocalTime time, ZoneId zone, Function<ActorRef<R>, ? extends C> message) {
+    return onCalendar(name, CalendarSchedule.daily(time, zone), encode(name, message));
+  }
+
+  @Override
+  public <R> CompletionStage<Done> cron(
+      String name, String expression, ZoneId zone, Function<ActorRef<R>, ? extends C> message) {
+    return onCalendar(name, CalendarSchedule.cron(expression, zone), encode(name, message));
+  }
+
+  private CompletionStage<Done> onCalendar(
+      String name, CalendarSchedule schedule, ReminderMessages.Encoded encoded) {
+    String type = StoredReminder.calendarPrefix(schedule.toString()) + encoded.type();
+    var undated =
+        new StoredReminder(service, encoded.key(), name, 0, 0, 0, 0, type, encoded.bytes());
+    return writes.submit(
+        service,
+        encoded.key(),
+        () -> {
+          store.putKeepingOccurrence(schedule.advance(undated, clock.millis()));
+          return Done.getInstance();
+        });
   }
 
   /** Encodes the message of a reminder, and throws if it must not be scheduled. */

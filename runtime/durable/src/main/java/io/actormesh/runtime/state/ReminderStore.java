@@ -18,17 +18,19 @@ public interface ReminderStore extends AutoCloseable {
   int PAGE_BYTES = 4 << 20;
 
   /**
-   * A pending one-time or periodic reminder. Timestamps are in milliseconds since the epoch, on the
-   * database's clock.
+   * A pending one-time, periodic or calendar reminder. Timestamps are in milliseconds since the
+   * epoch, on the database's clock.
    *
    * @param key the key of the entity that owns the reminder
    * @param name identifies the reminder within its entity
    * @param dueMillis the time at which the reminder is due
-   * @param everyMillis the interval between deliveries, or 0 for a one-time reminder
+   * @param everyMillis the interval between deliveries, or 0 for a one-time reminder. A calendar
+   *     reminder stores the negated {@link #validFromMillis}
    * @param tryMillis the time of the next delivery attempt, which is later than the due time after
    *     a failure
    * @param failures the number of failed deliveries since the reminder became due
-   * @param type the stored type of the message, such as {@code 1/cart/expire}
+   * @param type the stored type of the message, such as {@code 1/cart/expire}. That of a calendar
+   *     reminder starts with its {@link #calendarPrefix}
    */
   record StoredReminder(
       String service,
@@ -40,6 +42,42 @@ public interface ReminderStore extends AutoCloseable {
       int failures,
       String type,
       ByteString message) {
+
+    private static final String CALENDAR = "2/";
+
+    /**
+     * Returns the start of a calendar reminder's type. A release without calendar reminders finds
+     * no message for such a type, so it retries the reminder and never deletes it.
+     */
+    public static String calendarPrefix(String schedule) {
+      return CALENDAR + schedule + ";";
+    }
+
+    /** Returns the schedule of a calendar reminder, or an empty string for any other. */
+    public String schedule() {
+      return everyMillis < 0 && type.startsWith(CALENDAR)
+          ? type.substring(CALENDAR.length(), type.indexOf(';'))
+          : "";
+    }
+
+    /** Returns the type without a schedule. */
+    public String messageType() {
+      return schedule().isEmpty() ? type : type.substring(type.indexOf(';') + 1);
+    }
+
+    /**
+     * Returns the time before which the clock shows that a calendar reminder's due time was
+     * computed by a clock that was ahead.
+     */
+    public long validFromMillis() {
+      return -everyMillis;
+    }
+
+    /** Returns a copy of this calendar reminder for another occurrence. */
+    public StoredReminder onCalendar(long nextDueMillis, long validFromMillis) {
+      return new StoredReminder(
+          service, key, name, nextDueMillis, -validFromMillis, nextDueMillis, 0, type, message);
+    }
 
     /** Returns a copy of this reminder with a new due time, attempt time and failure count. */
     public StoredReminder rescheduled(long nextDueMillis, long nextTryMillis, int failureCount) {
@@ -61,6 +99,12 @@ public interface ReminderStore extends AutoCloseable {
 
   /** Stores a reminder, replacing any reminder of the same entity with the same name. */
   void put(StoredReminder reminder);
+
+  /**
+   * Stores a calendar reminder. If it replaces one with the same schedule, it keeps that one's
+   * times and failures, so that no occurrence is skipped or repeated.
+   */
+  void putKeepingOccurrence(StoredReminder reminder);
 
   /** Deletes a reminder, and returns whether it existed. */
   @CanIgnoreReturnValue
@@ -95,9 +139,9 @@ public interface ReminderStore extends AutoCloseable {
   List<StoredReminder> findDue(String service, long nowMillis, int limit);
 
   /**
-   * Returns the periodic reminders that are due more than one interval after the given time, and
-   * the reminders whose retry is more than the maximum backoff after it. Reads all of the service's
-   * future reminders.
+   * Returns the periodic reminders that are due more than one interval after the given time, the
+   * calendar reminders that are not yet valid at it, and the reminders whose retry is more than the
+   * maximum backoff after it. Reads all of the service's future reminders.
    */
   List<StoredReminder> findScheduledAhead(
       String service, long nowMillis, long maxBackoffMillis, int limit);

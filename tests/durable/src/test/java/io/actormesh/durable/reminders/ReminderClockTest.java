@@ -1,6 +1,7 @@
 package io.actormesh.durable.reminders;
 
 import static io.actormesh.test.Stages.get;
+import static java.time.ZoneOffset.UTC;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -27,6 +28,7 @@ import io.actormesh.testkit.MeshTest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalTime;
 import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
@@ -44,6 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReminderClockTest {
 
   private static final long HOUR = Duration.ofHours(1).toMillis();
+  private static final long DAY = 24 * HOUR;
 
   @EachNode
   static void node(MeshNodeBuilder node) {
@@ -98,6 +101,10 @@ class ReminderClockTest {
 
     void every(String name, Duration interval) {
       get(reminders.<Done>every(name, interval, replyTo -> new Lease.Due(key, name, replyTo)));
+    }
+
+    void daily(String name, LocalTime time, String label) {
+      get(reminders.<Done>daily(name, time, UTC, replyTo -> new Lease.Due(key, label, replyTo)));
     }
 
     StoredReminder stored(String name) {
@@ -176,6 +183,45 @@ class ReminderClockTest {
 
           assertThat(node.deliveries("expiry")).isZero();
           assertThat(node.deliveries("hourly")).isZero();
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"h2", "postgresql"})
+  void calendarReminderSurvivesDowntimeAndAClockThatIsSetBack(String database, MeshCluster mesh)
+      throws Exception {
+    run(
+        database,
+        mesh,
+        node -> {
+          LocalTime time = LocalTime.now(UTC).plusHours(12);
+          List.of("missed", "changed", "ahead", "early")
+              .forEach(name -> node.daily(name, time, name));
+          long due = node.stored("missed").dueMillis();
+          long missed = due - 3 * DAY;
+          List.of("missed", "changed").forEach(name -> node.overwrite(name, missed, missed, 2));
+          node.store.put(node.stored("ahead").onCalendar(due + 365 * DAY, due + 364 * DAY));
+          // A setback of less than an hour must not repeat the occurrence that was just delivered.
+          StoredReminder early = node.stored("early").onCalendar(due + DAY, node.clock.millis());
+          node.store.put(early);
+
+          node.daily("missed", time, "replaced");
+          node.daily("changed", time.plusHours(1), "changed");
+          assertThat(node.stored("missed").failures()).isEqualTo(2);
+          node.sendUntil(
+              () ->
+                  node.stored("missed").dueMillis() == due
+                      && node.stored("ahead").dueMillis() == due);
+          node.daily("missed", time, "replaced");
+
+          assertThat(node.stored("missed").dueMillis()).isEqualTo(due);
+          assertThat(node.stored("changed").dueMillis()).isEqualTo(due + HOUR);
+          assertThat(node.stored("early")).isEqualTo(early);
+          assertThat(List.of("replaced", "missed", "changed", "ahead"))
+              .map(node::deliveries)
+              .containsExactly(1, 0, 0, 0);
+          assertThat(node.store.findScheduledAhead("lease", node.clock.millis(), HOUR, 10))
+              .isEmpty();
         });
   }
 

@@ -150,6 +150,11 @@ class StoredSchemaCheckTest {
         node -> node.host(entity, Placement.keyed("id")),
         "Reminders are pending",
         "account/add.events");
+
+    Sql.execute(
+        url,
+        "UPDATE actormesh_reminder SET every = -1, message_type = '2/0 9 * * * UTC;1/account/add' WHERE name = 'later'");
+    assertRejected(node -> node.host(entity, Placement.keyed("id")), "Reminders are pending");
   }
 
   @Test
