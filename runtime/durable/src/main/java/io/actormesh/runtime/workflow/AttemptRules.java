@@ -81,6 +81,17 @@ record AttemptRules(Action action, EarlierAttempts earlier, boolean first, long 
         retry.effectCall());
   }
 
+  /** Adds the attempts of the task's earlier turns. */
+  AttemptRules after(FailedAttempts.Facts facts) {
+    return new AttemptRules(
+        action,
+        earlier == EarlierAttempts.NONE || facts.earlier() == EarlierAttempts.STARTED
+            ? facts.earlier()
+            : earlier,
+        false,
+        ActionEffects.either(effectCall, facts.effectCall()));
+  }
+
   /** Returns whether the action runs, or how the step ends without it. */
   Verdict beforeAction(boolean canceled, boolean limitReached) {
     if (action.canSettle() && (canceled || limitReached)) {

@@ -3,9 +3,10 @@ package io.actormesh.runtime.workflow;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.actormesh.runtime.workflow.WorkflowInstance.HistoryEntry;
-import io.actormesh.runtime.workflow.WorkflowInstance.Phase;
+import io.actormesh.runtime.workflow.WorkflowInstance.Outcome;
 import io.actormesh.runtime.workflow.WorkflowInstance.Position;
 import io.actormesh.runtime.workflow.WorkflowInstance.Task;
+import io.actormesh.runtime.workflow.WorkflowProtocol.Attempts;
 import io.actormesh.runtime.workflow.WorkflowProtocol.Inspection;
 import io.actormesh.runtime.workflow.WorkflowProtocol.InstanceStatus;
 import java.util.List;
@@ -21,12 +22,27 @@ public record InstanceViews(WorkflowPlan plan) {
   /** The serialized size of a history entry without its step and its detail. */
   private static final int ENTRY_BYTES = 150;
 
+  private static final String UNKNOWN_OUTCOME =
+      ". The step may have taken effect, so nothing is compensated before its outcome is known."
+          + " Retry the instance, or ask an operator to resolve the step";
+
   public Optional<InstanceStatus> status(String id, WorkflowInstance instance) {
     Position position = instance.position();
     Optional<String> step = position.task().map(task -> plan.nameOf(task.step()));
     return instance
         .state()
-        .map(state -> new InstanceStatus(id, position.phase(), step, reasonOf(instance), state));
+        .map(
+            state ->
+                new InstanceStatus(
+                    id,
+                    position.phase(),
+                    step,
+                    reasonOf(instance),
+                    state,
+                    plan.laneOf(instance.lane()),
+                    instance
+                        .failures()
+                        .map(it -> new Attempts(it.count(), it.error(), it.next()))));
   }
 
   /**
@@ -55,7 +71,18 @@ public record InstanceViews(WorkflowPlan plan) {
                         .toList(),
                     history.stream().map(this::renamed).toList(),
                     instance.history().size() - history.size(),
-                    brief ? "" : shortened(plan.toJson(state.value()))));
+                    brief ? "" : shortened(plan.toJson(state.value())),
+                    plan.laneOf(instance.lane()),
+                    instance
+                        .failures()
+                        .map(it -> new Attempts(it.count(), lastError(instance), it.next()))));
+  }
+
+  private static String lastError(WorkflowInstance instance) {
+    return instance.history().stream()
+        .filter(entry -> entry.outcome() == Outcome.FAILED)
+        .map(HistoryEntry::detail)
+        .reduce("", (earlier, later) -> later);
   }
 
   private List<HistoryEntry> latest(List<HistoryEntry> history) {
@@ -80,9 +107,12 @@ public record InstanceViews(WorkflowPlan plan) {
   }
 
   private static Optional<String> reasonOf(WorkflowInstance instance) {
-    return instance.position().phase() == Phase.RUNNING
-        ? instance.cancellation().map(text -> "canceled: " + text)
-        : Optional.of(instance.position().reason()).filter(text -> !text.isEmpty());
+    Optional<String> canceled = instance.cancellation().map(text -> "canceled: " + text);
+    return switch (instance.position().phase()) {
+      case RUNNING -> canceled;
+      case FAILED -> canceled.map(text -> text + UNKNOWN_OUTCOME);
+      default -> Optional.of(instance.position().reason()).filter(text -> !text.isEmpty());
+    };
   }
 
   private Task renamed(Task task) {

@@ -11,7 +11,7 @@ import java.util.UUID;
  *
  * @param origin the caller who has started the instance, or empty if the ID has no instance
  * @param seed the source of the actions' keys. It is present after any move in format 2
- * @param position the position, with no task other than the current one
+ * @param position the position, with only the current task and the latest compensation
  * @param cancellation the reason of a cancellation that waits for the outcome of the current step
  */
 public record LoadedInstance(
@@ -33,7 +33,7 @@ public record LoadedInstance(
             at.turn(),
             at.phase(),
             at.task().map(List::of).orElse(List.of()),
-            List.of(),
+            at.undo().stream().limit(1).toList(),
             at.waiting(),
             at.since(),
             at.deadline(),

@@ -1,8 +1,11 @@
 package io.actormesh.runtime.workflow;
 
+import static java.util.Comparator.naturalOrder;
+
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.actormesh.runtime.codec.CodecException;
 import io.actormesh.runtime.replay.DerivedIds;
+import io.actormesh.runtime.replay.RetryState;
 import io.actormesh.runtime.workflow.PlannedStep.Call;
 import io.actormesh.runtime.workflow.PlannedStep.Delay;
 import io.actormesh.runtime.workflow.PlannedStep.Wait;
@@ -21,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 
@@ -41,10 +45,18 @@ final class Move {
   private Optional<Received> signal = Optional.empty();
   private Optional<String> reason = Optional.empty();
   private Optional<Instant> deadline;
+  private Optional<String> cancellation;
+  private Optional<String> lane;
+  private Optional<FailedAttempts> failures;
   private Instant since;
   private int stateBytes;
   private boolean compensating;
-  private boolean reachesNewTask;
+  private boolean failed;
+  private boolean abandoned;
+
+  /** Whether the next task has had no attempt other than those in {@link #failures}. */
+  private boolean knowsAllAttempts;
+
   private @Nullable Throwable obstacle;
 
   Move(WorkflowPlan plan, WorkflowInstance from, Instant now) {
@@ -54,6 +66,10 @@ final class Move {
     this.todo = from.position().todo();
     this.compensating = from.position().phase() == Phase.COMPENSATING;
     this.deadline = from.position().deadline();
+    this.cancellation = from.cancellation();
+    this.lane = from.lane();
+    this.failures = from.failures();
+    this.failed = from.position().phase() == Phase.FAILED;
     this.since = from.position().since();
     this.stateBytes = from.stateBytes();
   }
@@ -68,20 +84,48 @@ final class Move {
   }
 
   @CanIgnoreReturnValue
-  Move start(Origin origin) {
+  Move start(Origin origin, Optional<String> named) {
+    lane = named;
     stateBytes = SizeLimit.check(plan, from, origin.input().value(), Optional.empty());
     List<String> steps = plan.stepsOfNewInstance();
     beginning = Optional.of(new Beginning(origin, steps));
     todo = Task.ofSteps(steps);
-    reachesNewTask = true;
+    knowsAllAttempts = true;
     return restart();
   }
 
-  /** Resets the start time of the current task, and removes its deadline. */
+  /** Resets the start time of the current task, and removes its deadline and its failures. */
   @CanIgnoreReturnValue
   Move restart() {
     since = now;
     deadline = Optional.empty();
+    failures = Optional.empty();
+    failed = false;
+    return this;
+  }
+
+  /** Adds a failed attempt to the history. */
+  void noteFailure(String detail) {
+    history.add(new HistoryEntry(todo.get(0), Outcome.FAILED, now, now, shorten(detail)));
+  }
+
+  /** Waits for the next attempt. Without one, the instance has failed. */
+  @CanIgnoreReturnValue
+  Move awaitRetry(FailedAttempts attempts) {
+    failures = Optional.of(attempts);
+    failed = attempts.next().isEmpty();
+    Optional<Instant> limit = plan.limitOf(todo.get(0)).map(since::plus);
+    deadline = Stream.concat(attempts.next().stream(), limit.stream()).min(naturalOrder());
+    return this;
+  }
+
+  /** Makes the next attempt due. The schedule of a failed instance starts again. */
+  @CanIgnoreReturnValue
+  Move resume() {
+    failures = Optional.of(failures.orElseThrow().due(failed));
+    failed = false;
+    deadline = Optional.empty();
+    knowsAllAttempts = true;
     return this;
   }
 
@@ -108,14 +152,32 @@ final class Move {
     }
   }
 
+  /** Ends the current step because of a cancellation. */
+  @CanIgnoreReturnValue
+  Move cancel(Outcome outcome, String text) {
+    cancellation = Optional.of(text);
+    return end(outcome, text);
+  }
+
   /** Ends the current task. */
   @CanIgnoreReturnValue
   Move end(Outcome outcome, String detail) {
+    return end(outcome, detail, "");
+  }
+
+  /**
+   * Ends the current task.
+   *
+   * @param note an addition for operators, which the reason omits, or an empty string
+   */
+  @CanIgnoreReturnValue
+  Move end(Outcome outcome, String detail, String note) {
     Task task = todo.get(0);
     todo = todo.subList(1, todo.size());
-    history.add(new HistoryEntry(task, outcome, since, now, shorten(detail)));
-
-    reachesNewTask = true;
+    String entry = note.isEmpty() ? detail : detail + ". " + note;
+    history.add(new HistoryEntry(task, outcome, since, now, shorten(entry)));
+    abandoned = outcome == Outcome.ABANDONED;
+    knowsAllAttempts = true;
     restart();
     if (compensating) {
       return this;
@@ -128,14 +190,11 @@ final class Move {
       addedUndo.add(0, new Task(task.step(), Task.Kind.UNDO));
     }
     // After its last step, an instance has completed, and a cancellation has come too late.
-    if (outcome != Outcome.SUCCEEDED || (from.cancellation().isPresent() && !todo.isEmpty())) {
+    if (outcome != Outcome.SUCCEEDED || (cancellation.isPresent() && !todo.isEmpty())) {
       compensate(
-          from.cancellation()
+          cancellation
               .map(text -> "canceled: " + text)
-              .orElse(
-                  (outcome == Outcome.CANCELED ? "canceled" : plan.nameOf(task.step()))
-                      + ": "
-                      + detail));
+              .orElse(plan.nameOf(task.step()) + ": " + detail));
     }
     return this;
   }
@@ -159,18 +218,15 @@ final class Move {
     }
     if (obstacle != null) {
       deadline = Optional.empty();
-    } else if (deadline.isEmpty() && !compensating && !todo.isEmpty()) {
+    } else if (deadline.isEmpty() && failures.isEmpty() && !compensating && !todo.isEmpty()) {
       deadline = deadlineOf(plan.workOf(todo.get(0).step()));
     }
-    Phase phase =
-        compensating
-            ? (todo.isEmpty() ? Phase.COMPENSATED : Phase.COMPENSATING)
-            : (todo.isEmpty() ? Phase.COMPLETED : Phase.RUNNING);
+    boolean runsInLane = plan.lanes().isPresent() && runsAction();
     return new Advanced(
         turn,
         beginning,
         from.seed().isPresent() ? Optional.empty() : Optional.of(seedOf(id, turn)),
-        phase,
+        phase(),
         todo.isEmpty() ? Optional.empty() : Optional.of(todo.get(0)),
         since,
         deadline,
@@ -180,9 +236,31 @@ final class Move {
         stateBytes == 0 ? plan.sizeOf(state()) : stateBytes,
         signal,
         List.copyOf(history),
-        from.position().waiting() || isWaiting(plan, from),
+        from.position().waiting() || from.failures().isPresent() || isWaiting(plan, from),
         // A task that stays current may have had attempts under its earlier event.
-        reachesNewTask ? tenure : WorkflowEvent.NO_TENURE);
+        !knowsAllAttempts ? WorkflowEvent.NO_TENURE : runsInLane ? RetryState.LANE_TENURE : tenure,
+        plan.laneOf(lane).or(() -> lane),
+        runsInLane,
+        failures);
+  }
+
+  /** A step that this release lacks can be an action in the release of the lane's node. */
+  private boolean runsAction() {
+    if (todo.isEmpty() || failed || deadline.isPresent()) {
+      return false;
+    }
+    PlannedStep.Work work = plan.workOf(todo.get(0).step());
+    return compensating || work == null || work instanceof Call;
+  }
+
+  private Phase phase() {
+    if (abandoned) {
+      return Phase.ABANDONED;
+    }
+    if (compensating) {
+      return todo.isEmpty() ? Phase.COMPENSATED : Phase.COMPENSATING;
+    }
+    return todo.isEmpty() ? Phase.COMPLETED : failed ? Phase.FAILED : Phase.RUNNING;
   }
 
   /**

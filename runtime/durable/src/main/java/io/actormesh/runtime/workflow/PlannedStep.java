@@ -2,6 +2,7 @@ package io.actormesh.runtime.workflow;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.function.BiFunction;
 import org.apache.pekko.japi.function.Function2;
 import org.jspecify.annotations.Nullable;
@@ -22,12 +23,15 @@ public record PlannedStep(String id, String name, boolean retired, Work work) {
    * An effect. Each function receives the state and the context of the step.
    *
    * @param settle the action that follows when the step gives up. It is null if the limit is null
+   * @param retries the delays between the attempts of {@code action}, or null for the consumer's
+   *     backoff
    */
   public record Call(
       Function2<Object, Object, @Nullable Object> action,
       @Nullable Function2<Object, Object, @Nullable Object> undo,
       @Nullable Duration limit,
-      @Nullable Function2<Object, Object, @Nullable Object> settle)
+      @Nullable Function2<Object, Object, @Nullable Object> settle,
+      @Nullable List<Duration> retries)
       implements Work {}
 
   /** A wait for a signal, which {@code merge} adds to the state. */

@@ -19,9 +19,9 @@ import org.apache.pekko.stream.javadsl.Source;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Queries a workflow instance until it has finished. A call that stayed open instead would delay
- * drains, and would count as the service's latency. The result completes in the callback of a
- * query, so the application's code never runs on the timer's thread.
+ * Queries a workflow instance until it has finished or failed. A call that stayed open instead
+ * would delay drains, and would count as the service's latency. The result completes in the
+ * callback of a query, so the application's code never runs on the timer's thread.
  *
  * <p>A wait counts as one call: after the first reply, the queries are {@link Bookkeeping}.
  */
@@ -95,7 +95,7 @@ public final class ResultPoll {
                             "No instance of "
                                 + client.contract().name()
                                 + " has this ID. It has not been started, or has expired"));
-                  } else if (status.get().finished()) {
+                  } else if (status.get().hasResult()) {
                     result.complete(status.get());
                   } else {
                     client = forPolls(client);

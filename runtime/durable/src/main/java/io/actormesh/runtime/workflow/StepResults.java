@@ -3,16 +3,25 @@ package io.actormesh.runtime.workflow;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.FailureDetail;
 import io.actormesh.runtime.failure.MeshFailure;
+import io.actormesh.runtime.failure.Rejected;
+import io.actormesh.runtime.failure.RetryAfter;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.pekko.pattern.StatusReply;
 import org.jspecify.annotations.Nullable;
 
 /** Unwraps the results of workflow actions, and describes their exceptions. */
 public final class StepResults {
+
+  private static final int MAX_ERROR_LENGTH = 1_000;
+  private static final Pattern RESPONSE_STATUS = Pattern.compile("(HTTP|gRPC) status \\w+");
+  private static final Pattern CLASS_NAME =
+      Pattern.compile("\\b[a-z]\\w*\\.[a-z]\\w*\\.[A-Z][a-z]");
 
   private StepResults() {}
 
@@ -58,6 +67,37 @@ public final class StepResults {
         : describe(rejection);
   }
 
+  /** Returns the error of an attempt as callers see it, without advice and names of classes. */
+  static String errorOf(Throwable failure) {
+    if (failure instanceof MeshFailure mesh && !(mesh instanceof Rejected)) {
+      // Only an external service's status is of use to a caller. The rest describes the mesh.
+      Matcher status = RESPONSE_STATUS.matcher(mesh.detail().message());
+      return mesh.code().code() + (status.find() ? ": " + status.group() : "");
+    }
+    String text = failure instanceof Rejected ? reasonOf(failure) : failure.getMessage();
+    if (failure.getCause() != null && failure.getCause().toString().equals(text)) {
+      return errorOf(failure.getCause());
+    }
+    return text == null
+            || text.isBlank()
+            || failure instanceof Error
+            || failure instanceof NullPointerException
+            || CLASS_NAME.matcher(printable(text)).find()
+        ? "The attempt has failed with an internal error"
+        : printable(text);
+  }
+
+  /** Returns a line of limited length that every codec and database accepts. */
+  static String printable(String text) {
+    StringBuilder line = new StringBuilder();
+    text.codePoints()
+        .limit(MAX_ERROR_LENGTH)
+        .map(
+            c -> Character.isISOControl(c) || Character.getType(c) == Character.SURROGATE ? ' ' : c)
+        .forEach(line::appendCodePoint);
+    return line.toString();
+  }
+
   /** Describes a failure without the advice of its code, which is meant for a caller. */
   public static String describe(Throwable failure) {
     if (failure instanceof MeshFailure mesh) {
@@ -66,7 +106,7 @@ public final class StepResults {
           + (mesh.service().isEmpty() ? "" : mesh.service() + ": ")
           + mesh.detail().message();
     }
-    return failure instanceof StatusReply.ErrorMessage
+    return failure instanceof StatusReply.ErrorMessage || failure instanceof RetryAfter
         ? String.valueOf(failure.getMessage())
         : failure.toString();
   }

@@ -29,7 +29,16 @@ record TaskDelivery(
    * Gives the calls of this delivery the keys of the task's action, and returns their log. Partners
    * store these keys, so their derivation must never change.
    */
-  EffectLog beginAction(LoadedInstance instance, EarlierAttempts earlier) {
+  EffectLog beginAction(LoadedInstance instance, AttemptRules rules) {
+    EarlierAttempts earlier = rules.earlier();
+    move.failures()
+        .map(FailedAttempts::facts)
+        .ifPresent(
+            it ->
+                scope
+                    .retry()
+                    .inherit(
+                        it.deliveries(), rules.effectCall(), it.call().orElse(null), it.reuses()));
     if (isFormat1()) {
       return scope.runWorkflowStep(earlier, eventId, scope.id(), task.step());
     }

@@ -2,6 +2,7 @@ package io.actormesh.runtime.workflow;
 
 import static java.util.Objects.requireNonNull;
 
+import io.actormesh.runtime.replay.EarlierAttempts;
 import io.actormesh.runtime.workflow.PlannedStep.Call;
 import io.actormesh.runtime.workflow.PlannedStep.Delay;
 import io.actormesh.runtime.workflow.PlannedStep.Wait;
@@ -41,10 +42,18 @@ public record Transitions(
   /** The result of a signal. */
   public record Signaled(SignalReply reply, Optional<WorkflowEvent> event) {}
 
-  public Optional<WorkflowEvent> start(Origin origin) {
+  public Optional<WorkflowEvent> start(Origin origin, Optional<String> lane) {
+    if (lane.isPresent() && plan.lanes().isEmpty()) {
+      throw new StatusReply.ErrorMessage(
+          "The workflow " + plan.name() + " has no lanes. Omit the lane, or declare lanes(...)");
+    }
     if (!instance.exists()) {
-
-      return finish(move().start(origin));
+      return finish(move().start(origin, lane));
+    }
+    if (!plan.laneOf(lane).equals(plan.laneOf(instance.lane()))) {
+      throw new StatusReply.ErrorMessage(
+          ("This ID already belongs to an instance of " + plan.name() + " in another lane.")
+              + " Repeat the first lane, or use a new ID");
     }
     Object input = instance.origin().orElseThrow().input().value();
     plan.difference(plan.asStored(input), plan.asStored(origin.input().value()))
@@ -60,15 +69,81 @@ public record Transitions(
     return Optional.empty();
   }
 
-  /** Ends the task of a turn, unless the instance has moved on. */
+  /**
+   * Ends the task of a turn, unless the instance has moved on. A success also counts after its
+   * attempt has been stored as failed.
+   *
+   * @param note an addition to {@code detail} that only operators see
+   */
   public Optional<WorkflowEvent> report(
-      long taskTurn, Outcome outcome, String detail, Optional<StateValue> state) {
-    if (!isCurrent(taskTurn)) {
+      long taskTurn, Outcome outcome, String detail, String note, Optional<StateValue> state) {
+    if (!(outcome == Outcome.SUCCEEDED ? isAtTaskOf(taskTurn) : isCurrent(taskTurn))) {
       return Optional.empty();
     }
     Move move = move();
     state.ifPresent(move::setState);
-    return finish(move.end(outcome, detail));
+    return finish(move.end(outcome, detail, note));
+  }
+
+  /**
+   * Stores the failed attempt of a turn, unless the instance has moved on.
+   *
+   * @param detail the error as operators see it
+   */
+  public Optional<WorkflowEvent> fail(long taskTurn, FailedAttempts failures, String detail) {
+    if (!isCurrent(taskTurn)) {
+      return Optional.empty();
+    }
+    Move move = move();
+    move.noteFailure(detail);
+    return finish(
+        instance
+            .cancellation()
+            .flatMap(text -> endCanceled(move, failures, text))
+            .orElseGet(() -> move.awaitRetry(failures)));
+  }
+
+  /** Ends a step between its attempts, unless it must have its outcome first. */
+  private Optional<Move> endCanceled(Move move, FailedAttempts failures, String text) {
+    if (current().kind() != Task.Kind.STEP) {
+      return Optional.empty();
+    }
+    if (plan.limitOf(current()).isPresent()) {
+      return Optional.of(move.cancel(Outcome.UNKNOWN, text));
+    }
+    if (failures.facts().earlier() == EarlierAttempts.NONE) {
+      return Optional.of(move.cancel(Outcome.CANCELED, text));
+    }
+    return plan.hasNothingToCompensate(instance.position())
+        ? Optional.of(move.cancel(Outcome.ABANDONED, text))
+        : Optional.empty();
+  }
+
+  /** Restarts the schedule of a failed instance, or ends the wait for the next retry. */
+  public Optional<WorkflowEvent> retry() {
+    return instance.isBetweenAttempts() ? finish(resume()) : Optional.empty();
+  }
+
+  private Move resume() {
+    PlannedStep.Work work = plan.workOf(current().step());
+    return current().kind() == Task.Kind.STEP && (work instanceof Wait || work instanceof Delay)
+        ? move().restart()
+        : move().resume();
+  }
+
+  /** Uses the limit of this release, which may differ from the one that has set the deadline. */
+  private Move dueBetweenAttempts(Instant deadline) {
+    FailedAttempts failures = instance.failures().orElseThrow();
+    Instant time = now.isAfter(deadline) ? now : deadline;
+    Optional<Duration> reached =
+        plan.limitOf(current())
+            .filter(limit -> !time.isBefore(instance.position().since().plus(limit)));
+    if (reached.isPresent()) {
+      return move().end(Outcome.UNKNOWN, "gave up after " + reached.get());
+    }
+    return failures.next().filter(next -> !next.isAfter(time)).isPresent()
+        ? resume()
+        : move().awaitRetry(failures);
   }
 
   /**
@@ -97,7 +172,8 @@ public record Transitions(
   }
 
   /**
-   * Ends a wait or a delay. If this release has a call instead, the consumer now runs it.
+   * Ends a wait, a delay or the time between two attempts. If this release has a call instead of a
+   * wait, the consumer now runs it.
    *
    * @throws IllegalStateException if the deadline is ahead, so that the reminder is sent again
    */
@@ -111,6 +187,9 @@ public record Transitions(
           ("The reminder of the " + plan.describe(current()) + " has arrived at " + now)
               + (", before the deadline " + deadline.orElseThrow() + ", and will be sent again.")
               + " Synchronize the clocks of the nodes and the database");
+    }
+    if (instance.isBetweenAttempts()) {
+      return finish(dueBetweenAttempts(deadline.orElse(now)));
     }
     PlannedStep.Work work = plan.workOf(current().step());
     if (work instanceof Delay) {
@@ -212,23 +291,28 @@ public record Transitions(
     return new Signaled(reply, Optional.empty());
   }
 
-  /** Ends a wait immediately. Any other step must have its outcome first. */
+  /** Ends a wait immediately. A step that may have taken effect must have its outcome first. */
   public Optional<WorkflowEvent> cancel(String reason) {
-    if (!instance.exists()
-        || instance.position().phase() != Phase.RUNNING
-        || instance.cancellation().isPresent()) {
+    Phase phase = instance.position().phase();
+    if (!instance.exists() || (phase != Phase.RUNNING && phase != Phase.FAILED)) {
       return Optional.empty();
     }
-    String text = Move.shorten(reason);
-    if (Move.isWaiting(plan, instance)) {
-      return finish(move().end(Outcome.CANCELED, text));
+    String text = instance.cancellation().orElse(Move.shorten(reason));
+    Optional<Move> ended =
+        instance.isBetweenAttempts()
+            ? endCanceled(move(), instance.failures().orElseThrow(), text)
+            : Move.isWaiting(plan, instance) && instance.cancellation().isEmpty()
+                ? Optional.of(move().cancel(Outcome.CANCELED, text))
+                : Optional.empty();
+    if (ended.isPresent() || instance.cancellation().isPresent()) {
+      return ended.flatMap(this::finish);
     }
     HistoryEntry entry = new HistoryEntry(current(), Outcome.CANCELED, now, now, text);
     return Optional.of(new Noted(Optional.empty(), Optional.of(text), entry));
   }
 
   public Optional<WorkflowEvent> resolve(Resolve resolve) {
-    if (!isCurrent(resolve.turn())) {
+    if (!isAtTaskOf(resolve.turn())) {
       throw new StatusReply.ErrorMessage(
           "The instance is no longer at that step. Inspect it again before you resolve a step");
     }
@@ -244,6 +328,15 @@ public record Transitions(
 
   private boolean isCurrent(long otherTurn) {
     return instance.position().turn() == otherTurn && instance.position().task().isPresent();
+  }
+
+  /** Returns whether a turn belongs to the current task, which has a turn for each retry. */
+  private boolean isAtTaskOf(long otherTurn) {
+    return isCurrent(otherTurn)
+        || instance
+            .failures()
+            .filter(it -> it.firstTurn() <= otherTurn && otherTurn < instance.position().turn())
+            .isPresent();
   }
 
   private Task current() {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.apache.pekko.util.ByteString;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The stored events of a workflow. They hold results, so a replay runs no code of the application.
@@ -49,6 +50,12 @@ public sealed interface WorkflowEvent {
 
     /** Returns the stored size of the state that an attempt loads, or 0 if it is unknown. */
     int stateBytes();
+
+    /** Returns the lane in which the task's action runs, or null if it has no lane or no action. */
+    @Nullable String actionLane();
+
+    /** Returns the stored failures of the task, if any. */
+    Optional<FailedAttempts> failures();
   }
 
   /**
@@ -58,12 +65,16 @@ public sealed interface WorkflowEvent {
    * @param beginning present in the first event
    * @param seed present in the first event of this format
    * @param since the time at which the task has begun
-   * @param deadline the end of the wait or the delay, if the task has begun as one
+   * @param deadline the end of the wait or the delay, if the task has begun as one. After a failed
+   *     attempt, it is the time of the next one or of the {@code giveUpAfter} limit, whichever is
+   *     earlier
    * @param reason the reason for the compensation, if it starts with this move
    * @param undo the compensations of the steps that have ended with this move, latest first
    * @param state the new state, if it has changed
    * @param signal the signal that has caused the move, if any
    * @param history the new entries. One with the outcome {@code DISCARDED} removes its signal
+   * @param lane the lane of the instance, if it has one
+   * @param runsInLane whether the task is an action that waits for a turn of that lane
    */
   record Advanced(
       long turn,
@@ -80,8 +91,22 @@ public sealed interface WorkflowEvent {
       Optional<Received> signal,
       List<HistoryEntry> history,
       boolean endsWait,
-      long tenure)
-      implements Movement {}
+      long tenure,
+      Optional<String> lane,
+      boolean runsInLane,
+      Optional<FailedAttempts> failures)
+      implements Movement {
+
+    @Override
+    public @Nullable String actionLane() {
+      return runsInLane ? lane.orElseThrow() : null;
+    }
+
+    /** Returns whether the task waits for its next attempt, or has failed. */
+    boolean isBetweenAttempts() {
+      return failures.isPresent() && (deadline.isPresent() || phase == Phase.FAILED);
+    }
+  }
 
   /**
    * A move in format 1, which is only read. The keys of its task are derived from the event's ID,
@@ -118,6 +143,16 @@ public sealed interface WorkflowEvent {
     @Override
     public int stateBytes() {
       return 0;
+    }
+
+    @Override
+    public @Nullable String actionLane() {
+      return null;
+    }
+
+    @Override
+    public Optional<FailedAttempts> failures() {
+      return Optional.empty();
     }
   }
 

@@ -36,7 +36,8 @@ public interface WorkflowHost {
    * Returns the second argument of an action.
    *
    * @param reason the reason for the compensation, or an empty string
+   * @param attempt the number of the attempt, from 1
    */
   Object stepContext(
-      CallContext parent, String id, String step, Supplier<String> key, String reason);
+      CallContext parent, String id, String step, Supplier<String> key, String reason, int attempt);
 }

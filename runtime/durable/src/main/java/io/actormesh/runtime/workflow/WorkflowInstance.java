@@ -24,6 +24,8 @@ import org.apache.pekko.util.ByteString;
  * @param stateBytes the stored size of the state, or 0 if all moves are in format 1
  * @param signals the accepted signals in their stored form, by the ID of their step
  * @param cancellation the reason of a cancellation that waits for the outcome of the current step
+ * @param lane the lane, or empty if no move has had one
+ * @param failures the stored failures of the current task, if any
  */
 public record WorkflowInstance(
     Optional<Origin> origin,
@@ -34,7 +36,12 @@ public record WorkflowInstance(
     int stateBytes,
     Map<String, ByteString> signals,
     Optional<String> cancellation,
-    List<HistoryEntry> history) {
+    List<HistoryEntry> history,
+    Optional<String> lane,
+    Optional<FailedAttempts> failures) {
+
+  /** The number of failed attempts that the history keeps. */
+  private static final int MAX_FAILURE_ENTRIES = 20;
 
   public static final WorkflowInstance NONE =
       new WorkflowInstance(
@@ -47,13 +54,19 @@ public record WorkflowInstance(
           0,
           Map.of(),
           Optional.empty(),
-          List.of());
+          List.of(),
+          Optional.empty(),
+          Optional.empty());
 
   public enum Phase {
     RUNNING,
     COMPENSATING,
     COMPLETED,
-    COMPENSATED
+    COMPENSATED,
+    /** The step has used up its retries, and waits for a caller or an operator. */
+    FAILED,
+    /** A canceled step may have taken effect, and nothing can be compensated. */
+    ABANDONED
   }
 
   public enum Outcome {
@@ -69,7 +82,11 @@ public record WorkflowInstance(
     /** A signal has arrived. */
     RECEIVED,
     /** An early signal could not be merged, so the step waits for another one. */
-    DISCARDED
+    DISCARDED,
+    /** An attempt has failed, and the task stays current. */
+    FAILED,
+    /** The canceled step may have taken effect, and ends the instance. */
+    ABANDONED
   }
 
   /** The call that has started an instance. Its steps have the same identity and trace. */
@@ -139,7 +156,9 @@ public record WorkflowInstance(
           move.stateBytes(),
           signalsAfter(move.history(), move.signal()),
           cancellation,
-          concat(history, move.history()));
+          withoutOldFailures(concat(history, move.history())),
+          move.lane(),
+          move.failures());
     }
     if (event instanceof Moved move) {
       return new WorkflowInstance(
@@ -151,7 +170,9 @@ public record WorkflowInstance(
           0,
           signalsAfter(move.history(), move.signal()),
           cancellation,
-          concat(history, move.history()));
+          concat(history, move.history()),
+          lane,
+          Optional.empty());
     }
     if (event instanceof Noted noted) {
       return new WorkflowInstance(
@@ -163,9 +184,28 @@ public record WorkflowInstance(
           stateBytes,
           signalsAfter(List.of(), noted.signal()),
           noted.cancellation().or(() -> cancellation),
-          concat(history, List.of(noted.entry())));
+          concat(history, List.of(noted.entry())),
+          lane,
+          failures);
     }
     return NONE;
+  }
+
+  /** Returns whether the current task waits for its next attempt, or has failed. */
+  boolean isBetweenAttempts() {
+    return position.phase() == Phase.FAILED || failures.flatMap(FailedAttempts::next).isPresent();
+  }
+
+  private static List<HistoryEntry> withoutOldFailures(List<HistoryEntry> entries) {
+    List<HistoryEntry> failed =
+        entries.stream().filter(entry -> entry.outcome() == Outcome.FAILED).toList();
+    if (failed.size() <= MAX_FAILURE_ENTRIES) {
+      return entries;
+    }
+    // A move adds at most one.
+    List<HistoryEntry> kept = new ArrayList<>(entries);
+    kept.remove(failed.get(0));
+    return List.copyOf(kept);
   }
 
   private Position positionAfter(Advanced move) {

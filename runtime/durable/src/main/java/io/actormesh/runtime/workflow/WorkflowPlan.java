@@ -7,10 +7,13 @@ import io.actormesh.runtime.codec.StoredCodec;
 import io.actormesh.runtime.contract.Shape;
 import io.actormesh.runtime.contract.StoredType;
 import io.actormesh.runtime.contract.TypeConversion;
+import io.actormesh.runtime.lane.LaneLimits;
+import io.actormesh.runtime.lane.LaneNames;
 import io.actormesh.runtime.state.StateComparison;
 import io.actormesh.runtime.state.StateLayouts;
 import io.actormesh.runtime.workflow.PlannedStep.Call;
 import io.actormesh.runtime.workflow.PlannedStep.Wait;
+import io.actormesh.runtime.workflow.WorkflowInstance.Position;
 import io.actormesh.runtime.workflow.WorkflowInstance.Task;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,6 +33,7 @@ public final class WorkflowPlan {
 
   private final String name;
   private final Duration retention;
+  private final Optional<LaneLimits> lanes;
   private final List<TypeConversion> conversions;
   private final Map<String, PlannedStep> steps = new LinkedHashMap<>();
   private final List<StoredType> types = new ArrayList<>();
@@ -48,7 +52,9 @@ public final class WorkflowPlan {
       Class<?> stateType,
       List<PlannedStep> steps,
       Duration retention,
-      List<TypeConversion> conversions) {
+      List<TypeConversion> conversions,
+      Optional<LaneLimits> lanes) {
+    this.lanes = lanes;
     this.name = name;
     this.stateType = stateType;
     this.retention = retention;
@@ -84,6 +90,46 @@ public final class WorkflowPlan {
 
   public List<TypeConversion> conversions() {
     return conversions;
+  }
+
+  /** Returns the default limits of each lane, or empty if the workflow has no lanes. */
+  public Optional<LaneLimits> lanes() {
+    return lanes;
+  }
+
+  /**
+   * Returns the lane in which an instance runs, or empty if the workflow has no lanes.
+   *
+   * @param named the lane that it stores or its start names
+   */
+  public Optional<String> laneOf(Optional<String> named) {
+    return lanes.map(limits -> named.orElse(LaneNames.DEFAULT));
+  }
+
+  /** Returns whether any step has a retry schedule, so that an instance can fail. */
+  public boolean hasRetries() {
+    return steps.values().stream()
+        .anyMatch(step -> step.work() instanceof Call call && call.retries() != null);
+  }
+
+  /** Returns whether a step is current, and neither it nor an earlier one has an {@code undo}. */
+  boolean hasNothingToCompensate(Position position) {
+    return position.undo().isEmpty()
+        && position
+            .task()
+            .filter(
+                task ->
+                    task.kind() == Task.Kind.STEP
+                        && workOf(task.step()) instanceof Call call
+                        && call.undo() == null)
+            .isPresent();
+  }
+
+  /** Returns the {@code giveUpAfter} limit of a task, or empty if it has none. */
+  Optional<Duration> limitOf(Task task) {
+    return task.kind() == Task.Kind.STEP && workOf(task.step()) instanceof Call call
+        ? Optional.ofNullable(call.limit())
+        : Optional.empty();
   }
 
   /** Returns all steps in their order, including the retired ones. */

@@ -6,6 +6,7 @@ import io.actormesh.runtime.contract.OperationBuilder;
 import io.actormesh.runtime.contract.OperationVariant;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.contract.TypeConversion;
+import io.actormesh.runtime.lane.LaneNames;
 import io.actormesh.runtime.reminder.BookkeepingReminder;
 import io.actormesh.runtime.workflow.PlannedStep.Wait;
 import io.actormesh.runtime.workflow.WorkflowInstance.HistoryEntry;
@@ -28,7 +29,7 @@ import org.apache.pekko.stream.javadsl.Source;
  */
 public final class WorkflowProtocol {
 
-  /** The name of the reminder that ends a wait or a delay. */
+  /** The name of the reminder that ends a wait, a delay or the time until a retry. */
   public static final String REMINDER = "due";
 
   /** The phrase by which the stored error of a missing step is recognized. */
@@ -38,9 +39,17 @@ public final class WorkflowProtocol {
 
   public sealed interface Command {}
 
-  /** Starts an instance, unless the ID has one. Another initial state is rejected. */
-  public record Start(String id, StateValue state, ActorRef<StatusReply<InstanceStatus>> replyTo)
-      implements Command, BoundedReply {}
+  /** Starts an instance, unless the ID has one. Another state or lane is rejected. */
+  public record Start(
+      String id,
+      StateValue state,
+      Optional<String> lane,
+      ActorRef<StatusReply<InstanceStatus>> replyTo)
+      implements Command, BoundedReply {
+    public Start {
+      lane = lane.map(LaneNames::require);
+    }
+  }
 
   /** The value of a signal, which the operation of its step converts to the signal's type. */
   public record SignalValue(String step, Object value) {}
@@ -56,6 +65,10 @@ public final class WorkflowProtocol {
 
   public record Cancel(
       String id, Optional<String> reason, ActorRef<Optional<InstanceStatus>> replyTo)
+      implements Command, BoundedReply {}
+
+  /** Restarts the schedule of a failed instance, or ends the wait for the next retry. */
+  public record Retry(String id, ActorRef<Optional<InstanceStatus>> replyTo)
       implements Command, BoundedReply {}
 
   public record GetStatus(String id, ActorRef<Optional<InstanceStatus>> replyTo)
@@ -79,8 +92,14 @@ public final class WorkflowProtocol {
       long turn,
       Outcome outcome,
       String detail,
+      String note,
       Optional<StateValue> state,
       ActorRef<Done> replyTo)
+      implements Command {}
+
+  /** A failed attempt that the instance stores, from the consumer. */
+  public record ReportFailure(
+      String id, long turn, FailedAttempts failures, String detail, ActorRef<Done> replyTo)
       implements Command {}
 
   /** The reminder at the end of a wait or a delay. */
@@ -109,11 +128,26 @@ public final class WorkflowProtocol {
    * @param reason the reason for the compensation, or for a cancellation that has not taken effect
    */
   public record InstanceStatus(
-      String id, Phase phase, Optional<String> step, Optional<String> reason, StateValue state) {
-    public boolean finished() {
-      return phase == Phase.COMPLETED || phase == Phase.COMPENSATED;
+      String id,
+      Phase phase,
+      Optional<String> step,
+      Optional<String> reason,
+      StateValue state,
+      Optional<String> lane,
+      Optional<Attempts> attempts) {
+
+    /** Returns whether the instance has finished or failed. */
+    public boolean hasResult() {
+      return phase != Phase.RUNNING && phase != Phase.COMPENSATING;
     }
   }
+
+  /**
+   * The attempts of the current task, once a failure has been stored.
+   *
+   * @param next the time of the next attempt, or empty if it is due or the instance has failed
+   */
+  public record Attempts(int failed, String lastError, Optional<Instant> next) {}
 
   /**
    * An instance for an operator. Its tasks have their current names.
@@ -124,6 +158,7 @@ public final class WorkflowProtocol {
    * @param history the latest entries
    * @param omitted the number of entries before {@code history}
    * @param state the state as JSON
+   * @param attempts the attempts, with the error as operators see it
    */
   public record Inspection(
       Phase phase,
@@ -136,7 +171,9 @@ public final class WorkflowProtocol {
       List<Task> todo,
       List<HistoryEntry> history,
       int omitted,
-      String state) {}
+      String state,
+      Optional<String> lane,
+      Optional<Attempts> attempts) {}
 
   public sealed interface SignalReply {
     record Accepted() implements SignalReply {}
@@ -175,11 +212,18 @@ public final class WorkflowProtocol {
             .internal(SendSignal.class)
             .operation(Start.class, OperationBuilder::idempotent)
             .operation(Cancel.class, OperationBuilder::idempotent)
+            .operation(Retry.class, OperationBuilder::idempotent)
             .operation(GetStatus.class, operation -> operation.named("status").idempotent())
             .operation(AwaitResult.class, operation -> operation.named("result"));
     for (Class<? extends Command> type :
         List.of(
-            Load.class, BeginWait.class, Report.class, Due.class, Inspect.class, Resolve.class)) {
+            Load.class,
+            BeginWait.class,
+            Report.class,
+            ReportFailure.class,
+            Due.class,
+            Inspect.class,
+            Resolve.class)) {
       builder.operation(type, operation -> operation.internal().idempotent());
     }
     ServiceContract<Command> contract = builder.build();

@@ -55,11 +55,12 @@ final class Journal {
   }
 
   static WorkflowPlan planOf(PlannedStep... steps) {
-    return new WorkflowPlan("orders", Order.class, List.of(steps), Duration.ofDays(1), List.of());
+    return new WorkflowPlan(
+        "orders", Order.class, List.of(steps), Duration.ofDays(1), List.of(), Optional.empty());
   }
 
   static PlannedStep call(String name) {
-    return step(name, new Call((state, run) -> state, (state, run) -> state, null, null));
+    return step(name, new Call((state, run) -> state, (state, run) -> state, null, null, null));
   }
 
   /** Returns a wait whose merge fails unless the signal is a number. */
@@ -114,7 +115,7 @@ final class Journal {
 
   @CanIgnoreReturnValue
   Journal start(Order input) {
-    decide(it -> it.start(originOf(input)));
+    decide(it -> it.start(originOf(input), Optional.empty()));
     return this;
   }
 
@@ -145,7 +146,7 @@ final class Journal {
 
   void report(Outcome outcome, @Nullable Order state) {
     Optional<StateValue> next = Optional.ofNullable(state).map(StateValue::new);
-    decide(it -> it.report(turn(), outcome, "", next));
+    decide(it -> it.report(turn(), outcome, "", "", next));
   }
 
   @CanIgnoreReturnValue

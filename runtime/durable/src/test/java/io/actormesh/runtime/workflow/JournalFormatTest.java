@@ -132,7 +132,9 @@ class JournalFormatTest {
     Journal journal = withSteps(200).start();
     for (int i = 0; i < 200; i++) {
       journal.decide(
-          it -> it.report(journal.turn(), Outcome.SUCCEEDED, "€".repeat(2_000), Optional.empty()));
+          it ->
+              it.report(
+                  journal.turn(), Outcome.SUCCEEDED, "€".repeat(2_000), "", Optional.empty()));
     }
 
     Inspection full =

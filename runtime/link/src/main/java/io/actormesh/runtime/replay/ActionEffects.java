@@ -48,9 +48,14 @@ public record ActionEffects(List<Entry> calls, boolean ownIo) {
         return ANY_CALL;
       }
       if (call.effect() == CallEffect.UNKNOWN) {
-        only = only == NO_CALL || only == call.id() ? call.id() : ANY_CALL;
+        only = either(only, call.id());
       }
     }
     return only;
+  }
+
+  /** Combines two results of {@link #effectCall}. */
+  public static long either(long first, long second) {
+    return first == NO_CALL || first == second ? second : second == NO_CALL ? first : ANY_CALL;
   }
 }

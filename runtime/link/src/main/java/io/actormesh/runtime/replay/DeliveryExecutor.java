@@ -24,4 +24,10 @@ public interface DeliveryExecutor extends Executor {
    *     earlier one still blocks its thread, or if the group has reached a limit
    */
   void admit(String group);
+
+  /**
+   * Sets the task that runs if the attempt times out, before the next attempt can start. It must
+   * not block or throw.
+   */
+  default void onTimeout(Runnable task) {}
 }

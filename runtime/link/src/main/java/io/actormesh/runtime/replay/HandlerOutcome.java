@@ -2,6 +2,7 @@ package io.actormesh.runtime.replay;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.failure.MeshFailure;
 import java.util.Collection;
@@ -94,7 +95,8 @@ public final class HandlerOutcome {
   }
 
   /** Records the call that has caused or preceded a failure, and returns the failure to report. */
-  private static Throwable attribute(DeliveryScope scope, Throwable thrown) {
+  @CanIgnoreReturnValue
+  public static Throwable attribute(DeliveryScope scope, Throwable thrown) {
     if (thrown instanceof CompletionException && thrown.getCause() != null) {
       return attribute(scope, thrown.getCause());
     }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * each fact when it becomes known, so that it also survives the attempt's timeout. Thread-safe.
  */
 public final class RetryRecorder {
-  private final DeliveryAttempt attempt;
+  private volatile DeliveryAttempt attempt;
   private boolean unstarted;
   private Instant notBefore;
   private String group;
@@ -33,6 +33,37 @@ public final class RetryRecorder {
 
   public DeliveryAttempt attempt() {
     return attempt;
+  }
+
+  /**
+   * Adds the failures that the same work has had under earlier events. Must precede the first call.
+   *
+   * @param allEffects the {@link RetryState#effectCall} of these failures and the event's own
+   */
+  public synchronized void inherit(
+      int failures, long allEffects, @Nullable FailedCall lastCall, List<RefusedReuse> refused) {
+    RetryState own = attempt.retry();
+    effectCall = allEffects;
+    addReuses(refused);
+    attempt =
+        new DeliveryAttempt(
+            attempt.token(),
+            attempt.failures() + failures,
+            attempt.lastError(),
+            new RetryState(
+                own.started(),
+                attempt.failures() == 0 ? attempt.tenure() : own.tenure(),
+                own.notBefore(),
+                own.group(),
+                own.stuck(),
+                allEffects,
+                own.call() == null ? lastCall : own.call(),
+                reuses,
+                own.reevaluate()),
+            attempt.tenure(),
+            attempt.mayHaveLostRecords(),
+            attempt.legacy(),
+            attempt.isRequest());
   }
 
   /**

@@ -10,6 +10,7 @@ import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.events.Consumers;
 import io.actormesh.runtime.events.EventConsumer;
+import io.actormesh.runtime.events.LaneSettings;
 import io.actormesh.runtime.workflow.InstanceViews;
 import io.actormesh.runtime.workflow.LoadedInstance;
 import io.actormesh.runtime.workflow.PlannedStep;
@@ -32,7 +33,9 @@ import io.actormesh.runtime.workflow.WorkflowProtocol.Inspect;
 import io.actormesh.runtime.workflow.WorkflowProtocol.InstanceStatus;
 import io.actormesh.runtime.workflow.WorkflowProtocol.Load;
 import io.actormesh.runtime.workflow.WorkflowProtocol.Report;
+import io.actormesh.runtime.workflow.WorkflowProtocol.ReportFailure;
 import io.actormesh.runtime.workflow.WorkflowProtocol.Resolve;
+import io.actormesh.runtime.workflow.WorkflowProtocol.Retry;
 import io.actormesh.runtime.workflow.WorkflowProtocol.SendSignal;
 import io.actormesh.runtime.workflow.WorkflowProtocol.Start;
 import io.actormesh.runtime.workflow.WorkflowRunner;
@@ -87,7 +90,12 @@ final class HostedWorkflow {
               return (event, bound, context, executor) ->
                   runner.handle(event.key(), event.id(), event.value(), context, executor);
             });
-    return declared.withSupersedableEvents();
+    return declared
+        .withSupersedableEvents()
+        .withLanes(
+            new LaneSettings(
+                (key, event) -> event instanceof Movement move ? move.actionLane() : null,
+                plan.lanes()));
   }
 
   DurableEntity<Command, WorkflowEvent, WorkflowInstance> entity() {
@@ -101,7 +109,7 @@ final class HostedWorkflow {
                 Start::replyTo,
                 (instance, start, context) ->
                     store(
-                        at(instance, context).start(originOf(start, context)),
+                        at(instance, context).start(originOf(start, context), start.lane()),
                         next -> views.status(start.id(), used(start.id(), next)).orElseThrow()))
             .on(
                 Cancel.class,
@@ -117,8 +125,25 @@ final class HostedWorkflow {
                     store(
                         at(instance, context)
                             .report(
-                                report.turn(), report.outcome(), report.detail(), report.state()),
+                                report.turn(),
+                                report.outcome(),
+                                report.detail(),
+                                report.note(),
+                                report.state()),
                         next -> Done.done()))
+            .on(
+                ReportFailure.class,
+                ReportFailure::replyTo,
+                (instance, report, context) ->
+                    store(
+                        at(instance, context)
+                            .fail(report.turn(), report.failures(), report.detail()),
+                        next -> Done.done()))
+            .on(
+                Retry.class,
+                Retry::replyTo,
+                (instance, retry, context) ->
+                    store(at(instance, context).retry(), next -> views.status(retry.id(), next)))
             .onStatus(
                 BeginWait.class,
                 BeginWait::replyTo,

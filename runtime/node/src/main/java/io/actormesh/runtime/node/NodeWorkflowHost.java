@@ -50,8 +50,13 @@ record NodeWorkflowHost(NodeClients node, ServiceContract<Command> contract)
 
   @Override
   public StepContext stepContext(
-      CallContext parent, String id, String step, Supplier<String> key, String reason) {
-    return new StepContext(clients(parent), id, step, key, reason);
+      CallContext parent,
+      String id,
+      String step,
+      Supplier<String> key,
+      String reason,
+      int attempt) {
+    return new StepContext(clients(parent), id, step, key, reason, attempt);
   }
 
   private ServiceClients clients(CallContext parent) {

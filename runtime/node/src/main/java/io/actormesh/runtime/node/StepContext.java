@@ -33,23 +33,34 @@ public final class StepContext implements ServiceClients {
   private final String step;
   private final Supplier<String> idempotencyKey;
   private final String reason;
+  private final int attempt;
 
   StepContext(
       ServiceClients clients,
       String id,
       String step,
       Supplier<String> idempotencyKey,
-      String reason) {
+      String reason,
+      int attempt) {
     this.clients = clients;
     this.id = id;
     this.step = step;
     this.idempotencyKey = idempotencyKey;
     this.reason = reason;
+    this.attempt = attempt;
   }
 
   /** Returns the ID of the instance. */
   public String id() {
     return id;
+  }
+
+  /**
+   * Returns the number of this attempt of the action, from 1. An attempt that a crash has hidden is
+   * repeated with the same number.
+   */
+  public int attempt() {
+    return attempt;
   }
 
   /**

@@ -4,25 +4,30 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.actormesh.runtime.contract.TypeConversion;
+import io.actormesh.runtime.lane.LaneLimits;
 import io.actormesh.runtime.workflow.PlannedStep;
 import io.actormesh.runtime.workflow.PlannedStep.Call;
 import io.actormesh.runtime.workflow.PlannedStep.Delay;
 import io.actormesh.runtime.workflow.PlannedStep.Wait;
+import io.actormesh.runtime.workflow.RetrySchedule;
 import io.actormesh.runtime.workflow.WorkflowPlan;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.pekko.japi.function.Function2;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A builder of a {@link Workflow}. The methods {@code step}, {@code await} and {@code delay} add a
- * step, and {@code undo}, {@code giveUpAfter}, {@code formerName} and {@code retired} modify the
- * last one. A name has up to 50 lowercase letters, digits and hyphens. Not thread-safe.
+ * step, and {@code undo}, {@code retries}, {@code giveUpAfter}, {@code formerName} and {@code
+ * retired} modify the last one. A name has up to 50 lowercase letters, digits and hyphens. Not
+ * thread-safe.
  *
  * @param <S> the type of the state
  */
@@ -38,6 +43,7 @@ public final class WorkflowBuilder<S> {
   private final Class<S> stateType;
   private final List<PlannedStep> steps = new ArrayList<>();
   private final List<TypeConversion> conversions = new ArrayList<>();
+  private Optional<LaneLimits> lanes = Optional.empty();
   private Duration retention = Duration.ofDays(30);
   private Duration stepTimeout = Duration.ofSeconds(30);
 
@@ -62,7 +68,7 @@ public final class WorkflowBuilder<S> {
    */
   @CanIgnoreReturnValue
   public WorkflowBuilder<S> step(String stepName, WorkflowStep<S> action) {
-    return add(stepName, new Call(untyped(action), null, null, null));
+    return add(stepName, new Call(untyped(action), null, null, null, null));
   }
 
   /**
@@ -72,12 +78,34 @@ public final class WorkflowBuilder<S> {
   @CanIgnoreReturnValue
   public WorkflowBuilder<S> undo(WorkflowStep<S> action) {
     Call call = lastCall("undo", Call::undo);
-    return replace(new Call(call.action(), untyped(action), call.limit(), call.settle()));
+    return replace(
+        new Call(call.action(), untyped(action), call.limit(), call.settle(), call.retries()));
+  }
+
+  /**
+   * Sets the retry schedule of the last step, which does not apply to its compensations. After the
+   * last retry, the instance has {@linkplain WorkflowStatus.Phase#FAILED failed}.
+   *
+   * @param delays the time from each failed attempt to the next. At most 1,000 are allowed. Without
+   *     any, the instance fails with its first attempt
+   */
+  @CanIgnoreReturnValue
+  public WorkflowBuilder<S> retries(Duration... delays) {
+    Call call = lastCall("retries", Call::retries);
+    if (requireNonNull(delays, "delays").length > RetrySchedule.MAX_RETRIES) {
+      throw new IllegalArgumentException(
+          ("delays: " + delays.length + " values (expected: at most " + RetrySchedule.MAX_RETRIES)
+              + "). Use longer delays, or omit retries(...) to retry without a limit");
+    }
+    List<Duration> schedule =
+        Stream.of(delays).map(it -> requireTime(it, "delay", MAX_TIME)).toList();
+    return replace(new Call(call.action(), call.undo(), call.limit(), call.settle(), schedule));
   }
 
   /**
    * Limits the retries of the last step. After the limit or a cancellation, the instance runs
-   * {@code settle} and then compensates the earlier steps.
+   * {@code settle} and then compensates the earlier steps. The limit also applies while the
+   * instance waits for a scheduled retry or has failed.
    *
    * @param settle an action that is correct whether or not the step has taken effect, and that
    *     prevents a late attempt from taking effect
@@ -87,7 +115,11 @@ public final class WorkflowBuilder<S> {
     Call call = lastCall("giveUpAfter", Call::settle);
     return replace(
         new Call(
-            call.action(), call.undo(), requireTime(limit, "limit", MAX_TIME), untyped(settle)));
+            call.action(),
+            call.undo(),
+            requireTime(limit, "limit", MAX_TIME),
+            untyped(settle),
+            call.retries()));
   }
 
   /**
@@ -181,6 +213,17 @@ public final class WorkflowBuilder<S> {
     return this;
   }
 
+  /**
+   * Runs the actions of each instance in the lane that its start names. The lanes take turns.
+   *
+   * @param limits the limits of each lane that has none of its own
+   */
+  @CanIgnoreReturnValue
+  public WorkflowBuilder<S> lanes(LaneLimits limits) {
+    lanes = Optional.of(requireNonNull(limits, "limits"));
+    return this;
+  }
+
   /** Adds conversions for the types within the state and the signals. */
   @CanIgnoreReturnValue
   public WorkflowBuilder<S> converting(TypeConversion... added) {
@@ -197,7 +240,9 @@ public final class WorkflowBuilder<S> {
   public Workflow<S> build() {
     last("build");
     return new Workflow<>(
-        new WorkflowPlan(name, stateType, steps, retention, conversions), stateType, stepTimeout);
+        new WorkflowPlan(name, stateType, steps, retention, conversions, lanes),
+        stateType,
+        stepTimeout);
   }
 
   private Function2<Object, Object, @Nullable Object> untyped(WorkflowStep<S> action) {

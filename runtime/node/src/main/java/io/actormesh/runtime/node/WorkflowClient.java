@@ -3,6 +3,7 @@ package io.actormesh.runtime.node;
 import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.client.ServiceClient;
+import io.actormesh.runtime.lane.LaneNames;
 import io.actormesh.runtime.workflow.PlannedStep;
 import io.actormesh.runtime.workflow.ResultPoll;
 import io.actormesh.runtime.workflow.StateValue;
@@ -10,6 +11,7 @@ import io.actormesh.runtime.workflow.WorkflowProtocol.Cancel;
 import io.actormesh.runtime.workflow.WorkflowProtocol.Command;
 import io.actormesh.runtime.workflow.WorkflowProtocol.GetStatus;
 import io.actormesh.runtime.workflow.WorkflowProtocol.InstanceStatus;
+import io.actormesh.runtime.workflow.WorkflowProtocol.Retry;
 import io.actormesh.runtime.workflow.WorkflowProtocol.SendSignal;
 import io.actormesh.runtime.workflow.WorkflowProtocol.SignalReply;
 import io.actormesh.runtime.workflow.WorkflowProtocol.SignalValue;
@@ -45,9 +47,26 @@ public final class WorkflowClient<S> {
    * has started with another state.
    */
   public CompletableFuture<WorkflowStatus<S>> start(String id, S state) {
+    return startIn(id, state, Optional.empty());
+  }
+
+  /**
+   * Starts an instance in a lane, as {@link #start(String, Object)} does in the lane {@code
+   * default}. The future also fails with {@link io.actormesh.runtime.failure.Rejected} if the
+   * existing instance has another lane, or if the workflow has no {@linkplain WorkflowBuilder#lanes
+   * lanes}.
+   *
+   * @param lane 1 to 100 of the characters that an ID can have
+   * @throws IllegalArgumentException if the lane's name is invalid
+   */
+  public CompletableFuture<WorkflowStatus<S>> start(String id, S state, String lane) {
+    return startIn(id, state, Optional.of(LaneNames.require(requireNonNull(lane, "lane"))));
+  }
+
+  private CompletableFuture<WorkflowStatus<S>> startIn(String id, S state, Optional<String> lane) {
     StateValue value = new StateValue(workflow.stateType().cast(requireNonNull(state, "state")));
     return client
-        .<InstanceStatus>askWithStatus(replyTo -> new Start(id, value, replyTo))
+        .<InstanceStatus>askWithStatus(replyTo -> new Start(id, value, lane, replyTo))
         .thenApply(this::typed);
   }
 
@@ -96,7 +115,8 @@ public final class WorkflowClient<S> {
 
   /**
    * Cancels an instance, which then compensates its finished steps. A running step has its outcome
-   * first, and an instance whose last step succeeds still completes.
+   * first, and an instance whose last step succeeds still completes. A failed instance stays failed
+   * if its step may have taken effect and something must be compensated.
    *
    * @return the status after the request, or empty if no instance has the ID
    */
@@ -106,16 +126,26 @@ public final class WorkflowClient<S> {
         .thenApply(status -> status.map(this::typed));
   }
 
+  /**
+   * Restarts the retry schedule of a failed instance, or starts the next retry of a waiting one
+   * immediately. It has no effect on any other instance.
+   *
+   * @return the status after the request, or empty if no instance has the ID
+   */
+  public CompletableFuture<Optional<WorkflowStatus<S>>> retry(String id) {
+    return client.ask(Retry::new, id).thenApply(status -> status.map(this::typed));
+  }
+
   /** Returns the status, or empty if the instance has not been started or has expired. */
   public CompletableFuture<Optional<WorkflowStatus<S>>> status(String id) {
     return client.ask(GetStatus::new, id).thenApply(status -> status.map(this::typed));
   }
 
   /**
-   * Waits until an instance is completed or compensated, without a thread and through failovers.
-   * The future fails with {@link java.util.concurrent.TimeoutException} after the timeout, which
-   * does not affect the instance, and with {@link java.util.NoSuchElementException} if no instance
-   * has the ID.
+   * Waits until an instance has finished or failed, without a thread and through failovers. The
+   * future fails with {@link java.util.concurrent.TimeoutException} after the timeout, which does
+   * not affect the instance, and with {@link java.util.NoSuchElementException} if no instance has
+   * the ID.
    */
   public CompletableFuture<WorkflowStatus<S>> result(String id, Duration timeout) {
     CompletableFuture<InstanceStatus> finished =

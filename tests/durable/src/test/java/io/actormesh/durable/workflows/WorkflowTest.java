@@ -209,7 +209,7 @@ class WorkflowTest {
 
     mesh.advanceThroughOutage(ofMinutes(3));
     assertEnds(COMPENSATED, "reserve", "void", "release");
-    assertThat(status().reason().orElseThrow()).contains("gave up after PT10M", "connection reset");
+    assertThat(status().reason().orElseThrow()).isEqualTo("charge: gave up after PT10M");
   }
 
   @Test

@@ -57,6 +57,8 @@ final class AttemptExecutor implements DeliveryExecutor, RequestOrigin {
 
   @GuardedBy("this") private boolean ended;
 
+  private volatile Runnable onTimeout = () -> {};
+
   AttemptExecutor(
       Shared shared,
       Task.Deliver task,
@@ -109,6 +111,11 @@ final class AttemptExecutor implements DeliveryExecutor, RequestOrigin {
       throw refuse(noSlot(group));
     }
     admitThread(group);
+  }
+
+  @Override
+  public void onTimeout(Runnable task) {
+    onTimeout = task;
   }
 
   /** Admits the attempt to a thread, if it already has a slot in its group. */
@@ -205,6 +212,9 @@ final class AttemptExecutor implements DeliveryExecutor, RequestOrigin {
     }
     if (held != null) {
       shared.memory().release(held);
+    }
+    if (timedOut) {
+      onTimeout.run();
     }
   }
 
