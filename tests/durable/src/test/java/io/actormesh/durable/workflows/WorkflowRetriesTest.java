@@ -18,6 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.failure.RetryAfter;
 import io.actormesh.runtime.lane.LaneLimits;
 import io.actormesh.runtime.node.Workflow;
@@ -80,6 +81,8 @@ class WorkflowRetriesTest {
                   .build(),
           "limited", posting("limited").retries(ofDays(2)).giveUpAfter(ofHours(1), ACTION).build());
 
+  private static final ServiceContract<Counters.Command> STOCK = Counters.contract("stock");
+
   private static MeshCluster mesh;
 
   private final String id = UUID.randomUUID().toString();
@@ -96,7 +99,11 @@ class WorkflowRetriesTest {
         MeshCluster.builder()
             .nodes(1)
             .config("actormesh.services.default.deadline = 30 s")
-            .each((node, index) -> WORKFLOWS.values().forEach(node::host))
+            .each(
+                (node, index) -> {
+                  Counters.host(node, STOCK);
+                  WORKFLOWS.values().forEach(node::host);
+                })
             .start();
   }
 
@@ -252,6 +259,55 @@ class WorkflowRetriesTest {
 
     assertThat(status().phase()).isEqualTo(COMPENSATED);
     assertThat(status().reason()).contains("post: gave up after PT1H");
+  }
+
+  @Test
+  void retryRepeatsNoEffectAndEvaluatesTheRejectionThatCausedItsFailure() {
+    start(
+        "daily",
+        (job, run) ->
+            run.client(STOCK)
+                .askWithStatus(Counters.Take::new, id + "-a", 1)
+                .thenCompose(done -> run.client(STOCK).askWithStatus(Counters.Take::new, id, 25))
+                .exceptionallyCompose(
+                    rejection -> failedFuture(new IOException("no stock", rejection))));
+    awaitFailures(1);
+
+    get(mesh.client(STOCK).askWithStatus(Counters.Put::new, id, 5));
+    get(jobs.retry(id));
+
+    assertThat(result()).isEqualTo(COMPLETED);
+    assertThat(get(mesh.client(STOCK).ask(Counters.Read::new, id + "-a")).units()).isEqualTo(19);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"daily", "daily-lanes"})
+  void attemptsThatNeverStartedACallLeaveNothingInDoubt(String workflow) {
+    start(
+        workflow,
+        (job, run) ->
+            run.client(Counters.contract("absent"))
+                .withDeadline(ofMillis(50))
+                .askWithStatus(Counters.Take::new, id, 1));
+    mesh.advanceThroughOutage(ofDays(3));
+    assertThat(result()).isEqualTo(FAILED);
+
+    assertThat(get(jobs.cancel(id, "obsolete")).orElseThrow().phase()).isEqualTo(COMPENSATED);
+  }
+
+  @Test
+  void attemptThatACrashHasHiddenUsesNoRetry() {
+    start(
+        "daily",
+        (job, run) -> attempts.size() == 1 ? new CompletableFuture<Job>() : DOWN.run(job, run));
+    await().atMost(TIMEOUT).until(() -> attempts.size() == 1);
+
+    mesh.kill(mesh.nodes().get(0));
+    mesh.start();
+    jobs = WORKFLOWS.get("daily").client(mesh);
+    awaitFailures(1);
+
+    assertThat(attempts).containsExactly(1, 1);
   }
 
   @Test
