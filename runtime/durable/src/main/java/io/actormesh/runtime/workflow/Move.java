@@ -54,7 +54,9 @@ final class Move {
   private boolean failed;
   private boolean abandoned;
 
-  /** Whether the next task has had no attempt other than those in {@link #failures}. */
+  /**
+   * Whether {@link #failures} lists all earlier attempts of the task, so that a tenure can begin.
+   */
   private boolean knowsAllAttempts;
 
   private @Nullable Throwable obstacle;

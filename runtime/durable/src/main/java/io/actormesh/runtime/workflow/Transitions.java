@@ -2,7 +2,6 @@ package io.actormesh.runtime.workflow;
 
 import static java.util.Objects.requireNonNull;
 
-import io.actormesh.runtime.replay.EarlierAttempts;
 import io.actormesh.runtime.workflow.PlannedStep.Call;
 import io.actormesh.runtime.workflow.PlannedStep.Delay;
 import io.actormesh.runtime.workflow.PlannedStep.Wait;
@@ -91,59 +90,12 @@ public record Transitions(
    * @param detail the error as operators see it
    */
   public Optional<WorkflowEvent> fail(long taskTurn, FailedAttempts failures, String detail) {
-    if (!isCurrent(taskTurn)) {
-      return Optional.empty();
-    }
-    Move move = move();
-    move.noteFailure(detail);
-    return finish(
-        instance
-            .cancellation()
-            .flatMap(text -> endCanceled(move, failures, text))
-            .orElseGet(() -> move.awaitRetry(failures)));
-  }
-
-  /** Ends a step between its attempts, unless it must have its outcome first. */
-  private Optional<Move> endCanceled(Move move, FailedAttempts failures, String text) {
-    if (current().kind() != Task.Kind.STEP) {
-      return Optional.empty();
-    }
-    if (plan.limitOf(current()).isPresent()) {
-      return Optional.of(move.cancel(Outcome.UNKNOWN, text));
-    }
-    if (failures.facts().earlier() == EarlierAttempts.NONE) {
-      return Optional.of(move.cancel(Outcome.CANCELED, text));
-    }
-    return plan.hasNothingToCompensate(instance.position())
-        ? Optional.of(move.cancel(Outcome.ABANDONED, text))
-        : Optional.empty();
+    return isCurrent(taskTurn) ? finish(retries().fail(failures, detail)) : Optional.empty();
   }
 
   /** Restarts the schedule of a failed instance, or ends the wait for the next retry. */
   public Optional<WorkflowEvent> retry() {
-    return instance.isBetweenAttempts() ? finish(resume()) : Optional.empty();
-  }
-
-  private Move resume() {
-    PlannedStep.Work work = plan.workOf(current().step());
-    return current().kind() == Task.Kind.STEP && (work instanceof Wait || work instanceof Delay)
-        ? move().restart()
-        : move().resume();
-  }
-
-  /** Uses the limit of this release, which may differ from the one that has set the deadline. */
-  private Move dueBetweenAttempts(Instant deadline) {
-    FailedAttempts failures = instance.failures().orElseThrow();
-    Instant time = now.isAfter(deadline) ? now : deadline;
-    Optional<Duration> reached =
-        plan.limitOf(current())
-            .filter(limit -> !time.isBefore(instance.position().since().plus(limit)));
-    if (reached.isPresent()) {
-      return move().end(Outcome.UNKNOWN, "gave up after " + reached.get());
-    }
-    return failures.next().filter(next -> !next.isAfter(time)).isPresent()
-        ? resume()
-        : move().awaitRetry(failures);
+    return instance.isBetweenAttempts() ? finish(retries().resume()) : Optional.empty();
   }
 
   /**
@@ -189,7 +141,7 @@ public record Transitions(
               + " Synchronize the clocks of the nodes and the database");
     }
     if (instance.isBetweenAttempts()) {
-      return finish(dueBetweenAttempts(deadline.orElse(now)));
+      return finish(retries().due(deadline.orElse(now)));
     }
     PlannedStep.Work work = plan.workOf(current().step());
     if (work instanceof Delay) {
@@ -300,7 +252,7 @@ public record Transitions(
     String text = instance.cancellation().orElse(Move.shorten(reason));
     Optional<Move> ended =
         instance.isBetweenAttempts()
-            ? endCanceled(move(), instance.failures().orElseThrow(), text)
+            ? retries().cancel(text)
             : Move.isWaiting(plan, instance) && instance.cancellation().isEmpty()
                 ? Optional.of(move().cancel(Outcome.CANCELED, text))
                 : Optional.empty();
@@ -341,6 +293,10 @@ public record Transitions(
 
   private Task current() {
     return instance.position().task().orElseThrow();
+  }
+
+  private RetryMoves retries() {
+    return new RetryMoves(plan, instance, now);
   }
 
   private Move move() {

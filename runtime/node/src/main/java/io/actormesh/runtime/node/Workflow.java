@@ -10,8 +10,8 @@ import java.time.Duration;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * A business process that consists of named steps. Every instance ends completed, or with its
- * finished steps compensated. Immutable.
+ * A business process that consists of named steps. An instance ends completed, or with its finished
+ * steps compensated. A step that has used up its retries leaves it failed. Immutable.
  *
  * <pre>{@code
  * static final Workflow<Order> ORDERS = Workflow.builder("orders", Order.class)

@@ -7,9 +7,10 @@ import java.util.concurrent.CompletionStage;
  * should have only one effect.
  *
  * <p>It rejects by throwing {@link org.apache.pekko.pattern.StatusReply.ErrorMessage}, or by
- * passing on the rejection of a call. After any other failure, it runs again. If it may have taken
- * effect before a rejection, its {@linkplain WorkflowBuilder#giveUpAfter settling action} runs, or
- * it waits for an operator.
+ * passing on the rejection of a call. After any other failure, it runs again, by its {@linkplain
+ * WorkflowBuilder#retries schedule} or after a {@link io.actormesh.runtime.failure.RetryAfter}. If
+ * it may have taken effect before a rejection, its {@linkplain WorkflowBuilder#giveUpAfter settling
+ * action} runs, or it waits for an operator.
  *
  * @param <S> the type of the state
  */

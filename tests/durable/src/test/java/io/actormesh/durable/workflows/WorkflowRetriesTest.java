@@ -12,6 +12,7 @@ import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
+import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -87,7 +88,11 @@ class WorkflowRetriesTest {
 
   private final String id = UUID.randomUUID().toString();
   private final List<Integer> attempts = new CopyOnWriteArrayList<>();
-  private WorkflowClient<Job> jobs = WORKFLOWS.get("plain").client(mesh);
+  private WorkflowClient<Job> jobs = clientOf("plain");
+
+  private static WorkflowClient<Job> clientOf(String workflow) {
+    return requireNonNull(WORKFLOWS.get(workflow)).client(mesh);
+  }
 
   private static WorkflowBuilder<Job> posting(String name) {
     return Workflow.builder(name, Job.class).step("post", ACTION);
@@ -125,7 +130,7 @@ class WorkflowRetriesTest {
 
   private void start(String workflow, WorkflowStep<Job> action) {
     behave(action);
-    jobs = WORKFLOWS.get(workflow).client(mesh);
+    jobs = clientOf(workflow);
     get(jobs.start(id, new Job()));
   }
 
@@ -304,7 +309,7 @@ class WorkflowRetriesTest {
 
     mesh.kill(mesh.nodes().get(0));
     mesh.start();
-    jobs = WORKFLOWS.get("daily").client(mesh);
+    jobs = clientOf("daily");
     awaitFailures(1);
 
     assertThat(attempts).containsExactly(1, 1);
