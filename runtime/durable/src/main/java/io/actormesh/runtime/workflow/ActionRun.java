@@ -7,7 +7,7 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.context.WorkScope;
-import io.actormesh.runtime.failure.RetryAfter;
+import io.actormesh.runtime.failure.RetryLater;
 import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.failure.TooLarge;
 import io.actormesh.runtime.replay.ActionEffects;
@@ -238,7 +238,7 @@ final class ActionRun {
       span.fail("step-failed", failure.getClass().getName());
     }
     long omitted =
-        failure instanceof RetryAfter ? -1 : logThrottle.tryAcquire(Ticker.system().nowNanos());
+        failure instanceof RetryLater ? -1 : logThrottle.tryAcquire(Ticker.system().nowNanos());
     if (omitted >= 0) {
       LOG.warn(
           "Attempt {} of the {} in workflow {} has failed ({} more failures since the last message)",

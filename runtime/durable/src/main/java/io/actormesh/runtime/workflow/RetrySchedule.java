@@ -1,6 +1,6 @@
 package io.actormesh.runtime.workflow;
 
-import io.actormesh.runtime.failure.RetryAfter;
+import io.actormesh.runtime.failure.RetryLater;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +31,7 @@ public record RetrySchedule(@Nullable List<Duration> delays, int used) {
   boolean stores(Throwable failure, Duration minimum) {
     return delays != null
         || (used < MAX_RETRIES
-            && (failure instanceof RetryAfter || minimum.compareTo(MAX_PAUSE) > 0));
+            && (failure instanceof RetryLater || minimum.compareTo(MAX_PAUSE) > 0));
   }
 
   /** Returns the delay after a failure, or empty if no retry is left. */
@@ -41,12 +41,12 @@ public record RetrySchedule(@Nullable List<Duration> delays, int used) {
     }
     Duration scheduled = delays == null ? Duration.ZERO : delays.get(used);
     return Optional.of(
-        failure instanceof RetryAfter ? requested(failure, minimum) : max(scheduled, minimum));
+        failure instanceof RetryLater ? requested(failure, minimum) : max(scheduled, minimum));
   }
 
   /** Returns the delay that the action or else a call's target has requested, or zero. */
   static Duration requested(Throwable failure, Duration minimum) {
-    return failure instanceof RetryAfter after ? max(after.delay(), MIN_REQUESTED_DELAY) : minimum;
+    return failure instanceof RetryLater after ? max(after.delay(), MIN_REQUESTED_DELAY) : minimum;
   }
 
   private static Duration max(Duration first, Duration second) {

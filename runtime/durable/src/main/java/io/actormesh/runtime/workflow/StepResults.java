@@ -4,7 +4,7 @@ import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.FailureDetail;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.Rejected;
-import io.actormesh.runtime.failure.RetryAfter;
+import io.actormesh.runtime.failure.RetryLater;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -106,7 +106,7 @@ public final class StepResults {
           + (mesh.service().isEmpty() ? "" : mesh.service() + ": ")
           + mesh.detail().message();
     }
-    return failure instanceof StatusReply.ErrorMessage || failure instanceof RetryAfter
+    return failure instanceof StatusReply.ErrorMessage || failure instanceof RetryLater
         ? String.valueOf(failure.getMessage())
         : failure.toString();
   }

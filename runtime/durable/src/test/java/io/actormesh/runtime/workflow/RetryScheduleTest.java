@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.FailureDetail;
 import io.actormesh.runtime.failure.MeshFailure;
-import io.actormesh.runtime.failure.RetryAfter;
+import io.actormesh.runtime.failure.RetryLater;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -27,14 +27,14 @@ class RetryScheduleTest {
     assertThat(new RetrySchedule(DELAYS, 0).delayAfter(DOWN, ZERO)).contains(ofSeconds(5));
     assertThat(new RetrySchedule(DELAYS, 1).delayAfter(DOWN, ZERO)).contains(ofHours(2));
     assertThat(new RetrySchedule(DELAYS, 2).delayAfter(DOWN, ZERO)).isEmpty();
-    assertThat(new RetrySchedule(DELAYS, 7).delayAfter(new RetryAfter(ofDays(1)), ZERO)).isEmpty();
+    assertThat(new RetrySchedule(DELAYS, 7).delayAfter(new RetryLater(ofDays(1)), ZERO)).isEmpty();
   }
 
   @Test
   void actionReplacesTheDelayAndATargetOnlyLengthensIt() {
     RetrySchedule schedule = new RetrySchedule(DELAYS, 1);
 
-    assertThat(schedule.delayAfter(new RetryAfter(ofSeconds(1)), ZERO)).contains(ofSeconds(1));
+    assertThat(schedule.delayAfter(new RetryLater(ofSeconds(1)), ZERO)).contains(ofSeconds(1));
     assertThat(schedule.delayAfter(DOWN, ofSeconds(1))).contains(ofHours(2));
     assertThat(schedule.delayAfter(DOWN, ofHours(3))).contains(ofHours(3));
   }
@@ -43,14 +43,14 @@ class RetryScheduleTest {
   void requestedDelayIsBounded() {
     RetrySchedule schedule = new RetrySchedule(null, 0);
 
-    assertThat(schedule.delayAfter(new RetryAfter(ofSeconds(-5)), ZERO)).contains(ofMillis(100));
-    assertThat(schedule.delayAfter(new RetryAfter(ofSeconds(Long.MAX_VALUE)), ZERO))
+    assertThat(schedule.delayAfter(new RetryLater(ofSeconds(-5)), ZERO)).contains(ofMillis(100));
+    assertThat(schedule.delayAfter(new RetryLater(ofSeconds(Long.MAX_VALUE)), ZERO))
         .contains(ofDays(36_500));
   }
 
   @Test
   void taskWithoutAScheduleStoresOnlyALimitedNumberOfRequestedDelays() {
-    RetryAfter later = new RetryAfter(ofSeconds(1));
+    RetryLater later = new RetryLater(ofSeconds(1));
 
     assertThat(new RetrySchedule(null, 0).stores(DOWN, ofSeconds(60))).isFalse();
     assertThat(new RetrySchedule(null, 0).stores(DOWN, ofSeconds(61))).isTrue();

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletionStage;
  *
  * <p>It rejects by throwing {@link org.apache.pekko.pattern.StatusReply.ErrorMessage}, or by
  * passing on the rejection of a call. After any other failure, it runs again, by its {@linkplain
- * WorkflowBuilder#retries schedule} or after a {@link io.actormesh.runtime.failure.RetryAfter}. If
+ * WorkflowBuilder#retries schedule} or after a {@link io.actormesh.runtime.failure.RetryLater}. If
  * it may have taken effect before a rejection, its {@linkplain WorkflowBuilder#giveUpAfter settling
  * action} runs, or it waits for an operator.
  *

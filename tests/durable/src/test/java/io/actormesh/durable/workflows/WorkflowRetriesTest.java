@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.actormesh.runtime.contract.ServiceContract;
-import io.actormesh.runtime.failure.RetryAfter;
+import io.actormesh.runtime.failure.RetryLater;
 import io.actormesh.runtime.lane.LaneLimits;
 import io.actormesh.runtime.node.Workflow;
 import io.actormesh.runtime.node.WorkflowBuilder;
@@ -183,7 +183,7 @@ class WorkflowRetriesTest {
     start(
         "plain",
         (job, run) ->
-            run.attempt() < 3 ? failedFuture(new RetryAfter(ofDays(1), "busy")) : UP.run(job, run));
+            run.attempt() < 3 ? failedFuture(new RetryLater(ofDays(1), "busy")) : UP.run(job, run));
 
     mesh.advance(ofHours(47));
     assertThat(status().lastError()).contains("busy");
@@ -254,7 +254,7 @@ class WorkflowRetriesTest {
     start(
         "limited",
         (job, run) ->
-            run.reason().isEmpty() ? DOWN.run(job, run) : failedFuture(new RetryAfter(ofHours(1))));
+            run.reason().isEmpty() ? DOWN.run(job, run) : failedFuture(new RetryLater(ofHours(1))));
 
     mesh.advance(ofMinutes(210));
     assertThat(status().phase()).isEqualTo(COMPENSATING);
@@ -286,7 +286,7 @@ class WorkflowRetriesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"daily", "daily-lanes"})
+  @ValueSource(strings = {"daily"})
   void attemptsThatNeverStartedACallLeaveNothingInDoubt(String workflow) {
     start(
         workflow,

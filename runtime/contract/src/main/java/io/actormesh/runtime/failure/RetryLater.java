@@ -9,7 +9,7 @@ import java.time.Duration;
  * a retry schedule, it uses up one retry and replaces that retry's delay. Like any exception that
  * is not a rejection, it leaves open whether the attempt has taken effect.
  */
-public final class RetryAfter extends RuntimeException {
+public final class RetryLater extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private static final Duration MAX_DELAY = Duration.ofDays(36_500);
@@ -17,7 +17,7 @@ public final class RetryAfter extends RuntimeException {
   private final Duration delay;
 
   /** Creates a request for a delay, with a default message. */
-  public RetryAfter(Duration delay) {
+  public RetryLater(Duration delay) {
     this(delay, "The action has requested a later attempt");
   }
 
@@ -28,7 +28,7 @@ public final class RetryAfter extends RuntimeException {
    *     outside the range from zero to 36,500 days is replaced with the nearer bound
    * @param message the error that the instance's status shows
    */
-  public RetryAfter(Duration delay, String message) {
+  public RetryLater(Duration delay, String message) {
     super(requireNonNull(message, "message"), null, false, false);
     Duration time = requireNonNull(delay, "delay").isNegative() ? Duration.ZERO : delay;
     this.delay = time.compareTo(MAX_DELAY) < 0 ? time : MAX_DELAY;
