@@ -148,6 +148,9 @@ final class Acknowledgements {
     long skipped = Jdbc.query(transaction, count.text(), row -> row.getLong(1), arguments).get(0);
     run(transaction, delete, consumer, List.of(range));
     run(transaction, trim, consumer, List.of(range));
+    if (skipped > 0) {
+      LaneRows.unassign(transaction, consumer, key);
+    }
     return skipped;
   }
 

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Deletes the pending rows of retired consumers, and the events whose deletion had to wait for a
- * consumer. Several nodes may run it concurrently. All methods block.
+ * Deletes the pending rows and lanes of retired consumers, and the events whose deletion had to
+ * wait for a consumer. Several nodes may run it concurrently. All methods block.
  */
 final class ConsumerCleanUp {
 
@@ -37,6 +37,7 @@ final class ConsumerCleanUp {
       "SELECT persistence_id FROM actormesh_deferred_deletion"
           + " WHERE persistence_id > ? ORDER BY persistence_id LIMIT 1";
 
+  private final Database database;
   private final String deletePendingSql;
   private final EventDeletion deletion;
   private final OpenWriters writers;
@@ -49,6 +50,7 @@ final class ConsumerCleanUp {
       Database database, SqlTemplate journal, OpenWriters writers, InstantSource clock) {
     this.deletePendingSql =
         database == Database.POSTGRESQL ? POSTGRESQL_DELETE_PENDING : H2_DELETE_PENDING;
+    this.database = database;
     this.deletion = new EventDeletion(journal);
     this.writers = writers;
     this.clock = clock;
@@ -71,7 +73,8 @@ final class ConsumerCleanUp {
     for (int id : Jdbc.query(connection, RETIRED, row -> row.getInt(1))) {
       // A write that began before the retirement can still add a row.
       boolean writersEnded = writers.haveEnded(connection, id + "/retired");
-      while (Jdbc.update(connection, deletePendingSql, id) == ROWS) {
+      while (Jdbc.update(connection, deletePendingSql, id) == ROWS
+          || Connections.inTransaction(connection, transaction -> deleteLanes(transaction, id))) {
         if (clock.instant().isAfter(deadline)) {
           return true;
         }
@@ -81,6 +84,20 @@ final class ConsumerCleanUp {
       }
     }
     return finishDeletions(connection, deadline);
+  }
+
+  /** Deletes a step of a consumer's lanes, and returns whether more remain. */
+  private boolean deleteLanes(Connection transaction, int id) throws SQLException {
+    if (!Tables.existsInTransaction(transaction, "actormesh_lane")) {
+      return false;
+    }
+    var lanes = new RowRange("actormesh_lane", List.of("consumer_id"), List.of(id), "lane");
+    Optional<Object> bound = IndexOrder.run(transaction, database, it -> lanes.bound(it, database));
+    var unused =
+        bound.isEmpty()
+            ? lanes.deleteAll(transaction)
+            : lanes.delete(transaction, "<", bound.get());
+    return bound.isPresent();
   }
 
   private boolean finishDeletions(Connection connection, Instant deadline) throws SQLException {

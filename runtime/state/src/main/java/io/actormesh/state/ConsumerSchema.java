@@ -2,6 +2,7 @@ package io.actormesh.state;
 
 import com.typesafe.config.Config;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -14,6 +15,8 @@ import java.util.stream.Stream;
 final class ConsumerSchema {
 
   static final int FORMAT = 1;
+
+  private static final String COLLATION = " COLLATE \"C\"";
 
   /** The registry. A retired consumer has no name, and stays until its pending rows are deleted. */
   private static final String CONSUMER =
@@ -37,6 +40,10 @@ final class ConsumerSchema {
       )\
       """;
 
+  /** The columns of {@code actormesh_pending} that {@link #upgrade} adds. */
+  static final List<String> ADDED_COLUMNS =
+      Stream.concat(RetryColumns.DEFINITIONS.stream(), LaneSchema.COLUMNS.stream()).toList();
+
   private static final String PENDING =
       """
       CREATE TABLE IF NOT EXISTS actormesh_pending (
@@ -50,11 +57,11 @@ final class ConsumerSchema {
         attempts INTEGER,
         next_attempt BIGINT,
         last_error VARCHAR(1000),
-        @retryColumns,
+        @addedColumns,
         PRIMARY KEY (consumer_id, partition_id, entity_key, last_number)
       )\
       """
-          .replace("@retryColumns", String.join(",\n  ", RetryColumns.DEFINITIONS));
+          .replace("@addedColumns", String.join(",\n  ", ADDED_COLUMNS));
 
   /** The paused consumers. An existing database may lack the table until the first pause. */
   static final String PAUSE =
@@ -230,7 +237,7 @@ final class ConsumerSchema {
   private static final List<String> H2 =
       List.of(
           CONSUMER,
-          PENDING.replace(" COLLATE \"C\"", ""),
+          PENDING.replace(COLLATION, ""),
           "CREATE INDEX IF NOT EXISTS actormesh_pending_failed"
               + " ON actormesh_pending (consumer_id, failed_number)",
           DEFERRED_DELETION,
@@ -264,30 +271,28 @@ final class ConsumerSchema {
   /** Returns the statements that create the tables and triggers. They can be repeated. */
   static List<String> statements(Database database, SqlTemplate journal) {
     List<String> creation = database == Database.POSTGRESQL ? POSTGRESQL : H2;
-    return Stream.concat(creation.stream().map(journal::expand), retryColumns(database).stream())
+    return Stream.concat(
+            creation.stream().map(journal::expand), Stream.of(upgrade(database, journal)))
         .toList();
   }
 
   /**
-   * Returns the statements that add the {@link RetryColumns} to a table that lacks them. They can
-   * be repeated, and PostgreSQL rewrites no row for them.
+   * Returns the script that adds the {@link RetryColumns} and the {@link LaneSchema} to a database
+   * that lacks them. It can be repeated, and PostgreSQL rewrites no row for it.
    */
-  static List<String> retryColumns(Database database) {
+  static String upgrade(Database database, SqlTemplate journal) {
+    boolean postgres = database == Database.POSTGRESQL;
     String alter = "ALTER TABLE actormesh_pending";
-    List<String> additions =
-        RetryColumns.DEFINITIONS.stream()
-            .map(column -> " ADD COLUMN IF NOT EXISTS " + column)
-            .toList();
-    return database == Database.POSTGRESQL
-        ? List.of(alter + "\n " + String.join(",\n ", additions))
-        : additions.stream().map(alter::concat).toList();
-  }
-
-  static String retryScript(Database database) {
-    return String.join(";\n", retryColumns(database)) + ";\n";
+    String script =
+        ADDED_COLUMNS.stream()
+                .map(column -> " ADD COLUMN IF NOT EXISTS " + column)
+                .collect(Collectors.joining(postgres ? ",\n " : ";\n" + alter, alter, ";\n"))
+            + String.join(";\n", LaneSchema.statements(database))
+            + ";\n";
+    return postgres ? Schema.withGrants(script, database, journal) : script.replace(COLLATION, "");
   }
 
   static String script(Database database, SqlTemplate journal) {
-    return String.join(";\n", statements(database, journal)) + ";\n";
+    return String.join(";\n", statements(database, journal));
   }
 }

@@ -1,5 +1,6 @@
 package io.actormesh.state;
 
+import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.config.StateSettings;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -34,12 +35,9 @@ final class ConsumerTables {
       "SELECT 1 FROM information_schema.tables"
           + " WHERE table_schema = current_schema AND upper(table_name) = upper(?)";
 
-  private static final String POSTGRESQL_COLUMN =
-      "SELECT 1 FROM pg_attribute WHERE attrelid = to_regclass('actormesh_pending') AND attname = ?";
-
-  private static final String H2_COLUMN =
-      "SELECT 1 FROM information_schema.columns WHERE table_schema = current_schema"
-          + " AND upper(table_name) = 'ACTORMESH_PENDING' AND upper(column_name) = upper(?)";
+  private static final String H2_INDEX =
+      "SELECT 1 FROM information_schema.indexes"
+          + " WHERE index_schema = current_schema AND upper(index_name) = upper(?)";
 
   /** The lock that serializes creation in H2, whose DDL statements are not transactional. */
   private static final Object H2_LOCK = new Object();
@@ -49,7 +47,7 @@ final class ConsumerTables {
   private final StateSettings settings;
   private final AtomicInteger attempts = new AtomicInteger();
   private final AtomicBoolean missingTriggerLogged = new AtomicBoolean();
-  private volatile boolean hasRetryColumns;
+  private volatile boolean upgraded;
 
   ConsumerTables(Database database, SqlTemplate journal, StateSettings settings) {
     this.database = database;
@@ -104,47 +102,47 @@ final class ConsumerTables {
       ensureTables(connection);
     }
     // A restore may have removed the columns.
-    hasRetryColumns = false;
-    ensureRetryColumns(connection);
+    upgraded = false;
+    ensureUpgraded(connection);
   }
 
   /**
-   * Adds the {@link RetryColumns} if they are missing and the settings allow it. Once they exist,
+   * Runs {@link ConsumerSchema#upgrade} if it is necessary and the settings allow it. After that,
    * it runs no query.
    *
-   * @throws SchemaException if they are missing and cannot be added
+   * @throws SchemaException if the upgrade is necessary and cannot be run
    */
-  void ensureRetryColumns(Connection connection) throws SQLException {
-    if (!hasRetryColumns && !findRetryColumns(connection, database)) {
-      addRetryColumns(connection);
+  void ensureUpgraded(Connection connection) throws SQLException {
+    if (!upgraded && !isUpgraded(connection, database)) {
+      upgrade(connection);
     }
-    hasRetryColumns = true;
+    upgraded = true;
   }
 
   /**
-   * Adds the {@link RetryColumns} to an H2 database before the node writes to it. H2 replaces a
-   * table to add a column, which fails a concurrent write.
+   * Upgrades an H2 database before the node writes to it. H2 replaces a table to add a column,
+   * which fails a concurrent write.
    */
   static void prepareH2(Connection connection, StateSettings settings) throws SQLException {
     synchronized (H2_LOCK) {
       if (settings.createsTables() && Jdbc.exists(connection, H2_TABLE, "actormesh_pending")) {
-        alter(connection, Database.H2, settings);
+        // Only the grants of PostgreSQL name the journal.
+        alter(connection, Database.H2, new SqlTemplate(ConfigFactory.empty(), List.of()), settings);
       }
     }
   }
 
-  private static boolean findRetryColumns(Connection connection, Database database)
-      throws SQLException {
+  private static boolean isUpgraded(Connection connection, Database database) throws SQLException {
     return Jdbc.exists(
         connection,
-        database == Database.POSTGRESQL ? POSTGRESQL_COLUMN : H2_COLUMN,
-        RetryColumns.LAST);
+        database == Database.POSTGRESQL ? POSTGRESQL_TABLE : H2_INDEX,
+        LaneSchema.LAST_INDEX);
   }
 
-  private void addRetryColumns(Connection connection) throws SQLException {
+  private void upgrade(Connection connection) throws SQLException {
     String problem =
-        "The table actormesh_pending in " + settings + " lacks the columns of the retry state";
-    String fix = ". As the owner of that table, run " + script("retry-state");
+        "The table actormesh_pending in " + settings + " lacks the columns for retries and lanes";
+    String fix = ". As the owner of that table, run " + script("delivery");
     if (!settings.createsTables()) {
       throw new SchemaException(problem + fix + ", or set actormesh.state.create-tables = on");
     }
@@ -156,12 +154,12 @@ final class ConsumerTables {
                 transaction -> {
                   Jdbc.execute(transaction, Tables.POSTGRESQL_LOCK);
                   limitLockWait(transaction);
-                  alter(transaction, database, settings);
+                  alter(transaction, database, journal, settings);
                   return true;
                 });
       } else {
         synchronized (H2_LOCK) {
-          alter(connection, database, settings);
+          alter(connection, database, journal, settings);
         }
       }
     } catch (SQLException e) {
@@ -171,20 +169,19 @@ final class ConsumerTables {
       }
       if (SqlErrors.isLockTimeout(e)) {
         throw new SQLException(
-            "Cannot add the columns of the retry state while an open transaction, a dump or a vacuum locks actormesh_pending",
+            "Cannot add the columns for retries and lanes while an open transaction, a dump or a vacuum locks actormesh_pending",
             e.getSQLState());
       }
       throw e;
     }
   }
 
-  private static void alter(Connection connection, Database database, StateSettings settings)
+  private static void alter(
+      Connection connection, Database database, SqlTemplate journal, StateSettings settings)
       throws SQLException {
-    if (!findRetryColumns(connection, database)) {
-      for (String statement : ConsumerSchema.retryColumns(database)) {
-        Jdbc.execute(connection, statement);
-      }
-      LOG.info("Added the columns of the retry state to actormesh_pending in {}", settings);
+    if (!isUpgraded(connection, database)) {
+      Jdbc.execute(connection, ConsumerSchema.upgrade(database, journal));
+      LOG.info("Added the columns for retries and lanes to actormesh_pending in {}", settings);
     }
   }
 

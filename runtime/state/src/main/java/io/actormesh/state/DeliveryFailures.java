@@ -40,16 +40,25 @@ final class DeliveryFailures {
   private static final String PAGE =
       PendingKeys.SELECT + FAILED + " AND entity_key > ? ORDER BY entity_key, last_number LIMIT ?";
 
+  /** The start of an update that makes an unclaimed row of a lane ready at a time. */
+  private static final String READY_AT =
+      ("UPDATE actormesh_pending SET ready_at = CASE WHEN lane_queue < " + LaneSchema.CLAIMED)
+          + " THEN ? ELSE ready_at END,"
+          + (" lane_queue = CASE WHEN lane_queue = " + LaneSchema.RETRY)
+          + (" THEN " + LaneSchema.READY + " ELSE lane_queue END,");
+
   /** The statement keeps a request to reevaluate in format 1, which is also due. */
   private static final String RETRY_ALL =
-      "UPDATE actormesh_pending SET next_attempt = CASE WHEN next_attempt = "
+      READY_AT
+          + " next_attempt = CASE WHEN next_attempt = "
           + RetryMarks.REEVALUATE_MILLIS
           + " THEN next_attempt ELSE 0 END WHERE "
           + FAILED;
 
   /** The statement also makes the request in format 1, for a node or a failure of that format. */
   private static final String REEVALUATE =
-      "UPDATE actormesh_pending SET reevaluate = TRUE, next_attempt = "
+      READY_AT
+          + " reevaluate = TRUE, next_attempt = "
           + RetryMarks.REEVALUATE_MILLIS
           + " WHERE "
           + FAILED
@@ -93,27 +102,35 @@ final class DeliveryFailures {
     return List.copyOf(keys.values());
   }
 
-  static boolean retry(Connection connection, int consumerId, String key) throws SQLException {
-    return Jdbc.update(connection, RETRY_ALL + " AND entity_key = ?", consumerId, key) > 0;
+  static boolean retry(Connection connection, int consumerId, String key, long now)
+      throws SQLException {
+    return Jdbc.update(connection, RETRY_ALL + " AND entity_key = ?", now, consumerId, key) > 0;
   }
 
   /** Ends the backoff of all keys in steps, so that it never locks many rows. */
-  static int retryAll(Connection connection, int consumerId) throws SQLException {
+  static int retryAll(Connection connection, int consumerId, long now) throws SQLException {
+    // Locking a claimed row could cause a deadlock with the batch that stores its outcome.
+    String rest =
+        RETRY_ALL
+            + " AND lane_queue IS DISTINCT FROM "
+            + LaneSchema.CLAIMED
+            + " AND entity_key > ?";
     int rows = 0;
     for (String after = ""; ; ) {
       Optional<String> last =
           Jdbc.first(connection, END_OF_STEP, row -> row.getString(1), consumerId, after);
       if (last.isEmpty()) {
-        return rows + Jdbc.update(connection, RETRY_ALL + " AND entity_key > ?", consumerId, after);
+        return rows + Jdbc.update(connection, rest, now, consumerId, after);
       }
-      String step = RETRY_ALL + " AND entity_key > ? AND entity_key <= ?";
-      rows += Jdbc.update(connection, step, consumerId, after, last.get());
+      String step = rest + " AND entity_key <= ?";
+      rows += Jdbc.update(connection, step, now, consumerId, after, last.get());
       after = last.get();
     }
   }
 
-  static boolean reevaluate(Connection connection, int consumerId, String key) throws SQLException {
-    return Jdbc.update(connection, REEVALUATE, consumerId, key) > 0;
+  static boolean reevaluate(Connection connection, int consumerId, String key, long now)
+      throws SQLException {
+    return Jdbc.update(connection, REEVALUATE, now, consumerId, key) > 0;
   }
 
   /** Implements {@link ConsumerStore#hasProgressingEvents}. */

@@ -47,6 +47,8 @@ final class JdbcConsumerStore implements ConsumerStore {
   private final Acknowledgements acknowledgements;
   private final Backlogs backlogs;
   private final WorkflowIndex workflows;
+  private final LaneStore lanes;
+  private final InstantSource clock;
   private final ConsumerCleanUp cleanUp;
   private final CommitListeners listeners;
   private final Database database;
@@ -59,7 +61,7 @@ final class JdbcConsumerStore implements ConsumerStore {
       StateSettings settings,
       PositionCheck positions,
       NodeSignals signals) {
-    InstantSource clock = ApplicationClock.of(system);
+    this.clock = ApplicationClock.of(system);
     SqlTemplate journal = ConsumerSchema.journal(system.settings().config());
     OpenWriters writers = new OpenWriters(database, journal);
     this.database = database;
@@ -69,14 +71,15 @@ final class JdbcConsumerStore implements ConsumerStore {
     this.tables = new ConsumerTables(database, journal, settings);
     this.keys = new PendingKeys(database);
     this.registrar = new Registrar(writers, new Backfill(database, journal, keys), clock);
-    this.events = new PendingEvents(journal, SerializationExtension.get(system));
+    this.events = new PendingEvents(database, journal, SerializationExtension.get(system));
     this.acknowledgements = new Acknowledgements(database, journal);
     this.redeliveries = new Redeliveries(journal, clock);
     this.warnings = PostgresWarnings.of(system);
     this.positions = positions;
     this.backlogs = new Backlogs(database, clock);
     this.workflows =
-        new JdbcWorkflowIndex(database, clock, this::runWithFailures, signals.inspection());
+        new JdbcWorkflowIndex(database, clock, this::runUpgraded, signals.inspection());
+    this.lanes = new JdbcLaneStore(database, clock, this::runUpgraded, events, acknowledgements);
     this.cleanUp = new ConsumerCleanUp(database, journal, writers, clock);
     this.listeners = CommitListeners.of(system);
   }
@@ -87,7 +90,9 @@ final class JdbcConsumerStore implements ConsumerStore {
         PostgresWarnings.WRITE,
         "actormesh_consumer",
         "actormesh_pending",
-        "actormesh_consumer_pause");
+        "actormesh_consumer_pause",
+        "actormesh_lane",
+        "actormesh_failed");
     return run(
         connection -> {
           tables.ensure(connection);
@@ -122,13 +127,13 @@ final class JdbcConsumerStore implements ConsumerStore {
   @Override
   public List<PendingKey> pendingKeys(
       RegisteredConsumer consumer, int partition, String afterKey, int limit) {
-    return runWithFailures(
+    return runUpgraded(
         connection -> PendingKeys.page(connection, consumer.id(), partition, afterKey, limit));
   }
 
   @Override
   public Map<String, PendingKey> firstPending(RegisteredConsumer consumer, Collection<String> all) {
-    return runWithFailures(connection -> keys.first(connection, consumer, all));
+    return runUpgraded(connection -> keys.first(connection, consumer, all));
   }
 
   @Override
@@ -159,7 +164,7 @@ final class JdbcConsumerStore implements ConsumerStore {
 
   @Override
   public void recordFailure(RegisteredConsumer consumer, String key, DeliveryFailure failure) {
-    runWithFailures(
+    runUpgraded(
         connection -> {
           DeliveryFailures.record(connection, consumer, key, failure);
           return true;
@@ -168,18 +173,20 @@ final class JdbcConsumerStore implements ConsumerStore {
 
   @Override
   public List<PendingKey> failingKeys(RegisteredConsumer consumer, String afterKey, int limit) {
-    return runWithFailures(
+    return runUpgraded(
         connection -> DeliveryFailures.page(connection, consumer.id(), afterKey, limit));
   }
 
   @Override
   public boolean retry(RegisteredConsumer consumer, String key) {
-    return run(connection -> DeliveryFailures.retry(connection, consumer.id(), key));
+    return runUpgraded(
+        connection -> DeliveryFailures.retry(connection, consumer.id(), key, clock.millis()));
   }
 
   @Override
   public int retryAll(RegisteredConsumer consumer) {
-    return run(connection -> DeliveryFailures.retryAll(connection, consumer.id()));
+    return runUpgraded(
+        connection -> DeliveryFailures.retryAll(connection, consumer.id(), clock.millis()));
   }
 
   @Override
@@ -237,8 +244,8 @@ final class JdbcConsumerStore implements ConsumerStore {
 
   @Override
   public boolean reevaluate(RegisteredConsumer consumer, String key) {
-    return runWithFailures(
-        connection -> DeliveryFailures.reevaluate(connection, consumer.id(), key));
+    return runUpgraded(
+        connection -> DeliveryFailures.reevaluate(connection, consumer.id(), key, clock.millis()));
   }
 
   @Override
@@ -255,7 +262,7 @@ final class JdbcConsumerStore implements ConsumerStore {
 
   @Override
   public LaneStore lanes() {
-    throw new UnsupportedOperationException("lanes");
+    return lanes;
   }
 
   @Override
@@ -293,15 +300,18 @@ final class JdbcConsumerStore implements ConsumerStore {
 
   @CanIgnoreReturnValue
   private <T> T inTransaction(Work<T> work) {
-    return run(connection -> Connections.inTransaction(connection, work));
+    return runUpgraded(connection -> Connections.inTransaction(connection, work));
   }
 
-  /** Runs work that needs the {@link RetryColumns}, which a node without consumers may also do. */
+  /**
+   * Runs work that needs {@link ConsumerSchema#upgrade}, which a node without consumers may also
+   * do.
+   */
   @CanIgnoreReturnValue
-  private <T> T runWithFailures(Work<T> work) {
+  private <T> T runUpgraded(Work<T> work) {
     return run(
         connection -> {
-          tables.ensureRetryColumns(connection);
+          tables.ensureUpgraded(connection);
           return work.execute(connection);
         });
   }

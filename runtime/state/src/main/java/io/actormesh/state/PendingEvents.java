@@ -2,14 +2,21 @@ package io.actormesh.state;
 
 import io.actormesh.runtime.state.EventPosition;
 import io.actormesh.runtime.state.EventSource;
+import io.actormesh.runtime.state.PendingKey;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.StoredEvent;
 import io.actormesh.state.JournalRow.Value;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.pekko.serialization.Serialization;
 
 /** The query for the pending events of one key. All methods block. */
@@ -39,6 +46,16 @@ final class PendingEvents {
           + (" (SELECT greatest(first_number, " + START + ")" + FIRST_ROW)
           + " ORDER BY {persistenceId}, {sequenceNumber} LIMIT ?7";
 
+  /** The query for two events, with the columns of {@link #SELECT}. A large payload is null. */
+  private static final String SELECT_SMALL =
+      """
+      SELECT {sequenceNumber}, {writer}, {writeTimestamp}, {eventSerId}, {eventSerManifest},
+          CASE WHEN octet_length({eventPayload}) <= 16384 THEN {eventPayload} END, {persistenceId},
+          {adapterManifest}, {metaSerId}, {metaSerManifest}, {metaPayload}
+        FROM {event_journal} WHERE {persistenceId} = ?1 AND {sequenceNumber} >= ?2
+        ORDER BY {persistenceId}, {sequenceNumber} LIMIT 2\
+      """;
+
   private static final int PAGE_BYTES = 1 << 20;
 
   /** An event, and the last sequence number of the first pending row. */
@@ -46,9 +63,11 @@ final class PendingEvents {
 
   private final NumberedSql select;
   private final NumberedSql selectLimited;
+  private final EachRow selectSmall;
   private final Serialization serialization;
 
-  PendingEvents(SqlTemplate journal, Serialization serialization) {
+  PendingEvents(Database database, SqlTemplate journal, Serialization serialization) {
+    this.selectSmall = EachRow.query(database, "varchar bigint", journal.expand(SELECT_SMALL));
     this.select = new NumberedSql(journal.expand(SELECT));
     this.selectLimited = new NumberedSql(journal.expand(EventPages.upTo(PAGE_BYTES, SELECT)));
     this.serialization = serialization;
@@ -79,6 +98,43 @@ final class PendingEvents {
     return rows.stream().map(Row::event).toList();
   }
 
+  /** Implements {@link LaneStore#events}. */
+  Map<String, List<StoredEvent>> readSmall(
+      Connection connection, RegisteredConsumer consumer, List<PendingKey> keys)
+      throws SQLException {
+    EventSource source = consumer.source();
+    List<Object[]> starts =
+        keys.stream().map(it -> new Object[] {source.persistenceId(it.key()), it.first()}).toList();
+    Jdbc.RowReader<Optional<StoredEvent>> reader =
+        row ->
+            row.getBytes(6) == null
+                ? Optional.empty()
+                : Optional.of(toEvent(row, source.keyOf(row.getString(7))));
+    Map<String, List<StoredEvent>> events = new HashMap<>();
+    Set<String> omitted = new HashSet<>();
+    for (EachRow.Result<Optional<StoredEvent>> row : selectSmall.read(connection, starts, reader)) {
+      PendingKey pending = keys.get(row.index());
+      List<StoredEvent> page = events.computeIfAbsent(pending.key(), key -> new ArrayList<>());
+      row.value()
+          .filter(event -> !page.isEmpty() || event.sequenceNumber() == pending.first())
+          .ifPresentOrElse(page::add, () -> omitted.add(pending.key()));
+    }
+    events.keySet().removeAll(omitted);
+    return events;
+  }
+
+  private StoredEvent toEvent(ResultSet row, String key) throws SQLException {
+    return Value.from(row, 4)
+        .toEvent(
+            key,
+            row.getLong(1),
+            row.getString(2),
+            row.getLong(3),
+            row.getString(8),
+            row.getObject(9) == null ? null : Value.from(row, 9),
+            serialization);
+  }
+
   private List<Row> select(
       Connection connection,
       RegisteredConsumer consumer,
@@ -91,18 +147,7 @@ final class PendingEvents {
     return Jdbc.query(
         connection,
         sql.text(),
-        row ->
-            new Row(
-                Value.from(row, 4)
-                    .toEvent(
-                        key,
-                        row.getLong(1),
-                        row.getString(2),
-                        row.getLong(3),
-                        row.getString(8),
-                        row.getObject(9) == null ? null : Value.from(row, 9),
-                        serialization),
-                row.getLong(7)),
+        row -> new Row(toEvent(row, key), row.getLong(7)),
         sql.arguments(
             consumer.id(),
             source.partitionOf(key),

@@ -28,10 +28,10 @@ final class PendingKeys {
   static final String IN_ORDER = " ORDER BY consumer_id, partition_id, entity_key, last_number";
 
   /** The columns that {@link #toPendingKey} reads. */
-  static final String SELECT =
-      "SELECT entity_key, first_number, since, "
-          + String.join(", ", RetryColumns.NAMES)
-          + " FROM actormesh_pending WHERE ";
+  static final String COLUMNS =
+      "entity_key, first_number, since, lane, " + String.join(", ", RetryColumns.NAMES);
+
+  static final String SELECT = "SELECT " + COLUMNS + " FROM actormesh_pending WHERE ";
 
   private static final String FIRST_NUMBER =
       "SELECT first_number FROM actormesh_pending WHERE " + KEY + IN_ORDER + " LIMIT 1";
@@ -140,7 +140,8 @@ final class PendingKeys {
         row.getString(1),
         row.getLong(2),
         Instant.ofEpochMilli(row.getLong(3)),
-        RetryColumns.read(row));
+        RetryColumns.read(row),
+        Optional.ofNullable(row.getString(4)));
   }
 
   /** Returns the pending rows of a key. */

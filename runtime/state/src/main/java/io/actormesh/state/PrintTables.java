@@ -20,7 +20,7 @@ public final class PrintTables {
    * <ul>
    *   <li>{@code consumers}: the script for event consumers, views and topics, which adds triggers
    *       to the journal table
-   *   <li>{@code retry-state}: the columns of the retry state, for consumer tables that lack them
+   *   <li>{@code delivery}: the columns and tables for retries and lanes, for older consumer tables
    *   <li>{@code idempotency-keys}: the table of idempotency keys, for a database that has only the
    *       other tables
    *   <li>{@code indexes}: optional indexes for PostgreSQL tables without the collation "C"
@@ -47,8 +47,8 @@ public final class PrintTables {
     if (ConsumerSchema.supports(database) && args[1].equals("consumers") && args.length == 2) {
       return ConsumerSchema.script(database, ConsumerSchema.journal(ConfigFactory.load()));
     }
-    if (ConsumerSchema.supports(database) && args[1].equals("retry-state") && args.length == 2) {
-      return ConsumerSchema.retryScript(database);
+    if (ConsumerSchema.supports(database) && args[1].equals("delivery") && args.length == 2) {
+      return ConsumerSchema.upgrade(database, ConsumerSchema.journal(ConfigFactory.load()));
     }
     if (IdempotencySql.supports(database)
         && args[1].equals("idempotency-keys")
@@ -76,7 +76,7 @@ public final class PrintTables {
         "Usage: PrintTables <database>, where <database> is one of: "
             + Database.names()
             + "\n   or: PrintTables <postgresql or h2> consumers"
-            + "\n   or: PrintTables <postgresql or h2> retry-state"
+            + "\n   or: PrintTables <postgresql or h2> delivery"
             + "\n   or: PrintTables <postgresql, mariadb, mysql or h2> idempotency-keys"
             + "\n   or: PrintTables <postgresql or h2> views <class>..."
             + "\n   or: PrintTables postgresql indexes"

@@ -14,7 +14,7 @@ record Redeliveries(SqlTemplate journal, InstantSource clock) {
 
   private static final String INSERT =
       "INSERT INTO actormesh_pending (consumer_id, partition_id, entity_key, first_number,"
-          + " last_number, since) VALUES (?, ?, ?, ?, ?, ?)";
+          + " last_number, since, hidden_attempt) VALUES (?, ?, ?, ?, ?, ?, TRUE)";
 
   private record Range(long first, long last) {}
 
@@ -54,6 +54,7 @@ record Redeliveries(SqlTemplate journal, InstantSource clock) {
       Jdbc.update(
           transaction, "DELETE FROM " + view.table() + " WHERE " + view.keyColumn() + " = ?", key);
     }
+    LaneRows.unassign(transaction, consumer, key);
     Jdbc.update(
         transaction,
         INSERT,

@@ -37,6 +37,11 @@ final class Registrar {
   private static final String MOVE_KEY =
       "UPDATE actormesh_pending SET partition_id = ? WHERE " + PendingKeys.KEY;
 
+  private static final String MOVE_LANE =
+      "UPDATE actormesh_pending SET lane_partition = ? WHERE "
+          + PendingKeys.KEY
+          + " AND first_number = ?";
+
   private static final String SAVE_REPARTITION =
       "UPDATE actormesh_consumer SET repartition_at = ?, repartition_after = ? WHERE id = ?";
 
@@ -178,12 +183,18 @@ final class Registrar {
     int id = consumer.id();
     List<PendingKey> keys = PendingKeys.page(transaction, id, partition, after, REPARTITION_KEYS);
     List<Object[]> moves = new ArrayList<>();
+    List<Object[]> lanes = new ArrayList<>();
     for (PendingKey pending : keys) {
+      if (pending.lane().isPresent()) {
+        long lane = LaneSchema.partition(consumer, pending.lane().get());
+        lanes.add(new Object[] {lane, id, partition, pending.key(), pending.first()});
+      }
       int target = consumer.source().partitionOf(pending.key());
       if (target != partition) {
         moves.add(new Object[] {target, id, partition, pending.key()});
       }
     }
+    Jdbc.batch(transaction, MOVE_LANE, lanes);
     Jdbc.batch(transaction, MOVE_KEY, moves);
     if (keys.size() == REPARTITION_KEYS) {
       Jdbc.update(transaction, SAVE_REPARTITION, partition, keys.get(keys.size() - 1).key(), id);

@@ -31,8 +31,7 @@ final class RetryColumns {
   private static final int MAX_ERROR_LENGTH = 1000;
   private static final int HASH_DIGITS = 8;
 
-  /** The column that is added last, so that its presence proves that of all others. */
-  static final String LAST = "retry_format";
+  private static final String VERSION = "retry_format";
 
   /** The definitions of the columns that format 1 lacks. */
   static final List<String> DEFINITIONS =
@@ -49,7 +48,7 @@ final class RetryColumns {
           "rejection_hashes VARCHAR(256)",
           "refused_reuses VARCHAR(512)",
           "reevaluate BOOLEAN",
-          LAST + " SMALLINT");
+          VERSION + " SMALLINT");
 
   /** The columns of a failure, in the order of {@link #valuesOf}. */
   static final List<String> NAMES =
@@ -103,7 +102,7 @@ final class RetryColumns {
     RetryState retry =
         !current
             ? RetryMarks.stateOf(error)
-            : row.getInt(LAST) == FORMAT ? readState(row) : RetryState.UNKNOWN;
+            : row.getInt(VERSION) == FORMAT ? readState(row) : RetryState.UNKNOWN;
     boolean reevaluate = next == RetryMarks.REEVALUATE_MILLIS;
     return Optional.of(
         new DeliveryFailure(

@@ -20,7 +20,12 @@ final class StateDeletion {
           .forEach(table -> tables.add(ViewSchema.quote(table)));
     }
     tables.addAll(entities.names());
-    tables.addAll(List.of("actormesh_deferred_deletion", IdempotencySql.TABLE));
+    tables.addAll(
+        List.of(
+            "actormesh_deferred_deletion",
+            "actormesh_lane",
+            "actormesh_failed",
+            IdempotencySql.TABLE));
     boolean empty = true;
     for (String table : tables) {
       if (Tables.exists(connection, table)) {

@@ -5,8 +5,10 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.awaitility.Awaitility.await;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.config.StateSettings;
+import io.actormesh.runtime.state.ApplicationClock;
 import io.actormesh.runtime.state.ConsumerRegistration;
 import io.actormesh.runtime.state.ConsumerStore;
 import io.actormesh.runtime.state.ConsumerStore.Acknowledgement;
@@ -28,7 +30,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.pekko.actor.BootstrapSetup;
+import org.apache.pekko.actor.setup.ActorSystemSetup;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** A {@link ConsumerStore} and a journal in a local actor system, with helpers to write events. */
 final class ConsumerFixture implements AutoCloseable {
@@ -40,6 +46,7 @@ final class ConsumerFixture implements AutoCloseable {
   final String url;
   final ActorTestKit kit;
   final StateDatabase database;
+  final ApplicationClock clock = new ApplicationClock();
 
   ConsumerFixture(String url) {
     this(url, true, "");
@@ -51,16 +58,17 @@ final class ConsumerFixture implements AutoCloseable {
     JdbcStateStore state = new JdbcStateStore();
     state.prepare(settings);
     this.url = url;
-    this.kit =
-        ActorTestKit.create(
-            ConfigFactory.parseString(
-                    """
-                    pekko.actor.provider = local
-                    pekko.actor.testkit.typed.system-shutdown-default = 60 s
-                    jdbc-journal.circuit-breaker.call-timeout = 60 s
-                    """
-                        + config)
-                .withFallback(state.persistenceConfig(settings)));
+    Config all =
+        ConfigFactory.parseString(
+                """
+                pekko.actor.provider = local
+                pekko.actor.testkit.typed.system-shutdown-default = 60 s
+                jdbc-journal.circuit-breaker.call-timeout = 60 s
+                """
+                    + config)
+            .withFallback(state.persistenceConfig(settings));
+    ActorSystemSetup setup = ActorSystemSetup.create(BootstrapSetup.create(all), clock);
+    this.kit = ActorTestKit.create(ActorSystem.create(Behaviors.empty(), "fixture", setup));
     this.database = state.database(kit.system(), settings);
   }
 

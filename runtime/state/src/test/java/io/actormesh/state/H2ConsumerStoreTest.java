@@ -39,4 +39,11 @@ class H2ConsumerStoreTest {
       super(fixture);
     }
   }
+
+  @Nested
+  class Lanes extends LaneStoreContract {
+    Lanes() {
+      super(fixture);
+    }
+  }
 }

@@ -100,4 +100,11 @@ class PostgresConsumerStoreTest {
       super(fixture);
     }
   }
+
+  @Nested
+  class Lanes extends LaneStoreContract {
+    Lanes() {
+      super(fixture);
+    }
+  }
 }

@@ -84,7 +84,7 @@ class RetryColumnsTest {
         assertThatThrownBy(() -> tables(db, Database.POSTGRESQL, true).ensure(app))
             .isInstanceOf(IllegalArgumentException.class)
             .hasMessageContainingAll(
-                "As the owner", "meshctl tables <your jar> postgresql retry-state");
+                "As the owner", "meshctl tables <your jar> postgresql delivery");
       }
       assertThat(db.register(MAIL)).isEqualTo(consumer);
       assertThat(db.keys(consumer)).contains("slow", "fast");
@@ -174,10 +174,10 @@ class RetryColumnsTest {
     try (Connection connection = Sql.connect(db.url)) {
       ConsumerTables readOnly = tables(db, database, false);
       assertThatThrownBy(() -> readOnly.ensure(connection))
-          .hasMessageContainingAll("meshctl tables", "retry-state", "create-tables");
+          .hasMessageContainingAll("meshctl tables", "delivery", "create-tables");
       assertThat(PendingKeys.firstNumber(connection, consumer, "a")).contains(1L);
 
-      String script = PrintTables.script(database.name(), "retry-state");
+      String script = PrintTables.script(database.name(), "delivery");
       Sql.execute(db.url, script + script);
       readOnly.ensure(connection);
     }
@@ -221,7 +221,9 @@ class RetryColumnsTest {
   }
 
   private static void dropColumns(ConsumerFixture db) throws SQLException {
-    for (String column : RetryColumns.DEFINITIONS) {
+    Sql.execute(
+        db.url, "drop index actormesh_pending_lane; drop table actormesh_lane, actormesh_failed");
+    for (String column : ConsumerSchema.ADDED_COLUMNS) {
       Sql.execute(
           db.url,
           "alter table actormesh_pending drop column " + column.substring(0, column.indexOf(' ')));

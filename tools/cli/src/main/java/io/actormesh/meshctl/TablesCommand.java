@@ -44,7 +44,7 @@ final class TablesCommand implements Callable<Integer> {
       index = "2..*",
       paramLabel = "<script>",
       description =
-          "An additional script: arbiter, consumers, idempotency-keys, indexes, retry-state, or views followed by the classes that declare them.")
+          "An additional script: arbiter, consumers, delivery, idempotency-keys, indexes, or views followed by the classes that declare them.")
   private List<String> script = new ArrayList<>();
 
   TablesCommand(CommandContext context) {

@@ -158,9 +158,6 @@ public interface LaneStore {
    */
   List<Claim> claimKeys(RegisteredConsumer consumer, Collection<String> keys, Duration duration);
 
-  /** Lets claims expire after a duration from now, unless they have ended or been replaced. */
-  void extend(RegisteredConsumer consumer, List<Claim> claims, Duration duration);
-
   /**
    * Returns each claimed event and the one after it, if any, by key. A key is omitted if such an
    * event is large or unreadable, so that the caller must use {@link ConsumerStore#events}.
