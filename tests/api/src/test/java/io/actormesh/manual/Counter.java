@@ -1,13 +1,9 @@
 package io.actormesh.manual;
 
-import static io.actormesh.runtime.node.EntityDecision.persist;
-import static io.actormesh.runtime.node.EntityDecision.reply;
-
 import io.actormesh.runtime.contract.ServiceContract;
-import io.actormesh.runtime.node.DurableEntity;
 import org.apache.pekko.actor.typed.ActorRef;
 
-/** The entity of docs/how-to/persistence.md. */
+/** The contract of docs/how-to/persistence.md. */
 public final class Counter {
   public sealed interface Command {}
 
@@ -21,15 +17,4 @@ public final class Counter {
 
   public static final ServiceContract<Command> CONTRACT =
       ServiceContract.of("counter", Command.class);
-
-  public static final DurableEntity<Command, Added, Count> ENTITY =
-      DurableEntity.builder(CONTRACT, Added.class, Count.class)
-          .emptyState(id -> new Count(0))
-          .fold((count, added) -> new Count(count.value() + added.amount()))
-          .on(
-              Add.class,
-              Add::replyTo,
-              (count, add) -> persist(new Added(add.amount()), next -> next))
-          .on(Get.class, Get::replyTo, (count, get) -> reply(count))
-          .build();
 }

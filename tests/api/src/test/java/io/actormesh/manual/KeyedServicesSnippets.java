@@ -29,10 +29,18 @@ final class KeyedServicesSnippets {
   static final class Cart {
     static final ServiceContract<Command> CONTRACT = ServiceContract.of("cart", Command.class);
 
+    private Cart() {}
+
+    static Behavior<Command> create(String cartId) {
+      return Behaviors.ignore();
+    }
+  }
+
+  static final class CartEntity {
     record ItemAdded(String item, int count) {}
 
     static final DurableEntity<Command, ItemAdded, Contents> ENTITY =
-        DurableEntity.builder(CONTRACT, ItemAdded.class, Contents.class)
+        DurableEntity.builder(Cart.CONTRACT, ItemAdded.class, Contents.class)
             .emptyState(cartId -> new Contents(0))
             .fold((cart, added) -> new Contents(cart.count() + added.count()))
             .on(
@@ -42,11 +50,7 @@ final class KeyedServicesSnippets {
             .on(Show.class, Show::replyTo, (cart, show) -> reply(cart))
             .build();
 
-    private Cart() {}
-
-    static Behavior<Command> create(String cartId) {
-      return Behaviors.ignore();
-    }
+    private CartEntity() {}
   }
 
   static void hostBehavior(MeshNodeBuilder node) {
@@ -55,7 +59,7 @@ final class KeyedServicesSnippets {
 
   static MeshNode start() {
     return MeshNode.builder()
-        .host(Cart.ENTITY, Placement.keyed("cartId"))
+        .host(CartEntity.ENTITY, Placement.keyed("cartId"))
         .expose(Cart.CONTRACT, http -> http.post("/carts/{cartId}/items", AddItem.class))
         .start();
   }

@@ -1,5 +1,8 @@
 package io.actormesh.manual;
 
+import io.actormesh.manual.MigrateAJournalSnippets.Account.Balance;
+import io.actormesh.manual.MigrateAJournalSnippets.Account.Command;
+import io.actormesh.manual.MigrateAJournalSnippets.Account.Event;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.KeyedPlacement;
 import io.actormesh.runtime.node.MeshNode;
@@ -14,17 +17,23 @@ final class MigrateAJournalSnippets {
 
   private MigrateAJournalSnippets() {}
 
-  static final class Account
-      extends EventSourcedBehavior<Account.Command, Account.Event, Account.Balance> {
+  static final class Account {
     static final ServiceContract<Command> CONTRACT = ServiceContract.of("account", Command.class);
 
-    interface Command {}
+    sealed interface Command {}
+
+    record Close(String id) implements Command {}
 
     interface Event {}
 
     record Balance(long cents) {}
 
-    Account(String id) {
+    private Account() {}
+  }
+
+  static final class AccountBehavior
+      extends EventSourcedBehavior<Account.Command, Account.Event, Account.Balance> {
+    AccountBehavior(String id) {
       super(PersistenceId.of("account", id));
     }
 
@@ -45,7 +54,9 @@ final class MigrateAJournalSnippets {
   }
 
   static MeshNode start() {
-    return MeshNode.builder().host(Account.CONTRACT, Placement.keyed("id"), Account::new).start();
+    return MeshNode.builder()
+        .host(Account.CONTRACT, Placement.keyed("id"), AccountBehavior::new)
+        .start();
   }
 
   static KeyedPlacement placement() {

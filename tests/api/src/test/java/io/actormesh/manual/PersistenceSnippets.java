@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.actormesh.manual.Counter.Add;
 import io.actormesh.manual.Counter.Added;
 import io.actormesh.manual.Counter.Count;
+import io.actormesh.manual.PersistenceSnippets.Cart.Command;
+import io.actormesh.manual.PersistenceSnippets.Cart.Contents;
+import io.actormesh.manual.PersistenceSnippets.Cart.Event;
 import io.actormesh.runtime.contract.FormerName;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.MeshNode;
@@ -23,14 +26,12 @@ final class PersistenceSnippets {
 
   private PersistenceSnippets() {}
 
-  static final class Cart extends EventSourcedBehavior<Cart.Command, Cart.Event, Cart.Contents> {
-    Cart(String cartId) {
-      super(PersistenceId.ofUniqueId("cart|" + cartId));
-    }
-
+  static final class Cart {
     static final ServiceContract<Command> CONTRACT = ServiceContract.of("cart", Command.class);
 
-    interface Command {}
+    sealed interface Command {}
+
+    record Close(String cartId) implements Command {}
 
     sealed interface Event {}
 
@@ -38,6 +39,15 @@ final class PersistenceSnippets {
     record Deposited(@FormerName("amount") long cents) implements Event {}
 
     record Contents(int count) {}
+
+    private Cart() {}
+  }
+
+  static final class CartBehavior
+      extends EventSourcedBehavior<Cart.Command, Cart.Event, Cart.Contents> {
+    CartBehavior(String cartId) {
+      super(PersistenceId.ofUniqueId("cart|" + cartId));
+    }
 
     @Override
     public Contents emptyState() {
@@ -56,12 +66,13 @@ final class PersistenceSnippets {
   }
 
   static void startCounter() {
-    MeshNode.builder().host(Counter.ENTITY, Placement.keyed("id")).start();
+    MeshNode.builder().host(CounterEntity.ENTITY, Placement.keyed("id")).start();
   }
 
   static void testCounter() {
     var result =
-        Counter.ENTITY.apply(new Count(2), new Add("a", 3, TestInbox.<Count>create().getRef()));
+        CounterEntity.ENTITY.apply(
+            new Count(2), new Add("a", 3, TestInbox.<Count>create().getRef()));
     assertThat(result.events()).containsExactly(new Added(3));
     assertThat(result.reply()).contains(new Count(5));
   }
@@ -71,7 +82,7 @@ final class PersistenceSnippets {
         .host(
             Cart.CONTRACT,
             Placement.keyed("cartId").storing(Cart.Event.class, Cart.Contents.class),
-            Cart::new)
+            CartBehavior::new)
         .start();
   }
 

@@ -1,5 +1,9 @@
 package io.actormesh.manual;
 
+import io.actormesh.manual.RemindersSnippets.Cart.Contents;
+import io.actormesh.manual.RemindersSnippets.Cart.Event;
+import io.actormesh.manual.RemindersSnippets.Cart.Expire;
+import io.actormesh.manual.RemindersSnippets.Cart.Expired;
 import io.actormesh.runtime.contract.OperationBuilder;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.MeshNode;
@@ -25,7 +29,7 @@ final class RemindersSnippets {
 
   public record Report(String cartId, ActorRef<Done> replyTo) implements Command {}
 
-  static final class Cart extends EventSourcedBehavior<Command, Cart.Event, Cart.Contents> {
+  static final class Cart {
     public record Expire(String cartId, ActorRef<Done> replyTo) implements Command {}
 
     public static final ServiceContract<Command> CONTRACT =
@@ -39,11 +43,15 @@ final class RemindersSnippets {
 
     record Contents(int count) {}
 
+    private Cart() {}
+  }
+
+  static final class CartBehavior extends EventSourcedBehavior<Command, Cart.Event, Cart.Contents> {
     private final String cartId;
     private final Reminders<Command> reminders;
     private final InstantSource clock;
 
-    Cart(String cartId, Reminders<Command> reminders, InstantSource clock) {
+    CartBehavior(String cartId, Reminders<Command> reminders, InstantSource clock) {
       super(PersistenceId.of("cart", cartId));
       this.cartId = cartId;
       this.reminders = reminders;
@@ -95,7 +103,7 @@ final class RemindersSnippets {
             Cart.CONTRACT,
             Placement.keyed("cartId").storing(Cart.Event.class, Cart.Contents.class),
             (clients, cartId) ->
-                new Cart(cartId, clients.reminders(Cart.CONTRACT), clients.clock()))
+                new CartBehavior(cartId, clients.reminders(Cart.CONTRACT), clients.clock()))
         .start();
   }
 }

@@ -14,7 +14,7 @@ public final class Application {
   /** Configures the services that a node hosts and their HTTP routes. */
   static MeshNodeBuilder node(MeshNodeBuilder node) {
     return node.host(Greeter.CONTRACT, Greeter::create)
-        .host(Guest.ENTITY, Placement.keyed("name"))
+        .host(GuestEntity.ENTITY, Placement.keyed("name"))
         .hostWith(Reception.CONTRACT, Reception::create)
         .hostWith(Invitations.CONTRACT, Invitations::create)
         .expose(Invitations.CONTRACT)

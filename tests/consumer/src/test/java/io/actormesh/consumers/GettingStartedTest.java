@@ -47,7 +47,14 @@ class GettingStartedTest {
     PAGES.forEach(page -> Page.of(page).applyTo(files));
 
     for (String name :
-        List.of("Application", "Greeter", "Guest", "Reception", "Invitations", "Bookings")) {
+        List.of(
+            "Application",
+            "Greeter",
+            "Guest",
+            "GuestEntity",
+            "Reception",
+            "Invitations",
+            "Bookings")) {
       assertThat(files.get(MAIN + name + ".java")).isEqualTo(source(name));
     }
     // Only this repository's test runner needs the tag.

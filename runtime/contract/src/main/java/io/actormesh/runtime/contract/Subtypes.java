@@ -64,7 +64,19 @@ final class Subtypes {
 
   private static void addNested(Class<?> type, Set<Class<?>> nest) {
     if (nest.add(type)) {
-      Stream.of(type.getDeclaredClasses()).forEach(nested -> addNested(nested, nest));
+      declaredClasses(type).forEach(nested -> addNested(nested, nest));
+    }
+  }
+
+  /**
+   * Omits the classes that cannot be loaded, such as a persistent behavior in a client's program.
+   */
+  private static Stream<Class<?>> declaredClasses(Class<?> type) {
+    try {
+      return Stream.of(type.getDeclaredClasses());
+    } catch (NoClassDefFoundError missingLibrary) {
+      return Stream.of(type.getNestMembers())
+          .filter(member -> type.equals(member.getDeclaringClass()));
     }
   }
 

@@ -49,7 +49,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>{@code
  * MeshNode node = MeshNode.builder()
  *     .host(Greeter.CONTRACT, Greeter::create)
- *     .host(Counter.ENTITY, Placement.keyed("id"))
+ *     .host(CounterEntity.ENTITY, Placement.keyed("id"))
  *     .expose(Greeter.CONTRACT, http -> http.get("/greet/{name}", Greet.class))
  *     .start();
  * }</pre>

@@ -63,7 +63,7 @@ public final class Placement {
    * DurableEntity} stores its state, and recovers it after a passivation or a move:
    *
    * <pre>{@code
-   * .host(Cart.ENTITY, Placement.keyed("cartId"))
+   * .host(CartEntity.ENTITY, Placement.keyed("cartId"))
    * }</pre>
    *
    * <p>An entity can also be any behavior, which is created from the key. It then loses its state,

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.actormesh.durable.consumers.kafka.AccountBehavior;
 import io.actormesh.durable.consumers.kafka.Accounts;
 import io.actormesh.durable.consumers.kafka.Accounts.Deposited;
 import io.actormesh.fixtures.Partitions;
@@ -81,7 +82,8 @@ class ConsumerAdminTest {
 
   private void describe(MeshNodeBuilder node, int index) {
     if (index > 0) {
-      node.host(Accounts.CONTRACT, Placement.keyed("id").storing(Deposited.class), Accounts::new);
+      node.host(
+          Accounts.CONTRACT, Placement.keyed("id").storing(Deposited.class), AccountBehavior::new);
     }
     if (index == 1 || index == 2) {
       node.consume(

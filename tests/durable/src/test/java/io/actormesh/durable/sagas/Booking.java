@@ -1,15 +1,10 @@
 package io.actormesh.durable.sagas;
 
-import static io.actormesh.runtime.node.EntityDecision.persist;
-import static io.actormesh.runtime.node.EntityDecision.reply;
-
 import io.actormesh.runtime.contract.ServiceContract;
-import io.actormesh.runtime.node.DurableEntity;
-import io.actormesh.runtime.node.EntityDecision;
 import java.util.Map;
 import org.apache.pekko.actor.typed.ActorRef;
 
-/** The entity of docs/how-to/sagas.md. */
+/** The contract of docs/how-to/sagas.md. */
 final class Booking {
   static final ServiceContract<Command> CONTRACT =
       ServiceContract.builder("booking", Command.class)
@@ -47,28 +42,6 @@ final class Booking {
   record Advance(String id, Stage stage, ActorRef<Stage> replyTo) implements Command {}
 
   record Changed(Stage stage, String wallet, long cents) {}
-
-  static final DurableEntity<Command, Changed, Changed> ENTITY =
-      DurableEntity.builder(CONTRACT, Changed.class, Changed.class)
-          .emptyState(id -> new Changed(Stage.NEW, "", 0))
-          .fold((state, event) -> event)
-          .on(
-              Place.class,
-              Place::replyTo,
-              (state, place) -> change(state, Stage.PLACED, place.wallet(), place.cents()))
-          .on(
-              Advance.class,
-              Advance::replyTo,
-              (state, advance) -> change(state, advance.stage(), state.wallet(), state.cents()))
-          .build();
-
-  private static EntityDecision<Changed, Changed, Stage> change(
-      Changed state, Stage input, String wallet, long cents) {
-    Stage next = state.stage().after(input);
-    return next == state.stage()
-        ? reply(next)
-        : persist(new Changed(next, wallet, cents), Changed::stage);
-  }
 
   private Booking() {}
 }

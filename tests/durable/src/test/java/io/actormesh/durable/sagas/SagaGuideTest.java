@@ -61,7 +61,7 @@ class SagaGuideTest {
                       }
                     });
     node.host(WALLETS, Wallet.placement(), id -> new Wallet(WALLETS, id, () -> {}));
-    node.host(Booking.ENTITY, Placement.keyed("id"))
+    node.host(BookingEntity.ENTITY, Placement.keyed("id"))
         .consume(EventConsumer.fromNow("booking-saga", Booking.CONTRACT, Changed.class), saga);
   }
 

@@ -115,7 +115,7 @@ abstract class StepContract {
             EventConsumer.fromNow("steps", Item.CONTRACT, Item.Put.class),
             (event, clients) -> requireNonNull(handlers.get(event.key())).apply(clients))
         .host(Funds.ENTITY, Placement.keyed("id"))
-        .host(Booking.ENTITY, Placement.keyed("id"))
+        .host(BookingEntity.ENTITY, Placement.keyed("id"))
         .consume(
             EventConsumer.fromNow("unsafe", Booking.CONTRACT, Booking.Changed.class),
             StepContract::timeOutWithReminder);

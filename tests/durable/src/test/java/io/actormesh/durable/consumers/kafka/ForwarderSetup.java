@@ -28,7 +28,8 @@ final class ForwarderSetup {
 
   static void declare(MeshNodeBuilder builder, Producer<String, String> producer) {
     builder
-        .host(Accounts.CONTRACT, Placement.keyed("id").storing(Deposited.class), Accounts::new)
+        .host(
+            Accounts.CONTRACT, Placement.keyed("id").storing(Deposited.class), AccountBehavior::new)
         .consume(
             EventConsumer.fromBeginning("deposits-to-kafka", Accounts.CONTRACT, Deposited.class),
             new KafkaForwarder(producer, "deposits"));
