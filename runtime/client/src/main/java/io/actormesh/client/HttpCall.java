@@ -13,6 +13,7 @@ import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.failure.Started;
 import io.actormesh.runtime.time.ExponentialBackoff;
 import io.actormesh.runtime.time.Timers;
+import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -35,6 +36,7 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLHandshakeException;
 import org.apache.pekko.pattern.StatusReply;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +51,7 @@ final class HttpCall {
    */
   @SuppressWarnings("ArrayRecordComponent") // Requests are never compared.
   record Request(
+      String method,
       String path,
       Map<String, String> headers,
       byte[] body,
@@ -237,7 +240,7 @@ final class HttpCall {
     var http =
         HttpRequest.newBuilder(URI.create(exchange.url + request.path()))
             .version(HttpClient.Version.HTTP_1_1)
-            .POST(exchange.body)
+            .method(request.method(), exchange.body)
             .header(RequestHeaders.DEADLINE, Math.min(millis, transport.maxDeadlineMillis) + "ms");
     request.headers().forEach(http::header);
     if (!token.isEmpty()) {
@@ -298,15 +301,21 @@ final class HttpCall {
   }
 
   private MeshFailure connectionFailure(Exchange exchange, Throwable error) {
-    if (exchange.body.seal()) {
+    List<Throwable> causes =
+        Stream.iterate(error, Objects::nonNull, Throwable::getCause).limit(10).toList();
+    // Without a body, only the error shows whether the request has been sent.
+    boolean unconnected =
+        request.body().length == 0
+            && causes.stream()
+                .anyMatch(
+                    it -> it instanceof ConnectException || it instanceof SSLHandshakeException);
+    if (exchange.body.seal() && !unconnected) {
       return replies.failure(
           FailureCode.ENDPOINT_LOST,
           Started.MAYBE,
           "The connection to " + exchange.url + " was lost: " + error,
           CHECK_OUTCOME);
     }
-    List<Throwable> causes =
-        Stream.iterate(error, Objects::nonNull, Throwable::getCause).limit(10).toList();
     exchange.unusable = causes.stream().anyMatch(CertificateException.class::isInstance);
     // The JDK reports an unknown host as a ConnectException without a message.
     boolean unknownHost = causes.stream().anyMatch(UnresolvedAddressException.class::isInstance);

@@ -1,6 +1,5 @@
 package io.actormesh.client;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.call.IdempotencyKeys;
@@ -9,9 +8,6 @@ import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.PlaceholderRef;
 import io.actormesh.runtime.contract.ReplyKind;
 import io.actormesh.runtime.contract.ServiceContract;
-import io.actormesh.runtime.failure.FailureCode;
-import io.actormesh.runtime.failure.Started;
-import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -41,14 +37,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HttpServiceClient<C> {
 
-  private static final Duration DEFAULT_DEADLINE = Duration.ofSeconds(10);
-  private static final Duration MAX_DEADLINE = Duration.ofDays(1);
-
   private final Transport transport;
   private final ServiceContract<C> contract;
   private final Map<String, String> headers;
   private final @Nullable Duration deadline;
-  private final @Nullable String entityKey;
+  private final @Nullable String keySegment;
   private final @Nullable String idempotencyKey;
 
   HttpServiceClient(
@@ -56,13 +49,13 @@ public final class HttpServiceClient<C> {
       ServiceContract<C> contract,
       Map<String, String> headers,
       @Nullable Duration deadline,
-      @Nullable String entityKey,
+      @Nullable String keySegment,
       @Nullable String idempotencyKey) {
     this.transport = transport;
     this.contract = contract;
     this.headers = headers;
     this.deadline = deadline;
-    this.entityKey = entityKey;
+    this.keySegment = keySegment;
     this.idempotencyKey = idempotencyKey;
   }
 
@@ -148,11 +141,13 @@ public final class HttpServiceClient<C> {
    * streamed reply starts. The default is the operation's deadline in the contract, or 10 seconds.
    */
   public HttpServiceClient<C> withDeadline(Duration deadline) {
-    if (deadline.compareTo(Duration.ofMillis(1)) < 0 || deadline.compareTo(MAX_DEADLINE) > 0) {
-      throw new IllegalArgumentException("deadline: " + deadline + " (expected: 1 ms to 1 day)");
-    }
     return new HttpServiceClient<>(
-        transport, contract, headers, deadline, entityKey, idempotencyKey);
+        transport,
+        contract,
+        headers,
+        RequestArguments.deadline(deadline),
+        keySegment,
+        idempotencyKey);
   }
 
   /**
@@ -169,7 +164,7 @@ public final class HttpServiceClient<C> {
         contract,
         headers,
         deadline,
-        entityKey,
+        keySegment,
         IdempotencyKeys.require(requireNonNull(key, "key")));
   }
 
@@ -185,7 +180,7 @@ public final class HttpServiceClient<C> {
         contract,
         RequestHeaders.with(headers, name, value),
         deadline,
-        entityKey,
+        keySegment,
         idempotencyKey);
   }
 
@@ -195,13 +190,13 @@ public final class HttpServiceClient<C> {
    * entityKey("key")} and without options that change the request or the reply.
    */
   public HttpServiceClient<C> forKey(String key) {
-    requireNonNull(key, "key");
-    // Proxies resolve dot segments, which would select another route.
-    if (key.matches("\\.{0,2}") || !UTF_8.newEncoder().canEncode(key)) {
-      throw new IllegalArgumentException(
-          "key: '" + key + "' (expected: non-empty Unicode text other than . and ..)");
-    }
-    return new HttpServiceClient<>(transport, contract, headers, deadline, key, idempotencyKey);
+    return new HttpServiceClient<>(
+        transport,
+        contract,
+        headers,
+        deadline,
+        RequestArguments.segment("key", key),
+        idempotencyKey);
   }
 
   /** Returns the contract of the target service. */
@@ -212,26 +207,23 @@ public final class HttpServiceClient<C> {
   private CompletableFuture<?> send(C message, boolean oneWay, boolean keepsStatus) {
     Operation<C> operation = contract.operationOf(message);
     checkCallable(operation, oneWay);
-    var replies = new Replies(contract.name(), operation, transport.json);
+    var replies = new Replies(contract.name(), operation, transport.json, null);
     byte[] body;
     try {
       body = transport.json.writeMessage(operation, message);
     } catch (CodecException e) {
-      return CompletableFuture.failedFuture(
-          replies.failure(
-              FailureCode.NOT_SERIALIZABLE,
-              Started.NO,
-              String.valueOf(e.getMessage()),
-              FailureCode.NOT_SERIALIZABLE.fix()));
+      return CompletableFuture.failedFuture(replies.notSerializable(e));
     }
-    String entity =
-        entityKey == null ? "" : URLEncoder.encode(entityKey, UTF_8).replace("+", "%20") + "/";
+    String entity = keySegment == null ? "" : keySegment + "/";
     var request =
         new HttpCall.Request(
+            "POST",
             "/" + contract.name() + "/" + entity + operation.name(),
             RequestHeaders.forCall(headers, operation, idempotencyKey),
             body,
-            deadline != null ? deadline : operation.deadline().orElse(DEFAULT_DEADLINE),
+            deadline != null
+                ? deadline
+                : operation.deadline().orElse(RequestArguments.DEFAULT_DEADLINE),
             keepsStatus && operation.replyKind() == ReplyKind.STATUS);
     return new HttpCall(transport, request, replies).start();
   }

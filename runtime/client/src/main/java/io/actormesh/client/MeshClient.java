@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.contract.TypeConversion;
 import io.actormesh.runtime.time.Timers;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -45,6 +46,20 @@ public final class MeshClient {
   /** Returns a client for a service. It is cheap to create. */
   public <C> HttpServiceClient<C> client(ServiceContract<C> contract) {
     return new HttpServiceClient<>(transport, requireNonNull(contract), headers, null, null, null);
+  }
+
+  /**
+   * Returns a client for a workflow that the nodes expose. Reuse it, because it builds its own
+   * codecs.
+   *
+   * @param conversions the conversions that the workflow declares with {@code converting}
+   */
+  public <S> HttpWorkflowClient<S> workflow(
+      String name, Class<S> stateType, TypeConversion... conversions) {
+    return new HttpWorkflowClient<>(
+        WorkflowCalls.of(
+            transport, headers, requireNonNull(name, "name"), stateType, List.of(conversions)),
+        stateType);
   }
 
   /**

@@ -8,7 +8,8 @@ import java.util.concurrent.SubmissionPublisher;
 
 /**
  * A request body that is sent at most once, so that the JDK's client cannot repeat a request by
- * itself. A message is never empty, so a call whose body has not been requested has not started.
+ * itself. A call whose body has not been requested has not started. An empty body is never
+ * requested, so it always counts as sent.
  */
 final class OneShotBody implements HttpRequest.BodyPublisher {
 
@@ -18,6 +19,7 @@ final class OneShotBody implements HttpRequest.BodyPublisher {
 
   OneShotBody(byte[] body) {
     bytes = HttpRequest.BodyPublishers.ofByteArray(body);
+    sent = body.length == 0;
   }
 
   /** Prevents the body from being sent from now on, and returns whether it may have been sent. */

@@ -1,5 +1,6 @@
 package io.actormesh.client;
 
+import io.actormesh.runtime.codec.CodecException;
 import io.actormesh.runtime.codec.JsonMessages;
 import io.actormesh.runtime.codec.JsonProblem;
 import io.actormesh.runtime.contract.CompositeShape;
@@ -25,13 +26,24 @@ import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.jspecify.annotations.Nullable;
 
-/** Converts the responses to calls of an operation into replies and failures. */
-record Replies(String service, Operation<?> operation, JsonMessages json) {
+/**
+ * Converts the responses to calls of an operation into replies and failures.
+ *
+ * @param workflowOutcomes the replies that a workflow's route expresses by a status, or null for a
+ *     default route
+ */
+record Replies(
+    String service,
+    Operation<?> operation,
+    JsonMessages json,
+    @Nullable Map<Integer, ?> workflowOutcomes) {
 
   static final String JSON = "application/json";
   static final String NDJSON = "application/x-ndjson";
@@ -53,6 +65,12 @@ record Replies(String service, Operation<?> operation, JsonMessages json) {
     }
     byte[] body = (byte[]) response.body();
     int status = response.statusCode();
+    Object outcome = workflowOutcomes == null ? null : workflowOutcomes.get(status);
+    // A problem document, or the error page of a proxy, can have the same status.
+    if (outcome != null
+        && (body.length == 0 || ProblemJson.of(body).members().keySet().equals(Set.of("detail")))) {
+      return outcome;
+    }
     Shape shape = operation.reply().orElse(null);
     if ((status == 202 || status == 204)
         && (operation.oneWay() || shape instanceof Shape.Nothing)) {
@@ -126,6 +144,9 @@ record Replies(String service, Operation<?> operation, JsonMessages json) {
   }
 
   private String routeAdvice() {
+    if (workflowOutcomes != null) {
+      return "The nodes must expose the workflow, and need exposeLanes for its lanes and failed instances. Signals, retries and lanes have routes only if the workflow declares them.";
+    }
     return "MeshClient calls default routes, so a service that declares routes needs withDefaultRoutes() or, only for forKey, the route http.post(\"/"
         + service
         + "/{key}/"
@@ -214,6 +235,14 @@ record Replies(String service, Operation<?> operation, JsonMessages json) {
 
   private static boolean hasType(HttpHeaders headers, String type) {
     return headers.firstValue("content-type").orElse("").toLowerCase(Locale.ROOT).startsWith(type);
+  }
+
+  MeshFailure notSerializable(CodecException cause) {
+    return failure(
+        FailureCode.NOT_SERIALIZABLE,
+        Started.NO,
+        String.valueOf(cause.getMessage()),
+        FailureCode.NOT_SERIALIZABLE.fix());
   }
 
   /** Returns a failure that the client has detected. The advice replaces that of the code. */

@@ -406,7 +406,8 @@ class MeshClientTest {
         new Replies(
             "shop",
             CONTRACT.operationOf(new Write(PlaceholderRef.INSTANCE.unsafeUpcast())),
-            new JsonMessages());
+            new JsonMessages(),
+            null);
     byte[] json = new byte[20_000_003];
     Arrays.fill(json, (byte) 'x');
     json[0] = '"';
@@ -575,7 +576,7 @@ class MeshClientTest {
     byte[] valid =
         "{\"code\":\"MESH-BAD-REQUEST\",\"status\":400,\"detail\":\"ä\",\"started\":\"no\",\"errors\":[{\"field\":\"a\",\"message\":\"b\"}],\"limit\":{\"name\":\"n\",\"value\":1},\"error\":\"e\",\"data\":{}}"
             .getBytes(UTF_8);
-    var replies = new Replies("shop", CONTRACT.operations().get(0), new JsonMessages());
+    var replies = new Replies("shop", CONTRACT.operations().get(0), new JsonMessages(), null);
     var random = new SplittableRandom(1);
     for (int i = 0; i < 1000; i++) {
       byte[] damaged =

@@ -34,6 +34,7 @@ public final class JsonMessages {
   private final Map<Operation<?>, JsonCodecs> codecsByOperation = new ConcurrentHashMap<>();
   private final Map<Shape, JacksonValue> codecsByShape = new ConcurrentHashMap<>();
 
+  private final Map<Shape, JacksonValue> requestCodecsByShape = new ConcurrentHashMap<>();
   private final MessageValidator validator;
   private final InputRules rules;
 
@@ -266,6 +267,18 @@ public final class JsonMessages {
    */
   public <C> byte[] writeMessage(Operation<C> operation, C message) {
     return write(codecsFor(operation).message(), message);
+  }
+
+  /**
+   * Writes one component of a message, for a route that binds it to the whole body.
+   *
+   * @throws CodecException if the value cannot be encoded; the exception names the field
+   */
+  public byte[] writeBody(Shape shape, Object value) {
+    return write(
+        requestCodecsByShape.computeIfAbsent(
+            shape, any -> new JsonValues(JsonTarget.REQUEST).of(shape)),
+        value);
   }
 
   /**
