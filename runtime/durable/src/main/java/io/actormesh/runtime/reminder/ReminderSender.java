@@ -275,8 +275,9 @@ public final class ReminderSender<C> {
       }
       if (hasBacklog && window.availableSlots(Lane.EXPRESS) > 0) {
         int limit = window.inFlight() + window.availableSlots(Lane.EXPRESS);
+        long after = window.tryCatchUp() ? 0 : now - EXPRESS_PERIOD.toMillis();
         store
-            .recentlyDue(service, now - EXPRESS_PERIOD.toMillis(), now, limit)
+            .recentlyDue(service, after, now, limit)
             .forEach(reminder -> send(Lane.EXPRESS, reminder));
       }
       storeUnavailable = false;

@@ -14,7 +14,8 @@ import java.util.Set;
  * slot until its deadline, so many such reminders would delay all later ones. To prevent this, the
  * express lane sends reminders that have just become due, newest first, while the main lane is
  * full. The express lane admits only a few reminders per tick, because they may not get a reply
- * either and would then fill it as well.
+ * either and would then fill it as well. While it is empty, it also sends the newest of the older
+ * reminders, so that those that became due during a failover do not wait for a large backlog.
  */
 final class SendWindow {
 
@@ -50,12 +51,22 @@ final class SendWindow {
 
   @GuardedBy("this") private int expressLimit;
 
+  @GuardedBy("this") private boolean mayCatchUp;
+
   /**
    * Allows the express lane to send up to eight reminders in addition to those that it has in
    * flight. Called about twice per second.
    */
   synchronized void tick() {
     expressLimit = Math.min(LANE_SIZE, express + EXPRESS_SLOTS_PER_TICK);
+    mayCatchUp = express == 0;
+  }
+
+  /** Returns whether the express lane may send reminders of any age, at most once per tick. */
+  synchronized boolean tryCatchUp() {
+    boolean allowed = mayCatchUp;
+    mayCatchUp = false;
+    return allowed;
   }
 
   /** Marks the start of a query, whose result reflects all deliveries that have completed. */

@@ -31,4 +31,17 @@ class SendWindowReadTest {
     window.beginRead();
     assertThat(window.tryAcquire(Lane.MAIN, "ann", "report")).isTrue();
   }
+
+  @Test
+  void expressLaneCatchesUpOncePerTickAndOnlyWhileItIsEmpty() {
+    SendWindow slots = new SendWindow();
+    slots.tick();
+    assertThat(slots.tryCatchUp()).isTrue();
+    assertThat(slots.tryCatchUp()).isFalse();
+
+    assertThat(slots.tryAcquire(SendWindow.Lane.EXPRESS, "hanging", "due")).isTrue();
+    slots.tick();
+
+    assertThat(slots.tryCatchUp()).isFalse();
+  }
 }
