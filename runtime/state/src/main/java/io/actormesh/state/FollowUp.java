@@ -31,15 +31,17 @@ record FollowUp(String service, String key, long delayMillis, Value event, boole
   private static final String NO_ERASURE = " AND message_type <> '" + LifecycleStore.ERASURE + "'";
 
   /**
-   * The statement that removes a key's reminders of some types. {@code ORDER BY name} makes
-   * PostgreSQL use the primary key for each key, even if it planned the statement while the table
-   * was empty.
+   * The statement that removes a key's reminders of some types. Its plan is cached while the table
+   * grows, so it must use the primary key even if the index on {@code next_try} seems cheaper. That
+   * index would require a sort, which the series makes expensive: it has one row, but PostgreSQL
+   * expects 1,000.
    */
   static final ExtraRow.Statement REMOVE =
       new ExtraRow.Statement(
           ("DELETE FROM " + ReminderTable.NAME + " WHERE ctid = ANY (ARRAY(SELECT r.ctid")
               + " FROM unnest([varchar], [varchar], [varchar]) AS e(owner, id, types)"
               + (" CROSS JOIN LATERAL (SELECT ctid FROM " + ReminderTable.NAME)
+              + ", generate_series(1, (SELECT 1))"
               + " WHERE service = e.owner AND actor_key = e.id AND message_type LIKE e.types"
               + (NO_ERASURE + " ORDER BY name FOR UPDATE) r))"),
           ("DELETE FROM " + ReminderTable.NAME)

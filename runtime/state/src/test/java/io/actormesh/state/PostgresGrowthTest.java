@@ -155,14 +155,35 @@ class PostgresGrowthTest {
       assertThat(reminders.remove("lease", "k1", "due")).isTrue();
       reminders.compareAndSet(reminders.list("lease", "k2", 10).get(0), null);
     }
-    String removal = FollowUp.REMOVE.postgresql();
-    for (String value : List.of("lease", "k3", "%")) {
-      removal = removal.replaceFirst("\\[varchar]", "ARRAY['" + value + "']");
-    }
-    server.execute("set enable_seqscan = off; " + removal);
+    server.execute("set enable_seqscan = off; " + removalOf("k3"));
 
     assertThat(reads() - before).isLessThan(50);
     assertThat(server.count("actormesh_reminder where service = 'lease'")).isEqualTo(997);
+  }
+
+  /** At about 200 rows, only the primary key has a second level, which raises its cost. */
+  @Test
+  void remindersOfOneKeyAreRemovedByThePrimaryKeyAtEverySizeOfASmallTable() throws Exception {
+    for (int step = 0; step < 10; step++) {
+      server.execute(
+          "insert into actormesh_reminder select 'lease', lpad(n::text, 20), 'due"
+              + step
+              + "', n, 0, n, 0, 't', 'm' from generate_series(1, 40) n");
+      try (Connection connection = Sql.connect(server.url())) {
+        Jdbc.execute(connection, PostgresSession.INIT_SQL);
+
+        assertThat(Jdbc.query(connection, "explain " + removalOf("k"), row -> row.getString(1)))
+            .anyMatch(line -> line.contains("actormesh_reminder_pkey"));
+      }
+    }
+  }
+
+  private static String removalOf(String key) {
+    String removal = FollowUp.REMOVE.postgresql();
+    for (String value : List.of("lease", key, "%")) {
+      removal = removal.replaceFirst("\\[varchar]", "ARRAY['" + value + "']");
+    }
+    return removal;
   }
 
   @Test
