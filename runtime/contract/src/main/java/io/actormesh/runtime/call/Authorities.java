@@ -55,6 +55,9 @@ public record Authorities(String text) {
 
   /** Returns the names of the roles, without their prefix. */
   public Set<String> roles() {
+    if (isEmpty()) {
+      return Set.of();
+    }
     return names().stream()
         .filter(name -> name.startsWith(ROLE))
         .map(name -> name.substring(ROLE.length()))
