@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.pekko.util.ByteString;
 
 /** Proves from the declarations of a type that its values cannot change. */
 final class Immutability {
@@ -94,10 +95,11 @@ final class Immutability {
         && Stream.of(generic.getActualTypeArguments()).allMatch(Immutability::ofDeclared);
   }
 
-  /** Returns whether a class is an enum or a scalar, whose fields may be caches. */
+  /** Returns whether a class is an enum, a scalar or a byte string, whose fields may be caches. */
   static boolean isValue(Class<?> type) {
     return type.isPrimitive()
         || Enum.class.isAssignableFrom(type)
+        || ByteString.class.isAssignableFrom(type)
         || (isPlatform(type)
             && !type.isArray()
             && Shapes.of(type).filter(Shape.Scalar.class::isInstance).isPresent());

@@ -4,6 +4,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -92,11 +93,26 @@ final class StateLayout {
     return fits ? this : layouts.of(value.getClass());
   }
 
-  /** Returns whether a value that has resolved to this layout is immutable, without reading it. */
+  /**
+   * Returns whether a value that has resolved to this layout is immutable, without reading its
+   * elements.
+   */
   boolean isImmutable(Object value) {
     return immutable
         || (immutableContent && Immutability.isFixed(value))
-        || (kind == Kind.CONVERTED && Immutability.ofClass(value.getClass()));
+        || (kind == Kind.CONVERTED && isOrWrapsImmutable(value));
+  }
+
+  /** Looks into an optional and a record with one component, whose declarations may be too wide. */
+  private boolean isOrWrapsImmutable(@Nullable Object value) {
+    if (value instanceof Optional<?> optional) {
+      return isOrWrapsImmutable(optional.orElse(null));
+    }
+    if (value == null || Immutability.ofClass(value.getClass())) {
+      return true;
+    }
+    List<Slot> fields = value instanceof Record ? unconverted(value).slots : List.of();
+    return fields.size() == 1 && isOrWrapsImmutable(fields.get(0).read(value));
   }
 
   /** Returns the stored form of a converted value, or null if the conversion rejects the value. */

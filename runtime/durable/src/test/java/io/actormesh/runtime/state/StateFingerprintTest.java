@@ -18,6 +18,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.acme.model.Stock;
+import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -28,6 +29,12 @@ class StateFingerprintTest {
   record Statement(List<Entry> entries) {}
 
   record Page<T>(T content) {}
+
+  record Attachments(Map<String, ByteString> byName) {}
+
+  record Wrapper(Object value) {}
+
+  record Wrapping(Optional<Wrapper> wrapper) {}
 
   /** A class without a stored shape, because no subtype of its field is known. */
   record Unshaped(Comparable<?> unsupported, Object value) {}
@@ -98,6 +105,35 @@ class StateFingerprintTest {
 
     assertThat(StateFingerprint.of(ANY, state).isImmutable()).isTrue();
     assertThat(StateFingerprint.of(ANY, state).values()).isEqualTo(2);
+  }
+
+  @Test
+  void byteStringsAreImmutable() {
+    Attachments state = new Attachments(Map.of("a", ByteString.fromString("text")));
+
+    assertThat(StateFingerprint.of(ANY, state).isImmutable()).isTrue();
+  }
+
+  @Test
+  void convertedWrapperIsAsImmutableAsItsContent() {
+    Entry entry = new Entry(1, Optional.empty());
+    Stock stock = new Stock();
+    StateFingerprint mutable = fingerprintOfWrapped(stock, Stock.class);
+
+    assertThat(fingerprintOfWrapped(entry, Entry.class).isImmutable()).isTrue();
+    assertThat(mutable.hasChanged(wrap(stock))).isFalse();
+    stock.add();
+    assertThat(mutable.hasChanged(wrap(stock))).isTrue();
+  }
+
+  private static <T> StateFingerprint fingerprintOfWrapped(T content, Class<T> type) {
+    TypeConversion unwrap =
+        TypeConversion.of(Wrapper.class, type, wrapper -> type.cast(wrapper.value()), Wrapper::new);
+    return StateFingerprint.of(StateLayouts.of(Wrapping.class, List.of(unwrap)).any, wrap(content));
+  }
+
+  private static Wrapping wrap(Object content) {
+    return new Wrapping(Optional.of(new Wrapper(content)));
   }
 
   @Test
