@@ -81,6 +81,7 @@ public final class Subscription<T, C> {
 
   /**
    * Returns a copy whose ordering keys belong to lanes, as in {@link EventConsumer#withLanes}.
+   * Messages without an ordering key share the lane {@code default}.
    *
    * @param limits the default limits of each lane
    * @throws IllegalArgumentException if the separator does not have 1 to 10 characters

@@ -21,7 +21,8 @@ public interface DeliveryExecutor extends Executor {
    * Admits the attempt directly before it runs the application's code.
    *
    * @throws java.util.concurrent.RejectedExecutionException if the attempt has timed out, if an
-   *     earlier one still blocks its thread, or if the group has reached a limit
+   *     earlier one still blocks its thread, if the group has reached a limit, or if the event must
+   *     wait for a turn of its lane
    */
   void admit(String group);
 

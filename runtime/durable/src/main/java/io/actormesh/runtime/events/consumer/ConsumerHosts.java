@@ -17,11 +17,18 @@ record ConsumerHosts(List<String> runningOn, List<String> missingOn) {
   /** The label that announces support for pauses. A peer may refuse a pause without it. */
   private static final String PAUSES = "actormesh.consumers.pausable";
 
+  /** The label that announces support for lanes. A node without it cannot read a nudge. */
+  private static final String LANES = "actormesh.consumers.lanes";
+
+  static boolean supportsLanes(ServiceInstance host) {
+    return host.instance().labels().containsKey(LANES);
+  }
+
   static Map<String, String> labels(Stream<String> consumers) {
     String names = consumers.sorted().collect(Collectors.joining(","));
     return names.isEmpty()
         ? Map.of(Consumers.LABEL, names)
-        : Map.of(Consumers.LABEL, names, PAUSES, "true");
+        : Map.of(Consumers.LABEL, names, PAUSES, "true", LANES, "true");
   }
 
   static ConsumerHosts of(RegistrySnapshot registry, String service, String consumer) {

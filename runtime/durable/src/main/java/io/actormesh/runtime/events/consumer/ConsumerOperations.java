@@ -11,13 +11,13 @@ import io.actormesh.runtime.state.PendingKey;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.WorkflowIndex;
 import io.actormesh.runtime.workflow.WorkflowProtocol;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -86,12 +86,10 @@ record ConsumerOperations(
    *
    * @param local the names of this node's consumers, which may not be registered yet
    */
-  Set<String> behind(Set<String> local) {
+  Set<String> behind(Set<String> local, Predicate<RegisteredConsumer> hasWork) {
     Set<String> names = new TreeSet<>(local);
     for (RegisteredConsumer each : stores.get().map(ConsumerStore::consumers).orElse(List.of())) {
-      BitSet all = new BitSet();
-      all.set(0, each.source().partitions());
-      if (each.active() && store().pendingPartitions(each, all).isEmpty()) {
+      if (each.active() && !hasWork.test(each)) {
         names.remove(each.name());
       } else {
         names.add(each.name());

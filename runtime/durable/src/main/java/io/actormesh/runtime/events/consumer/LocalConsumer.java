@@ -14,6 +14,7 @@ import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.StoreUnavailableException;
 import java.time.Duration;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -37,6 +38,7 @@ final class LocalConsumer {
   private final DeliveryEnvironment environment;
   private final Executor blocking;
   private final RegistrationGate gate;
+  private final Nudges nudges;
   private final CompletableFuture<Done> registered = new CompletableFuture<>();
   private volatile @Nullable ConsumedService service;
   private volatile @Nullable DeliveryEngine engine;
@@ -51,7 +53,9 @@ final class LocalConsumer {
       EventProcessor processor,
       DeliveryEnvironment environment,
       Executor blocking,
-      RegistrationGate gate) {
+      RegistrationGate gate,
+      Nudges nudges) {
+    this.nudges = nudges;
     this.settings = settings;
     this.processor = processor;
     this.environment = environment;
@@ -158,7 +162,8 @@ final class LocalConsumer {
             processor,
             source.store(),
             unlessPaused(source.local()),
-            environment);
+            environment,
+            nudge -> nudges.send(settings.service(), nudge));
     started.start();
     engine = started;
   }
@@ -204,6 +209,20 @@ final class LocalConsumer {
     if (running != null) {
       running.rescan(partitions);
     }
+  }
+
+  /** Implements {@link DeliveryEngine#onNudged}, if the delivery has started. */
+  void onNudged(List<String> lanes, List<String> keys) {
+    DeliveryEngine running = engine;
+    if (running != null) {
+      running.onNudged(lanes, keys);
+    }
+  }
+
+  /** Implements {@link DeliveryEngine#attemptsIfIdle}. */
+  long attemptsIfIdle() {
+    DeliveryEngine running = engine;
+    return running == null ? 0 : running.attemptsIfIdle();
   }
 
   /** Implements {@link Consumers#tenure}. */

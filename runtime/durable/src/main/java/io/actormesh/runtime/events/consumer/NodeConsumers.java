@@ -13,6 +13,7 @@ import io.actormesh.runtime.events.Consumers;
 import io.actormesh.runtime.events.EventProcessor;
 import io.actormesh.runtime.events.ParkedKey;
 import io.actormesh.runtime.events.delivery.DeliveryEnvironment;
+import io.actormesh.runtime.events.delivery.Nudge;
 import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.fault.FaultSetup;
 import io.actormesh.runtime.fault.FaultSource;
@@ -66,6 +67,7 @@ public final class NodeConsumers implements Consumers {
   private final ConsumerWatch watch;
   private final ConsumerOperations operations;
   private final Registry registry;
+  private final Nudges nudges;
   private final AtomicLong discards = new AtomicLong();
 
   /**
@@ -87,6 +89,7 @@ public final class NodeConsumers implements Consumers {
 
     this.environment = environment;
     this.registry = registry;
+    this.nudges = new Nudges(system, registry, this::onNudged);
     this.blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
     List<KeyedDefinition<?>> storing = services.stream().filter(KeyedDefinition::stores).toList();
     this.sources = new ConsumerSources(storing);
@@ -159,7 +162,8 @@ public final class NodeConsumers implements Consumers {
     EventProcessor receiver =
         faults == null ? processor : new RepeatingProcessor(processor, settings.service(), faults);
     LocalConsumer consumer =
-        new LocalConsumer(settings, receiver, environment, blocking, gateOf(settings.service()));
+        new LocalConsumer(
+            settings, receiver, environment, blocking, gateOf(settings.service()), nudges);
     if (closed) {
       var unused = consumer.stop(Duration.ZERO);
       return consumer.registered();
@@ -302,7 +306,19 @@ public final class NodeConsumers implements Consumers {
   }
 
   @Override
-  public void wakeLane(String name, String lane) {}
+  public void wakeLane(String name, String lane) {
+    LocalConsumer consumer = consumers.get(name);
+    if (consumer != null) {
+      nudges.send(consumer.settings().service(), new Nudge(name, List.of(lane), List.of()));
+    }
+  }
+
+  private void onNudged(Nudge nudge) {
+    LocalConsumer consumer = consumers.get(nudge.consumer());
+    if (consumer != null) {
+      consumer.onNudged(nudge.lanes(), nudge.keys());
+    }
+  }
 
   /** Restarts the consumers after {@link #discardAll}, without blocking. */
   public void restartAll() {
@@ -316,23 +332,24 @@ public final class NodeConsumers implements Consumers {
   }
 
   /**
-   * Returns the names of the consumers that have pending events in any partition, or whose
+   * Returns the names of the consumers that have pending events outside paused lanes, or whose
    * registration is incomplete. Unlike {@link #status}, the result is never cached. Blocks.
    */
   public Set<String> behind() {
-    return operations.behind(consumers.keySet());
+    return operations.behind(
+        consumers.keySet(), consumer -> tasks(store.orElseThrow()).isBehind(consumer));
   }
 
   /** Returns the pending deliveries, and starts the due ones. Blocks. */
   public List<ScheduledTask> pollTasks() {
+    return store.map(opened -> tasks(opened).poll()).orElse(List.of());
+  }
+
+  private ConsumerTasks tasks(ConsumerStore opened) {
     // The relay of a subscription is a service with the name of its consumer.
     Predicate<String> isSubscriber =
         name -> registry.snapshot().instances(name).stream().anyMatch(ServiceInstance::selectable);
-    return store
-        .map(
-            opened ->
-                new ConsumerTasks(opened, consumers, isSubscriber, environment.clock()).poll())
-        .orElse(List.of());
+    return new ConsumerTasks(opened, consumers, isSubscriber, environment.clock());
   }
 
   @Override

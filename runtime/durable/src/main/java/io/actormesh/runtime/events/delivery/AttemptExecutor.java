@@ -91,7 +91,7 @@ final class AttemptExecutor implements DeliveryExecutor, RequestOrigin {
         return CompletableFuture.failedStage(timedOut());
       }
       if (reservation == null) {
-        reservation = shared.memory().reserve(group, bytes);
+        reservation = shared.memory().reserve(task.share(group), bytes);
       }
       granted = reservation.granted;
     }
@@ -106,6 +106,9 @@ final class AttemptExecutor implements DeliveryExecutor, RequestOrigin {
 
   @Override
   public void admit(String group) {
+    if (task.isReview()) {
+      throw refuse("The event must wait for a turn of its lane");
+    }
     retry.setGroup(group);
     if (!shared.slots().test(task, group)) {
       throw refuse(noSlot(group));
@@ -120,7 +123,7 @@ final class AttemptExecutor implements DeliveryExecutor, RequestOrigin {
 
   /** Admits the attempt to a thread, if it already has a slot in its group. */
   void admitThread(String group) {
-    String refusal = shared.blocked().refusal(task.key(), group);
+    String refusal = shared.blocked().refusal(task.key(), task.share(group));
     if (refusal != null) {
       throw refuse(refusal);
     }
@@ -202,7 +205,7 @@ final class AttemptExecutor implements DeliveryExecutor, RequestOrigin {
             new BlockedThreads.Blocked(
                 task.id(),
                 task.key(),
-                Objects.requireNonNullElse(admitted, task.previousGroup()),
+                task.share(Objects.requireNonNullElse(admitted, task.previousGroup())),
                 bytes + (held == null ? 0 : held.bytes));
         shared.blocked().add(blocked);
         shared

@@ -13,11 +13,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The limit on the data that the attempts in flight have loaded. A group may use half of it, and
- * can always run one attempt. The attempts of a group get their memory in order. Thread-safe.
+ * can run one attempt beyond it. Each lane has its own groups. The attempts of a group get their
+ * memory in order. Thread-safe.
  */
 final class AttemptMemory {
   /** The size up to which the limit on deliveries in flight suffices. */
   private static final long FREE_BYTES = 4096;
+
+  /** The number of groups above which their first attempts may use only twice the limit. */
+  private static final int MAX_EXEMPT_GROUPS = 16;
 
   /** A request for memory, which must be released whether or not it has been granted. */
   static final class Reservation {
@@ -90,7 +94,9 @@ final class AttemptMemory {
       while (!group.waiting.isEmpty()) {
         Reservation next = group.waiting.iterator().next();
         boolean fits = total + next.bytes <= maxBytes && group.bytes + next.bytes <= maxBytes / 2;
-        if (!fits && !group.granted.isEmpty()) {
+        boolean exempt =
+            group.granted.isEmpty() && (groups.size() <= MAX_EXEMPT_GROUPS || total < 2 * maxBytes);
+        if (!fits && !exempt) {
           break;
         }
         group.waiting.remove(next);

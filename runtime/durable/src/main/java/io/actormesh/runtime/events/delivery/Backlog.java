@@ -5,11 +5,12 @@ import io.actormesh.runtime.events.delivery.RetryQueue.Entry;
 import io.actormesh.runtime.events.delivery.RetryQueue.RetryKind;
 import io.actormesh.runtime.state.DeliveryFailure;
 import io.actormesh.runtime.state.EventSource;
+import io.actormesh.runtime.state.LaneStore.KeyPage;
 import io.actormesh.runtime.state.PendingKey;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,12 @@ import org.jspecify.annotations.Nullable;
  * the retries of parked keys. Times are in milliseconds. Not thread-safe.
  */
 final class Backlog {
+  /** The cost of a key in a lane that a scan returns, in rows that the database passes over. */
+  private static final int ROWS_PER_KEY = 10;
+
+  /** The corresponding cost of a review. */
+  private static final int ROWS_PER_REVIEW = 500;
+
   private final ConsumerSettings settings;
   private final EventSource source;
   private final DeliveryLimits limits;
@@ -25,6 +32,9 @@ final class Backlog {
   private final RetryBackoff backoff;
   private final ParkedKeys parked;
 
+  /** Receives the keys whose event in a lane may have been superseded. */
+  private final Consumer<String> reviews;
+
   Backlog(
       ConsumerSettings settings,
       EventSource source,
@@ -32,7 +42,9 @@ final class Backlog {
       KeyTable keys,
       PartitionScans scans,
       RetryBackoff backoff,
-      ParkedKeys parked) {
+      ParkedKeys parked,
+      Consumer<String> reviews) {
+    this.reviews = reviews;
     this.settings = settings;
     this.source = source;
     this.limits = limits;
@@ -53,9 +65,19 @@ final class Backlog {
         : scans.nextScan(limits.scanPage(), now);
   }
 
-  void onScanned(Task.Scan scan, List<PendingKey> page, long now) {
+  void onScanned(Task.Scan scan, KeyPage page, long now) {
     int partition = scan.partition();
-    for (PendingKey pending : page) {
+    scans.countInLanes(partition, page.examined() - page.keys().size());
+    for (PendingKey pending : page.keys()) {
+      if (pending.lane().isPresent()) {
+        // With declared lanes, a scan returns such a key only if it has later events.
+        boolean review = settings.supersedable() && settings.lanes().limits().isPresent();
+        scans.countInLanes(partition, review ? ROWS_PER_REVIEW : ROWS_PER_KEY);
+        if (review) {
+          reviews.accept(pending.key());
+        }
+        continue;
+      }
       KeyState state = keys.find(pending.key());
       if (state != null && !state.isUnstarted()) {
         continue;
@@ -67,11 +89,35 @@ final class Backlog {
         load(pending, partition, null, now);
       }
     }
-    if (page.size() < scan.limit()) {
-      scans.finish(partition, now);
-    } else {
-      scans.continueAfter(partition, page.get(page.size() - 1).key());
+    page.next()
+        .ifPresentOrElse(
+            key -> scans.continueAfter(partition, key), () -> scans.finish(partition, now));
+  }
+
+  /** Removes a key whose first event is in a lane. That lane's node reports when it has ended. */
+  void onInLane(KeyState state) {
+    scans.onLeftBehind(state.partition);
+    if (state.changed) {
+      state.reset();
+      keys.advance(state);
+      return;
     }
+    keys.remove(state);
+    if (settings.supersedable() && state.hasNewCommit) {
+      reviews.accept(state.key);
+    }
+  }
+
+  /** Looks up a key whose event in a lane is followed by further events. */
+  void onNudged(String key, long now) {
+    KeyState state = keys.find(key);
+    if (state == null && keys.isFull()) {
+      scans.scanAt(source.partitionOf(key), now);
+      return;
+    }
+    state = state == null ? keys.add(key, source.partitionOf(key)) : state;
+    state.onNudged();
+    keys.advance(state);
   }
 
   /** Removes a key whose failure has just been stored, and schedules its retry. */

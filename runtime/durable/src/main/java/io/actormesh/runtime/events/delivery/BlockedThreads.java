@@ -18,6 +18,12 @@ final class BlockedThreads {
    */
   record Blocked(long id, String key, String group, long bytes) {}
 
+  /** The receiver of the ID of each delivery that is added or removed. */
+  interface Listener {
+    void setBlocked(long id, boolean blocked);
+  }
+
+  private final Listener listener;
   private final long maxBytes;
   private final boolean supersedable;
   private final Set<Blocked> blocked = ConcurrentHashMap.newKeySet();
@@ -28,17 +34,20 @@ final class BlockedThreads {
    * @param maxBytes the size of the retained data at which a group is refused
    * @param supersedable whether a key may continue in another group while its thread is blocked
    */
-  BlockedThreads(long maxBytes, boolean supersedable) {
+  BlockedThreads(long maxBytes, boolean supersedable, Listener listener) {
+    this.listener = listener;
     this.maxBytes = maxBytes;
     this.supersedable = supersedable;
   }
 
   void add(Blocked delivery) {
     blocked.add(delivery);
+    listener.setBlocked(delivery.id(), true);
   }
 
   void remove(Blocked delivery) {
     blocked.remove(delivery);
+    listener.setBlocked(delivery.id(), false);
   }
 
   /** Returns the reason why an attempt must not take another thread, or null if it may. */

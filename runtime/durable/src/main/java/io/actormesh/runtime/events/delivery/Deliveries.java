@@ -95,7 +95,8 @@ final class Deliveries {
               batch,
               attempt,
               attempt > 1 ? state.earlierFailure() : null,
-              tenureOf(state, batch.get(0)));
+              tenureOf(state, batch.get(0)),
+              null);
       inFlight.put(task.id(), new InFlight(task, now + settings.timeout().toMillis()));
       tasks.accept(task);
     }

@@ -10,7 +10,6 @@ import io.actormesh.runtime.replay.RetryRecorder;
 import io.actormesh.runtime.replay.RetryState;
 import io.actormesh.runtime.state.ConsumerStore;
 import io.actormesh.runtime.state.RegisteredConsumer;
-import io.actormesh.runtime.state.StoreUnavailableException;
 import io.actormesh.runtime.state.StoredEvent;
 import io.actormesh.runtime.telemetry.DeliveryDelays;
 import java.time.Duration;
@@ -25,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.apache.pekko.Done;
 import org.jspecify.annotations.Nullable;
 
@@ -48,11 +48,12 @@ public final class DeliveryEngine {
 
   @GuardedBy("itself") private final DeliveryScheduler scheduler;
 
+  private final Consumer<Nudge> nudges;
   private final Tenures tenures;
   private final WorkerPool workers;
   private final ProcessorCalls calls;
   private final FailureLog deliveryFailures;
-  private final FailureLog databaseFailures;
+  private final DatabaseTasks database;
   private final Map<Long, CompletableFuture<@Nullable Void>> outcomes = new ConcurrentHashMap<>();
   private final CompletableFuture<Done> closed = new CompletableFuture<>();
   private final DeliveryDelays delays = new DeliveryDelays();
@@ -61,14 +62,23 @@ public final class DeliveryEngine {
   /** Whether a tick follows within {@link #TICK}. It changes only under the scheduler's lock. */
   private volatile boolean tickScheduled;
 
-  /** Creates an engine for an active registration, without starting it. */
+  /** The time of the next timer for a lane. It changes only under the scheduler's lock. */
+  private volatile long laneTimer = LaneTurns.NEVER;
+
+  /**
+   * Creates an engine for an active registration, without starting it.
+   *
+   * @param nudges sends a nudge to the other nodes
+   */
   public DeliveryEngine(
       ConsumerSettings settings,
       RegisteredConsumer consumer,
       EventProcessor processor,
       ConsumerStore store,
       LocalSource source,
-      DeliveryEnvironment environment) {
+      DeliveryEnvironment environment,
+      Consumer<Nudge> nudges) {
+    this.nudges = nudges;
     this.settings = settings;
     this.consumer = consumer;
     this.store = store;
@@ -91,9 +101,21 @@ public final class DeliveryEngine {
             "actormesh-consumer-" + settings.name(), Integer.MAX_VALUE, environment.classLoader());
     this.calls =
         new ProcessorCalls(
-            settings, consumer, processor, source, environment, workers, this::admit);
+            settings, consumer, processor, environment, workers, this::admit, this::setBlocked);
     this.deliveryFailures = new FailureLog(settings.name(), environment.timers());
-    this.databaseFailures = new FailureLog(settings.name(), environment.timers());
+    FailureLog databaseFailures = new FailureLog(settings.name(), environment.timers());
+    this.database =
+        new DatabaseTasks(
+            store,
+            consumer,
+            settings,
+            environment,
+            deliveryFailures,
+            failure -> {
+              if (!closed.isDone()) {
+                databaseFailures.log("access the database", failure);
+              }
+            });
   }
 
   /** Starts the delivery. The listener precedes the first scan, so that no commit falls between. */
@@ -139,11 +161,24 @@ public final class DeliveryEngine {
     update(locked -> locked.rescan(held));
   }
 
+  /** Handles the lanes and keys of a {@link Nudge} that belong to this node. */
+  public void onNudged(List<String> lanes, List<String> keys) {
+    update(locked -> locked.onNudged(lanes, keys));
+  }
+
   /** Implements {@link Consumers#tenure}. */
   public long tenure(String key) {
     return closed.isDone()
         ? RetryState.NO_TENURE
         : tenures.current(consumer.source().partitionOf(key));
+  }
+
+  /** Returns the number of ended attempts, or -1 while a key or a claim is in progress. */
+  public long attemptsIfIdle() {
+    synchronized (scheduler) {
+      ConsumerStats stats = scheduler.stats();
+      return scheduler.isIdle() ? stats.delivered() + stats.failures() : -1;
+    }
   }
 
   public RegisteredConsumer registration() {
@@ -211,6 +246,7 @@ public final class DeliveryEngine {
     List<Task> tasks;
     boolean stopped;
     boolean schedulesTick;
+    long laneDelay = -1;
     synchronized (scheduler) {
       change.accept(scheduler);
       tasks = closed.isDone() ? List.of() : scheduler.poll();
@@ -219,87 +255,110 @@ public final class DeliveryEngine {
       if (schedulesTick) {
         tickScheduled = true;
       }
+      long wake = scheduler.lanes().turns.nextWake();
+      // A tick is too coarse for a rate.
+      if (wake < laneTimer && wake < environment.timers().nowMillis() + 2 * TICK.toMillis()) {
+        laneTimer = wake;
+        laneDelay = Math.max(0, wake - environment.timers().nowMillis());
+      }
+    }
+    if (laneDelay >= 0 && !closed.isDone()) {
+      after(Duration.ofMillis(laneDelay), () -> update(locked -> laneTimer = LaneTurns.NEVER));
     }
     if (schedulesTick) {
       environment.timers().schedule(TICK, this::onScheduledTick);
     }
     for (Task task : tasks) {
-      workers.execute(() -> run(task));
+      if (task instanceof Task.Send send) {
+        send(send);
+      } else if (task instanceof Task.Deliver deliver) {
+        Task.InLane lane = deliver.inLane();
+        after(
+            lane == null
+                ? Duration.ZERO
+                : Duration.between(environment.clock().instant(), lane.startAt()),
+            () -> deliver(deliver));
+      } else {
+        workers.execute(() -> update(database.run(task)));
+      }
     }
     if (stopped) {
       close();
     }
   }
 
-  private void run(Task task) {
-    if (task instanceof Task.Deliver deliver) {
-      deliver(deliver);
-    } else if (task instanceof Task.Read read) {
-      update(read(read));
-    } else if (task instanceof Task.Serial serial) {
-      update(query(serial));
+  private void after(Duration delay, Runnable work) {
+    if (delay.isNegative() || delay.isZero()) {
+      workers.execute(work);
+    } else {
+      environment.timers().delayedExecutor(delay, workers).execute(work);
     }
   }
 
+  private void send(Task.Send task) {
+    Predicate<String> foreign = name -> stopping || !source.serves().test(name);
+    Nudge nudge =
+        new Nudge(
+            settings.name(),
+            task.lanes().stream().filter(foreign).toList(),
+            task.keys().stream().filter(foreign).toList());
+    if (!nudge.lanes().isEmpty() || !nudge.keys().isEmpty()) {
+      nudges.accept(nudge);
+    }
+    onNudged(task.lanes(), task.keys());
+  }
+
   private void deliver(Task.Deliver task) {
+    DecodedEvents events = new DecodedEvents(task, source.decoder(), settings.lanes());
+    String lane = task.inLane() == null ? events.lane() : null;
+    if (lane != null) {
+      update(locked -> locked.onLaneNeeded(task, lane));
+      return;
+    }
+    boolean keepsLane = events.keepsLane();
     CompletableFuture<@Nullable Void> outcome = new CompletableFuture<>();
     outcomes.put(task.id(), outcome);
     RetryRecorder retry = new RetryRecorder(calls.attempt(task));
-    calls.call(task, retry, outcome, failure -> onDelivered(task, retry, failure));
+    calls.call(
+        task, events, retry, outcome, failure -> onDelivered(task, retry, failure, keepsLane));
   }
 
-  private void onDelivered(Task.Deliver task, RetryRecorder retry, @Nullable Throwable failure) {
+  private void onDelivered(
+      Task.Deliver task, RetryRecorder retry, @Nullable Throwable failure, boolean keepsLane) {
     outcomes.remove(task.id());
     if (failure == null) {
       long now = environment.clock().millis();
       task.events().forEach(event -> delays.record(now - event.time().toEpochMilli()));
-      update(locked -> locked.onDelivered(task, null));
-      return;
     }
-    var failed = new AttemptFailure(FailureLog.describe(failure), retry.state(), retry.delay());
-    update(locked -> locked.onDelivered(task, failed));
-    if (task.events().size() == 1 && !closed.isDone()) {
+    AttemptFailure failed =
+        failure == null
+            ? null
+            : new AttemptFailure(FailureLog.describe(failure), retry.state(), retry.delay());
+    if (task.inLane() == null) {
+      update(locked -> locked.onDelivered(task, failed));
+    } else {
+      update(
+          locked ->
+              locked
+                  .lanes()
+                  .attempts
+                  .onDelivered(task, failed, keepsLane, environment.timers().nowMillis()));
+    }
+    if (failure != null && task.events().size() == 1 && !task.isReview() && !closed.isDone()) {
       long number = task.events().get(0).sequenceNumber();
       deliveryFailures.log("handle event " + number + " of key " + task.key(), failure);
     }
+  }
+
+  private void setBlocked(long id, boolean blocked) {
+    update(
+        locked ->
+            locked.lanes().attempts.setBlocked(id, blocked, environment.timers().nowMillis()));
   }
 
   private boolean admit(Task.Deliver task, String group) {
     AtomicBoolean admitted = new AtomicBoolean();
     update(locked -> admitted.set(locked.admit(task, group)));
     return admitted.get();
-  }
-
-  /** Runs a read, and returns the change that reports its outcome. */
-  private Consumer<DeliveryScheduler> read(Task.Read task) {
-    try {
-      List<StoredEvent> page = store.events(consumer, task.key(), task.after(), task.limit());
-      return locked -> locked.onRead(task, page);
-    } catch (StoreUnavailableException e) {
-      onDatabaseFailure(e);
-      return locked -> locked.onReadFailed(task, null);
-    } catch (Throwable e) {
-      deliveryFailures.log("read the events of key " + task.key(), e);
-      String error = FailureLog.describe(e);
-      return locked -> locked.onReadFailed(task, error);
-    }
-  }
-
-  /** Runs a serial task, and returns the change that reports its outcome. */
-  private Consumer<DeliveryScheduler> query(Task.Serial task) {
-    try {
-      Consumer<SerialTasks> report = SerialQueries.run(task, store, consumer);
-      return locked -> report.accept(locked.serial());
-    } catch (Throwable e) {
-      // Without an outcome, no further serial task would start.
-      onDatabaseFailure(e);
-      return locked -> locked.serial().onFailed(task);
-    }
-  }
-
-  private void onDatabaseFailure(Throwable failure) {
-    if (!closed.isDone()) {
-      databaseFailures.log("access the database", failure);
-    }
   }
 }

@@ -27,6 +27,11 @@ record DeliveryLimits(int keys, int events, long bytes, int retries) {
     return keys / 4;
   }
 
+  /** Returns the number of lanes in memory above which sweeps pause. Each needs about 250 bytes. */
+  int lanes() {
+    return keys * 16;
+  }
+
   int scanPage() {
     return Math.min(MAX_PAGE, scannedKeys());
   }

@@ -4,6 +4,7 @@ import io.actormesh.runtime.events.ConsumerSettings;
 import io.actormesh.runtime.events.ConsumerStats;
 import io.actormesh.runtime.replay.RetryState;
 import io.actormesh.runtime.state.EventSource;
+import io.actormesh.runtime.state.LaneStore.Assignment;
 import io.actormesh.runtime.state.StoredEvent;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,7 +34,14 @@ final class DeliveryScheduler {
   private final SerialTasks serial;
   private final ParkedKeys parked;
   private final Tenures tenures;
+  private final LaneClaims lanes;
+  private final Predicate<String> serves;
+
+  /** The nudges that the next poll sends. */
+  private final List<Task> outbox = new ArrayList<>();
+
   private boolean stopping;
+  private boolean nothingPending;
   private long overflows;
 
   /**
@@ -54,22 +62,27 @@ final class DeliveryScheduler {
     this.source = source;
     this.millis = millis;
     this.tenures = tenures;
+    this.serves = key -> !stopping && serves.test(key);
     this.parked = new ParkedKeys(limits.retries(), backoff);
     this.scans = new PartitionScans(source.partitions(), parked::hasOutage);
     this.keys =
-        new KeyTable(
-            limits,
-            key -> !stopping && serves.test(key),
-            partition -> scans.scanAt(partition, millis.getAsLong()));
-    this.backlog = new Backlog(settings, source, limits, keys, scans, backoff, parked);
+        new KeyTable(limits, this.serves, partition -> scans.scanAt(partition, millis.getAsLong()));
+    this.lanes = new LaneClaims(settings, limits, this.serves, millis, backoff, outbox::add);
+    this.backlog =
+        new Backlog(settings, source, limits, keys, scans, backoff, parked, lanes::review);
     this.deliveries = new Deliveries(settings, limits, keys, backoff, tenures);
-    this.serial = new SerialTasks(keys, scans, backlog, millis);
+    this.serial = new SerialTasks(keys, scans, backlog, millis, outbox::add);
   }
 
   /** Returns the tasks to start now. */
   List<Task> poll() {
     long now = millis.getAsLong();
-    List<Task> tasks = new ArrayList<>(2);
+    List<Task> tasks = new ArrayList<>(outbox);
+    outbox.clear();
+    lanes.poll(now, tasks::add);
+    if (!nothingPending) {
+      lanes.pollSweep(now, tasks::add);
+    }
     backlog.startRetries(deliveries::hasRoom, now);
     deliveries.startDeliveries(now, tasks::add);
     if (!serial.isPaused()) {
@@ -85,6 +98,18 @@ final class DeliveryScheduler {
   /** Returns the receiver of the outcomes of {@link Task.Serial} tasks. */
   SerialTasks serial() {
     return serial;
+  }
+
+  /** Returns the receiver of the outcomes of the tasks for lanes. */
+  LaneClaims lanes() {
+    return lanes;
+  }
+
+  /** Handles the lanes and keys of a {@link Nudge} that belong to this node. */
+  void onNudged(List<String> readyLanes, List<String> continuingKeys) {
+    long now = millis.getAsLong();
+    readyLanes.forEach(lane -> lanes.turns.wake(lane, true, now));
+    continuingKeys.stream().filter(serves).forEach(key -> backlog.onNudged(key, now));
   }
 
   /** Handles the events of a commit; see {@code ConsumerStore.Listener}. */
@@ -110,6 +135,7 @@ final class DeliveryScheduler {
   /** Requests a scan of the partitions, whose retries the wall clock has made due early. */
   void rescan(BitSet partitions) {
     parked.resetOutages();
+    lanes.turns.resetOutage();
     scans.scanAll(millis.getAsLong());
     partitions.stream().forEach(partition -> scans.scanAt(partition, millis.getAsLong()));
     serial.onTick();
@@ -117,6 +143,7 @@ final class DeliveryScheduler {
 
   /** Suspends the periodic sweeps while a shared query shows that they would find nothing. */
   void setNothingPending(boolean value) {
+    nothingPending = value;
     scans.setNothingPending(value);
   }
 
@@ -137,13 +164,18 @@ final class DeliveryScheduler {
    */
   List<Task.Deliver> onTick(BitSet held) {
     long now = millis.getAsLong();
-    if (scans.setHeld(stopping ? new BitSet() : held, now)) {
+    BitSet current = stopping ? new BitSet() : held;
+    lanes.sweep.setHeld(current);
+    if (scans.setHeld(current, now)) {
+      lanes.turns.removeForeign();
       parked.removeIf(key -> !scans.isHeld(source.partitionOf(key)));
       keys.advanceAll();
     }
     serial.onTick();
     deliveries.releaseSlowSlots(now);
-    return deliveries.expired(now);
+    List<Task.Deliver> expired = deliveries.expired(now);
+    lanes.attempts.addExpired(now, expired);
+    return expired;
   }
 
   /**
@@ -176,9 +208,26 @@ final class DeliveryScheduler {
     return true;
   }
 
+  /** Ends a delivery that has not started, because its first event must wait in a lane. */
+  void onLaneNeeded(Task.Deliver task, String lane) {
+    if (!deliveries.end(task)) {
+      return;
+    }
+    KeyState state = keys.get(task.key());
+    if (state.endTask()) {
+      // A supersedable event stores whether it has needed a lane from its beginning.
+      boolean hidden = !settings.supersedable() && task.tenure() == RetryState.NO_TENURE;
+      state.onLaneNeeded(
+          new Assignment(task.key(), task.events().get(0).sequenceNumber(), lane, hidden));
+      serial.expedite(state);
+    }
+    keys.setRetrying(state, null);
+    keys.advance(state);
+  }
+
   /** Assigns a delivery in flight to a group, and returns whether that group has room for it. */
   boolean admit(Task.Deliver task, String group) {
-    return deliveries.admit(task, group);
+    return task.inLane() != null || deliveries.admit(task, group);
   }
 
   void onRead(Task.Read read, List<StoredEvent> page) {
@@ -214,14 +263,14 @@ final class DeliveryScheduler {
     keys.advanceAll();
   }
 
-  /** Returns whether no key is in memory, so that all outcomes are stored. */
+  /** Returns whether no key or claim is in memory, so that all outcomes are stored. */
   boolean isIdle() {
-    return keys.size() == 0;
+    return keys.size() == 0 && outbox.isEmpty() && lanes.isIdle();
   }
 
   /** Returns whether no known event is pending, so that only sweeps and moves need a tick. */
   boolean isQuiet() {
-    return isIdle() && scans.areAllClean();
+    return isIdle() && lanes.turns.size() == 0 && scans.areAllClean();
   }
 
   int keysInMemory() {
@@ -232,11 +281,11 @@ final class DeliveryScheduler {
     return new ConsumerStats(
         settings.name(),
         settings.service(),
-        deliveries.delivered(),
-        deliveries.failures(),
-        deliveries.inFlight(),
+        deliveries.delivered() + lanes.attempts.delivered,
+        deliveries.failures() + lanes.attempts.failures,
+        deliveries.inFlight() + lanes.attempts.inFlight(),
         keys.bufferedEvents(),
-        keys.bufferedBytes(),
+        keys.bufferedBytes() + lanes.attempts.bytes(),
         overflows);
   }
 }

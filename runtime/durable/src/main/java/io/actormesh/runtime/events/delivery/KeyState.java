@@ -5,6 +5,7 @@ import io.actormesh.runtime.replay.RetryState;
 import io.actormesh.runtime.state.ConsumerStore.Acknowledgement;
 import io.actormesh.runtime.state.DeliveryFailure;
 import io.actormesh.runtime.state.EventPosition;
+import io.actormesh.runtime.state.LaneStore;
 import io.actormesh.runtime.state.PendingKey;
 import io.actormesh.runtime.state.StoredEvent;
 import java.util.List;
@@ -27,6 +28,8 @@ final class KeyState {
     LOOK_UP,
     /** The failure must be stored. */
     PARK,
+    /** The first event must be added to its lane. */
+    ASSIGN,
     /** The handled events must be acknowledged before the key can continue or be removed. */
     AWAIT_ACKNOWLEDGEMENT,
     /** The key can be removed from memory. */
@@ -48,6 +51,15 @@ final class KeyState {
 
   /** Whether an event has been committed since the start of the last delivery. */
   boolean hasNewCommit;
+
+  /**
+   * Whether a commit or a nudge has arrived since the start of the last lookup or assignment. Its
+   * events may then follow one that has already left its lane.
+   */
+  boolean changed;
+
+  /** The lane for which the first event waits, until that is stored. */
+  LaneStore.@Nullable Assignment assignment;
 
   /** Whether the key was erased during the task in flight, whose outcome is then ignored. */
   private boolean erased;
@@ -101,6 +113,9 @@ final class KeyState {
     if (unstoredFailure != null) {
       return Step.PARK;
     }
+    if (assignment != null) {
+      return Step.ASSIGN;
+    }
     return more || !buffer.isEmpty() ? Step.LOOK_UP : Step.NONE;
   }
 
@@ -125,6 +140,7 @@ final class KeyState {
     firstInTenure = tenure == commitTenure ? Math.min(firstInTenure, first) : first;
     commitTenure = tenure;
     hasNewCommit = true;
+    changed = true;
     if (first != appendable || !buffer.offerCommitted(events)) {
       more = true;
       return false;
@@ -140,7 +156,22 @@ final class KeyState {
     return tenure == commitTenure && sequenceNumber >= firstInTenure;
   }
 
+  /** Handles the report that an event of the key has left its lane, or has failed in it. */
+  void onNudged() {
+    hasNewCommit = true;
+    changed = true;
+    more = true;
+  }
+
+  /** Discards the buffer, because its first event must wait in a lane. */
+  void onLaneNeeded(LaneStore.Assignment needed) {
+    hasNewCommit |= buffer.peek(2).size() > 1;
+    reset();
+    assignment = needed;
+  }
+
   void startLookUp() {
+    changed = false;
     verified = false;
     if (buffer.isEmpty()) {
       more = false;
@@ -271,6 +302,7 @@ final class KeyState {
     unacknowledged = null;
     earlierFailure = null;
     unstoredFailure = null;
+    assignment = null;
   }
 
   /** Ends the task in flight. Returns false if its outcome must be ignored. */

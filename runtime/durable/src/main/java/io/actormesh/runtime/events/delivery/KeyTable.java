@@ -98,7 +98,7 @@ final class KeyTable {
     while (!queue.isEmpty()) {
       KeyState state = queue.iterator().next();
       dequeue(state);
-      if (step == Step.PARK || serves.test(state.key)) {
+      if (step == Step.PARK || step == Step.ASSIGN || serves.test(state.key)) {
         state.busy = true;
         return state;
       }

@@ -11,6 +11,7 @@ import java.time.InstantSource;
 public final class KnownHistory {
   private final InstantSource clock;
   private volatile long sinceMillis;
+  private volatile boolean changed;
 
   public KnownHistory(InstantSource clock) {
     this.clock = clock;
@@ -20,6 +21,12 @@ public final class KnownHistory {
   /** Records that the database may have lost writes up to now. */
   public void onChanged() {
     sinceMillis = clock.millis() + 1;
+    changed = true;
+  }
+
+  /** Returns whether this node has seen a restore or a failover after the given time. */
+  boolean hasChangedSince(Instant time) {
+    return changed && !isCompleteSince(time);
   }
 
   /** Returns whether the database has all writes from the given time on. */

@@ -29,6 +29,9 @@ final class PartitionScans {
   /** The corresponding number while a group backs off as a whole. */
   private static final int PARKED_KEYS_PER_MILLI_IN_OUTAGE = 4;
 
+  /** The average number of rows in lanes that sweeps may pass over in one millisecond. */
+  private static final int LANE_ROWS_PER_MILLI = 50;
+
   private static final class Partition {
     boolean clean;
     boolean scanning;
@@ -40,6 +43,9 @@ final class PartitionScans {
     long notBefore;
     int parkedInScan;
     int parked;
+
+    /** The number of rows in lanes that the current or last scan has passed over. */
+    long inLanes;
   }
 
   private record Cursor(int partition, String afterKey) {}
@@ -49,6 +55,7 @@ final class PartitionScans {
   private final BooleanSupplier outage;
   private BitSet held = new BitSet();
   private long parked;
+  private long inLanes;
 
   /** Whether the database has recently had no pending event, so that a sweep would find none. */
   private boolean nothingPending;
@@ -74,6 +81,7 @@ final class PartitionScans {
               Partition partition = partitions[index];
               onLeftBehind(index);
               setParked(partition, 0);
+              resetInLanes(partition);
               partition.due = now + HANDOFF_DELAY;
               partition.notBefore = partition.due;
             });
@@ -123,9 +131,23 @@ final class PartitionScans {
     partitions[partition].parkedInScan++;
   }
 
+  void countInLanes(int partition, int rows) {
+    if (rows > 0) {
+      onLeftBehind(partition);
+      partitions[partition].inLanes += rows;
+      inLanes += rows;
+    }
+  }
+
+  private void resetInLanes(Partition partition) {
+    inLanes -= partition.inLanes;
+    partition.inLanes = 0;
+  }
+
   /** Starts the scans that are due, and returns their first query, or null if none is due. */
   Task.@Nullable Probe nextProbe(long now) {
     BitSet due = new BitSet();
+    long lanePause = inLanes / LANE_ROWS_PER_MILLI;
     for (int index = held.nextSetBit(0); index >= 0; index = held.nextSetBit(index + 1)) {
       Partition partition = partitions[index];
       boolean needless = nothingPending && partition.clean;
@@ -134,8 +156,9 @@ final class PartitionScans {
         partition.leftBehind = false;
 
         partition.parkedInScan = 0;
+        resetInLanes(partition);
         // The sweeps of all partitions are aligned, so that they share one query.
-        partition.due = (Math.floorDiv(now, SWEEP_INTERVAL) + 1) * SWEEP_INTERVAL;
+        partition.due = (Math.floorDiv(now + lanePause, SWEEP_INTERVAL) + 1) * SWEEP_INTERVAL;
         due.set(index);
       }
     }

@@ -43,7 +43,7 @@ final class ProcessorCalls {
   private final ConsumerSettings settings;
   private final RegisteredConsumer registration;
   private final EventProcessor processor;
-  private final LocalSource source;
+
   private final DeliveryEnvironment environment;
   private final AttemptExecutor.Shared shared;
   private volatile boolean discarded;
@@ -52,19 +52,19 @@ final class ProcessorCalls {
       ConsumerSettings settings,
       RegisteredConsumer registration,
       EventProcessor processor,
-      LocalSource source,
       DeliveryEnvironment environment,
       Executor workers,
-      BiPredicate<Task.Deliver, String> slots) {
+      BiPredicate<Task.Deliver, String> slots,
+      BlockedThreads.Listener onBlocked) {
     this.settings = settings;
     this.registration = registration;
     this.processor = processor;
-    this.source = source;
+
     this.environment = environment;
     this.shared =
         new AttemptExecutor.Shared(
             workers,
-            new BlockedThreads(ATTEMPT_BYTES / 2, settings.supersedable()),
+            new BlockedThreads(ATTEMPT_BYTES / 2, settings.supersedable(), onBlocked),
             new AttemptMemory(ATTEMPT_BYTES),
             slots,
             () -> discarded,
@@ -86,6 +86,7 @@ final class ProcessorCalls {
    */
   void call(
       Task.Deliver task,
+      DecodedEvents events,
       RetryRecorder retry,
       CompletableFuture<@Nullable Void> outcome,
       Consumer<@Nullable Throwable> report) {
@@ -116,13 +117,18 @@ final class ProcessorCalls {
             });
     try {
       scope.requireRunning();
+      Throwable invalid = events.failure();
+      if (invalid != null) {
+        retry.markUnstarted();
+        throw invalid;
+      }
       if (!settings.supersedable()) {
         scope.admitThread(task.previousGroup());
       }
       scope.run(
           () ->
               processor
-                  .process(batch(task, retry, scope))
+                  .process(batch(task, events, retry, scope))
                   .whenComplete((value, failure) -> complete(result, failure)));
     } catch (Throwable failure) {
       // An Error, such as a failed assertion or a missing class, must also park only this key.
@@ -144,12 +150,14 @@ final class ProcessorCalls {
   /** Returns a new attempt for a delivery. */
   DeliveryAttempt attempt(Task.Deliver task) {
     DeliveryFailure previous = task.attempt() > 1 ? task.previous() : null;
+    boolean mayHaveLostClaims =
+        task.inLane() != null && environment.history().hasChangedSince(task.events().get(0).time());
     return new DeliveryAttempt(
         environment.random().nextLong(),
         task.attempt() - 1,
         previous == null ? "" : previous.error(),
         previous == null ? RetryState.INITIAL : previous.retry(),
-        task.tenure(),
+        mayHaveLostClaims ? RetryState.NO_TENURE : task.tenure(),
         mayHaveLostRecords(task.events().get(0)),
         task.events().get(0).origin() == null,
         false);
@@ -170,12 +178,13 @@ final class ProcessorCalls {
     }
   }
 
-  private EventBatch batch(Task.Deliver task, RetryRecorder retry, AttemptExecutor scope) {
+  private EventBatch batch(
+      Task.Deliver task, DecodedEvents decoded, RetryRecorder retry, AttemptExecutor scope) {
     List<Event<Object>> events = new ArrayList<>(task.events().size());
     long deletion = 0;
     for (StoredEvent stored : task.events()) {
       int part = 0;
-      for (Object value : source.decoder().apply(stored)) {
+      for (Object value : decoded.valuesOf(stored)) {
         if (value == DeletionMarker.DELETED) {
           deletion = stored.sequenceNumber();
           continue;

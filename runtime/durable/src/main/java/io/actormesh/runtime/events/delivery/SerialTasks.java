@@ -5,6 +5,8 @@ import static java.util.Objects.requireNonNull;
 import io.actormesh.runtime.events.delivery.KeyState.Step;
 import io.actormesh.runtime.state.ConsumerStore.Acknowledgement;
 import io.actormesh.runtime.state.DeliveryFailure;
+import io.actormesh.runtime.state.LaneStore.Assignment;
+import io.actormesh.runtime.state.LaneStore.KeyPage;
 import io.actormesh.runtime.state.PendingKey;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -15,6 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SerialTasks {
   /** The time for which the database is not used after a failure, in milliseconds. */
-  private static final long FAILURE_PAUSE = 500;
+  static final long FAILURE_PAUSE = 500;
 
   /** The maximum number of failures in one task. Each takes a statement. */
   private static final int MAX_PARKED = 16;
@@ -34,8 +37,9 @@ final class SerialTasks {
   private final PartitionScans scans;
   private final Backlog backlog;
   private final LongSupplier millis;
+  private final Consumer<Task> outbox;
   private final List<Supplier<Task.@Nullable Serial>> kinds =
-      List.of(this::lookUp, this::acknowledge, this::park, this::probe, this::scan);
+      List.of(this::lookUp, this::acknowledge, this::assign, this::park, this::probe, this::scan);
   private final Set<KeyState> unacknowledged = new LinkedHashSet<>();
 
   /** The keys of the acknowledgement in flight, except those that have been erased since. */
@@ -47,7 +51,13 @@ final class SerialTasks {
   private boolean probeDue;
   private long pausedUntil = Long.MIN_VALUE;
 
-  SerialTasks(KeyTable keys, PartitionScans scans, Backlog backlog, LongSupplier millis) {
+  SerialTasks(
+      KeyTable keys,
+      PartitionScans scans,
+      Backlog backlog,
+      LongSupplier millis,
+      Consumer<Task> outbox) {
+    this.outbox = outbox;
     this.keys = keys;
     this.scans = scans;
     this.backlog = backlog;
@@ -84,6 +94,11 @@ final class SerialTasks {
 
   void requestAcknowledgement(KeyState state) {
     unacknowledged.add(state);
+  }
+
+  /** Stores a key's acknowledgement without waiting for a tick, because its next event needs it. */
+  void expedite(KeyState state) {
+    acknowledgementDue |= unacknowledged.contains(state);
   }
 
   void onErased(KeyState state) {
@@ -135,6 +150,8 @@ final class SerialTasks {
       PendingKey pending = found.get(key);
       if (!state.endTask()) {
         keys.advance(state);
+      } else if (pending != null && pending.lane().isPresent()) {
+        backlog.onInLane(state);
       } else if (pending != null && pending.failure().isPresent()) {
         backlog.onParked(state, pending, millis.getAsLong());
       } else {
@@ -142,6 +159,31 @@ final class SerialTasks {
         keys.advance(state);
       }
     }
+  }
+
+  private Task.@Nullable Serial assign() {
+    if (keys.waitingFor(Step.ASSIGN) == 0) {
+      return null;
+    }
+    List<KeyState> page = keys.take(Step.ASSIGN, DeliveryLimits.MAX_PAGE);
+    page.forEach(state -> state.changed = false);
+    return new Task.Assign(page.stream().map(state -> requireNonNull(state.assignment)).toList());
+  }
+
+  void onAssigned(Task.Assign task) {
+    busy = false;
+    for (Assignment stored : task.assignments()) {
+      KeyState state = keys.get(stored.key());
+      state.assignment = null;
+      if (state.endTask()) {
+        backlog.onInLane(state);
+      } else {
+        keys.advance(state);
+      }
+    }
+    outbox.accept(
+        new Task.Send(
+            task.assignments().stream().map(Assignment::lane).distinct().toList(), List.of()));
   }
 
   private Task.@Nullable Serial park() {
@@ -184,7 +226,7 @@ final class SerialTasks {
     return backlog.nextScan(millis.getAsLong());
   }
 
-  void onScanned(Task.Scan task, List<PendingKey> page) {
+  void onScanned(Task.Scan task, KeyPage page) {
     busy = false;
     backlog.onScanned(task, page, millis.getAsLong());
   }
@@ -200,6 +242,8 @@ final class SerialTasks {
       lookUp.keys().forEach(this::repeat);
     } else if (task instanceof Task.Park park) {
       park.failures().keySet().forEach(this::repeat);
+    } else if (task instanceof Task.Assign assign) {
+      assign.assignments().forEach(each -> repeat(each.key()));
     } else if (task instanceof Task.Probe probe) {
       probe.partitions().stream().forEach(each -> scans.abort(each, millis.getAsLong()));
     } else if (task instanceof Task.Scan scan) {

@@ -28,7 +28,7 @@ class AttemptMemoryTest {
 
   @Test
   void blockedThreadsRefuseOnlyTheirGroupByCountAndBySize() {
-    BlockedThreads threads = new BlockedThreads(4 * MIB, true);
+    BlockedThreads threads = new BlockedThreads(4 * MIB, true, (id, blocked) -> {});
     for (int i = 0; i < BlockedThreads.MAX_PER_GROUP; i++) {
       assertThat(threads.refusal("k" + i, "charge")).isNull();
       threads.add(new BlockedThreads.Blocked(i, "k" + i, "charge", 100));

@@ -193,7 +193,7 @@ final class SimulatedNode {
     }
     Task.Scan scan = (Task.Scan) task;
     var page = database.pendingKeys(scan.partition(), scan.afterKey(), scan.limit());
-    return () -> receiver.onScanned(scan, page);
+    return () -> receiver.onScanned(scan, scan.pageOf(page));
   }
 
   private void deliver(Task.Deliver task) {
