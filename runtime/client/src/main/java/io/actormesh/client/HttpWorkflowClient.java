@@ -21,8 +21,8 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * A client of a workflow's HTTP routes. Every method is safe to repeat, so a call that fails
- * temporarily is retried until its deadline. Futures fail as those of an {@link HttpServiceClient}
- * do. Immutable and thread-safe.
+ * temporarily is retried until its deadline. A failed call completes its future with a {@link
+ * io.actormesh.runtime.failure.MeshFailure}. Immutable and thread-safe.
  *
  * @param <S> the type of the state
  */

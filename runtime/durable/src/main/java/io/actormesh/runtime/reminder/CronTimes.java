@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * The local times that match a cron expression. The library only sees UTC, so that {@link
- * CalendarSchedule} alone decides what happens when a zone's offset changes. Immutable.
+ * The local times that match a cron expression. They are passed to the library as UTC, because
+ * {@link CalendarSchedule} applies the rules for daylight saving changes. Immutable.
  */
 final class CronTimes {
 

@@ -136,7 +136,13 @@ class SagaGuideTest {
     StringBuilder source = new StringBuilder();
     for (String name :
         List.of(
-            "Booking", "BookingSaga", "SagaGuideTest", "Funds", "TransferSaga", "StepContract")) {
+            "Booking",
+            "BookingEntity",
+            "BookingSaga",
+            "SagaGuideTest",
+            "Funds",
+            "TransferSaga",
+            "StepContract")) {
       source.append(
           Files.readString(
               ModuleFiles.path("src/test/java/io/actormesh/durable/sagas", name + ".java")));
