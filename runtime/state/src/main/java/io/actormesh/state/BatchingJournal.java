@@ -275,13 +275,19 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
                     .map(event -> JournalRow.of(event, now, serialization).with(write.origin()))
                     .toList());
     List<@Nullable FollowUp> followUps = new ArrayList<>();
-    events.forEach(
-        event ->
-            followUps.add(
-                event.payload() instanceof PreparedEvent prepared ? prepared.followUp() : null));
-    List<ExtraRow> reminders = FollowUp.rowsOf(stored, followUps);
+    ExtraRow indexRow = null;
+    for (PersistentRepr event : events) {
+      PreparedEvent prepared = event.payload() instanceof PreparedEvent own ? own : null;
+      followUps.add(prepared == null ? null : prepared.followUp());
+      // One statement cannot change a row twice, and only the last change matters.
+      indexRow = prepared == null || prepared.indexRow() == null ? indexRow : prepared.indexRow();
+    }
+    List<ExtraRow> extraRows = FollowUp.rowsOf(stored, followUps);
+    if (indexRow != null) {
+      extraRows.add(indexRow);
+    }
     for (int i = 0; i < stored.size(); i++) {
-      rows.add(new Insert(stored.get(i), expectedHighest, i == 0 ? reminders : List.of()));
+      rows.add(new Insert(stored.get(i), expectedHighest, i == 0 ? extraRows : List.of()));
     }
     return BoxedUnit.UNIT;
   }

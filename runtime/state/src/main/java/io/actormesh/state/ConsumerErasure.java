@@ -145,6 +145,10 @@ final class ConsumerErasure {
       } else if (begun) {
         var unused = PendingKeys.rows(consumer, consumer.source().keyOf(id)).deleteAll(transaction);
       }
+      if (WorkflowProtocol.workflowOf(consumer.name()).isPresent()) {
+        deleted +=
+            FailedRows.erase(transaction, consumer.source().service(), consumer.source().keyOf(id));
+      }
     }
     if (tables.exist(transaction)) {
       var unused = deferred(id).deleteAll(transaction);

@@ -76,7 +76,8 @@ final class EventPreparer {
             key,
             expiry.delay().toMillis(),
             serialize(expiry.event()),
-            expiry.event() instanceof FinalExpiry));
+            expiry.event() instanceof FinalExpiry),
+        event.indexRow());
   }
 
   /** Returns the copies of an event or a state, or the object itself if it has no serializer. */

@@ -241,6 +241,7 @@ final class FunctionEntity<S> extends EventSourcedBehavior<Object, Object, S> {
     List<Prepared> events = new ArrayList<>();
     try {
       Position position = new Position(key, sequenceNumber, clock);
+      S previous = state.state();
       Step<S> step =
           state.run(
               handler,
@@ -254,6 +255,13 @@ final class FunctionEntity<S> extends EventSourcedBehavior<Object, Object, S> {
       checkReplay(state, events);
       Object reply = step.reply();
       List<Object> written = map(events, Prepared::written);
+      ExtraRow indexRow =
+          written.isEmpty()
+              ? null
+              : FailedRows.change(functions.service(), key, previous, step.state());
+      if (indexRow != null && written.get(0) instanceof PreparedEvent first) {
+        written.set(0, first.withIndexRow(indexRow));
+      }
       if (step.ending() != null) {
         addEnding(step.ending(), written, state);
       }

@@ -1,6 +1,7 @@
 package io.actormesh.state;
 
 import io.actormesh.runtime.state.DeliveryFailure;
+import io.actormesh.runtime.state.FailedIndex;
 import io.actormesh.runtime.state.PendingKey;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.WorkflowIndex;
@@ -45,6 +46,7 @@ final class JdbcWorkflowIndex implements WorkflowIndex {
   private final Runner runner;
   private final Signals signals;
   private final ScanCache<Counts> counts;
+  private final JdbcFailedIndex failed;
 
   /** The key of a pending row, in the collation of the reminder table. */
   private final String pendingKey;
@@ -55,6 +57,7 @@ final class JdbcWorkflowIndex implements WorkflowIndex {
     this.clock = clock;
     this.runner = runner;
     this.counts = new ScanCache<>(clock);
+    this.failed = new JdbcFailedIndex(database, runner);
     this.pendingKey =
         "entity_key" + (database == Database.POSTGRESQL ? " COLLATE \"default\"" : "");
   }
@@ -68,13 +71,28 @@ final class JdbcWorkflowIndex implements WorkflowIndex {
                 () -> {
                   Count all =
                       countPending(connection, consumer).plus(countWaiting(connection, consumer));
-                  return new ScanCache.Scan<>(new Counts(all.running(), all.stuck()), all.rows());
+                  long failures =
+                      failed
+                          .extent(connection, consumer.source().service(), "", Long.MAX_VALUE)
+                          .count();
+                  return new ScanCache.Scan<>(
+                      new Counts(all.running(), all.stuck(), failures), all.rows() + failures);
                 }));
   }
 
   @Override
   public Optional<Long> recentlyWaiting(RegisteredConsumer consumer) {
     String service = database.literal(consumer.source().service());
+    String anyFailed =
+        "SELECT 1 FROM "
+            + FailedRows.TABLE
+            + " WHERE service = "
+            + service
+            + " ORDER BY ordinal LIMIT 1";
+    boolean noneFailed =
+        signals
+            .readIfAccessible(FailedRows.TABLE, "SELECT count(*) FROM (" + anyFailed + ") f")
+            .equals(Optional.of("0"));
     return signals
         .read(
             ("SELECT count(CASE WHEN " + IS_DUE + " THEN 1 END) FROM (SELECT name")
@@ -83,7 +101,13 @@ final class JdbcWorkflowIndex implements WorkflowIndex {
                     + " LIMIT "
                     + PendingPages.ROWS)
                 + (") r HAVING count(*) < " + PendingPages.ROWS))
+        .filter(waiting -> noneFailed)
         .map(Long::valueOf);
+  }
+
+  @Override
+  public FailedIndex failed() {
+    return failed;
   }
 
   /** Counts the instances with pending events, except those that {@link #countWaiting} counts. */

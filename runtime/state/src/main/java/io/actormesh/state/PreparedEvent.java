@@ -11,16 +11,26 @@ import org.jspecify.annotations.Nullable;
  * each has its own origin.
  *
  * @param followUp the expiry or erasure that the event schedules, or null
+ * @param indexRow the change of the table of failed instances that commits with the event, or null
  */
-record PreparedEvent(Value value, @Nullable EventOrigin origin, @Nullable FollowUp followUp) {
+record PreparedEvent(
+    Value value,
+    @Nullable EventOrigin origin,
+    @Nullable FollowUp followUp,
+    @Nullable ExtraRow indexRow) {
 
   PreparedEvent(Value value, @Nullable EventOrigin origin) {
-    this(value, origin, null);
+    this(value, origin, null, null);
+  }
+
+  PreparedEvent withIndexRow(ExtraRow row) {
+    return new PreparedEvent(value, origin, followUp, row);
   }
 
   /** Returns a deletion marker. It has no origin, because it outlasts the erasure. */
   static PreparedEvent deletion(String service, String key) {
     Value marker = new Value(StateSerializer.IDENTIFIER, DeletionMarker.MANIFEST, new byte[0]);
-    return new PreparedEvent(marker, EventOrigin.NONE, new FollowUp(service, key, 0, marker, true));
+    return new PreparedEvent(
+        marker, EventOrigin.NONE, new FollowUp(service, key, 0, marker, true), null);
   }
 }

@@ -36,7 +36,7 @@ record FakeConsumers(Map<String, String> missing) implements ConsumerAdmin {
             List.of("n1"),
             List.of(),
             false,
-            new WorkflowIndex.Counts(2, 1));
+            new WorkflowIndex.Counts(2, 1, 0));
     return completedStage(
         new Listing(
             List.of(new Registered(status, "n1:7355"), new Registered(steps, "n1:7355")), missing));

@@ -109,7 +109,7 @@ class StalledConsumersTest {
             runningOn,
             NONE,
             false,
-            new WorkflowIndex.Counts(7, stuck));
+            new WorkflowIndex.Counts(7, stuck, 0));
     return new MeshSnapshot("a", NOW, List.of(), List.of(), List.of())
         .withConsumers(new Listing(List.of(new Registered(steps, "a:7355")), Map.of()));
   }

@@ -15,9 +15,12 @@ public interface WorkflowIndex {
   /** The time after which an instance whose step keeps failing is stuck. */
   Duration STUCK_AFTER = Duration.ofMinutes(1);
 
-  /** The numbers of a workflow's unfinished instances, and of the stuck ones among them. */
-  record Counts(long running, long stuck) {
-    public static final Counts NONE = new Counts(0, 0);
+  /**
+   * The numbers of a workflow's running instances, of the stuck ones among them, and of its failed
+   * ones.
+   */
+  record Counts(long running, long stuck, long failed) {
+    public static final Counts NONE = new Counts(0, 0, 0);
   }
 
   /**
@@ -37,7 +40,7 @@ public interface WorkflowIndex {
 
   /**
    * Returns the number of instances that had a wait or a delay up to 10 seconds ago, or empty if it
-   * is unknown. Does not block.
+   * is unknown or instances have failed. Does not block.
    */
   Optional<Long> recentlyWaiting(RegisteredConsumer consumer);
 
@@ -50,4 +53,7 @@ public interface WorkflowIndex {
 
   /** Returns the progress of an instance, which is empty if the instance has finished. */
   Progress progress(RegisteredConsumer consumer, String id);
+
+  /** Returns the index of the failed instances, which the other methods do not count as running. */
+  FailedIndex failed();
 }

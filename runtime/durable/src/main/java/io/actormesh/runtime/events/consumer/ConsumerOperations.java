@@ -45,7 +45,7 @@ record ConsumerOperations(
                 .workflows()
                 .recentlyWaiting(consumer)
                 .filter(any -> quiet)
-                .map(waiting -> new WorkflowIndex.Counts(waiting, 0))
+                .map(waiting -> new WorkflowIndex.Counts(waiting, 0, 0))
                 .orElseGet(() -> store().workflows().count(consumer))
             : null;
     return status(

@@ -1,0 +1,26 @@
+package io.actormesh.runtime.lane;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * The limits and the backlog of a lane in the whole mesh.
+ *
+ * @param limits the limits that apply
+ * @param customLimits whether the limits have been set for this lane, instead of being the declared
+ *     ones
+ * @param waiting the number of jobs that wait for their turn. It excludes the instances of a
+ *     workflow that wait for a scheduled retry, a signal or a delay
+ * @param running the number of attempts in flight
+ * @param failed the number of a workflow's instances whose last retry has failed
+ * @param oldest the time since which the oldest job has been waiting, if any
+ */
+public record LaneStatus(
+    String name,
+    LaneLimits limits,
+    boolean customLimits,
+    boolean paused,
+    long waiting,
+    long running,
+    long failed,
+    Optional<Instant> oldest) {}

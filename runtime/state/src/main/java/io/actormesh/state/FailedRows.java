@@ -1,0 +1,86 @@
+package io.actormesh.state;
+
+import io.actormesh.runtime.lane.FailedInstance;
+import io.actormesh.runtime.state.FailedIndex.Failure;
+import io.actormesh.runtime.state.FailedIndex.Indexed;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The changes of the table of failed instances. */
+final class FailedRows {
+  static final String TABLE = "actormesh_failed";
+
+  private static final int MAX_ERROR_CHARS = 1_000;
+
+  private static final String INTO =
+      " INTO "
+          + TABLE
+          + " (service, entity_key, lane, turn, failed_at, step, attempts, last_error)";
+
+  private static final ExtraRow.Statement PUT =
+      new ExtraRow.Statement(
+          ("INSERT" + INTO)
+              + " SELECT * FROM unnest([varchar], [varchar], [varchar], [bigint], [bigint],"
+              + " [varchar], [int], [varchar]) AS e ON CONFLICT (entity_key, service) DO UPDATE SET"
+              + " turn = excluded.turn, failed_at = excluded.failed_at, step = excluded.step,"
+              + " attempts = excluded.attempts, last_error = excluded.last_error",
+          "MERGE" + INTO + " KEY (entity_key, service) VALUES (?, ?, ?, ?, ?, ?, ?, ?)");
+
+  /**
+   * The subquery does not name the service, so only the primary key can serve it, whatever the
+   * table's statistics are.
+   */
+  private static final ExtraRow.Statement REMOVE =
+      new ExtraRow.Statement(
+          ("DELETE FROM " + TABLE + " WHERE ctid = ANY (ARRAY(SELECT r.ctid")
+              + " FROM unnest([varchar], [varchar]) AS e(owner, id)"
+              + (" CROSS JOIN LATERAL (SELECT ctid, service FROM " + TABLE)
+              + " WHERE entity_key = e.id ORDER BY service OFFSET 0) r WHERE r.service = e.owner))",
+          "DELETE FROM " + TABLE + " WHERE service = ? AND entity_key = ?");
+
+  private FailedRows() {}
+
+  /** Returns the row that commits with a change of an entity's state, or null if it needs none. */
+  static @Nullable ExtraRow change(String service, String key, Object before, Object after) {
+    if (!(before instanceof Indexed from && after instanceof Indexed to)) {
+      return null;
+    }
+    Optional<Failure> failure = to.indexedFailure(key);
+    if (failure.equals(from.indexedFailure(key))) {
+      return null;
+    }
+    return failure.isPresent()
+        ? new ExtraRow(PUT, values(service, failure.get()), committed -> {})
+        : new ExtraRow(REMOVE, List.of(service, key), committed -> {});
+  }
+
+  private static List<Object> values(String service, Failure failure) {
+    FailedInstance instance = failure.instance();
+    return List.of(
+        service,
+        instance.id(),
+        instance.lane(),
+        failure.turn(),
+        instance.failedAt().toEpochMilli(),
+        instance.step(),
+        instance.attempts(),
+        storable(instance.error()));
+  }
+
+  /** Replaces the characters that would make PostgreSQL reject the whole write. */
+  private static String storable(String error) {
+    return error
+        .substring(0, Math.min(error.length(), MAX_ERROR_CHARS))
+        .replaceAll("[\\x00\\p{Cs}]", "?");
+  }
+
+  /** Deletes the row of an erased instance. */
+  static int erase(Connection transaction, String service, String key) throws SQLException {
+    return Tables.existsInTransaction(transaction, TABLE)
+        ? Jdbc.update(transaction, REMOVE.portable(), service, key)
+        : 0;
+  }
+}

@@ -1,0 +1,71 @@
+package io.actormesh.state;
+
+import io.actormesh.runtime.lane.FailedInstance;
+import io.actormesh.runtime.state.FailedIndex;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+
+/** The {@link FailedIndex} over the table that {@link FailedRows} writes. */
+record JdbcFailedIndex(Database database, JdbcWorkflowIndex.Runner runner) implements FailedIndex {
+  private static final String FROM = " FROM " + FailedRows.TABLE + " WHERE service = ?1 AND ";
+
+  @Override
+  public List<Row> page(String workflow, String lane, long after, long upTo, int limit) {
+    var sql =
+        new NumberedSql(
+            ("SELECT ordinal, turn, entity_key, lane, step, attempts, last_error, failed_at" + FROM)
+                + range(lane)
+                + (" ORDER BY service, " + (lane.isEmpty() ? "" : "lane, ") + "ordinal LIMIT ?5"));
+    Object[] arguments = sql.arguments(workflow, lane, after, upTo, limit);
+    return runner.run(
+        connection -> Jdbc.query(connection, sql.text(), JdbcFailedIndex::read, arguments));
+  }
+
+  @Override
+  public Extent extent(String workflow, String lane, long upTo) {
+    return runner.run(connection -> extent(connection, workflow, lane, upTo));
+  }
+
+  Extent extent(Connection connection, String workflow, String lane, long upTo)
+      throws SQLException {
+    var sql = new NumberedSql("SELECT count(*), max(ordinal)" + FROM + range(lane));
+    return Jdbc.query(
+            connection,
+            sql.text(),
+            row -> new Extent(row.getLong(1), row.getLong(2)),
+            sql.arguments(workflow, lane, 0L, upTo))
+        .get(0);
+  }
+
+  /** Only the index by lane can serve a comparison of rows, whatever the statistics are. */
+  private String range(String lane) {
+    if (!lane.isEmpty() && database == Database.POSTGRESQL) {
+      return "(lane, ordinal) > (?2, ?3) AND (lane, ordinal) <= (?2, ?4)";
+    }
+    return (lane.isEmpty() ? "" : "lane = ?2 AND ") + "ordinal > ?3 AND ordinal <= ?4";
+  }
+
+  private static Row read(ResultSet row) throws SQLException {
+    FailedInstance instance =
+        new FailedInstance(
+            row.getString(3),
+            row.getString(4),
+            row.getString(5),
+            row.getInt(6),
+            row.getString(7),
+            Instant.ofEpochMilli(row.getLong(8)));
+    return new Row(row.getLong(1), new Failure(instance, row.getLong(2)));
+  }
+
+  @Override
+  public List<String> reminders(String workflow, String key) {
+    String sql =
+        "SELECT name FROM "
+            + ReminderTable.NAME
+            + " WHERE service = ? AND actor_key = ? ORDER BY name";
+    return runner.run(connection -> Jdbc.strings(connection, sql, workflow, key));
+  }
+}
