@@ -7,6 +7,8 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /** The {@link FailedIndex} over the table that {@link FailedRows} writes. */
 record JdbcFailedIndex(Database database, JdbcWorkflowIndex.Runner runner) implements FailedIndex {
@@ -58,6 +60,26 @@ record JdbcFailedIndex(Database database, JdbcWorkflowIndex.Runner runner) imple
             row.getString(7),
             Instant.ofEpochMilli(row.getLong(8)));
     return new Row(row.getLong(1), new Failure(instance, row.getLong(2)));
+  }
+
+  @Override
+  public Map<String, Long> countsByLane(String workflow, String after, int limit) {
+    String sql =
+        "SELECT lane, count(*) FROM "
+            + FailedRows.TABLE
+            + " WHERE service = ? AND lane > ? GROUP BY service, lane ORDER BY service, lane LIMIT ?";
+    return runner
+        .run(
+            connection ->
+                Jdbc.query(
+                    connection,
+                    sql,
+                    row -> Map.entry(row.getString(1), row.getLong(2)),
+                    workflow,
+                    after,
+                    limit))
+        .stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
   @Override

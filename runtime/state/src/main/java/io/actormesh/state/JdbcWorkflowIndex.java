@@ -75,8 +75,14 @@ final class JdbcWorkflowIndex implements WorkflowIndex {
                       failed
                           .extent(connection, consumer.source().service(), "", Long.MAX_VALUE)
                           .count();
+                  long running =
+                      all.running()
+                          - (failures == 0 || all.running() == 0
+                              ? 0
+                              : countFailedWithLimit(connection, consumer));
                   return new ScanCache.Scan<>(
-                      new Counts(all.running(), all.stuck(), failures), all.rows() + failures);
+                      new Counts(Math.max(0, running), all.stuck(), failures),
+                      all.rows() + failures);
                 }));
   }
 
@@ -127,6 +133,16 @@ final class JdbcWorkflowIndex implements WorkflowIndex {
                   connection, row -> new Count(row.getLong(4), row.getLong(5), row.getLong(6))));
     }
     return count;
+  }
+
+  /** Counts the failed instances that have a reminder for the limit of {@code giveUpAfter}. */
+  private static long countFailedWithLimit(Connection connection, RegisteredConsumer consumer)
+      throws SQLException {
+    String sql =
+        "SELECT count(CASE WHEN EXISTS (SELECT 1 FROM actormesh_reminder r WHERE r.service = f.service"
+            + (" AND r.actor_key = f.entity_key AND r." + IS_DUE + ") THEN 1 END)")
+            + (" FROM " + FailedRows.TABLE + " f WHERE service = ?");
+    return Jdbc.query(connection, sql, row -> row.getLong(1), consumer.source().service()).get(0);
   }
 
   private static Count countWaiting(Connection connection, RegisteredConsumer consumer)

@@ -7,7 +7,9 @@ import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.entity.Entities;
+import io.actormesh.runtime.events.ConsumerSettings;
 import io.actormesh.runtime.external.ExternalClient;
+import io.actormesh.runtime.lane.Lane;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.ServiceClients;
@@ -36,6 +38,7 @@ import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.stream.javadsl.Flow;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A mesh of several nodes in this JVM. The nodes are real actor systems that are created with
@@ -120,6 +123,17 @@ public final class MeshCluster implements ServiceClients, AutoCloseable {
   @Override
   public Entities entities(String service) {
     return clientsOfTest().entities(service);
+  }
+
+  /**
+   * {@inheritDoc}
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  @Override
+  public Lane lane(ConsumerSettings consumer, String lane) {
+    return clientsOfTest().lane(consumer, lane);
   }
 
   /**

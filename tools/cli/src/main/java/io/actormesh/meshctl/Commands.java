@@ -15,6 +15,7 @@ final class Commands {
         .addSubcommand(new EntitiesCommand(context))
         .addSubcommand(new ConsumersCommand(context))
         .addSubcommand(new WorkflowsCommand(context))
+        .addSubcommand(new LanesCommand(context))
         .addSubcommand(new GraphCommand(context))
         .addSubcommand(new TopCommand(context))
         .addSubcommand(new TapCommand(context))

@@ -17,13 +17,14 @@ final class WorkflowTables {
   }
 
   void printWorkflows(JsonNode response) {
-    Table table = Table.of("WORKFLOW", ">RUNNING", ">FAILING", ">STUCK", "NODES");
+    Table table = Table.of("WORKFLOW", ">RUNNING", ">FAILING", ">STUCK", ">FAILED", "NODES");
     for (JsonNode workflow : response.path("workflows")) {
       table.row(
           cell(workflow, "name"),
           cell(workflow, "running"),
           cell(workflow, "failing"),
           cell(workflow, "stuck"),
+          cell(workflow, "failed"),
           ConsumerTables.nodes(workflow));
     }
     if (!table.isEmpty()) {
@@ -56,12 +57,34 @@ final class WorkflowTables {
     }
   }
 
+  void printFailed(JsonNode page) {
+    Table table = Table.of("ID", "LANE", "STEP", ">FAILED", ">ATTEMPTS", "ERROR");
+    for (JsonNode instance : page.path("instances")) {
+      table.row(
+          cell(instance, "id"),
+          cell(instance, "lane"),
+          cell(instance, "step"),
+          TextFormats.age(instance, "failedAt", context.now()),
+          cell(instance, "attempts"),
+          cell(instance, "error"));
+    }
+    if (table.isEmpty()) {
+      context.println("No instances have failed.");
+    } else {
+      context.println(table);
+    }
+    if (!page.path("next").asText().isEmpty()) {
+      context.println("To list more instances, pass --after " + cell(page, "next"));
+    }
+  }
+
   void printInstance(JsonNode instance) {
     context.println(
         cell(instance, "id")
             + " is "
             + position(instance)
             + (instance.path("stuck").asBoolean() ? ", and is stuck." : "."));
+    printField("Lane", instance.path("lane").asText());
     printField("Since", instance.path("since").asText());
     printField("Until", instance.path("due").asText());
     printField("Reason", instance.path("reason").asText());
@@ -72,6 +95,8 @@ final class WorkflowTables {
           instance.path("attempts").asText()
               + ", the next in "
               + TextFormats.duration(Duration.between(context.now(), next).toMillis()));
+    } else if (instance.path("attempts").asInt() > 0) {
+      printField("Attempts", instance.path("attempts").asText());
     }
     printField("Error", instance.path("error").asText());
     printField("Remaining", String.join(", ", TextFormats.list(instance.path("remaining"))));
@@ -88,9 +113,15 @@ final class WorkflowTables {
   /** Formats the phase and the step, such as {@code compensating step charge}. */
   static String position(JsonNode instance) {
     String phase = instance.path("phase").asText().toLowerCase(Locale.ROOT);
+    String prefix =
+        switch (phase) {
+          case "running" -> "at";
+          case "failed" -> "failed at";
+          default -> phase;
+        };
     return instance.path("step").asText().isEmpty()
         ? phase
-        : (phase.equals("running") ? "at" : phase) + " step " + cell(instance, "step");
+        : prefix + " step " + cell(instance, "step");
   }
 
   private void printField(String label, String value) {

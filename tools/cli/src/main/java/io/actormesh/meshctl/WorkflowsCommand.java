@@ -21,6 +21,7 @@ final class WorkflowsCommand implements Callable<Integer> {
 
   private static final String WORKFLOW = "The workflow's name.";
   private static final String ID = "The instance's ID.";
+  private static final String LANE = "Selects only the instances of this lane.";
   private static final String REASON = "The reason, which appears in the instance's history.";
 
   private final CommandContext context;
@@ -70,6 +71,62 @@ final class WorkflowsCommand implements Callable<Integer> {
   }
 
   @Command(
+      name = "failed",
+      description = {
+        "Lists the instances whose last retry has failed, oldest failure first.",
+        "Requires the 'operate' role."
+      })
+  int failed(
+      @Parameters(index = "0", paramLabel = "<workflow>", description = WORKFLOW) String workflow,
+      @Option(names = "--lane", paramLabel = "<lane>", defaultValue = "", description = LANE)
+          String lane,
+      @Option(
+              names = "--after",
+              paramLabel = "<cursor>",
+              defaultValue = "",
+              description = "Lists the instances after this cursor, which the previous page names.")
+          String after,
+      @Option(
+              names = "--limit",
+              paramLabel = "<n>",
+              defaultValue = "100",
+              description = "The page size, from 1 to 500. Default: 100.")
+          int limit) {
+    return execute(
+        AdminRequest.get("workflows", required(workflow), "failed")
+            .with("lane", lane)
+            .with("after", after)
+            .with("limit", Integer.toString(limit)),
+        new WorkflowTables(context)::printFailed);
+  }
+
+  @Command(
+      name = "retry-failed",
+      description = {
+        "Retries the failed instances of one lane or of all lanes, each with its whole schedule.",
+        "The retry continues in the background. Requires the 'write' role."
+      })
+  int retryFailed(
+      @Parameters(index = "0", paramLabel = "<workflow>", description = WORKFLOW) String workflow,
+      @Option(names = "--lane", paramLabel = "<lane>", defaultValue = "", description = LANE)
+          String lane,
+      @Option(names = "--all", description = "Selects all lanes, or a workflow without lanes.")
+          boolean all) {
+    if (all != lane.isEmpty()) {
+      throw new ParameterException(spec.commandLine(), "Specify either --lane or --all.");
+    }
+    return execute(
+        AdminRequest.of("POST", "workflows", required(workflow), "failed", "retry")
+            .with("lane", lane)
+            .with("all", all ? "true" : ""),
+        response ->
+            context.println(
+                "Retrying "
+                    + TextFormats.count(response.path("count").asLong(), "instance")
+                    + "."));
+  }
+
+  @Command(
       name = "show",
       description = {
         "Shows a running or finished instance with its history, its last error and its state.",
@@ -86,7 +143,7 @@ final class WorkflowsCommand implements Callable<Integer> {
   @Command(
       name = "retry",
       description = {
-        "Retries the failing step of an instance now instead of after its backoff.",
+        "Retries a failed instance, or a failing step without waiting for its next attempt.",
         "Requires the 'write' role."
       })
   int retry(

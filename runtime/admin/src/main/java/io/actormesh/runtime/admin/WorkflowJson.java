@@ -32,6 +32,7 @@ final class WorkflowJson {
     json.put("running", counts.running());
     json.put("failing", consumer.parkedKeys());
     json.put("stuck", counts.stuck());
+    json.put("failed", counts.failed());
     json.put("runningOn", consumer.runningOn());
     json.put("paused", consumer.paused());
     return json;
@@ -62,6 +63,7 @@ final class WorkflowJson {
     json.put("stuck", instance.stuck());
     WorkflowReport.Details details = instance.details();
     if (details != null) {
+      json.put("lane", Objects.requireNonNullElse(details.lane(), ""));
       json.put("reason", details.reason());
       json.put("history", details.history().stream().map(WorkflowJson::entry).toList());
       json.put("remaining", details.remaining());

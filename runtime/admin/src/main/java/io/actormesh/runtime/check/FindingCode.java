@@ -32,6 +32,7 @@ public enum FindingCode {
       "A registered consumer does not run on every node that hosts its source."),
   STUCK_WORKFLOW(
       "CHECK-STUCK-WORKFLOW", "The step of a workflow instance is missing or keeps failing."),
+  FAILED_INSTANCES("CHECK-FAILED-INSTANCES", "The last retry of a workflow instance has failed."),
   SNAPSHOTS("CHECK-SNAPSHOTS", "An entity's state differs from its events, or cannot be saved."),
   CERTIFICATES("CHECK-CERTIFICATES", "A certificate has expired or will expire soon."),
   VERSIONS("CHECK-VERSIONS", "Nodes run different versions of the application."),

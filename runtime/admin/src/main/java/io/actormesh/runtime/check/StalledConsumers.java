@@ -78,7 +78,7 @@ final class StalledConsumers {
           Severity.WARNING,
           "workflow " + consumer.service(),
           "No node hosts the workflow, which has "
-              + count(instances.running(), "unfinished instance")
+              + count(instances.running() + instances.failed(), "unfinished instance")
               + ".",
           "Deploy a release that hosts the workflow. To abandon its instances without compensation, run: meshctl consumers retire "
               + consumer.name());
@@ -124,9 +124,11 @@ final class StalledConsumers {
   }
 
   private static MeshFinding oldBacklog(ConsumerStatus consumer, Duration age) {
+    // The limits of a lane delay its jobs by design.
+    boolean inLanes = consumer.lanes() != null && consumer.lanes().waiting() > 0;
     return new MeshFinding(
         FindingCode.BACKLOG,
-        Severity.WARNING,
+        inLanes ? Severity.INFO : Severity.WARNING,
         about(consumer),
         "The backlog is "
             + count(consumer.pendingEvents(), "event")
@@ -135,8 +137,11 @@ final class StalledConsumers {
             + " minutes.",
         consumer.parkedKeys() > 0
             ? "Resolve the failing keys first."
-            : "If the backlog is not shrinking, speed up the handler or raise the consumer's"
-                + " concurrency.");
+            : inLanes
+                ? "To see the lanes with their limits and pauses, run: meshctl lanes list "
+                    + consumer.name()
+                : "If the backlog is not shrinking, speed up the handler or raise the consumer's"
+                    + " concurrency.");
   }
 
   private static String about(ConsumerStatus consumer) {

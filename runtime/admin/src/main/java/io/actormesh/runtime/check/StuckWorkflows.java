@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the workflows whose instances have a failing or missing step. */
+/** Finds the workflows whose instances have failed, or have a failing or missing step. */
 final class StuckWorkflows {
 
   private StuckWorkflows() {}
@@ -19,11 +19,33 @@ final class StuckWorkflows {
     if (MissingMajority.affectsObserver(snapshot)) {
       return Stream.empty();
     }
-    return snapshot.consumers().workflows().stream()
-        .map(ConsumerAdmin.Registered::status)
-        // StalledConsumers reports a workflow whose steps do not run.
-        .filter(it -> it.parkedKeys() > 0 && !it.paused() && !it.runningOn().isEmpty())
-        .map(it -> finding(it, snapshot.stuck().getOrDefault(it.service(), List.of()), detailed));
+    List<ConsumerStatus> workflows =
+        snapshot.consumers().workflows().stream().map(ConsumerAdmin.Registered::status).toList();
+    return Stream.concat(
+        workflows.stream()
+            // StalledConsumers reports a workflow whose steps do not run.
+            .filter(it -> it.parkedKeys() > 0 && !it.paused() && !it.runningOn().isEmpty())
+            .map(
+                it ->
+                    finding(it, snapshot.stuck().getOrDefault(it.service(), List.of()), detailed)),
+        workflows.stream().flatMap(StuckWorkflows::failed));
+  }
+
+  /**
+   * Failed instances are only information, because a queue has some whenever a receiver is gone.
+   */
+  private static Stream<MeshFinding> failed(ConsumerStatus consumer) {
+    long failed = Objects.requireNonNull(consumer.instances()).failed();
+    return failed == 0
+        ? Stream.empty()
+        : Stream.of(
+            new MeshFinding(
+                FindingCode.FAILED_INSTANCES,
+                Severity.INFO,
+                "workflow " + consumer.service(),
+                "The last retry has failed for " + StalledConsumers.count(failed, "instance") + ".",
+                "Retry or cancel them. To see the errors, run: meshctl workflows failed "
+                    + consumer.service()));
   }
 
   private static MeshFinding finding(

@@ -6,12 +6,18 @@ import io.actormesh.runtime.events.ConsumerChange;
 import io.actormesh.runtime.events.ConsumerStatus;
 import io.actormesh.runtime.events.ParkedKey;
 import io.actormesh.runtime.events.admin.ConsumerAdmin;
+import io.actormesh.runtime.events.admin.LaneRequest;
 import io.actormesh.runtime.events.admin.WorkflowReport;
 import io.actormesh.runtime.events.admin.WorkflowRequest;
+import io.actormesh.runtime.lane.FailedInstance;
+import io.actormesh.runtime.lane.LaneLimits;
+import io.actormesh.runtime.lane.LaneStatus;
 import io.actormesh.runtime.state.WorkflowIndex;
+import io.actormesh.throttle.Rate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 
@@ -25,7 +31,7 @@ record FakeConsumers(Map<String, String> missing) implements ConsumerAdmin {
   public CompletionStage<Listing> list() {
     var status =
         new ConsumerStatus(
-            "stock", "cart", 3, Instant.EPOCH, 1, List.of("n1"), List.of(), false, null);
+            "stock", "cart", 3, Instant.EPOCH, 1, List.of("n1"), List.of(), false, null, null);
     var steps =
         new ConsumerStatus(
             "stock.workflow-steps",
@@ -36,7 +42,8 @@ record FakeConsumers(Map<String, String> missing) implements ConsumerAdmin {
             List.of("n1"),
             List.of(),
             false,
-            new WorkflowIndex.Counts(2, 1, 0));
+            new WorkflowIndex.Counts(2, 1, 0),
+            null);
     return completedStage(
         new Listing(
             List.of(new Registered(status, "n1:7355"), new Registered(steps, "n1:7355")), missing));
@@ -78,10 +85,19 @@ record FakeConsumers(Map<String, String> missing) implements ConsumerAdmin {
                 new WorkflowReport.Entry(
                     Instant.EPOCH, Instant.EPOCH, "count", "STEP", "SUCCEEDED", "")),
             List.of("order"),
-            "{}");
+            "{}",
+            "ann");
     var instance =
         new WorkflowReport(
             "ann", "RUNNING", "order", Instant.EPOCH, 2, "no", Instant.EPOCH, null, true, details);
     return completedStage(new WorkflowRequest.Reply(List.of(instance), "", ""));
+  }
+
+  @Override
+  public CompletionStage<LaneRequest.Reply> lanes(Registered consumer, LaneRequest request) {
+    var limits = LaneLimits.concurrency(2).withRate(Rate.perSecond(5));
+    var lane = new LaneStatus("ann", limits, true, false, 3, 2, 1, Optional.of(Instant.EPOCH));
+    var failed = new FailedInstance("bob", "ann", "order", 2, "no", Instant.EPOCH);
+    return completedStage(new LaneRequest.Reply(List.of(lane), List.of(failed), "", 1));
   }
 }

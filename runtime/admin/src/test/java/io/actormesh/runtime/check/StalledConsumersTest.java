@@ -109,7 +109,8 @@ class StalledConsumersTest {
             runningOn,
             NONE,
             false,
-            new WorkflowIndex.Counts(7, stuck, 0));
+            new WorkflowIndex.Counts(7, stuck, 0),
+            null);
     return new MeshSnapshot("a", NOW, List.of(), List.of(), List.of())
         .withConsumers(new Listing(List.of(new Registered(steps, "a:7355")), Map.of()));
   }
@@ -126,6 +127,7 @@ class StalledConsumersTest {
             runningOn,
             missingOn,
             false,
+            null,
             null);
     return check(new Listing(List.of(new Registered(consumer, "a:7355")), Map.of()));
   }

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.events;
 
+import io.actormesh.runtime.state.LaneStore;
 import io.actormesh.runtime.state.WorkflowIndex;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  *     of their partitions stay pending
  * @param instances the numbers of instances if the consumer runs the steps of a workflow, and
  *     otherwise null
+ * @param lanes the totals of the consumer's lanes, or null if it has none
  * @hidden
  */
 @ApiStatus.Internal
@@ -30,7 +32,8 @@ public record ConsumerStatus(
     List<String> runningOn,
     List<String> missingOn,
     boolean paused,
-    WorkflowIndex.@Nullable Counts instances) {
+    WorkflowIndex.@Nullable Counts instances,
+    LaneStore.@Nullable Totals lanes) {
 
   /** Returns the age of the oldest pending event, or zero if there is none. */
   public Duration oldestPendingAge(Instant now) {

@@ -5,7 +5,7 @@ import java.time.Instant;
 /**
  * An instance of a workflow whose last retry has failed.
  *
- * @param step the name that the step had when it failed
+ * @param step the failed step. A renamed step has its first name
  * @param attempts the number of the step's attempts
  * @param error the error of the last attempt
  */

@@ -10,10 +10,12 @@ import java.util.Optional;
  * @param customLimits whether the limits have been set for this lane, instead of being the declared
  *     ones
  * @param waiting the number of jobs that wait for their turn. It excludes the instances of a
- *     workflow that wait for a scheduled retry, a signal or a delay
+ *     workflow that wait for a scheduled retry, a signal or a delay. From 100,000 on, it is a lower
+ *     bound
  * @param running the number of attempts in flight
  * @param failed the number of a workflow's instances whose last retry has failed
- * @param oldest the time since which the oldest job has been waiting, if any
+ * @param oldest the time since which the oldest job has been waiting, if any. It is in the future
+ *     if all jobs are in a backoff
  */
 public record LaneStatus(
     String name,

@@ -2,6 +2,7 @@ package io.actormesh.runtime.state;
 
 import io.actormesh.runtime.lane.FailedInstance;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -31,6 +32,9 @@ public interface FailedIndex {
 
   /** Counts the rows whose ordinals are at most {@code upTo}. */
   Extent extent(String workflow, String lane, long upTo);
+
+  /** Counts the rows of the first lanes whose names follow {@code after}. */
+  Map<String, Long> countsByLane(String workflow, String after, int limit);
 
   /** Returns the names of the reminders of one of the workflow's keys. */
   List<String> reminders(String workflow, String key);

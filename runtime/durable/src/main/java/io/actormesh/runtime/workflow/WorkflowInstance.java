@@ -1,5 +1,8 @@
 package io.actormesh.runtime.workflow;
 
+import io.actormesh.runtime.lane.FailedInstance;
+import io.actormesh.runtime.lane.LaneNames;
+import io.actormesh.runtime.state.FailedIndex;
 import io.actormesh.runtime.workflow.WorkflowEvent.Advanced;
 import io.actormesh.runtime.workflow.WorkflowEvent.Beginning;
 import io.actormesh.runtime.workflow.WorkflowEvent.Moved;
@@ -38,7 +41,8 @@ public record WorkflowInstance(
     Optional<String> cancellation,
     List<HistoryEntry> history,
     Optional<String> lane,
-    Optional<FailedAttempts> failures) {
+    Optional<FailedAttempts> failures)
+    implements FailedIndex.Indexed {
 
   /** The number of failed attempts that the history keeps. */
   private static final int MAX_FAILURE_ENTRIES = 20;
@@ -189,6 +193,28 @@ public record WorkflowInstance(
           failures);
     }
     return NONE;
+  }
+
+  @Override
+  public Optional<FailedIndex.Failure> indexedFailure(String id) {
+    if (position.phase() != Phase.FAILED) {
+      return Optional.empty();
+    }
+    FailedAttempts attempts = failures.orElseThrow();
+    Instant time =
+        history.stream()
+            .filter(entry -> entry.outcome() == Outcome.FAILED)
+            .map(HistoryEntry::to)
+            .reduce(position.since(), (earlier, later) -> later);
+    var instance =
+        new FailedInstance(
+            id,
+            lane.orElse(LaneNames.DEFAULT),
+            position.task().orElseThrow().step(),
+            attempts.count(),
+            attempts.error(),
+            time);
+    return Optional.of(new FailedIndex.Failure(instance, position.turn()));
   }
 
   /** Returns whether the current task waits for its next attempt, or has failed. */

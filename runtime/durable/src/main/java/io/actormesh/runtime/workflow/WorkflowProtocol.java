@@ -37,7 +37,21 @@ public final class WorkflowProtocol {
 
   private static final String CONSUMER_SUFFIX = ".workflow-steps";
 
-  public sealed interface Command {}
+  public sealed interface Command
+      permits Start,
+          SendSignal,
+          Cancel,
+          Retry,
+          GetStatus,
+          AwaitResult,
+          Load,
+          BeginWait,
+          Report,
+          ReportFailure,
+          Due,
+          Inspect,
+          Resolve,
+          LaneProtocol.LaneCommand {}
 
   /** Starts an instance, unless the ID has one. Another state or lane is rejected. */
   public record Start(
@@ -226,6 +240,7 @@ public final class WorkflowProtocol {
             Resolve.class)) {
       builder.operation(type, operation -> operation.internal().idempotent());
     }
+    LaneProtocol.declare(builder);
     ServiceContract<Command> contract = builder.build();
     for (PlannedStep step : plan.steps()) {
       if (step.work() instanceof Wait wait) {

@@ -6,7 +6,10 @@ import io.actormesh.runtime.client.RequestBinding;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.entity.Entities;
+import io.actormesh.runtime.events.ConsumerSettings;
+import io.actormesh.runtime.events.admin.ConsumerLane;
 import io.actormesh.runtime.external.ExternalClient;
+import io.actormesh.runtime.lane.Lane;
 import io.actormesh.runtime.reminder.Reminders;
 import io.actormesh.runtime.replay.DeliveryScope;
 import io.actormesh.runtime.view.View;
@@ -76,6 +79,14 @@ final class CallerClients implements ServiceClients {
     return scoped(
         Entities.class,
         decorator.apply(node.entities().apply(name).from(origin("the entities of " + name))));
+  }
+
+  @Override
+  public Lane lane(ConsumerSettings consumer, String lane) {
+    return scoped(
+        Lane.class,
+        new ConsumerLane(
+            node.consumerAdmin(), consumer, lane, origin("the lanes of " + consumer.name())));
   }
 
   private Supplier<CallOrigin> origin(String target) {

@@ -70,7 +70,7 @@ record ConsumerFeature(
     hooks.onLeave(
         time -> consumers.stopAll(time.dividedBy(2)), () -> consumers.stopAll(Duration.ZERO));
     if (plan.state().store().isPresent()) {
-      ConsumerServer.start(system, consumers, workflows());
+      ConsumerServer.start(system, consumers, workflows(), nodeClients.access());
       var metrics =
           new ConsumerMetrics(
               consumers,
@@ -97,7 +97,11 @@ record ConsumerFeature(
         workflows.put(
             consumer,
             new WorkflowOperations(
-                consumer, consumers, () -> clients.client(contract), durable.timers()));
+                consumer,
+                consumers,
+                () -> clients.client(contract),
+                HostedLanes.failedInstances(nodeClients, contract),
+                durable.timers()));
       }
     }
     return workflows;

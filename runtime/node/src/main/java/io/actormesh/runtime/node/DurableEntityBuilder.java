@@ -13,6 +13,7 @@ import io.actormesh.runtime.state.StateLayouts;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -176,6 +177,21 @@ public final class DurableEntityBuilder<C, E, S> {
         withContext(
             type,
             (state, command, context) -> withoutReply(decide.apply(state, command, context))));
+  }
+
+  /**
+   * Handles an operation that needs no state. The entity serves other calls until the stage
+   * completes.
+   */
+  @CanIgnoreReturnValue
+  <M extends C, R> DurableEntityBuilder<C, E, S> onStateless(
+      Class<M> type, Function<M, ActorRef<R>> replyTo, Function<M, CompletionStage<R>> handler) {
+    return add(
+        type,
+        false,
+        (state, command, context) -> EntityDecision.reply(Done.done()),
+        reply -> null,
+        command -> EntityResponders.deferred(replyTo.apply(command), () -> handler.apply(command)));
   }
 
   private EntityDecision<E, S, Done> withoutReply(List<? extends E> events) {

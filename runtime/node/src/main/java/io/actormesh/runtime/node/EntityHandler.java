@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
 import scala.util.Failure;
@@ -105,7 +106,7 @@ final class EntityHandler<E, S> implements Handler<S> {
 
   @Override
   public Object copyReply(Object reply) {
-    return operation.streamsReply() ? reply : replyCopier.apply(reply);
+    return operation.streamsReply() || reply instanceof Done ? reply : replyCopier.apply(reply);
   }
 
   @Override

@@ -5,7 +5,9 @@ import static java.util.Objects.requireNonNull;
 import io.actormesh.runtime.host.MeshReplies;
 import io.actormesh.runtime.state.EntityFunctions.Responder;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.pattern.StatusReply;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +40,26 @@ final class EntityResponders {
     }
   }
 
+  private record Deferred<R>(ActorRef<R> replyTo, Supplier<CompletionStage<R>> work)
+      implements Responder {
+    @Override
+    public void complete(@Nullable Object unusedReply) {
+      MeshReplies.reply(
+          replyTo, CompletableFuture.completedFuture(work).thenCompose(Supplier::get));
+    }
+
+    @Override
+    public void fail(Throwable failure) {
+      MeshReplies.fail(replyTo, failure);
+    }
+  }
+
   private EntityResponders() {}
+
+  /** Returns a responder that starts some work after the decision, and replies with its result. */
+  static <R> Responder deferred(ActorRef<R> replyTo, Supplier<CompletionStage<R>> work) {
+    return new Deferred<>(replyTo, work);
+  }
 
   static Responder plain(ActorRef<?> replyTo) {
     return new Replying(replyTo.unsafeUpcast(), failure -> MeshReplies.fail(replyTo, failure));

@@ -8,10 +8,10 @@ import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.TraceContext;
 import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.client.ServiceClient;
-import io.actormesh.runtime.events.Consumers;
 import io.actormesh.runtime.events.EventConsumer;
 import io.actormesh.runtime.events.LaneSettings;
 import io.actormesh.runtime.workflow.InstanceViews;
+import io.actormesh.runtime.workflow.LaneProtocol.RetryTurn;
 import io.actormesh.runtime.workflow.LoadedInstance;
 import io.actormesh.runtime.workflow.PlannedStep;
 import io.actormesh.runtime.workflow.ResidentInstances;
@@ -56,8 +56,8 @@ final class HostedWorkflow {
 
   private final String consumerName;
 
-  /** The consumers of the node, or null until it is assembled. */
-  private volatile @Nullable Consumers consumers;
+  /** The clients and consumers of the node, or null until it is assembled. */
+  private volatile @Nullable NodeClients node;
 
   /** An instance also retains its input, so the entities take up to twice this limit. */
   private final ResidentInstances resident =
@@ -83,7 +83,7 @@ final class HostedWorkflow {
         HandlerProcessor.declareWith(
             consumer,
             node -> {
-              consumers = node.consumers();
+              this.node = node;
               clients = node.forService(plan.name()).asService();
               WorkflowRunner runner =
                   new WorkflowRunner(plan, new NodeWorkflowHost(node, workflow.contract()));
@@ -175,7 +175,17 @@ final class HostedWorkflow {
                 Load::replyTo,
                 (instance, load) ->
                     EntityDecision.reply(LoadedInstance.of(used(load.id(), instance))))
+            .on(
+                RetryTurn.class,
+                RetryTurn::replyTo,
+                (instance, retry, context) ->
+                    store(
+                        instance.position().turn() == retry.turn()
+                            ? at(instance, context).retry()
+                            : Optional.empty(),
+                        next -> Done.done()))
             .onStatus(AwaitResult.class, AwaitResult::replyTo, this::awaitResult);
+    new HostedLanes(workflow.contract(), () -> requireNonNull(node)).addTo(entity);
     if (plan.steps().stream().anyMatch(step -> step.work() instanceof PlannedStep.Wait)) {
       entity.on(
           SendSignal.class,
@@ -200,9 +210,11 @@ final class HostedWorkflow {
   }
 
   private Transitions at(WorkflowInstance instance, DecisionContext context) {
-    Consumers running = consumers;
+    NodeClients running = node;
     long tenure =
-        running == null ? WorkflowEvent.NO_TENURE : running.tenure(consumerName, context.key());
+        running == null
+            ? WorkflowEvent.NO_TENURE
+            : running.consumers().tenure(consumerName, context.key());
     return new Transitions(
         plan,
         context.key(),

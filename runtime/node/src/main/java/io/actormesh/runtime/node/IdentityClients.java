@@ -7,7 +7,10 @@ import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.entity.Entities;
+import io.actormesh.runtime.events.ConsumerSettings;
+import io.actormesh.runtime.events.admin.ConsumerLane;
 import io.actormesh.runtime.external.ExternalClient;
+import io.actormesh.runtime.lane.Lane;
 import io.actormesh.runtime.view.View;
 import io.actormesh.runtime.view.ViewClient;
 import io.actormesh.throttle.Rate;
@@ -62,6 +65,11 @@ record IdentityClients(NodeClients node, String name, String identity, Authoriti
   @Override
   public Entities entities(String service) {
     return node.entities().apply(service).from(this::origin);
+  }
+
+  @Override
+  public Lane lane(ConsumerSettings consumer, String lane) {
+    return new ConsumerLane(node.consumerAdmin(), consumer, lane, this::origin);
   }
 
   private CallOrigin origin() {

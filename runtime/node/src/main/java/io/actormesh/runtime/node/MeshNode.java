@@ -8,8 +8,10 @@ import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.controller.MeshPolicies;
 import io.actormesh.runtime.durable.StateReset;
 import io.actormesh.runtime.entity.Entities;
+import io.actormesh.runtime.events.ConsumerSettings;
 import io.actormesh.runtime.events.consumer.NodeConsumers;
 import io.actormesh.runtime.external.ExternalClient;
+import io.actormesh.runtime.lane.Lane;
 import io.actormesh.runtime.policy.ConfiguredPolicies;
 import io.actormesh.runtime.telemetry.CallMetrics;
 import io.actormesh.runtime.view.View;
@@ -104,6 +106,17 @@ public final class MeshNode implements ServiceClients, AutoCloseable {
   @Override
   public Entities entities(String service) {
     return parts.ownClients().entities(service);
+  }
+
+  /**
+   * {@inheritDoc}
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  @Override
+  public Lane lane(ConsumerSettings consumer, String lane) {
+    return parts.ownClients().lane(consumer, lane);
   }
 
   /**

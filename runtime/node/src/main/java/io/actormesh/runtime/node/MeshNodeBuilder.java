@@ -25,10 +25,12 @@ import io.actormesh.runtime.warmup.ClassPreloader;
 import io.actormesh.runtime.workflow.WorkflowPlan;
 import io.opentelemetry.api.OpenTelemetry;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -85,6 +87,8 @@ public final class MeshNodeBuilder {
   private final List<DurableEntity<?, ?, ?>> entities = new ArrayList<>();
   private final List<WorkflowPlan> workflows = new ArrayList<>();
   private final List<ExposedService<?>> exposed = new ArrayList<>();
+  private final Set<Workflow<?>> exposedInstances = new HashSet<>();
+  private final Set<Workflow<?>> exposedLanes = new HashSet<>();
   private final List<HttpRoutes> httpRoutes = new ArrayList<>();
   private final Map<String, Map<String, HealthCheck>> checks = new TreeMap<>();
   private final Map<String, List<Class<?>>> readTypes = new TreeMap<>();
@@ -255,12 +259,39 @@ public final class MeshNodeBuilder {
   }
 
   /**
-   * Exposes a workflow under {@code /<name>/{id}}, with routes that start, signal, cancel, query
-   * and await an instance. Any node of the mesh may host the workflow.
+   * Exposes a workflow under {@code /<name>/{id}}, with routes that start, signal, cancel, retry,
+   * query and await an instance. Any node of the mesh may host the workflow.
    */
   @CanIgnoreReturnValue
   public MeshNodeBuilder expose(Workflow<?> workflow) {
-    exposed.add(WorkflowRoutes.of(workflow));
+    return exposeWorkflow(workflow, exposedInstances);
+  }
+
+  /**
+   * Exposes the lanes of a workflow under {@code /<name>/-/lanes/{lane}}, with routes that limit,
+   * pause and resume a lane, and that list and retry its failed instances. They affect the jobs of
+   * all callers, so restrict them with an access rule for {@code <name>/lane-*}.
+   *
+   * @throws IllegalArgumentException if the workflow has neither lanes nor retries
+   */
+  @CanIgnoreReturnValue
+  public MeshNodeBuilder exposeLanes(Workflow<?> workflow) {
+    if (workflow.plan().lanes().isEmpty() && !workflow.plan().hasRetries()) {
+      throw new IllegalArgumentException(
+          "The "
+              + workflow
+              + " has neither lanes nor retries. Declare them, or remove exposeLanes");
+    }
+    return exposeWorkflow(workflow, exposedLanes);
+  }
+
+  /** Replaces an earlier exposure, because a service has one set of routes. */
+  private MeshNodeBuilder exposeWorkflow(Workflow<?> workflow, Set<Workflow<?>> part) {
+    part.add(Objects.requireNonNull(workflow, "workflow"));
+    exposed.removeIf(earlier -> earlier.contract().equals(workflow.contract()));
+    exposed.add(
+        WorkflowRoutes.of(
+            workflow, exposedInstances.contains(workflow), exposedLanes.contains(workflow)));
     return this;
   }
 

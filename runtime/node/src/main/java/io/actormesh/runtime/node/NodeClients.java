@@ -9,6 +9,7 @@ import io.actormesh.runtime.durable.NodeReminders;
 import io.actormesh.runtime.entity.Entities;
 import io.actormesh.runtime.entity.RoutedEntities;
 import io.actormesh.runtime.events.Consumers;
+import io.actormesh.runtime.events.admin.RoutedConsumerAdmin;
 import io.actormesh.runtime.external.Externals;
 import io.actormesh.runtime.tracing.Tracing;
 import io.actormesh.runtime.view.LocalViews;
@@ -25,6 +26,7 @@ record NodeClients(
     Function<String, RoutedEntities> entities,
     LocalViews views,
     Consumers consumers,
+    RoutedConsumerAdmin consumerAdmin,
     StoredDataAccess access,
     InstantSource clock,
     StreamThrottles throttles,

@@ -25,6 +25,7 @@ import io.actormesh.runtime.controller.FormerPolicies;
 import io.actormesh.runtime.controller.MeshMember;
 import io.actormesh.runtime.controller.PolicyController;
 import io.actormesh.runtime.entity.RoutedEntities;
+import io.actormesh.runtime.events.admin.RoutedConsumerAdmin;
 import io.actormesh.runtime.external.ExternalEnvironment;
 import io.actormesh.runtime.external.Externals;
 import io.actormesh.runtime.external.http.HttpTransport;
@@ -133,6 +134,7 @@ final class NodeParts {
             this::entities,
             durable.views,
             durable.consumers,
+            new RoutedConsumerAdmin(system(), registry()::snapshot),
             new StoredDataAccess(network.accessGate, plan.policies()),
             node.applicationClock,
             new StreamThrottles(name(), quotas, timers()),

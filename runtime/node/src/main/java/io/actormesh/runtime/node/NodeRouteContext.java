@@ -5,8 +5,10 @@ import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.entity.Entities;
+import io.actormesh.runtime.events.ConsumerSettings;
 import io.actormesh.runtime.external.ExternalClient;
 import io.actormesh.runtime.ingress.application.ApplicationExchange;
+import io.actormesh.runtime.lane.Lane;
 import io.actormesh.runtime.view.View;
 import io.actormesh.runtime.view.ViewClient;
 import io.actormesh.throttle.Rate;
@@ -95,5 +97,10 @@ final class NodeRouteContext implements RouteContext {
   @Override
   public Entities entities(String service) {
     return clients.entities(service);
+  }
+
+  @Override
+  public Lane lane(ConsumerSettings consumer, String lane) {
+    return clients.lane(consumer, lane);
   }
 }

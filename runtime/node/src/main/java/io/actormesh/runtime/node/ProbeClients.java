@@ -5,7 +5,9 @@ import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.entity.Entities;
+import io.actormesh.runtime.events.ConsumerSettings;
 import io.actormesh.runtime.external.ExternalClient;
+import io.actormesh.runtime.lane.Lane;
 import io.actormesh.runtime.reminder.Reminders;
 import io.actormesh.runtime.view.View;
 import io.actormesh.runtime.view.ViewClient;
@@ -61,5 +63,10 @@ record ProbeClients(ServiceClients real, ActorRef<?> ignoreRef) implements Servi
   @Override
   public Entities entities(String service) {
     return DisabledClients.of(Entities.class, real.entities(service), ignoreRef);
+  }
+
+  @Override
+  public Lane lane(ConsumerSettings consumer, String lane) {
+    return DisabledClients.of(Lane.class, real.lane(consumer, lane), ignoreRef);
   }
 }

@@ -4,10 +4,14 @@ import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.entity.Entities;
+import io.actormesh.runtime.events.ConsumerSettings;
+import io.actormesh.runtime.events.EventConsumer;
 import io.actormesh.runtime.events.Publisher;
+import io.actormesh.runtime.events.Subscription;
 import io.actormesh.runtime.events.Topic;
 import io.actormesh.runtime.events.topic.TopicPublisher;
 import io.actormesh.runtime.external.ExternalClient;
+import io.actormesh.runtime.lane.Lane;
 import io.actormesh.runtime.reminder.Reminders;
 import io.actormesh.runtime.view.View;
 import io.actormesh.runtime.view.ViewClient;
@@ -17,6 +21,7 @@ import java.util.function.ToLongFunction;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.stream.javadsl.Flow;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Provides the clients that a service uses to call other services. Calls made through these clients
@@ -169,5 +174,36 @@ public interface ServiceClients {
   default Entities entities(String service) {
     throw new UnsupportedOperationException(
         "This ServiceClients instance does not provide access to the entities of " + service);
+  }
+
+  /**
+   * Returns a lane of a consumer, which any node may run. Callers other than its source service
+   * need the operations {@code lanes.read} and {@code lanes.manage} in that service's access rules.
+   *
+   * @throws IllegalArgumentException if the name is invalid
+   */
+  default Lane lane(EventConsumer<?> consumer, String name) {
+    return lane(consumer.settings(), name);
+  }
+
+  /**
+   * Returns a lane of a subscription. Callers other than the subscriber need the operations {@code
+   * lanes.read} and {@code lanes.manage} in the topic's access rules.
+   *
+   * @throws IllegalArgumentException if the name is invalid
+   */
+  default Lane lane(Subscription<?, ?> subscription, String name) {
+    return lane(subscription.settings(), name);
+  }
+
+  /**
+   * Returns a lane of the consumer with the given settings.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  default Lane lane(ConsumerSettings consumer, String name) {
+    throw new UnsupportedOperationException(
+        "This ServiceClients instance does not provide access to the lanes of " + consumer.name());
   }
 }

@@ -5,10 +5,12 @@ import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.entity.Entities;
+import io.actormesh.runtime.events.ConsumerSettings;
 import io.actormesh.runtime.events.Publisher;
 import io.actormesh.runtime.events.Topic;
 import io.actormesh.runtime.events.topic.TopicPublisher;
 import io.actormesh.runtime.external.ExternalClient;
+import io.actormesh.runtime.lane.Lane;
 import io.actormesh.runtime.view.View;
 import io.actormesh.runtime.view.ViewClient;
 import io.actormesh.throttle.Rate;
@@ -18,6 +20,7 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.stream.javadsl.Flow;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The clients of one action of a workflow instance. Their calls have the workflow as their caller,
@@ -118,6 +121,17 @@ public final class StepContext implements ServiceClients {
   @Override
   public Entities entities(String service) {
     return clients.entities(service);
+  }
+
+  /**
+   * {@inheritDoc}
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  @Override
+  public Lane lane(ConsumerSettings consumer, String lane) {
+    return clients.lane(consumer, lane);
   }
 
   /** Returns the clients whose calls are not part of the action's effect. */

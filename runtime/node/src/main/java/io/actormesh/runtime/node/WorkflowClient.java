@@ -3,7 +3,12 @@ package io.actormesh.runtime.node;
 import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.client.ServiceClient;
+import io.actormesh.runtime.lane.FailedPage;
+import io.actormesh.runtime.lane.Lane;
 import io.actormesh.runtime.lane.LaneNames;
+import io.actormesh.runtime.workflow.LaneProtocol.BulkRetry;
+import io.actormesh.runtime.workflow.LaneProtocol.ListFailed;
+import io.actormesh.runtime.workflow.LaneProtocol.RetryFailed;
 import io.actormesh.runtime.workflow.PlannedStep;
 import io.actormesh.runtime.workflow.ResultPoll;
 import io.actormesh.runtime.workflow.StateValue;
@@ -134,6 +139,54 @@ public final class WorkflowClient<S> {
    */
   public CompletableFuture<Optional<WorkflowStatus<S>>> retry(String id) {
     return client.ask(Retry::new, id).thenApply(status -> status.map(this::typed));
+  }
+
+  /**
+   * Returns a lane of this workflow.
+   *
+   * @throws IllegalArgumentException if the name is invalid
+   */
+  public Lane lane(String name) {
+    return new WorkflowLane(client, LaneNames.require(name));
+  }
+
+  /**
+   * Returns the first page of a lane's failed instances, oldest failure first.
+   *
+   * @param lane the lane, which is {@code default} in a workflow without lanes
+   * @param limit the page size, from 1 to 500
+   * @throws IllegalArgumentException if the lane's name is invalid
+   */
+  public CompletableFuture<FailedPage> failed(String lane, int limit) {
+    return failed(lane, limit, "");
+  }
+
+  /**
+   * Returns a further page of a lane's failed instances. An instance that is retried and fails
+   * again moves to the end of the list.
+   *
+   * @param cursor the {@link FailedPage#next} of the previous page, or an empty string for the
+   *     first
+   */
+  public CompletableFuture<FailedPage> failed(String lane, int limit, String cursor) {
+    return client.ask(
+        ListFailed::new,
+        LaneNames.require(lane),
+        Optional.of(limit),
+        Optional.of(requireNonNull(cursor, "cursor")));
+  }
+
+  /**
+   * {@linkplain #retry Retries} each instance of a lane that has failed so far, once. The future
+   * completes within a few seconds, and a larger retry then continues in the background, also after
+   * a restart. Until it ends, a repeated call starts no other.
+   *
+   * @param lane the lane, which is {@code default} in a workflow without lanes
+   * @return the number of instances that the retry covers, or still covers if it was running
+   * @throws IllegalArgumentException if the lane's name is invalid
+   */
+  public CompletableFuture<Long> retryFailed(String lane) {
+    return client.ask(RetryFailed::new, LaneNames.require(lane)).thenApply(BulkRetry::count);
   }
 
   /** Returns the status, or empty if the instance has not been started or has expired. */

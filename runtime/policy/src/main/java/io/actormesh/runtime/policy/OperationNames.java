@@ -15,9 +15,15 @@ public final class OperationNames {
   /** Querying the views of a service. */
   public static final String READ_VIEWS = "views.read";
 
+  /** Reading the status of the lanes of a service's consumers. */
+  public static final String READ_LANES = "lanes.read";
+
+  /** Limiting, pausing and resuming those lanes. */
+  public static final String MANAGE_LANES = "lanes.manage";
+
   /** The operations that access a service's stored data without calling its actors. */
   public static final List<String> STORED_DATA =
-      List.of(READ_ENTITIES, MANAGE_ENTITIES, READ_VIEWS);
+      List.of(READ_ENTITIES, MANAGE_ENTITIES, READ_VIEWS, READ_LANES, MANAGE_LANES);
 
   private OperationNames() {}
 

@@ -88,4 +88,7 @@ public interface ConsumerAdmin {
 
   /** Lists, shows or changes instances of the workflow whose steps the consumer runs. */
   CompletionStage<WorkflowRequest.Reply> workflow(Registered consumer, WorkflowRequest request);
+
+  /** Lists or changes the lanes of a consumer, or the failed instances of its workflow. */
+  CompletionStage<LaneRequest.Reply> lanes(Registered consumer, LaneRequest request);
 }

@@ -4,6 +4,7 @@ import io.actormesh.membership.NodeEntry;
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.runtime.events.ConsumerStatus;
 import io.actormesh.runtime.events.Consumers;
+import io.actormesh.runtime.state.LaneStore;
 import io.actormesh.runtime.state.WorkflowIndex;
 import io.actormesh.runtime.telemetry.Metered;
 import io.actormesh.runtime.telemetry.MetricWriter;
@@ -138,12 +139,32 @@ public final class ConsumerMetrics {
         MetricWriter workflow = node.with("workflow", status.service());
         workflow.gauge(
             "mesh_workflow_running_instances",
-            "Number of unfinished instances in the whole mesh.",
+            "Number of unfinished instances in the whole mesh, except the failed ones.",
             instances.running());
         workflow.gauge(
             "mesh_workflow_stuck_instances",
             "Number of instances in the whole mesh whose step is missing or keeps failing.",
             instances.stuck());
+        workflow.gauge(
+            "mesh_workflow_failed_instances",
+            "Number of instances in the whole mesh whose last retry has failed.",
+            instances.failed());
+      }
+      LaneStore.Totals lanes = status.lanes();
+      if (lanes != null) {
+        out.gauge(
+            "mesh_lanes_waiting_jobs",
+            "Number of jobs in the whole mesh that wait for their turn in a lane.",
+            lanes.waiting());
+        out.gauge(
+            "mesh_lanes_running_jobs",
+            "Number of attempts in flight in all lanes.",
+            lanes.running());
+        out.gauge(
+            "mesh_lanes_active",
+            "Number of lanes that have a waiting or running job.",
+            lanes.activeLanes());
+        out.gauge("mesh_lanes_paused", "Number of paused lanes.", lanes.pausedLanes());
       }
     };
   }

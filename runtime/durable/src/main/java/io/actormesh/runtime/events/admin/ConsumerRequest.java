@@ -1,6 +1,7 @@
 package io.actormesh.runtime.events.admin;
 
 import io.actormesh.membership.registry.ControlMessage;
+import io.actormesh.runtime.access.CallOrigin;
 import io.actormesh.runtime.events.ConsumerStatus;
 import io.actormesh.runtime.events.ParkedKey;
 import java.util.List;
@@ -14,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param key the entity's key; for {@link Action#PARKED}, the last key of the previous page
  * @param number the page size, or the sequence number of the event to skip
  * @param workflow the request of {@link Action#WORKFLOW}
+ * @param lanes the request of {@link Action#LANES}
+ * @param origin the caller to which access rules apply, or null for an operator
  */
 public record ConsumerRequest(
     Action action,
@@ -21,6 +24,8 @@ public record ConsumerRequest(
     String key,
     long number,
     @Nullable WorkflowRequest workflow,
+    @Nullable LaneRequest lanes,
+    @Nullable CallOrigin origin,
     ActorRef<Reply> replyTo)
     implements ControlMessage {
 
@@ -35,7 +40,8 @@ public record ConsumerRequest(
     RESUME,
     REDELIVER,
     REEVALUATE,
-    WORKFLOW
+    WORKFLOW,
+    LANES
   }
 
   /** The outcome of a request. */
@@ -43,6 +49,8 @@ public record ConsumerRequest(
     OK,
     /** The request is invalid. */
     INVALID,
+    /** The access rules deny the request. */
+    FORBIDDEN,
     /** The node or its database failed. */
     FAILED
   }
@@ -61,27 +69,32 @@ public record ConsumerRequest(
       List<ParkedKey> keys,
       String next,
       int count,
-      WorkflowRequest.@Nullable Reply workflow)
+      WorkflowRequest.@Nullable Reply workflow,
+      LaneRequest.@Nullable Reply lanes)
       implements ControlMessage {
 
     static Reply failure(Status status, String problem) {
-      return new Reply(status, problem, List.of(), List.of(), "", 0, null);
+      return new Reply(status, problem, List.of(), List.of(), "", 0, null, null);
     }
 
     static Reply ofConsumers(List<ConsumerStatus> consumers) {
-      return new Reply(Status.OK, "", consumers, List.of(), "", 0, null);
+      return new Reply(Status.OK, "", consumers, List.of(), "", 0, null, null);
     }
 
     static Reply ofKeys(List<ParkedKey> keys, String next) {
-      return new Reply(Status.OK, "", List.of(), keys, next, 0, null);
+      return new Reply(Status.OK, "", List.of(), keys, next, 0, null, null);
     }
 
     static Reply ofCount(int count) {
-      return new Reply(Status.OK, "", List.of(), List.of(), "", count, null);
+      return new Reply(Status.OK, "", List.of(), List.of(), "", count, null, null);
     }
 
     static Reply ofWorkflow(WorkflowRequest.Reply workflow) {
-      return new Reply(Status.OK, "", List.of(), List.of(), "", 0, workflow);
+      return new Reply(Status.OK, "", List.of(), List.of(), "", 0, workflow, null);
+    }
+
+    static Reply ofLanes(LaneRequest.Reply lanes) {
+      return new Reply(Status.OK, "", List.of(), List.of(), "", 0, null, lanes);
     }
   }
 }

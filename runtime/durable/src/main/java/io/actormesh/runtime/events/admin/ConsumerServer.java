@@ -1,11 +1,14 @@
 package io.actormesh.runtime.events.admin;
 
 import io.actormesh.membership.registry.PeerActors;
+import io.actormesh.runtime.access.CallOrigin;
+import io.actormesh.runtime.access.StoredDataAccess;
 import io.actormesh.runtime.events.ConsumerChange;
 import io.actormesh.runtime.events.Consumers;
 import io.actormesh.runtime.events.ParkedKey;
 import io.actormesh.runtime.events.admin.ConsumerRequest.Reply;
 import io.actormesh.runtime.events.admin.ConsumerRequest.Status;
+import io.actormesh.runtime.events.topic.RelayProtocol;
 import io.actormesh.runtime.failure.StageFailures;
 import java.util.List;
 import java.util.Map;
@@ -28,12 +31,15 @@ public final class ConsumerServer {
   static final int MAX_PAGE_CHARS = 50_000;
 
   private final Consumers consumers;
+  private final StoredDataAccess access;
   private final Map<String, WorkflowOperations> workflows;
 
   /** The latest query for the list of consumers. Only the actor accesses this field. */
   private @Nullable CompletableFuture<Reply> listing;
 
-  private ConsumerServer(Consumers consumers, Map<String, WorkflowOperations> workflows) {
+  private ConsumerServer(
+      Consumers consumers, Map<String, WorkflowOperations> workflows, StoredDataAccess access) {
+    this.access = access;
     this.workflows = workflows;
     this.consumers = consumers;
   }
@@ -44,8 +50,11 @@ public final class ConsumerServer {
    * @param workflows the workflows of this node, by the names of their consumers
    */
   public static void start(
-      ActorSystem<?> system, Consumers consumers, Map<String, WorkflowOperations> workflows) {
-    ConsumerServer server = new ConsumerServer(consumers, workflows);
+      ActorSystem<?> system,
+      Consumers consumers,
+      Map<String, WorkflowOperations> workflows,
+      StoredDataAccess access) {
+    ConsumerServer server = new ConsumerServer(consumers, workflows, access);
     var unused = PeerActors.serve(system, NAME, server::onRequest);
   }
 
@@ -77,19 +86,46 @@ public final class ConsumerServer {
               .change(name, ConsumerChange.valueOf(request.action().name()), key, request.number())
               .thenApply(Reply::ofCount);
       case RETIRE -> consumers.remove(name).thenApply(done -> Reply.ofCount(0));
-      case WORKFLOW -> {
-        WorkflowOperations workflow = workflows.get(name);
-        if (workflow == null) {
-          throw new IllegalStateException(
-              "No node hosts the workflow of the consumer '"
-                  + name
-                  + "'. Deploy a release that hosts it");
-        }
-        yield workflow
-            .serve(Objects.requireNonNull(request.workflow()))
-            .thenApply(Reply::ofWorkflow);
-      }
+      case WORKFLOW ->
+          workflow(name)
+              .serve(Objects.requireNonNull(request.workflow()))
+              .thenApply(Reply::ofWorkflow);
+      case LANES -> lanes(name, Objects.requireNonNull(request.lanes()), request.origin());
     };
+  }
+
+  private WorkflowOperations workflow(String consumer) {
+    WorkflowOperations workflow = workflows.get(consumer);
+    if (workflow == null) {
+      throw new IllegalStateException(
+          "No node hosts the workflow of the consumer '"
+              + consumer
+              + "'. Deploy a release that hosts it");
+    }
+    return workflow;
+  }
+
+  private CompletionStage<Reply> lanes(
+      String consumer, LaneRequest request, @Nullable CallOrigin origin) {
+    if (origin == null) {
+      return (request.concernsFailed()
+              ? workflow(consumer).failed().serve(request)
+              : LaneOperations.serve(consumers, consumer, request))
+          .thenApply(Reply::ofLanes);
+    }
+    return consumers
+        .query(consumer, (store, it) -> it.source().service())
+        .thenCompose(
+            source -> {
+              boolean ownSubscription =
+                  RelayProtocol.isSubscriptionName(consumer, source)
+                      && RelayProtocol.subscriberOf(consumer, source).equals(origin.caller());
+              String denial =
+                  ownSubscription ? null : access.denial(source, request.operation(), origin);
+              return denial == null
+                  ? lanes(consumer, request, null)
+                  : CompletableFuture.completedStage(Reply.failure(Status.FORBIDDEN, denial));
+            });
   }
 
   /**

@@ -6,7 +6,9 @@ import io.actormesh.membership.ServiceInstance;
 import io.actormesh.runtime.events.Consumers;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Selects the reporter of each service with stored state: the one host that reports the backlog of
@@ -18,17 +20,31 @@ final class Reporters {
 
   /** Returns the reporters by service. Only the hosts that can run consumers publish the label. */
   static Map<String, NodeEntry> byService(RegistrySnapshot registry) {
-    Comparator<ServiceInstance> preference =
-        Comparator.comparing((ServiceInstance each) -> !each.selectable())
-            .thenComparing(each -> registry.unreachable().contains(each.nodeId()))
-            .thenComparing(ServiceInstance::nodeId);
+
     Map<String, NodeEntry> reporters = new TreeMap<>();
     for (String service : registry.services()) {
-      registry.instances(service).stream()
-          .filter(each -> each.instance().labels().containsKey(Consumers.LABEL))
-          .min(preference)
-          .ifPresent(instance -> reporters.put(service, instance.node()));
+      hosts(registry, service).findFirst().ifPresent(host -> reporters.put(service, host.node()));
     }
     return reporters;
+  }
+
+  /** Returns the first choice among the hosts of a service that run a consumer. */
+  static Optional<NodeEntry> running(RegistrySnapshot registry, String service, String consumer) {
+    return hosts(registry, service)
+        .filter(
+            host ->
+                ("," + host.instance().labels().get(Consumers.LABEL) + ",")
+                    .contains("," + consumer + ","))
+        .findFirst()
+        .map(ServiceInstance::node);
+  }
+
+  private static Stream<ServiceInstance> hosts(RegistrySnapshot registry, String service) {
+    return registry.instances(service).stream()
+        .filter(each -> each.instance().labels().containsKey(Consumers.LABEL))
+        .sorted(
+            Comparator.comparing((ServiceInstance each) -> !each.selectable())
+                .thenComparing(each -> registry.unreachable().contains(each.nodeId()))
+                .thenComparing(ServiceInstance::nodeId));
   }
 }

@@ -6,11 +6,15 @@ import io.actormesh.membership.NodeEntry;
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.membership.registry.PeerActors;
 import io.actormesh.router.keyed.HeldPartitions;
+import io.actormesh.runtime.access.CallOrigin;
 import io.actormesh.runtime.events.ConsumerChange;
 import io.actormesh.runtime.events.ConsumerStatus;
 import io.actormesh.runtime.events.admin.ConsumerRequest.Action;
 import io.actormesh.runtime.events.admin.ConsumerRequest.Reply;
 import io.actormesh.runtime.events.admin.ConsumerRequest.Status;
+import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.failure.FailureDetail;
+import io.actormesh.runtime.failure.MeshFailure;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -23,7 +27,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.japi.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -130,6 +136,42 @@ public final class RoutedConsumerAdmin implements ConsumerAdmin {
             .thenApply(reply -> requireNonNull(orThrow(reply).workflow()));
   }
 
+  @Override
+  public CompletionStage<LaneRequest.Reply> lanes(Registered consumer, LaneRequest request) {
+    return lanes(consumer.status().service(), consumer.status().name(), request, null);
+  }
+
+  /**
+   * Sends a request to a node that runs the consumer, because only that knows the declared limits.
+   */
+  CompletionStage<LaneRequest.Reply> lanes(
+      String service, String consumer, LaneRequest request, @Nullable CallOrigin origin) {
+    Optional<String> problem = request.validate();
+    if (problem.isPresent()) {
+      return CompletableFuture.failedStage(new IllegalArgumentException(problem.get()));
+    }
+    Optional<NodeEntry> node = Reporters.running(registry.get(), service, consumer);
+    if (node.isEmpty()) {
+      return CompletableFuture.failedStage(
+          new IllegalStateException(
+              "No node runs the consumer '" + consumer + "'. Retry when one has started"));
+    }
+    return ask(
+            node.get().id().address(),
+            TIMEOUT,
+            replyTo ->
+                new ConsumerRequest(Action.LANES, consumer, "", 0, null, request, origin, replyTo))
+        .thenApply(
+            reply -> {
+              if (reply.status() == Status.FORBIDDEN) {
+                throw MeshFailure.of(
+                    FailureDetail.of(
+                        FailureCode.FORBIDDEN, service, request.operation(), reply.problem()));
+              }
+              return requireNonNull(orThrow(reply).lanes());
+            });
+  }
+
   static Optional<String> validatePage(String after, int limit) {
     return limit < 1 || limit > MAX_LIMIT
         ? Optional.of("limit: " + limit + " (expected: 1 to " + MAX_LIMIT + ")")
@@ -155,21 +197,27 @@ public final class RoutedConsumerAdmin implements ConsumerAdmin {
       String key,
       long number,
       @Nullable WorkflowRequest workflow) {
-    Duration timeout = action == Action.LIST ? LIST_TIMEOUT : TIMEOUT;
+    return ask(
+        address,
+        action == Action.LIST ? LIST_TIMEOUT : TIMEOUT,
+        replyTo ->
+            new ConsumerRequest(action, consumer, key, number, workflow, null, null, replyTo));
+  }
+
+  private CompletionStage<Reply> ask(
+      String address, Duration timeout, Function<ActorRef<Reply>, ConsumerRequest> request) {
     String noReply =
         "The node at " + address + " did not reply within " + timeout.toSeconds() + " s";
     return servers
         .at(address)
-        .<Reply>ask(
-            replyTo -> new ConsumerRequest(action, consumer, key, number, workflow, replyTo),
-            timeout)
+        .ask(request, timeout)
         .exceptionally(failure -> Reply.failure(Status.FAILED, noReply));
   }
 
   private static Reply orThrow(Reply reply) {
     return switch (reply.status()) {
       case OK -> reply;
-      case INVALID -> throw new IllegalArgumentException(reply.problem());
+      case INVALID, FORBIDDEN -> throw new IllegalArgumentException(reply.problem());
       case FAILED ->
           throw new IllegalStateException(reply.problem() + ". The request can be retried");
     };

@@ -13,12 +13,14 @@ import io.actormesh.runtime.failure.Rejected;
 import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.state.WorkflowIndex;
 import io.actormesh.runtime.workflow.WorkflowInstance.Phase;
-import io.actormesh.runtime.workflow.WorkflowProtocol;
+import io.actormesh.runtime.workflow.WorkflowProtocol.Attempts;
 import io.actormesh.runtime.workflow.WorkflowProtocol.Cancel;
 import io.actormesh.runtime.workflow.WorkflowProtocol.Command;
 import io.actormesh.runtime.workflow.WorkflowProtocol.Inspect;
 import io.actormesh.runtime.workflow.WorkflowProtocol.Inspection;
+import io.actormesh.runtime.workflow.WorkflowProtocol.InstanceStatus;
 import io.actormesh.runtime.workflow.WorkflowProtocol.Resolve;
+import io.actormesh.runtime.workflow.WorkflowProtocol.Retry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +36,11 @@ import org.apache.pekko.Done;
  * @param consumer the name of the consumer that runs the steps
  */
 public record WorkflowOperations(
-    String consumer, Consumers consumers, Supplier<ServiceClient<Command>> clients, Ticker ticker) {
+    String consumer,
+    Consumers consumers,
+    Supplier<ServiceClient<Command>> clients,
+    FailedInstances failed,
+    Ticker ticker) {
 
   private static final Duration CALL_DEADLINE = Duration.ofSeconds(4);
 
@@ -71,25 +77,33 @@ public record WorkflowOperations(
       case SHOW, LIST, LIST_STUCK ->
           report(id, instance, true).thenApply(WorkflowOperations::replyWith);
       case RETRY ->
-          consumers
-              .change(consumer, ConsumerChange.REEVALUATE, id, 0)
-              .thenCompose(
-                  count ->
-                      count == 0
-                          ? refuse(
-                              "Nothing was retried, because no step of the instance is failing")
-                          : report(id, instance, false).thenApply(WorkflowOperations::replyWith));
+          instance.phase() == Phase.FAILED
+                  || instance.attempts().flatMap(Attempts::next).isPresent()
+              ? client().ask(Retry::new, id).thenCompose(status -> resume(id))
+              : consumers
+                  .change(consumer, ConsumerChange.REEVALUATE, id, 0)
+                  .thenCompose(
+                      count ->
+                          count == 0
+                              ? refuse(
+                                  "Nothing was retried, because no step of the instance is failing")
+                              : report(id, instance, false)
+                                  .thenApply(WorkflowOperations::replyWith));
       case CANCEL -> {
         Optional<String> reason =
             Optional.of(request.reason().isEmpty() ? "by an operator" : request.reason());
         yield client()
-            .<Optional<WorkflowProtocol.InstanceStatus>>ask(
-                replyTo -> new Cancel(id, reason, replyTo))
+            .<Optional<InstanceStatus>>ask(replyTo -> new Cancel(id, reason, replyTo))
             .thenCompose(
                 status ->
-                    status.filter(it -> it.phase() == Phase.COMPLETED).isPresent()
-                        ? refuse("The instance has completed, so it cannot be canceled")
-                        : resume(id));
+                    switch (status.map(InstanceStatus::phase).orElse(Phase.RUNNING)) {
+                      case COMPLETED ->
+                          refuse("The instance has completed, so it cannot be canceled");
+                      case FAILED ->
+                          refuse(
+                              "The cancellation is stored, but the instance stays failed, because its step may have taken effect. Retry the instance, or resolve the step");
+                      default -> resume(id);
+                    });
       }
       case RESOLVE_SUCCEEDED, RESOLVE_REJECTED ->
           WorkflowReports.mismatch(instance, request.step())
@@ -157,7 +171,7 @@ public record WorkflowOperations(
             });
   }
 
-  /** Returns the row of an instance in a list, or empty if it has finished in the meantime. */
+  /** Returns the row of an instance in a list, or empty if it has finished or failed. */
   private CompletionStage<Optional<WorkflowReport>> summary(String id) {
     return progress(id)
         .thenCompose(
@@ -167,7 +181,8 @@ public record WorkflowOperations(
                         (found, failure) ->
                             failure == null
                                 ? found
-                                    .filter(it -> !it.todo().isEmpty())
+                                    .filter(
+                                        it -> !it.todo().isEmpty() && it.phase() != Phase.FAILED)
                                     .map(it -> WorkflowReports.of(id, it, progress, false))
                                 : Optional.of(
                                     WorkflowReports.unavailable(

@@ -32,8 +32,14 @@ public record WorkflowReport(
    * The history and the state of an instance.
    *
    * @param state the application's state as JSON text
+   * @param lane the lane, or null if the workflow has none
    */
-  public record Details(String reason, List<Entry> history, List<String> remaining, String state) {}
+  public record Details(
+      String reason,
+      List<Entry> history,
+      List<String> remaining,
+      String state,
+      @Nullable String lane) {}
 
   /** An entry of the history, which lasted from {@code since} to {@code time}. */
   public record Entry(

@@ -6,6 +6,7 @@ import io.actormesh.runtime.workflow.InstanceViews;
 import io.actormesh.runtime.workflow.WorkflowInstance.HistoryEntry;
 import io.actormesh.runtime.workflow.WorkflowInstance.Task;
 import io.actormesh.runtime.workflow.WorkflowProtocol;
+import io.actormesh.runtime.workflow.WorkflowProtocol.Attempts;
 import io.actormesh.runtime.workflow.WorkflowProtocol.Inspection;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,16 +29,29 @@ final class WorkflowReports {
         progress.failure().filter(it -> it.sequenceNumber() >= instance.turn());
     String step = instance.todo().stream().findFirst().map(Task::step).orElse("");
     String missing = instance.missing() ? WorkflowProtocol.MISSING_STEP + "step " + step : "";
+    Optional<Attempts> stored = instance.attempts();
     return new WorkflowReport(
         id,
         instance.phase().name(),
         step,
         instance.since(),
-        failure.map(DeliveryFailure::attempts).orElse(0),
-        failure.map(DeliveryFailure::error).orElse(missing),
-        failure.map(DeliveryFailure::nextAttempt).orElse(null),
+        // A failure of the delivery is newer than the failures that the instance has stored.
+        stored.map(Attempts::failed).orElse(0) + failure.map(DeliveryFailure::attempts).orElse(0),
+        failure
+            .map(DeliveryFailure::error)
+            .or(() -> stored.map(Attempts::lastError).filter(any -> missing.isEmpty()))
+            .orElse(missing),
+        failure
+            .map(DeliveryFailure::nextAttempt)
+            .or(() -> stored.flatMap(Attempts::next))
+            .orElse(null),
         // The only deadline of a wait in format 1 is its reminder.
-        instance.deadline().or(() -> progress.due().filter(due -> instance.waiting())).orElse(null),
+        stored.isPresent()
+            ? null
+            : instance
+                .deadline()
+                .or(() -> progress.due().filter(due -> instance.waiting()))
+                .orElse(null),
         failure.isPresent() && progress.stuck(),
         detailed ? details(instance) : null);
   }
@@ -82,7 +96,8 @@ final class WorkflowReports {
         history,
         instance.todo().stream().map(WorkflowReports::nameOf).toList(),
         // A node that stores format 1 sends the whole state.
-        InstanceViews.shortened(instance.state()));
+        InstanceViews.shortened(instance.state()),
+        instance.lane().orElse(null));
   }
 
   private static String nameOf(Task task) {

@@ -26,9 +26,12 @@ import org.jspecify.annotations.Nullable;
  * methods block.
  *
  * @param stores supplies the store, or empty if this node has no database that supports consumers
+ * @param hasLanes tests whether this node declares lanes for the consumer with a name
  */
 record ConsumerOperations(
-    Supplier<Optional<ConsumerStore>> stores, Supplier<RegistrySnapshot> registry) {
+    Supplier<Optional<ConsumerStore>> stores,
+    Supplier<RegistrySnapshot> registry,
+    Predicate<String> hasLanes) {
 
   List<ConsumerStatus> status() {
     return stores.get().map(ConsumerStore::consumers).orElse(List.of()).stream()
@@ -78,7 +81,8 @@ record ConsumerOperations(
         hosts.runningOn(),
         hosts.missingOn(),
         paused,
-        instances);
+        instances,
+        hasLanes.test(consumer.name()) ? store().lanes().totals(consumer) : null);
   }
 
   /**

@@ -95,7 +95,9 @@ public final class NodeConsumers implements Consumers {
     this.sources = new ConsumerSources(storing);
     this.overlap = new PrefixOverlap(system, storing);
     this.watch = new ConsumerWatch(consumers, sources::hasStarted, environment.timers(), blocking);
-    this.operations = new ConsumerOperations(() -> store, registry::snapshot);
+    this.operations =
+        new ConsumerOperations(
+            () -> store, registry::snapshot, name -> laneDefaults(name).isPresent());
   }
 
   /**

@@ -91,7 +91,7 @@ public final class RelayProtocol {
   }
 
   /** Returns the name of the service that a subscription to the given topic belongs to. */
-  static String subscriberOf(String subscription, String topic) {
+  public static String subscriberOf(String subscription, String topic) {
     return subscription.substring(0, subscription.length() - SEPARATOR.length() - topic.length());
   }
 
