@@ -14,6 +14,13 @@ const keepDigits: Reviver = (_key, value, context) =>
     ? (JSON as JSON & { rawJSON(text: string): unknown }).rawJSON(context.source)
     : value;
 
+const PENDING_CANCELLATION = "A cancellation waits for the outcome of the current step: ";
+const REASON_LABELS: Record<string, string> = {
+  RUNNING: PENDING_CANCELLATION,
+  FAILED: PENDING_CANCELLATION,
+  ABANDONED: "The instance was abandoned, and its last step may have taken effect: ",
+};
+
 /** One instance of a workflow with its timeline, its state and the operator's actions. */
 export function WorkflowInstance({ name, id }: { name: string; id: string }) {
   const pathOf = (action: string) => `workflows/${encodeURIComponent(name)}/${action}?id=${encodeURIComponent(id)}`;
@@ -29,10 +36,15 @@ export function WorkflowInstance({ name, id }: { name: string; id: string }) {
           <bdi>{id}</bdi>
         </h1>
         {instance && <InstanceState instance={instance} />}
+        {instance?.lane && (
+          <span class="note">
+            in lane <bdi>{instance.lane}</bdi>
+          </span>
+        )}
       </div>
       {instance?.reason && instance.phase !== "COMPLETED" && (
         <p class="notice warn">
-          {instance.phase === "RUNNING" ? "A cancellation waits for the outcome of the current step: " : "Reason for the compensation: "}
+          {REASON_LABELS[instance.phase] ?? "Reason for the compensation: "}
           <bdi>{instance.reason}</bdi>
         </p>
       )}
@@ -82,6 +94,7 @@ function Actions({ instance, pathOf, reload }: ActionsProps) {
   // Unlike instance.step, this name distinguishes a compensation from its step, so an outdated page cannot resolve the wrong one.
   const [step = ""] = instance.remaining;
   const failing = instance.attempts > 0 && !isFinished(instance);
+  const advancing = phase === "RUNNING" || phase === "FAILED";
   const refresh = (text: string) => (setNotice({ text, tone: "" }), reload());
   const retry = () =>
     change(pathOf("retry"), { method: "POST" }).then(
@@ -113,8 +126,8 @@ function Actions({ instance, pathOf, reload }: ActionsProps) {
         <button onClick={() => refresh("")}>Refresh</button>
         {failing && <button onClick={retry}>Retry</button>}
         {failing && <button onClick={() => resolve("succeeded")}>Resolve as succeeded</button>}
-        {failing && phase === "RUNNING" && <button onClick={() => resolve("rejected")}>Resolve as rejected</button>}
-        {phase === "RUNNING" && !instance.reason && <button onClick={cancel}>Cancel instance</button>}
+        {failing && advancing && <button onClick={() => resolve("rejected")}>Resolve as rejected</button>}
+        {advancing && !instance.reason && <button onClick={cancel}>Cancel instance</button>}
       </div>
       {notice.text && (
         <p class={`notice ${notice.tone}`} role="status">

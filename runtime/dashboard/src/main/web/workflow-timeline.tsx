@@ -4,7 +4,7 @@ import { State, type Tone } from "./parts";
 import type { WorkflowHistoryEntry, WorkflowInstance, WorkflowInstanceDetails } from "./types";
 
 export function isFinished({ phase }: WorkflowInstance): boolean {
-  return phase === "COMPLETED" || phase === "COMPENSATED";
+  return phase === "COMPLETED" || phase === "COMPENSATED" || phase === "ABANDONED";
 }
 
 export function InstanceState({ instance }: { instance: WorkflowInstance }) {
@@ -16,7 +16,10 @@ function statusOf(instance: WorkflowInstance): [Tone, string] {
   if (instance.stuck) {
     return ["bad", "stuck"];
   }
-  if (instance.attempts > 0) {
+  if (instance.phase === "FAILED") {
+    return ["bad", "failed"];
+  }
+  if (instance.attempts > 0 && !isFinished(instance)) {
     return ["warn", "failing"];
   }
   switch (instance.phase) {
@@ -40,7 +43,7 @@ export function StepTimeline({ instance, now }: { instance: WorkflowInstanceDeta
         <PastStep entry={entry} />
       ))}
       {isFinished(instance) ? (
-        <Item name={instance.phase === "COMPLETED" ? "Completed" : "Compensated"} tone={statusOf(instance)[0]} time={instance.since} />
+        <Item name={instance.phase.charAt(0) + instance.phase.slice(1).toLowerCase()} tone={statusOf(instance)[0]} time={instance.since} />
       ) : (
         <CurrentStep name={current} instance={instance} now={now} />
       )}
@@ -60,6 +63,8 @@ const OUTCOMES: Record<WorkflowHistoryEntry["outcome"], [Tone, string]> = {
   CANCELED: ["warn", "cancellation received"],
   RECEIVED: ["idle", "signal received"],
   DISCARDED: ["warn", "signal discarded"],
+  FAILED: ["warn", "attempt failed"],
+  ABANDONED: ["bad", "abandoned, may have taken effect"],
   OMITTED: ["idle", "omitted"],
 };
 

@@ -41,7 +41,7 @@ export function Workflow({ name }: { name: string }) {
   );
 }
 
-/** A form that opens an instance by its ID. It is the only way to reach a finished instance, because those are not listed. */
+/** A form that opens an instance by its ID. It is the only way to reach a finished or failed instance, because those are not listed. */
 function Lookup({ name }: { name: string }) {
   const [id, setId] = useState("");
   return (
@@ -57,7 +57,7 @@ function Lookup({ name }: { name: string }) {
         onInput={(event) => setId(event.currentTarget.value)}
       />
       <button>Show</button>
-      <span class="note">Finished instances can be found only by their IDs.</span>
+      <span class="note">Finished and failed instances are not listed below.</span>
     </form>
   );
 }

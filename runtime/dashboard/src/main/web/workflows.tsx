@@ -50,6 +50,7 @@ export function WorkflowTable({ workflows }: { workflows: Workflow[] }) {
         { name: "Running", numeric: true, cell: ({ running }) => count(running) },
         { name: "Failing", numeric: true, cell: ({ failing }) => count(failing) },
         { name: "Stuck", numeric: true, cell: ({ stuck }) => <span class={stuck > 0 ? "fails" : undefined}>{count(stuck)}</span> },
+        { name: "Failed", numeric: true, cell: ({ failed }) => count(failed) },
       ]}
     />
   );

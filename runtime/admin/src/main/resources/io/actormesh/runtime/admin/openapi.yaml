@@ -603,7 +603,7 @@ paths:
       - token: []
   /mesh/v1/workflows:
     get:
-      summary: List the workflows with their numbers of running and stuck instances
+      summary: List the workflows with their numbers of running, stuck and failed instances
       responses:
         '200':
           description: The workflows.
@@ -658,7 +658,7 @@ paths:
       - token: []
   /mesh/v1/workflows/{name}/retry:
     post:
-      summary: Retry the failing step of an instance immediately
+      summary: Retry a failed instance or a failing step immediately
       parameters:
       - {$ref: '#/components/parameters/Workflow'}
       - name: id
@@ -691,7 +691,7 @@ paths:
         schema: {type: string}
       responses:
         '200':
-          description: The cancellation is stored. The status is 409 instead if the instance has completed.
+          description: The cancellation is stored. The status is 409 instead if the instance has completed or stays failed.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/WorkflowChange'}
@@ -728,6 +728,120 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/WorkflowChange'}
+        default: {$ref: '#/components/responses/Problem'}
+      security:
+      - token: []
+  /mesh/v1/workflows/{name}/failed:
+    get:
+      summary: List the failed instances of a workflow
+      parameters:
+      - {$ref: '#/components/parameters/Workflow'}
+      - {name: lane, in: query, description: 'The lane. The default is all lanes.', schema: {type: string}}
+      - {name: after, in: query, description: 'The value of next in the previous page.', schema: {type: string}}
+      - {name: limit, in: query, description: 'The page size, from 1 to 500. The default is 100.', schema: {type: integer}}
+      responses:
+        '200':
+          description: One page of instances, oldest failure first.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/FailedInstances'}
+        default: {$ref: '#/components/responses/Problem'}
+      security:
+      - token: []
+  /mesh/v1/workflows/{name}/failed/retry:
+    post:
+      summary: Retry the failed instances of one lane or of all lanes
+      parameters:
+      - {$ref: '#/components/parameters/Workflow'}
+      - {name: lane, in: query, description: 'The lane.', schema: {type: string}}
+      - {name: all, in: query, description: 'Set to true instead of naming a lane.', schema: {type: boolean}}
+      responses:
+        '200':
+          description: The retry is stored, and continues in the background.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BulkRetry'}
+        default: {$ref: '#/components/responses/Problem'}
+      security:
+      - token: []
+  /mesh/v1/lanes/{name}:
+    get:
+      summary: List the lanes of a workflow or consumer
+      parameters:
+      - {$ref: '#/components/parameters/LaneOwner'}
+      - {name: lane, in: query, description: 'The only lane to return, even if it is idle.', schema: {type: string}}
+      - {name: after, in: query, description: 'The value of next in the previous page.', schema: {type: string}}
+      - {name: limit, in: query, description: 'The page size, from 1 to 500. The default is 100.', schema: {type: integer}}
+      responses:
+        '200':
+          description: One page of lanes, ordered by name.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Lanes'}
+        default: {$ref: '#/components/responses/Problem'}
+      security:
+      - token: []
+  /mesh/v1/lanes/{name}/limit:
+    post:
+      summary: Replace the limits of a lane
+      parameters:
+      - {$ref: '#/components/parameters/LaneOwner'}
+      - {name: lane, in: query, description: 'The name of the lane.', schema: {type: string}, required: true}
+      - {name: concurrency, in: query, description: 'The maximum number of attempts in flight, from 1 to 1024.', schema: {type: integer}, required: true}
+      - {name: permits, in: query, description: 'The maximum number of attempts per period. The default is no rate limit.', schema: {type: integer}}
+      - {name: periodMs, in: query, description: 'The period. The default is 1000.', schema: {type: integer}}
+      - {name: burst, in: query, description: 'The number of attempts that can start at once. The default is 1.', schema: {type: integer}}
+      responses:
+        '200':
+          description: The changed lane.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Lane'}
+        default: {$ref: '#/components/responses/Problem'}
+      security:
+      - token: []
+  /mesh/v1/lanes/{name}/reset:
+    post:
+      summary: Restore the declared limits of a lane
+      parameters:
+      - {$ref: '#/components/parameters/LaneOwner'}
+      - {name: lane, in: query, description: 'The name of the lane.', schema: {type: string}, required: true}
+      responses:
+        '200':
+          description: The changed lane.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Lane'}
+        default: {$ref: '#/components/responses/Problem'}
+      security:
+      - token: []
+  /mesh/v1/lanes/{name}/pause:
+    post:
+      summary: Pause a lane
+      parameters:
+      - {$ref: '#/components/parameters/LaneOwner'}
+      - {name: lane, in: query, description: 'The name of the lane.', schema: {type: string}, required: true}
+      responses:
+        '200':
+          description: The changed lane.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Lane'}
+        default: {$ref: '#/components/responses/Problem'}
+      security:
+      - token: []
+  /mesh/v1/lanes/{name}/resume:
+    post:
+      summary: Resume a lane
+      parameters:
+      - {$ref: '#/components/parameters/LaneOwner'}
+      - {name: lane, in: query, description: 'The name of the lane.', schema: {type: string}, required: true}
+      responses:
+        '200':
+          description: The changed lane.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Lane'}
         default: {$ref: '#/components/responses/Problem'}
       security:
       - token: []
@@ -1106,6 +1220,12 @@ components:
       in: path
       required: true
       description: The workflow's name.
+      schema: {type: string}
+    LaneOwner:
+      name: name
+      in: path
+      required: true
+      description: The name of a consumer or subscription, or else of a workflow.
       schema: {type: string}
     Policy:
       name: name
@@ -1574,15 +1694,16 @@ components:
       type: object
       properties:
         name: {type: string, description: The workflow's name.}
-        running: {type: integer, description: 'The number of unfinished instances, including those that wait, compensate or are stuck.'}
-        failing: {type: integer, description: The number of instances whose current step has failed and is being retried.}
+        running: {type: integer, description: 'The number of unfinished instances, including those that wait, compensate or are stuck, but not the failed ones.'}
+        failing: {type: integer, description: The number of instances whose current step has failed and is being retried without a schedule.}
         stuck: {type: integer, description: The number of failing instances whose step is missing or is still failing after 1 minute.}
+        failed: {type: integer, description: The number of instances whose last retry has failed.}
         runningOn:
           type: array
           items: {type: string}
           description: The nodes that run the workflow's steps.
         paused: {type: boolean, description: Whether an operator has paused the consumer that runs the steps.}
-      required: [name, running, failing, stuck, runningOn, paused]
+      required: [name, running, failing, stuck, failed, runningOn, paused]
     WorkflowInstances:
       type: object
       properties:
@@ -1596,7 +1717,7 @@ components:
       type: object
       properties:
         id: {type: string, description: The instance's ID.}
-        phase: {type: string, enum: [RUNNING, COMPENSATING, COMPLETED, COMPENSATED, UNKNOWN], description: 'The phase, or UNKNOWN in a list if the instance did not reply.'}
+        phase: {type: string, enum: [RUNNING, COMPENSATING, COMPLETED, COMPENSATED, FAILED, ABANDONED, UNKNOWN], description: 'The phase, or UNKNOWN in a list if the instance did not reply.'}
         step: {type: string, description: 'The current step, wait or delay, or the step that is being compensated. It is empty if the instance has finished.'}
         since: {type: string, format: date-time, description: 'The time at which the instance reached this step, or finished.'}
         attempts: {type: integer, description: The number of failed attempts of the current step.}
@@ -1610,6 +1731,7 @@ components:
       - {$ref: '#/components/schemas/WorkflowInstance'}
       - type: object
         properties:
+          lane: {type: string, description: 'The lane, or an empty string if the workflow has none.'}
           reason: {type: string, description: 'The reason for the compensation or for a pending cancellation, or an empty string.'}
           history:
             type: array
@@ -1620,7 +1742,7 @@ components:
             items: {type: string}
             description: 'The current and the later steps in order, with the prefix `undo:` for compensations.'
           state: {description: 'The state as a JSON value, or a notice if it has more than 40,000 characters.'}
-        required: [reason, history, remaining, state]
+        required: [lane, reason, history, remaining, state]
     WorkflowHistoryEntry:
       type: object
       properties:
@@ -1630,15 +1752,62 @@ components:
         kind: {type: string, enum: [STEP, UNDO, SETTLE], description: 'The step itself, its compensation, or the action of giveUpAfter.'}
         outcome:
           type: string
-          enum: [SUCCEEDED, REJECTED, UNKNOWN, NOT_STARTED, TIMED_OUT, CANCELED, RECEIVED, DISCARDED, OMITTED]
-          description: The outcome. UNKNOWN means that the step has given up, RECEIVED that a signal has arrived early, and DISCARDED that its merge has failed. OMITTED stands for the oldest entries of a long history.
+          enum: [SUCCEEDED, REJECTED, UNKNOWN, NOT_STARTED, TIMED_OUT, CANCELED, RECEIVED, DISCARDED, FAILED, ABANDONED, OMITTED]
+          description: The outcome. UNKNOWN means that the step has given up, RECEIVED that a signal has arrived early, and DISCARDED that its merge has failed. FAILED is a failed attempt, and ABANDONED a canceled step that may have taken effect. OMITTED stands for the oldest entries of a long history.
         detail: {type: string, description: 'The reason or another explanation, or an empty string.'}
       required: [since, time, step, kind, outcome, detail]
+    FailedInstances:
+      type: object
+      properties:
+        instances:
+          type: array
+          description: One page of instances. It can be shorter than the limit although more instances follow.
+          items:
+            type: object
+            properties:
+              id: {type: string, description: The instance's ID.}
+              lane: {type: string, description: 'The lane, which is default in a workflow without lanes.'}
+              step: {type: string, description: The failed step.}
+              attempts: {type: integer, description: The number of the step's attempts.}
+              error: {type: string, description: 'The error of the last attempt, as callers see it.'}
+              failedAt: {type: string, format: date-time, description: The time at which the last attempt failed.}
+            required: [id, lane, step, attempts, error, failedAt]
+        next: {type: string, description: 'The value of after for the next page, or an empty string on the last page.'}
+      required: [instances, next]
+    BulkRetry:
+      type: object
+      properties:
+        count: {type: integer, description: 'The number of instances that the retry covers, or still covers if it was already running.'}
+      required: [count]
+    Lanes:
+      type: object
+      properties:
+        lanes:
+          type: array
+          items: {$ref: '#/components/schemas/Lane'}
+          description: One page of the lanes that have jobs, failed instances, their own limits or a pause.
+        next: {type: string, description: 'The value of after for the next page, or an empty string on the last page.'}
+      required: [lanes, next]
+    Lane:
+      type: object
+      properties:
+        name: {type: string, description: The lane's name.}
+        concurrency: {type: integer, description: The maximum number of attempts in flight.}
+        permits: {type: integer, description: 'The maximum number of attempts per period. It is absent without a rate limit, as are periodMs and burst.'}
+        periodMs: {type: integer, description: The period of the rate.}
+        burst: {type: integer, description: The number of attempts that can start at once.}
+        customLimits: {type: boolean, description: Whether the limits have been set for this lane.}
+        paused: {type: boolean, description: Whether the lane is paused.}
+        waiting: {type: integer, description: 'The number of jobs that wait for their turn. From 100,000 on, it is a lower bound.'}
+        running: {type: integer, description: The number of attempts in flight.}
+        failed: {type: integer, description: The number of a workflow's instances whose last retry has failed.}
+        oldest: {type: string, format: date-time, description: 'The time since which the oldest job has been waiting, if any.'}
+      required: [name, concurrency, customLimits, paused, waiting, running, failed]
     WorkflowChange:
       type: object
       properties:
         id: {type: string, description: The instance's ID.}
-        phase: {type: string, enum: [RUNNING, COMPENSATING, COMPLETED, COMPENSATED], description: The phase after the change.}
+        phase: {type: string, enum: [RUNNING, COMPENSATING, COMPLETED, COMPENSATED, FAILED, ABANDONED], description: The phase after the change.}
         step: {type: string, description: 'The current step after the change, or an empty string if the instance has finished.'}
       required: [id, phase, step]
     Mirrored:
