@@ -22,7 +22,7 @@ record JdbcFailedIndex(Database database, JdbcWorkflowIndex.Runner runner) imple
                 + range(lane)
                 + (" ORDER BY service, " + (lane.isEmpty() ? "" : "lane, ") + "ordinal LIMIT ?5"));
     Object[] arguments = sql.arguments(workflow, lane, after, upTo, limit);
-    return runner.run(
+    return inIndexOrder(
         connection -> Jdbc.query(connection, sql.text(), JdbcFailedIndex::read, arguments));
   }
 
@@ -50,6 +50,10 @@ record JdbcFailedIndex(Database database, JdbcWorkflowIndex.Runner runner) imple
     return (lane.isEmpty() ? "" : "lane = ?2 AND ") + "ordinal > ?3 AND ordinal <= ?4";
   }
 
+  private <T> T inIndexOrder(PooledStatements.Work<T> work) {
+    return runner.run(connection -> IndexOrder.run(connection, database, work));
+  }
+
   private static Row read(ResultSet row) throws SQLException {
     FailedInstance instance =
         new FailedInstance(
@@ -68,8 +72,7 @@ record JdbcFailedIndex(Database database, JdbcWorkflowIndex.Runner runner) imple
         "SELECT lane, count(*) FROM "
             + FailedRows.TABLE
             + " WHERE service = ? AND lane > ? GROUP BY service, lane ORDER BY service, lane LIMIT ?";
-    return runner
-        .run(
+    return inIndexOrder(
             connection ->
                 Jdbc.query(
                     connection,

@@ -120,7 +120,10 @@ final class JdbcWorkflowIndex implements WorkflowIndex {
   private Count countPending(Connection connection, RegisteredConsumer consumer)
       throws SQLException {
     String aggregates =
-        "count(*) AS row_count, count(DISTINCT CASE WHEN NOT EXISTS (SELECT 1"
+        // A job in a lane waits for no reminder, which saves a lookup for each row of a large
+        // backlog.
+        "count(*) AS row_count, count(DISTINCT CASE WHEN lane IS NOT NULL THEN entity_key"
+            + " WHEN NOT EXISTS (SELECT 1"
             + " FROM actormesh_reminder r WHERE r.service ="
             + (" (SELECT service FROM actormesh_consumer WHERE id = ?1) AND r." + IS_DUE)
             + (" AND r.actor_key = p." + pendingKey + ") THEN entity_key END) AS running,")
@@ -198,7 +201,9 @@ final class JdbcWorkflowIndex implements WorkflowIndex {
 
   /** Returns the condition that selects the pending row of a stuck instance. */
   private String isStuck() {
-    return ("failed_number > 0 AND (since <= " + clock.instant().minus(STUCK_AFTER).toEpochMilli())
+    // The age of a row in a lane includes its wait for a turn. Ten attempts take about a minute.
+    return ("failed_number > 0 AND ((since <= " + clock.instant().minus(STUCK_AFTER).toEpochMilli())
+        + " AND (lane IS NULL OR attempts >= 10))"
         + (" OR (stuck AND " + RetryColumns.CURRENT + "))");
   }
 }

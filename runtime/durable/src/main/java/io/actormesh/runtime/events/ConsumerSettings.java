@@ -38,7 +38,7 @@ public record ConsumerSettings(
   /** The syntax of names, which must be usable as a meshctl argument and as a URL path segment. */
   private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{0,99}");
 
-  private static final int DEFAULT_CONCURRENCY = 64;
+  public static final int DEFAULT_CONCURRENCY = 64;
   private static final int MAX_CONCURRENCY = 1024;
   private static final int DEFAULT_SLOW_SLOTS = MAX_CONCURRENCY - DEFAULT_CONCURRENCY;
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);

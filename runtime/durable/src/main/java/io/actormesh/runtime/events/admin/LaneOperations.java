@@ -1,5 +1,6 @@
 package io.actormesh.runtime.events.admin;
 
+import io.actormesh.runtime.events.ConsumerSettings;
 import io.actormesh.runtime.events.Consumers;
 import io.actormesh.runtime.events.admin.LaneRequest.Action;
 import io.actormesh.runtime.events.admin.LaneRequest.Reply;
@@ -23,6 +24,10 @@ import java.util.concurrent.CompletionStage;
 /** The operations on the lanes of a consumer that runs on this node. Its methods block. */
 record LaneOperations(
     ConsumerStore store, RegisteredConsumer consumer, Optional<LaneLimits> declared) {
+
+  /** The default limits of the lanes that remain after a release has removed their declaration. */
+  private static final LaneLimits UNDECLARED =
+      LaneLimits.concurrency(ConsumerSettings.DEFAULT_CONCURRENCY);
 
   /** Serves a valid request without blocking. */
   static CompletionStage<Reply> serve(Consumers consumers, String consumer, LaneRequest request) {
@@ -96,7 +101,7 @@ record LaneOperations(
   private LaneStatus status(Snapshot lane, long failed) {
     return new LaneStatus(
         lane.lane(),
-        lane.limits().or(() -> declared).orElse(LaneLimits.concurrency(64)),
+        lane.limits().or(() -> declared).orElse(UNDECLARED),
         lane.limits().isPresent(),
         lane.paused(),
         lane.waiting(),
