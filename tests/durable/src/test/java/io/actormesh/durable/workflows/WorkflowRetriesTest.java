@@ -49,7 +49,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("extended")
+@Tag("full")
 class WorkflowRetriesTest {
 
   record Job() {}
@@ -250,6 +250,33 @@ class WorkflowRetriesTest {
   }
 
   @Test
+  void retryThatWaitsForItsTurnIsCanceledWithoutOne() {
+    start("daily-lanes", DOWN);
+    awaitFailures(1);
+    CompletableFuture<Job> held = new CompletableFuture<>();
+    CountDownLatch running = new CountDownLatch(2);
+    for (String other : List.of(id + "-1", id + "-2")) {
+      ACTIONS.put(
+          other,
+          (job, run) -> {
+            running.countDown();
+            return held;
+          });
+      get(jobs.start(other, new Job()));
+    }
+    await().atMost(TIMEOUT).until(() -> running.getCount() == 0);
+
+    try {
+      get(jobs.retry(id));
+      get(jobs.cancel(id, "obsolete"));
+      assertThat(get(jobs.result(id, ofSeconds(20))).phase()).isEqualTo(ABANDONED);
+      assertThat(attempts).containsExactly(1);
+    } finally {
+      held.complete(new Job());
+    }
+  }
+
+  @Test
   void limitDoesNotWaitForTheRetryAndItsActionHasNoSchedule() {
     start(
         "limited",
@@ -286,7 +313,7 @@ class WorkflowRetriesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"daily"})
+  @ValueSource(strings = {"daily", "daily-lanes"})
   void attemptsThatNeverStartedACallLeaveNothingInDoubt(String workflow) {
     start(
         workflow,
