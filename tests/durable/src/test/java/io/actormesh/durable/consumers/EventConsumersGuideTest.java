@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.actormesh.runtime.events.EventConsumer;
+import io.actormesh.runtime.lane.LaneLimits;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.Placement;
 import io.actormesh.runtime.node.ServiceClients;
@@ -14,6 +15,7 @@ import io.actormesh.test.RecordedSpans;
 import io.actormesh.testkit.EachNode;
 import io.actormesh.testkit.MeshCluster;
 import io.actormesh.testkit.MeshTest;
+import io.actormesh.throttle.Rate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -95,6 +97,18 @@ class EventConsumersGuideTest {
   }
 
   @Test
+  void lanesAreNamedByThePrefixOfTheKey() {
+    EventConsumer<Blog.Posted> mail =
+        EventConsumer.fromNow("mail", Blog.CONTRACT, Blog.Posted.class)
+            .withLanes(":", LaneLimits.concurrency(4).withRate(Rate.perSecond(5)));
+    var lanes = mail.settings().lanes().selector();
+
+    assertThat(lanes.laneOf("acme:ann:1", new Blog.Posted("hello"))).isEqualTo("acme");
+    assertThat(lanes.laneOf("ann", new Blog.Posted("hello"))).isEqualTo("ann");
+    assertThat(lanes.laneOf("acme:ann", new Blog.Liked())).isNull();
+  }
+
+  @Test
   void pageQuotesCompiledCode() throws IOException {
     String page = Files.readString(Path.of("../../docs/how-to/event-consumers.md"));
     String source =
@@ -104,7 +118,7 @@ class EventConsumersGuideTest {
 
     assertThat(Pattern.compile("```java\n(.*?)```", Pattern.DOTALL).matcher(page).results())
         .map(block -> block.group(1).replaceAll("\\s", ""))
-        .hasSize(2)
+        .hasSize(3)
         .allMatch(source.replaceAll("\\s", "")::contains);
   }
 }

@@ -80,9 +80,7 @@ final class DeliveryScheduler {
     List<Task> tasks = new ArrayList<>(outbox);
     outbox.clear();
     lanes.poll(now, tasks::add);
-    if (!nothingPending) {
-      lanes.pollSweep(now, tasks::add);
-    }
+    lanes.pollSweep(nothingPending, now, tasks::add);
     backlog.startRetries(deliveries::hasRoom, now);
     deliveries.startDeliveries(now, tasks::add);
     if (!serial.isPaused()) {

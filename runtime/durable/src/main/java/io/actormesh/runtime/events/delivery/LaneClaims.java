@@ -34,12 +34,6 @@ import org.jspecify.annotations.Nullable;
  * one may have superseded. It fails as soon as the processor tries to start the work.
  */
 final class LaneClaims {
-  /** The time by which a claim precedes the start that a rate permits, so that none is late. */
-  private static final long LEAD = 10;
-
-  /** The minimum pause of a full lane, unless one of its attempts ends. */
-  private static final long FULL_PAUSE = 1000;
-
   private static final int KINDS = 3;
 
   final LaneTurns turns;
@@ -109,8 +103,8 @@ final class LaneClaims {
   }
 
   /** Starts the next step of the sweep, if there is room for its lanes. */
-  void pollSweep(long now, Consumer<Task> tasks) {
-    Task step = turns.isFull() || now < pausedUntil ? null : sweep.next(now);
+  void pollSweep(boolean nothingPending, long now, Consumer<Task> tasks) {
+    Task step = turns.isFull() || now < pausedUntil ? null : sweep.next(nothingPending, now);
     if (step != null) {
       tasks.accept(step);
     }
@@ -141,19 +135,14 @@ final class LaneClaims {
       for (Claim claim : grant.claims()) {
         attempts.add(claim, turn, events.get(claim.pending().key()), requestedAt, now);
       }
-      long earliest = turn.lane().running >= grant.concurrency() ? now + FULL_PAUSE : now;
-      long base = grant.claims().isEmpty() ? now : now - LEAD;
       turns.endTurn(
-          turn.lane(),
-          timeOf(grant.nextReady(), base, earliest),
-          timeOf(grant.nextRetry(), base, earliest),
-          now);
+          turn.lane(), timeOf(grant.nextReady(), now), timeOf(grant.nextRetry(), now), now);
     }
   }
 
-  private long timeOf(Optional<Instant> time, long base, long earliest) {
-    return time.map(at -> Math.max(earliest, base + backoff.millisUntil(at.plusNanos(999_999))))
-        .orElse(LaneTurns.NEVER);
+  /** Converts a time to the monotonic clock. It rounds up, so that no claim comes too early. */
+  private long timeOf(Optional<Instant> time, long now) {
+    return time.map(at -> now + backoff.millisUntil(at.plusNanos(999_999))).orElse(LaneTurns.NEVER);
   }
 
   private @Nullable Task nextReview() {

@@ -31,12 +31,16 @@ final class LaneSweep {
     }
   }
 
-  /** Returns the next step, or null. */
-  Task.@Nullable FindLanes next(long now) {
+  /**
+   * Returns the next step, or null.
+   *
+   * @param nothingPending whether a periodic sweep would probably find nothing
+   */
+  Task.@Nullable FindLanes next(boolean nothingPending, long now) {
     if (busy) {
       return null;
     }
-    if (cursors.isEmpty() && now >= due) {
+    if (cursors.isEmpty() && now >= due && !nothingPending) {
       examined = 0;
       held.stream().forEach(index -> cursors.put(index, ""));
     }

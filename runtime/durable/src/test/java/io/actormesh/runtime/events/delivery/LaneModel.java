@@ -171,8 +171,10 @@ final class LaneModel implements LaneStore {
       claims.add(
           claim((isDue(lane.ready, now) ? lane.ready : lane.retries).first(), start, duration));
     }
-    boolean full = claims.size() >= free && !lane.claimed.isEmpty();
-    long earliest = Math.max(lane.permittedAt, full ? lane.claimed.first().time : 0);
+    long fullUntil = lane.claimed.isEmpty() ? now + 1000 : lane.claimed.first().time;
+    long earliest =
+        Math.max(
+            lane.permittedAt - RESERVATION.toMillis() / 2, claims.size() >= free ? fullUntil : 0);
     boolean onlyClaims = lane.ready.isEmpty() && lane.claimed.size() > claims.size();
     return new Grant(
         lane.name,
