@@ -31,17 +31,19 @@ record FollowUp(String service, String key, long delayMillis, Value event, boole
   private static final String NO_ERASURE = " AND message_type <> '" + LifecycleStore.ERASURE + "'";
 
   /**
-   * The statement that removes a key's reminders of some types. Its plan is cached while the table
-   * grows, so it must use the primary key even if the index on {@code next_try} seems cheaper. That
-   * index would require a sort, which the series makes expensive: it has one row, but PostgreSQL
-   * expects 1,000.
+   * The reminder table in a query that PostgreSQL must answer from the primary key, because its
+   * plan is cached while the table grows. The query must have {@code ORDER BY name}. The index on
+   * {@code next_try} would then require a sort, which the series makes expensive: it has one row,
+   * but PostgreSQL expects 1,000.
    */
+  static final String BY_PRIMARY_KEY = ReminderTable.NAME + ", generate_series(1, (SELECT 1))";
+
+  /** The statement that removes a key's reminders of some types. */
   static final ExtraRow.Statement REMOVE =
       new ExtraRow.Statement(
           ("DELETE FROM " + ReminderTable.NAME + " WHERE ctid = ANY (ARRAY(SELECT r.ctid")
               + " FROM unnest([varchar], [varchar], [varchar]) AS e(owner, id, types)"
-              + (" CROSS JOIN LATERAL (SELECT ctid FROM " + ReminderTable.NAME)
-              + ", generate_series(1, (SELECT 1))"
+              + (" CROSS JOIN LATERAL (SELECT ctid FROM " + BY_PRIMARY_KEY)
               + " WHERE service = e.owner AND actor_key = e.id AND message_type LIKE e.types"
               + (NO_ERASURE + " ORDER BY name FOR UPDATE) r))"),
           ("DELETE FROM " + ReminderTable.NAME)

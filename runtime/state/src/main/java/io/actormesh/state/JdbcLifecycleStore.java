@@ -50,10 +50,12 @@ record JdbcLifecycleStore(
 
   @Override
   public CompletionStage<Done> expire(String service, String key, String reminderName) {
+    String table = database == Database.POSTGRESQL ? FollowUp.BY_PRIMARY_KEY : ReminderTable.NAME;
+    // With an equality on the name, the planner would ignore the order.
     String sql =
-        ("SELECT message FROM " + ReminderTable.NAME + ReminderTable.ofServiceByKey(database))
-            + " AND actor_key = ? AND name = ? AND message_type = ?";
-    Object[] values = {service, key, reminderName, EXPIRY};
+        ("SELECT message FROM " + table + " WHERE service = ? AND actor_key = ?")
+            + " AND name BETWEEN ? AND ? AND message_type = ? ORDER BY name";
+    Object[] values = {service, key, reminderName, reminderName, EXPIRY};
     Optional<LifecycleTask> task =
         pool.run(connection -> Jdbc.first(connection, sql, row -> row.getBytes(1), values))
             .map(LifecycleTask::read);
