@@ -20,6 +20,7 @@
     <module>gallery</module>
     <module>mcp</module>
     <module>conduit</module>
+    <module>webhooks</module>
     <module>resilience</module>
     <module>overload</module>
     <module>pipeline</module>
