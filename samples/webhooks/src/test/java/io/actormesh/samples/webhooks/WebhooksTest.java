@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** Tests the platform against a receiver on loopback, in virtual time. */
-@Tag("extended")
+@Tag("full")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class WebhooksTest {
   private record Request(String path, String body, String id) {}
