@@ -4,13 +4,18 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import io.actormesh.client.HttpLane;
 import io.actormesh.client.HttpWorkflowClient;
+import io.actormesh.client.HttpWorkflowClient.FailedInstance;
+import io.actormesh.client.HttpWorkflowClient.FailedPage;
 import io.actormesh.client.HttpWorkflowClient.SignalOutcome;
 import io.actormesh.client.HttpWorkflowStatus;
 import io.actormesh.client.HttpWorkflowStatus.Phase;
 import io.actormesh.client.MeshClient;
 import io.actormesh.runtime.contract.TypeConversion;
+import io.actormesh.runtime.failure.InvalidRequest;
 import io.actormesh.runtime.failure.Rejected;
 import io.actormesh.runtime.lane.LaneLimits;
 import io.actormesh.runtime.node.MeshNodeBuilder;
@@ -79,7 +84,13 @@ class WorkflowOverHttpTest {
             .await(
                 "vote", Vote.class, Duration.ofDays(1), (hook, vote) -> new Hook(hook.url() + vote))
             .build();
-    node.host(votes).expose(votes).host(orders).expose(orders).host(hooks).expose(hooks);
+    node.host(votes)
+        .expose(votes)
+        .host(orders)
+        .expose(orders)
+        .host(hooks)
+        .expose(hooks)
+        .exposeLanes(hooks);
   }
 
   @Test
@@ -131,6 +142,51 @@ class WorkflowOverHttpTest {
     assertThat(status.phase()).isEqualTo(Phase.FAILED);
     assertThat(status.lane()).contains("ep-7");
     assertThat(status.attempts().orElseThrow().failed()).isEqualTo(2);
+    REPAIRED.add("/orders");
+    assertThat(hooks.retry("m-1").join()).isPresent();
+    assertThat(hooks.result("m-1", TIMEOUT).join().phase()).isEqualTo(Phase.COMPLETED);
+  }
+
+  @Test
+  void failedInstancesAreListedInPagesAndRetriedTogether(MeshCluster cluster) {
+    var hooks = MeshClient.builder(cluster.uri("/")).build().workflow("hooks", Hook.class);
+    String lane = "a/b & ü";
+    List<String> ids = List.of("f-1", "f-2", "f-3");
+    ids.forEach(id -> hooks.start(id, new Hook("/bulk"), lane).join());
+    cluster.advance(Duration.ofMinutes(2));
+
+    FailedPage first = hooks.failed(lane, 2).join();
+    FailedPage last = hooks.failed(lane, 2, first.next().orElseThrow()).join();
+    assertThat(List.of(first, last))
+        .flatMap(FailedPage::instances)
+        .map(FailedInstance::id)
+        .containsExactlyInAnyOrderElementsOf(ids);
+    assertThat(last.next()).isEmpty();
+    assertThat(hooks.lane(lane).status().join().failed()).isEqualTo(3);
+
+    REPAIRED.add("/bulk");
+    assertThat(hooks.retryFailed(lane).join()).isEqualTo(3);
+    await()
+        .atMost(TIMEOUT)
+        .until(
+            () ->
+                ids.stream()
+                    .allMatch(id -> hooks.result(id, TIMEOUT).join().phase() == Phase.COMPLETED));
+  }
+
+  @Test
+  void laneIsLimitedAndPaused(MeshCluster cluster) {
+    HttpLane lane =
+        MeshClient.builder(cluster.uri("/")).build().workflow("hooks", Hook.class).lane("slow");
+    HttpLane.Limits limits = HttpLane.Limits.concurrency(2).withRate(5, Duration.ofMinutes(1));
+
+    assertThat(lane.limit(limits).join().limits()).isEqualTo(limits);
+    assertThat(lane.pause().join())
+        .isEqualTo(new HttpLane.Status("slow", limits, true, true, 0, 0, 0, Optional.empty()));
+    assertThat(lane.resume().join().paused()).isFalse();
+    assertThat(lane.resetLimit().join().limits()).isEqualTo(HttpLane.Limits.concurrency(8));
+    assertThatThrownBy(() -> lane.limit(HttpLane.Limits.concurrency(0)).join())
+        .hasCauseInstanceOf(InvalidRequest.class);
   }
 
   @Test
