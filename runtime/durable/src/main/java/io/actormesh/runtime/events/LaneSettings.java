@@ -17,7 +17,11 @@ public record LaneSettings(Selector selector, Optional<LaneLimits> limits) {
   /** The settings of a consumer whose events need no lane. */
   public static final LaneSettings NONE = new LaneSettings((key, event) -> null, Optional.empty());
 
-  /** The assignment of events to lanes. It must not block. */
+  /**
+   * The assignment of events to lanes. It must not block.
+   *
+   * @hidden
+   */
   @FunctionalInterface
   public interface Selector {
     /**
@@ -27,7 +31,11 @@ public record LaneSettings(Selector selector, Optional<LaneLimits> limits) {
     @Nullable String laneOf(String key, Object event);
   }
 
-  /** A selector that assigns the events of a type by their key's prefix, or by the whole key. */
+  /**
+   * A selector that assigns the events of a type by their key's prefix, or by the whole key.
+   *
+   * @hidden
+   */
   public record KeyPrefix(String separator, Class<?> type) implements Selector {
     private static final int MAX_SEPARATOR_LENGTH = 10;
 

@@ -1,0 +1,254 @@
+package io.actormesh.durable.consumers;
+
+import static io.actormesh.test.Stages.get;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.actormesh.fixtures.Partitions;
+import io.actormesh.runtime.events.Event;
+import io.actormesh.runtime.events.EventConsumer;
+import io.actormesh.runtime.events.Subscription;
+import io.actormesh.runtime.events.Topic;
+import io.actormesh.runtime.lane.Lane;
+import io.actormesh.runtime.lane.LaneLimits;
+import io.actormesh.runtime.node.MeshNodeBuilder;
+import io.actormesh.runtime.node.ServiceClients;
+import io.actormesh.runtime.node.Workflow;
+import io.actormesh.runtime.node.WorkflowClient;
+import io.actormesh.runtime.node.WorkflowStatus.Phase;
+import io.actormesh.test.database.Sql;
+import io.actormesh.testkit.MeshCluster;
+import io.actormesh.throttle.Rate;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The lanes of a consumer, a subscription and a workflow on two nodes. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+abstract class LaneDeliveryContract {
+  record Job(String key, String text) {}
+
+  enum Kind {
+    CONSUMER,
+    SUBSCRIPTION,
+    WORKFLOW
+  }
+
+  private static final LaneLimits LIMITS = LaneLimits.concurrency(2);
+  private static final Topic<Job> TOPIC = Topic.of("posts", Job.class);
+  private static final EventConsumer<Blog.Posted> CONSUMER =
+      EventConsumer.fromNow("reader", Blog.CONTRACT, Blog.Posted.class).withLanes(":", LIMITS);
+  private static final Subscription<Job, Blog.Command> SUBSCRIPTION =
+      Subscription.fromNow(TOPIC, Blog.CONTRACT).withLanes(":", LIMITS);
+
+  private final Workflow<Job> workflow =
+      Workflow.builder("jobs", Job.class).lanes(LIMITS).step("run", (job, run) -> run(job)).build();
+  private final Map<String, List<String>> started = new ConcurrentHashMap<>();
+  private final Map<String, CompletableFuture<?>> gates = new ConcurrentHashMap<>();
+  private MeshCluster mesh;
+
+  /** Starts the database and returns its JDBC URL. */
+  abstract String startDatabase() throws Exception;
+
+  abstract void stopDatabase();
+
+  @BeforeAll
+  void start() throws Exception {
+    String settings =
+        "actormesh.keyed.partitions = 16\nactormesh.services.default.deadline = 30 s\n";
+    mesh =
+        MeshCluster.builder()
+            .nodes(2)
+            .config(Sql.settings(startDatabase()) + settings)
+            .each((node, index) -> describe(node))
+            .start();
+    List.of("blog", "posts", "jobs").forEach(name -> Partitions.awaitBalanced(mesh, name, 2));
+  }
+
+  private void describe(MeshNodeBuilder node) {
+    Blog.host(node);
+    node.host(TOPIC)
+        .host(workflow)
+        .consume(CONSUMER, this::read)
+        .subscribe(SUBSCRIPTION, (message, blog) -> run(message.value()));
+  }
+
+  @AfterAll
+  void stop() {
+    if (mesh != null) {
+      mesh.close();
+    }
+    stopDatabase();
+  }
+
+  private CompletionStage<?> read(Event<Blog.Posted> event, ServiceClients clients) {
+    CompletionStage<?> done = run(new Job(event.key(), event.value().text()));
+    return event.value().text().equals("erase")
+        ? clients.entities("blog").erase(event.key())
+        : done;
+  }
+
+  private CompletionStage<Job> run(Job job) {
+    String lane = job.key().substring(0, job.key().indexOf(':'));
+    started(lane).add(job.text());
+    return gates.getOrDefault(lane, completedFuture(job)).thenApply(open -> job);
+  }
+
+  private List<String> started(String lane) {
+    return started.computeIfAbsent(lane, any -> new CopyOnWriteArrayList<>());
+  }
+
+  private void submit(Kind kind, String lane, int jobs) {
+    IntStream.range(0, jobs)
+        .mapToObj(i -> new Job(lane + ":" + i, Integer.toString(i)))
+        .<CompletionStage<?>>map(
+            job ->
+                switch (kind) {
+                  case CONSUMER -> Blog.write(mesh, job.key(), job.text());
+                  case SUBSCRIPTION -> mesh.asService().publisher(TOPIC).publish(job.key(), job);
+                  case WORKFLOW -> workflow.client(mesh).start(job.key(), job, lane);
+                })
+        .toList()
+        .forEach(stage -> get(stage));
+  }
+
+  private Lane lane(Kind kind, String name) {
+    return switch (kind) {
+      case CONSUMER -> mesh.lane(CONSUMER, name);
+      case SUBSCRIPTION -> mesh.lane(SUBSCRIPTION, name);
+      case WORKFLOW -> workflow.client(mesh).lane(name);
+    };
+  }
+
+  private void awaitStarts(String lane, int count) {
+    await()
+        .atMost(30, SECONDS)
+        .pollInterval(10, MILLISECONDS)
+        .untilAsserted(() -> assertThat(started(lane)).hasSize(count));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void hangingLaneKeepsItsLimitOnBothNodesAndDelaysNoOtherLane(Kind kind) {
+    String lane = kind + "-hanging";
+    CompletableFuture<Boolean> gate = new CompletableFuture<>();
+    gates.put(lane, gate);
+    try {
+      submit(kind, lane, 30);
+      for (int i = 0; i < 4; i++) {
+        submit(kind, kind + "-quiet" + i, 3);
+        awaitStarts(kind + "-quiet" + i, 3);
+      }
+      awaitStarts(lane, 2);
+      get(lane(kind, lane).limit(LaneLimits.concurrency(5)));
+      awaitStarts(lane, 5);
+    } finally {
+      gate.complete(true);
+    }
+    mesh.awaitConsumers();
+    assertThat(started(lane)).hasSize(30).doesNotHaveDuplicates();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void rateAndPauseFollowTheClockOfTheTestKit(Kind kind) {
+    String lane = kind + "-hourly";
+    get(lane(kind, lane).limit(LIMITS.withRate(new Rate(1, Duration.ofHours(1), 1))));
+    submit(kind, lane, 5);
+    mesh.advance(Duration.ofMinutes(150));
+    assertThat(started(lane)).hasSize(3);
+
+    get(lane(kind, lane).pause());
+    mesh.advance(Duration.ofDays(1));
+    mesh.awaitConsumers();
+    assertThat(started(lane)).hasSize(3);
+
+    get(lane(kind, lane).resetLimit());
+    get(lane(kind, lane).resume());
+    mesh.awaitConsumers();
+    assertThat(started(lane)).hasSize(5);
+  }
+
+  @Test
+  void eventsOfAKeyStayInOrderAndOtherTypesUseNoTurn() {
+    get(
+        lane(Kind.CONSUMER, "ordered")
+            .limit(LIMITS.withRate(new Rate(1, Duration.ofHours(1), 20))));
+    for (int i = 0; i < 20; i += 2) {
+      get(Blog.write(mesh, "ordered:key", "" + i, "" + (i + 1), "+1"));
+    }
+    mesh.awaitConsumers();
+    assertThat(started("ordered"))
+        .isEqualTo(IntStream.range(0, 20).mapToObj(Integer::toString).toList());
+  }
+
+  @Test
+  void handlerErasesItsKeyFromTheNodeOfTheLane() {
+    IntStream.range(0, 6).forEach(i -> get(Blog.write(mesh, "erased:" + i, "erase")));
+    mesh.awaitConsumers();
+    IntStream.range(0, 6)
+        .forEach(i -> assertThat(get(Blog.write(mesh, "erased:" + i, "again"))).isOne());
+    mesh.awaitConsumers();
+    assertThat(started("erased")).hasSize(12);
+  }
+
+  @Test
+  void messagesWithoutAnOrderingKeyShareTheDefaultLane() {
+    get(lane(Kind.SUBSCRIPTION, "default").pause());
+    get(mesh.asService().publisher(TOPIC).publish(new Job("unordered:1", "text")));
+    mesh.awaitConsumers();
+    assertThat(started("unordered")).isEmpty();
+
+    get(lane(Kind.SUBSCRIPTION, "default").resume());
+    awaitStarts("unordered", 1);
+  }
+
+  @Test
+  void largeEventsAreDelivered() {
+    IntStream.range(0, 4).forEach(i -> get(Blog.write(mesh, "large:" + i, "x".repeat(100_000))));
+    awaitStarts("large", 4);
+  }
+
+  @Test
+  void keyWithAnInvalidLaneIsParked() {
+    get(Blog.write(mesh, ":nameless", "text"));
+    var consumers = mesh.node(0).consumers();
+    await().atMost(30, SECONDS).until(() -> !get(consumers.parked("reader", 1)).isEmpty());
+    assertThat(get(consumers.parked("reader", 1)).get(0).error())
+        .contains("invalid lane", "0 characters", "separator");
+    assertThat(get(consumers.skip("reader", ":nameless", 1))).isTrue();
+  }
+
+  @Test
+  void canceledInstancesEndInAPausedLaneWithoutAnAttempt() {
+    WorkflowClient<Job> jobs = workflow.client(mesh);
+    get(jobs.lane("canceled").pause());
+    submit(Kind.WORKFLOW, "canceled", 7);
+    mesh.awaitConsumers();
+    IntStream.range(0, 6).forEach(i -> get(jobs.cancel("canceled:" + i, "obsolete")));
+    mesh.awaitConsumers();
+    IntStream.range(0, 6)
+        .forEach(
+            i ->
+                assertThat(get(jobs.status("canceled:" + i)).orElseThrow().phase())
+                    .isEqualTo(Phase.COMPENSATED));
+
+    get(jobs.lane("canceled").resume());
+    mesh.awaitConsumers();
+    assertThat(started("canceled")).containsExactly("6");
+  }
+}
