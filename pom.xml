@@ -757,6 +757,7 @@
                 <include>io/actormesh/runtime/health/*.java</include>
                 <include>io/actormesh/runtime/host/*.java</include>
                 <include>io/actormesh/runtime/ingress/*.java</include>
+                <include>io/actormesh/runtime/lane/*.java</include>
                 <include>io/actormesh/runtime/node/*.java</include>
                 <include>io/actormesh/runtime/reminder/*.java</include>
                 <include>io/actormesh/runtime/view/*.java</include>

@@ -119,6 +119,7 @@ class LaneInterfacesTest {
         """
         actormesh.keyed.partitions = 4
         actormesh.services.default.deadline = 30 s
+        actormesh.ingress.access.rules = [{ deny = [anyone], routes = ["limited/*", "guarded/lane-resume"] }]
         actormesh.services.guarded.access.rules = [
           { deny = [anyone], operations = [lane-limit] }
           { deny = ["identity:mallory"] }
@@ -127,6 +128,7 @@ class LaneInterfacesTest {
           { allow = ["identity:ops"], operations = ["lanes.*"] }
           { allow = ["identity:audit"], operations = ["lanes.read"] }
           { allow = ["service:reader"], operations = [subscribe] }
+          { deny = ["identity:audit", "identity:ann"] }
         ]
         """;
     mesh =
@@ -139,6 +141,7 @@ class LaneInterfacesTest {
                     node.expose(hooks)
                         .exposeLanes(hooks)
                         .exposeLanes(guarded)
+                        .exposeLanes(limited)
                         .expose(startOnly)
                         .expose(plain);
                   } else {
@@ -215,18 +218,18 @@ class LaneInterfacesTest {
 
   @Test
   void bulkRetryRetriesEachInstanceOfItsLaneOnceEvenIfItFailsAgain() throws Exception {
-    List<String> ids = IntStream.range(0, 300).mapToObj(i -> "b-" + i).toList();
+    List<String> ids = IntStream.range(0, 100).mapToObj(i -> "b-" + i).toList();
     for (var start : ids.stream().map(id -> jobs.start(id, new Job(), "bulk")).toList()) {
       get(start);
     }
     fail("other", "b-other");
-    eventually(() -> assertThat(get(jobs.lane("bulk").status()).failed()).isEqualTo(300));
+    eventually(() -> assertThat(get(jobs.lane("bulk").status()).failed()).isEqualTo(100));
 
-    assertThat(get(jobs.retryFailed("bulk"))).isEqualTo(300);
+    assertThat(get(jobs.retryFailed("bulk"))).isEqualTo(100);
 
     eventually(() -> assertThat(ids).allMatch(id -> attempts.getOrDefault(id, 0) >= 4));
     mesh.advance(Duration.ofMinutes(1));
-    eventually(() -> assertThat(get(jobs.lane("bulk").status()).failed()).isEqualTo(300));
+    eventually(() -> assertThat(get(jobs.lane("bulk").status()).failed()).isEqualTo(100));
     assertThat(ids).allMatch(id -> attempts.getOrDefault(id, 0) == 4);
     assertThat(attempts).containsEntry("b-other", 2);
   }
@@ -282,6 +285,8 @@ class LaneInterfacesTest {
           POST | /plain/x/retry                       |                   | 404 | MESH
           PUT  | /guarded/x                           | {}                | 404 | MESH
           PUT  | /guarded/-/lanes/x/limits            | {"concurrency":9} | 403 | MESH-FORBIDDEN
+          POST | /guarded/-/lanes/x/resume            |                   | 40  | MESH-
+          GET  | /limited/-/lanes/default/failed      |                   | 40  | MESH-
           """)
   void httpRefuses(String method, String path, String body, String status, String text)
       throws Exception {

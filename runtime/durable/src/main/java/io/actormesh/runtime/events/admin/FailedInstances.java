@@ -2,7 +2,6 @@ package io.actormesh.runtime.events.admin;
 
 import static java.util.concurrent.CompletableFuture.completedStage;
 
-import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.Bookkeeping;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.events.Consumers;
@@ -17,6 +16,7 @@ import io.actormesh.runtime.workflow.LaneProtocol.RetryTurn;
 import io.actormesh.runtime.workflow.WorkflowProtocol;
 import io.actormesh.runtime.workflow.WorkflowProtocol.Command;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -124,10 +124,10 @@ public record FailedInstances(
   }
 
   private CompletionStage<Done> runSlice(Progress from) {
-    return runBatch(from, Ticker.system().nowNanos() + SLICE.toNanos());
+    return runBatch(from, clock.instant().plus(SLICE));
   }
 
-  private CompletionStage<Done> runBatch(Progress at, long sliceEnd) {
+  private CompletionStage<Done> runBatch(Progress at, Instant sliceEnd) {
     return query(index -> index.page(workflow, at.lane(), at.after(), at.upTo(), BATCH_SIZE))
         .thenCompose(
             rows -> {
@@ -140,7 +140,7 @@ public record FailedInstances(
               return CompletableFuture.allOf(
                       rows.stream().map(this::retry).toArray(CompletableFuture<?>[]::new))
                   // An instance that has not replied stays in the index for the next pass.
-                  .handle((all, failure) -> Ticker.system().nowNanos() - sliceEnd < 0)
+                  .handle((all, failure) -> clock.instant().isBefore(sliceEnd))
                   .thenCompose(
                       hasTime -> hasTime ? runBatch(next, sliceEnd) : remind(next, Duration.ZERO));
             });
