@@ -26,9 +26,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.apache.pekko.Done;
 import org.junit.jupiter.api.Test;
 
 /** Tests a bulk retry of instances that take 1 ms each, and fail again immediately. */
@@ -73,13 +75,12 @@ class FailedInstancesTest {
                 stub(
                     Scheduler.class,
                     (proxy, method, args) ->
-                        completedFuture(
-                            reminders.put(
-                                (String) args[0],
-                                (ContinueRetry)
-                                    Function.class
-                                        .getMethod("apply", Object.class)
-                                        .invoke(args[2], new Object[1])))),
+                        remind(
+                            (String) args[0],
+                            (ContinueRetry)
+                                Function.class
+                                    .getMethod("apply", Object.class)
+                                    .invoke(args[2], new Object[1]))),
             () -> now);
   }
 
@@ -151,6 +152,11 @@ class FailedInstancesTest {
 
   private void deliverReminder() {
     failed.proceed(reminders.pollFirstEntry().getValue()).toCompletableFuture().join();
+  }
+
+  private CompletionStage<Done> remind(String name, ContinueRetry message) {
+    reminders.put(name, message);
+    return completedFuture(Done.done());
   }
 
   private MeshFuture<String> retry(String id, long turn) {
