@@ -1,6 +1,7 @@
 package io.actormesh.state;
 
 import io.actormesh.runtime.state.ConsumerBacklog;
+import io.actormesh.runtime.state.RegisteredConsumer;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -17,16 +18,29 @@ final class Backlogs {
   private static final int MAX_ROWS = 2_000_000;
 
   private static final String AGGREGATES =
-      "count(*) AS row_count, sum(last_number - first_number + 1) AS events, min(since) AS oldest,"
-          + " count(DISTINCT CASE WHEN failed_number > 0 THEN entity_key END) AS failing";
+      "count(*) AS row_count, sum(last_number - first_number + 1) AS events,"
+          + " count(DISTINCT CASE WHEN failed_number > 0 THEN entity_key END) AS failing, ";
+
+  /**
+   * The oldest time if a consumer has lanes. Waiting for a turn, or behind a key's earlier event,
+   * does not show that the consumer is stalled.
+   */
+  private static final String OLDEST_OUTSIDE_LANES =
+      ("min(CASE WHEN lane IS NOT NULL THEN CASE WHEN lane_queue = " + LaneSchema.RETRY)
+          + " THEN since END WHEN (SELECT 1 FROM actormesh_pending e WHERE e.consumer_id = p.consumer_id"
+          + " AND e.partition_id = p.partition_id AND e.entity_key = p.entity_key"
+          + " AND e.last_number = p.first_number - 1) IS NULL THEN since END)";
+
+  private static final String ANY_LANE =
+      "SELECT 1 FROM actormesh_pending WHERE lane_partition BETWEEN ? AND ?"
+          + (LaneSchema.IN_ORDER + " LIMIT 1");
 
   private record Count(long rows, long events, long oldestMillis, long failingKeys) {
     static final Count NONE = new Count(0, 0, Long.MAX_VALUE, 0);
 
     static Count from(ResultSet row) throws SQLException {
-      return row.getLong(4) == 0
-          ? NONE
-          : new Count(row.getLong(4), row.getLong(5), row.getLong(6), row.getLong(7));
+      long oldest = row.getObject(7) == null ? Long.MAX_VALUE : row.getLong(7);
+      return new Count(row.getLong(4), row.getLong(5), oldest, row.getLong(6));
     }
 
     Count plus(Count other) {
@@ -39,7 +53,9 @@ final class Backlogs {
 
     ConsumerBacklog backlog() {
       Optional<Instant> oldest =
-          rows == 0 ? Optional.empty() : Optional.of(Instant.ofEpochMilli(oldestMillis));
+          oldestMillis == Long.MAX_VALUE
+              ? Optional.empty()
+              : Optional.of(Instant.ofEpochMilli(oldestMillis));
       return new ConsumerBacklog(events, failingKeys, oldest, rows >= MAX_ROWS);
     }
   }
@@ -53,14 +69,21 @@ final class Backlogs {
   }
 
   /** Returns the backlog of a consumer. Blocks. */
-  ConsumerBacklog get(Connection connection, int consumerId) throws SQLException {
-    return cache.get(consumerId, () -> scan(connection, consumerId));
+  ConsumerBacklog get(Connection connection, RegisteredConsumer consumer) throws SQLException {
+    return cache.get(consumer.id(), () -> scan(connection, consumer));
   }
 
-  private ScanCache.Scan<ConsumerBacklog> scan(Connection connection, int consumerId)
+  private ScanCache.Scan<ConsumerBacklog> scan(Connection connection, RegisteredConsumer consumer)
       throws SQLException {
     Count count = Count.NONE;
-    PendingPages pages = new PendingPages(database, consumerId, AGGREGATES);
+    boolean hasLanes =
+        Jdbc.exists(
+            connection,
+            ANY_LANE,
+            LaneSchema.partition(consumer, 0),
+            LaneSchema.partition(consumer, Integer.MAX_VALUE));
+    String oldest = (hasLanes ? OLDEST_OUTSIDE_LANES : "min(since)") + " AS oldest";
+    PendingPages pages = new PendingPages(database, consumer.id(), AGGREGATES + oldest);
     while (pages.hasNext() && count.rows() < MAX_ROWS) {
       count = count.plus(pages.next(connection, Count::from));
     }

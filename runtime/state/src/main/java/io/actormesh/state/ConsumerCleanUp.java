@@ -73,7 +73,8 @@ final class ConsumerCleanUp {
     for (int id : Jdbc.query(connection, RETIRED, row -> row.getInt(1))) {
       // A write that began before the retirement can still add a row.
       boolean writersEnded = writers.haveEnded(connection, id + "/retired");
-      while (Jdbc.update(connection, deletePendingSql, id) == ROWS
+      while (IndexOrder.run(connection, database, it -> Jdbc.update(it, deletePendingSql, id))
+              == ROWS
           || Connections.inTransaction(connection, transaction -> deleteLanes(transaction, id))) {
         if (clock.instant().isAfter(deadline)) {
           return true;

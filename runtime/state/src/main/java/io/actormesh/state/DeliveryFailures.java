@@ -108,7 +108,8 @@ final class DeliveryFailures {
   }
 
   /** Ends the backoff of all keys in steps, so that it never locks many rows. */
-  static int retryAll(Connection connection, int consumerId, long now) throws SQLException {
+  static int retryAll(Connection connection, Database database, int consumerId, long now)
+      throws SQLException {
     // Locking a claimed row could cause a deadlock with the batch that stores its outcome.
     String rest =
         RETRY_ALL
@@ -117,8 +118,12 @@ final class DeliveryFailures {
             + " AND entity_key > ?";
     int rows = 0;
     for (String after = ""; ; ) {
+      String start = after;
       Optional<String> last =
-          Jdbc.first(connection, END_OF_STEP, row -> row.getString(1), consumerId, after);
+          IndexOrder.run(
+              connection,
+              database,
+              it -> Jdbc.first(it, END_OF_STEP, row -> row.getString(1), consumerId, start));
       if (last.isEmpty()) {
         return rows + Jdbc.update(connection, rest, now, consumerId, after);
       }

@@ -127,7 +127,7 @@ final class JdbcConsumerStore implements ConsumerStore {
   @Override
   public List<PendingKey> pendingKeys(
       RegisteredConsumer consumer, int partition, String afterKey, int limit) {
-    return runUpgraded(
+    return readPage(
         connection -> PendingKeys.page(connection, consumer.id(), partition, afterKey, limit));
   }
 
@@ -173,7 +173,7 @@ final class JdbcConsumerStore implements ConsumerStore {
 
   @Override
   public List<PendingKey> failingKeys(RegisteredConsumer consumer, String afterKey, int limit) {
-    return runUpgraded(
+    return readPage(
         connection -> DeliveryFailures.page(connection, consumer.id(), afterKey, limit));
   }
 
@@ -186,7 +186,8 @@ final class JdbcConsumerStore implements ConsumerStore {
   @Override
   public int retryAll(RegisteredConsumer consumer) {
     return runUpgraded(
-        connection -> DeliveryFailures.retryAll(connection, consumer.id(), clock.millis()));
+        connection ->
+            DeliveryFailures.retryAll(connection, database, consumer.id(), clock.millis()));
   }
 
   @Override
@@ -207,7 +208,7 @@ final class JdbcConsumerStore implements ConsumerStore {
 
   @Override
   public ConsumerBacklog backlog(RegisteredConsumer consumer) {
-    return run(connection -> backlogs.get(connection, consumer.id()));
+    return runUpgraded(connection -> backlogs.get(connection, consumer));
   }
 
   @Override
@@ -296,6 +297,10 @@ final class JdbcConsumerStore implements ConsumerStore {
   @Override
   public Subscription listen(EventSource source, Listener listener) {
     return listeners.add(source, listener);
+  }
+
+  private <T> T readPage(Work<T> work) {
+    return runUpgraded(connection -> IndexOrder.run(connection, database, work));
   }
 
   @CanIgnoreReturnValue

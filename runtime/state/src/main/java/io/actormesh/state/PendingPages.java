@@ -20,6 +20,7 @@ final class PendingPages {
 
   private record Page<T>(T value, @Nullable Position end) {}
 
+  private final Database database;
   private final NumberedSql query;
   private final int consumerId;
   private @Nullable Position after = Position.START;
@@ -31,6 +32,7 @@ final class PendingPages {
    *     result
    */
   PendingPages(Database database, int consumerId, String aggregates) {
+    this.database = database;
     this.consumerId = consumerId;
     // Only H2 needs this condition to use the index. On PostgreSQL, it lowers the row estimate and
     // causes a sort.
@@ -52,14 +54,12 @@ final class PendingPages {
   /** Returns the aggregates of the next page, which may have no rows. Blocks. */
   <T> T next(Connection connection, Jdbc.RowReader<T> reader) throws SQLException {
     Position start = requireNonNull(after);
+    Object[] arguments =
+        query.arguments(consumerId, start.partition(), start.key(), start.number());
+    Jdbc.RowReader<Page<T>> toPage =
+        row -> new Page<>(reader.read(row), row.getObject(1) == null ? null : Position.from(row));
     Page<T> page =
-        Jdbc.query(
-                connection,
-                query.text(),
-                row ->
-                    new Page<>(
-                        reader.read(row), row.getObject(1) == null ? null : Position.from(row)),
-                query.arguments(consumerId, start.partition(), start.key(), start.number()))
+        IndexOrder.run(connection, database, it -> Jdbc.query(it, query.text(), toPage, arguments))
             .get(0);
     after = page.end();
     return page.value();

@@ -103,15 +103,10 @@ sealed interface Positions {
               + " WHERE consumer_id = ? AND partition_id >= ?"
               + " AND (partition_id, entity_key, last_number) > (?, ?, ?)"
               + (PendingKeys.IN_ORDER + " LIMIT " + PAGE);
-      return Jdbc.query(
-          connection,
-          sql,
-          Position::from,
-          consumer.id(),
-          after.partition(),
-          after.partition(),
-          after.key(),
-          after.number());
+      Object[] start = {
+        consumer.id(), after.partition(), after.partition(), after.key(), after.number()
+      };
+      return IndexOrder.run(connection, database, it -> Jdbc.query(it, sql, Position::from, start));
     }
 
     @Override

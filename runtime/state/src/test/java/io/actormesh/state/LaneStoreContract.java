@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.actormesh.runtime.lane.LaneLimits;
 import io.actormesh.runtime.replay.RetryState;
 import io.actormesh.runtime.state.ApplicationClock;
+import io.actormesh.runtime.state.ConsumerBacklog;
 import io.actormesh.runtime.state.DeliveryFailure;
 import io.actormesh.runtime.state.EventSource;
 import io.actormesh.runtime.state.LaneStore;
@@ -186,6 +187,20 @@ abstract class LaneStoreContract extends ConsumerStoreContract {
     assertThat(keys(request(new Request("lane", 9, 0, 0)).claims())).containsExactly("old");
     assertThat(store.retryAll(consumer)).isEqualTo(1);
     assertThat(keys(request(new Request("lane", 9, 0, 0)).claims())).containsExactly("new");
+  }
+
+  @Test
+  void backlogHasNoAgeWhileEventsOnlyWaitInLanes() throws Exception {
+    add("lane", "a");
+    db.fill(source.persistenceId("a"), 2, 2, 1);
+    assertThat(store.backlog(consumer))
+        .isEqualTo(new ConsumerBacklog(2, 0, Optional.empty(), false));
+
+    finish(failed(claim("lane").get(0), 2, MINUTE));
+    assertThat(store.backlog(consumer).oldest()).isPresent();
+    assertThat(store.retry(consumer, "a")).isTrue();
+    db.persist(source, "unassigned", "one");
+    assertThat(store.backlog(consumer).oldest()).contains(first("unassigned").since());
   }
 
   @Test

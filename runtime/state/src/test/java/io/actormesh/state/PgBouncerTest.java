@@ -60,6 +60,17 @@ class PgBouncerTest {
     }
   }
 
+  @Test
+  void concurrentClaimersRespectTheLimitsOfLanes() throws Exception {
+    try (PostgresServer database = PostgresServer.start();
+        PgBouncer pool = PgBouncer.start(database, folder, 3);
+        ConsumerFixture db = new ConsumerFixture(pool.plainUrl())) {
+      new LaneStoreContract(db) {}.concurrentClaimersNeverExceedALimit();
+      new LaneStoreContract(db) {}.limitsAndPausesAreStoredAndListed();
+      new LaneStoreContract(db) {}.eventsOfAKeyStayInOrder();
+    }
+  }
+
   private static void acknowledgeAll(ConsumerFixture db, RegisteredConsumer consumer) {
     assertThat(db.store().backlog(consumer).events()).isEqualTo(CARTS * ROUNDS);
     for (String key : db.keys(consumer)) {

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * The backlog of a registered consumer in the whole mesh.
  *
  * @param pendingEvents the number of events that have not been acknowledged
- * @param oldestPending the time of the oldest pending event, or null if there is none
+ * @param oldestPending the time of the oldest pending event, or null if there is none. An event in
+ *     a lane counts only after repeated failures
  * @param parkedKeys the number of keys whose first pending event has failed
  * @param runningOn the nodes that run the consumer. If there are none, the backlog only grows
  * @param missingOn the nodes that host the source service but do not run the consumer. The events
