@@ -127,11 +127,14 @@ final class ReminderTable implements ReminderStore {
   /**
    * Returns the start of a WHERE clause that selects a service and continues with a key. Without
    * statistics, PostgreSQL expects one row per service, and would read all of its rows from the
-   * index on {@code next_try}. It expects more rows for an array, and then uses the primary key.
+   * index on {@code next_try}. It expects more rows for an array, and a high cost for each because
+   * of the series, which has one row. It therefore uses the primary key, even if equal times make
+   * the other index small.
    */
   static String ofServiceByKey(Database database) {
     return database == Database.POSTGRESQL
         ? " WHERE service = ANY (ARRAY(SELECT ?::varchar))"
+            + " AND (SELECT count(*) FROM generate_series(due, due)) = 1"
         : OF_SERVICE;
   }
 
@@ -217,7 +220,7 @@ final class ReminderTable implements ReminderStore {
     String insert = INSERT + (", " + VALUES).repeat(reminders.size() - 1);
     String select =
         SELECT
-            + OF_SERVICE
+            + ofServiceByKey(database)
             + " AND actor_key IN (?"
             + ", ?".repeat(reminders.size() - 1)
             + ") ORDER BY due, name";
@@ -316,8 +319,9 @@ final class ReminderTable implements ReminderStore {
     for (long after = nowMillis; after < Long.MAX_VALUE; ) {
       long start = after;
       after =
-          run(connection ->
-                  Jdbc.first(connection, endOfRange, row -> row.getLong(1), service, start))
+          readPage(
+                  connection ->
+                      Jdbc.first(connection, endOfRange, row -> row.getLong(1), service, start))
               .orElse(Long.MAX_VALUE);
       List<StoredReminder> found =
           select(
@@ -364,7 +368,8 @@ final class ReminderTable implements ReminderStore {
             + " WHERE service = ? AND next_try <= ? AND due < ? ORDER BY service, next_try"
             + (database.limit(0, MAX_COUNT) + ") overdue");
     Object[] values = {service, latestTryMillis, dueMillis};
-    return run(connection -> Jdbc.query(connection, sql, row -> row.getLong(1), values)).get(0);
+    return readPage(connection -> Jdbc.query(connection, sql, row -> row.getLong(1), values))
+        .get(0);
   }
 
   @Override
@@ -405,7 +410,11 @@ final class ReminderTable implements ReminderStore {
     String page =
         SELECT + OF_SERVICE + condition + " ORDER BY " + indexOrder + database.limit(0, limit);
     String sql = hasOctetLength() ? ByteLimit.upTo(PAGE_BYTES, page, "message", order) : page;
-    return run(connection -> Jdbc.query(connection, sql, ReminderTable::read, values));
+    return readPage(connection -> Jdbc.query(connection, sql, ReminderTable::read, values));
+  }
+
+  private <T> T readPage(PooledStatements.Work<T> work) {
+    return run(connection -> IndexOrder.run(connection, database, work));
   }
 
   private boolean hasOctetLength() {

@@ -186,6 +186,23 @@ class PostgresGrowthTest {
     return removal;
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {1000, 30_000})
+  void remindersWithEqualTimesAreReadInPagesWithoutStatistics(int size) throws Exception {
+    server.execute(
+        "insert into actormesh_reminder select 'lease', 'k' || n, 'due', 5, 0, 5, 0, 't', 'm'"
+            + (" from generate_series(1, " + size + ") n"));
+    long before = reads();
+
+    try (ReminderStore reminders = new JdbcStateStore().reminders(settings())) {
+      assertThat(reminders.remove("lease", "k1", "due")).isTrue();
+      assertThat(reminders.exchange(reminders.list("lease", "k2", 10), 10)).hasSize(1);
+      assertThat(reminders.findDue("lease", 5, 120)).hasSize(120);
+    }
+
+    assertThat(reads() - before).isLessThan(200);
+  }
+
   @Test
   void pollAndListOfRemindersReadAPageOfTheIndex() throws Exception {
     for (int size : SIZES) {
