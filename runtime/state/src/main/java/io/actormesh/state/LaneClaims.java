@@ -196,8 +196,7 @@ final class LaneClaims {
         ready = Math.min(ready, now);
         earliest = Math.max(earliest, now + LOCKED_DELAY_MILLIS);
       }
-      return new Grant(
-          request.lane(), claims, concurrency, next(ready, earliest), next(heads[RETRY], earliest));
+      return new Grant(request.lane(), claims, next(ready, earliest), next(heads[RETRY], earliest));
     }
 
     Optional<Instant> next(long head, long earliest) {

@@ -78,7 +78,7 @@ abstract class LaneStoreContract extends ConsumerStoreContract {
     assertThat(keys(busy)).hasSize(2).startsWith("c");
     assertThat(grants.get(0).nextReady().orElseThrow()).isAfter(clock.instant());
     assertThat(grants.get(1))
-        .isEqualTo(new Grant("idle", List.of(), 2, Optional.empty(), Optional.empty()));
+        .isEqualTo(new Grant("idle", List.of(), Optional.empty(), Optional.empty()));
     assertThat(keys(grants.get(2).claims())).containsExactly("q");
     assertThat(busy).noneMatch(Claim::hiddenAttempt);
     assertThat(claim("busy")).isEmpty();
@@ -148,7 +148,7 @@ abstract class LaneStoreContract extends ConsumerStoreContract {
     lanes.setLimits(consumer, "b", Optional.of(LaneLimits.concurrency(1)));
 
     assertThat(request(all("b")))
-        .isEqualTo(new Grant("b", List.of(), 1, Optional.empty(), Optional.empty()));
+        .isEqualTo(new Grant("b", List.of(), Optional.empty(), Optional.empty()));
     assertThat(readyLanes(consumer)).containsExactlyInAnyOrder("d", "ä");
     assertThat(lanes.list(consumer, "", 3))
         .extracting(Snapshot::lane)

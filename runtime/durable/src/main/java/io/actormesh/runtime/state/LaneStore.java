@@ -46,17 +46,12 @@ public interface LaneStore {
    * The response to a {@link Request}. Its times respect the rate, and are empty in a paused lane.
    * In a full lane, they are no earlier than the first expiry of a claim.
    *
-   * @param concurrency the lane's current limit
    * @param nextReady the time of the next possible claim outside the retry queue. If no event waits
    *     there, it is the first expiry of a claim that existed before the request, if any
    * @param nextRetry the time of the next possible claim from the retry queue
    */
   record Grant(
-      String lane,
-      List<Claim> claims,
-      int concurrency,
-      Optional<Instant> nextReady,
-      Optional<Instant> nextRetry) {}
+      String lane, List<Claim> claims, Optional<Instant> nextReady, Optional<Instant> nextRetry) {}
 
   /**
    * The permission for one attempt to deliver the first pending event of a key.

@@ -154,7 +154,7 @@ final class LaneModel implements LaneStore {
     LaneLimits limits = lane.limits.orElse(defaults);
     List<Claim> claims = new ArrayList<>();
     if (lane.paused) {
-      return new Grant(lane.name, claims, limits.concurrency(), Optional.empty(), Optional.empty());
+      return new Grant(lane.name, claims, Optional.empty(), Optional.empty());
     }
     while (isDue(lane.claimed, now)) {
       expire(lane.claimed.first());
@@ -179,7 +179,6 @@ final class LaneModel implements LaneStore {
     return new Grant(
         lane.name,
         claims,
-        limits.concurrency(),
         next(onlyClaims ? lane.claimed : lane.ready, earliest),
         next(lane.retries, earliest));
   }
