@@ -27,6 +27,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,53 +53,61 @@ class PostgresLaneCostTest {
 
   private final SoftAssertions costs = new SoftAssertions();
   private PostgresServer server;
+  private ConsumerFixture db;
   private RegisteredConsumer consumer;
   private LaneStore lanes;
+
+  @BeforeEach
+  void start() throws Exception {
+    server = PostgresServer.start();
+    server.execute("alter system set autovacuum = off");
+    server.execute("select pg_reload_conf()");
+    server.execute("alter database postgres set session_preload_libraries = auto_explain");
+    for (String setting :
+        List.of("min_duration = 0", "analyze = on", "timing = off", "buffers = on")) {
+      server.execute("alter database postgres set auto_explain.log_" + setting);
+    }
+    db = new ConsumerFixture(server.url());
+    consumer = db.register("jobs", new EventSource("job", "job|", 8), false);
+    lanes = db.store().lanes();
+  }
+
+  @AfterEach
+  void stop() {
+    db.close();
+    server.close();
+  }
 
   @ParameterizedTest
   @EnumSource
   void noOperationReadsABacklog(Statistics statistics) throws Exception {
-    try (PostgresServer started = PostgresServer.start()) {
-      server = started;
-      server.execute("alter system set autovacuum = off");
-      server.execute("select pg_reload_conf()");
-      server.execute("alter database postgres set session_preload_libraries = auto_explain");
-      for (String setting :
-          List.of("min_duration = 0", "analyze = on", "timing = off", "buffers = on")) {
-        server.execute("alter database postgres set auto_explain.log_" + setting);
-      }
-      try (ConsumerFixture db = new ConsumerFixture(server.url())) {
-        consumer = db.register("jobs", new EventSource("job", "job|", 8), false);
-        lanes = db.store().lanes();
-        if (statistics == Statistics.OF_A_SMALL_TABLE) {
-          fill(300, "'early' || n", "'early' || n % 10");
-          server.execute("vacuum analyze");
-        }
-        // The driver and the server cache the plans of these executions.
-        for (int i = 0; i < 12; i++) {
-          var unused = runJob(db, "warm" + i, "quiet");
-        }
-        fill(ROWS, "'flood' || n", "'flood'");
-        fill(ROWS / 10, "'single' || n", "'lane' || n");
-        server.execute(
-            "insert into actormesh_lane (consumer_id, lane, concurrency) select consumer_id, lane, 3 from actormesh_pending where lane like 'lane%'");
-        server.execute(
-            "insert into actormesh_pending (consumer_id, partition_id, entity_key, first_number, last_number, since)"
-                + (" select " + consumer.id() + ", " + consumer.source().partitionOf("hot"))
-                + (", 'hot', n, n, 1 from generate_series(1, " + ROWS / 10 + ") n"));
-        if (statistics == Statistics.CURRENT) {
-          server.execute("analyze");
-        }
-        measure(db);
-      }
+    if (statistics == Statistics.OF_A_SMALL_TABLE) {
+      fill(300, "'early' || n", "'early' || n % 10");
+      server.execute("vacuum analyze");
     }
+    // The driver and the server cache the plans of these executions.
+    for (int i = 0; i < 12; i++) {
+      var unused = runJob("warm" + i, "quiet");
+    }
+    fill(ROWS, "'flood' || n", "'flood'");
+    fill(ROWS / 10, "'single' || n", "'lane' || n");
+    server.execute(
+        "insert into actormesh_lane (consumer_id, lane, concurrency) select consumer_id, lane, 3 from actormesh_pending where lane like 'lane%'");
+    server.execute(
+        "insert into actormesh_pending (consumer_id, partition_id, entity_key, first_number, last_number, since)"
+            + (" select " + consumer.id() + ", " + consumer.source().partitionOf("hot"))
+            + (", 'hot', n, n, 1 from generate_series(1, " + ROWS / 10 + ") n"));
+    if (statistics == Statistics.CURRENT) {
+      server.execute("analyze");
+    }
+    measure();
     costs.assertAll();
   }
 
-  private void measure(ConsumerFixture db) throws Exception {
+  private void measure() throws Exception {
     ConsumerStore store = db.store();
     lanes.assign(consumer, List.of(new Assignment("hot", 1, "hot", false)));
-    limit("quiet job", 300, () -> runJob(db, "new", "quiet"));
+    limit("quiet job", 300, () -> runJob("new", "quiet"));
     limit("flood", 1000, () -> run("flood"));
     limit("one of many lanes", 300, () -> run("lane7"));
     limit("hot key", 300, () -> run("hot"));
@@ -154,7 +164,7 @@ class PostgresLaneCostTest {
     costs.assertThat(blocks).as(operation).isBetween(1L, maxBlocks);
   }
 
-  private List<Claim> runJob(ConsumerFixture db, String key, String lane) throws Exception {
+  private List<Claim> runJob(String key, String lane) throws Exception {
     db.fill("job|" + key, 1, 1, 1);
     lanes.assign(consumer, List.of(new Assignment(key, 1, lane, false)));
     return run(lane);
