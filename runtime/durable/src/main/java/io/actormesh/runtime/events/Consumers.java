@@ -65,7 +65,7 @@ public interface Consumers {
   /** Returns the default limits of a consumer's lanes, if it runs on this node and declares any. */
   Optional<LaneLimits> laneDefaults(String consumer);
 
-  /** Tells the node that runs a lane that its limits have changed. The message may be lost. */
+  /** Notifies a lane's node of new limits or a resumption. The message may be lost. */
   void wakeLane(String consumer, String lane);
 
   /** Stops a consumer on this node, if it runs. Its registration and pending events remain. */

@@ -53,7 +53,8 @@ abstract class LaneDeliveryContract {
   private static final EventConsumer<Blog.Posted> CONSUMER =
       EventConsumer.fromNow("reader", Blog.CONTRACT, Blog.Posted.class).withLanes(":", LIMITS);
   private static final Subscription<Job, Blog.Command> SUBSCRIPTION =
-      Subscription.fromNow(TOPIC, Blog.CONTRACT).withLanes(":", LIMITS);
+      Subscription.fromNow(TOPIC, Blog.CONTRACT)
+          .withLanes(":", LIMITS.withRate(Rate.perSecond(500)));
 
   private final Workflow<Job> workflow =
       Workflow.builder("jobs", Job.class).lanes(LIMITS).step("run", (job, run) -> run(job)).build();
@@ -215,6 +216,17 @@ abstract class LaneDeliveryContract {
 
     get(lane(Kind.SUBSCRIPTION, "default").resume());
     awaitStarts("unordered", 1);
+  }
+
+  @Test
+  void hostsOfTheTopicKnowTheLimitsOfTheSubscription() {
+    await()
+        .atMost(30, SECONDS)
+        .ignoreExceptions()
+        .untilAsserted(
+            () ->
+                assertThat(get(lane(Kind.SUBSCRIPTION, "idle").status()).limits())
+                    .isEqualTo(LIMITS.withRate(Rate.perSecond(500))));
   }
 
   @Test

@@ -2,7 +2,7 @@ package io.actormesh.runtime.events.delivery;
 
 /** A lane that has ready, scheduled or running events. Not thread-safe. */
 final class LaneState {
-  /** What is known about the duration of a lane's attempts. Each pace has its own ring. */
+  /** The observed duration of a lane's attempts. Each pace has its own ring. */
   enum Pace {
     /** The lane has been idle. */
     NEW,
