@@ -30,8 +30,7 @@ final class FailedRows {
           "MERGE" + INTO + " KEY (entity_key, service) VALUES (?, ?, ?, ?, ?, ?, ?, ?)");
 
   /**
-   * The subquery does not name the service, so only the primary key can serve it, whatever the
-   * table's statistics are.
+   * The statements hide the service from the planner, so only the primary key can serve them, whatever the table's statistics are.
    */
   private static final ExtraRow.Statement REMOVE =
       new ExtraRow.Statement(
@@ -39,7 +38,7 @@ final class FailedRows {
               + " FROM unnest([varchar], [varchar]) AS e(owner, id)"
               + (" CROSS JOIN LATERAL (SELECT ctid, service FROM " + TABLE)
               + " WHERE entity_key = e.id ORDER BY service OFFSET 0) r WHERE r.service = e.owner))",
-          "DELETE FROM " + TABLE + " WHERE service = ? AND entity_key = ?");
+          "DELETE FROM " + TABLE + " WHERE service || '' = ? AND entity_key = ?");
 
   private FailedRows() {}
 

@@ -90,7 +90,7 @@ record JdbcFailedIndex(Database database, JdbcWorkflowIndex.Runner runner) imple
     String sql =
         "SELECT name FROM "
             + ReminderTable.NAME
-            + " WHERE service = ? AND actor_key = ? ORDER BY name";
+            + ReminderTable.ofServiceByKey(database) + " AND actor_key = ?";
     return runner.run(connection -> Jdbc.strings(connection, sql, workflow, key));
   }
 }
