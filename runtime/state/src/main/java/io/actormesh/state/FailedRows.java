@@ -30,7 +30,8 @@ final class FailedRows {
           "MERGE" + INTO + " KEY (entity_key, service) VALUES (?, ?, ?, ?, ?, ?, ?, ?)");
 
   /**
-   * The statements hide the service from the planner, so only the primary key can serve them, whatever the table's statistics are.
+   * The statements hide the service from the planner, so only the primary key can serve them,
+   * whatever the table's statistics are.
    */
   private static final ExtraRow.Statement REMOVE =
       new ExtraRow.Statement(

@@ -90,7 +90,8 @@ record JdbcFailedIndex(Database database, JdbcWorkflowIndex.Runner runner) imple
     String sql =
         "SELECT name FROM "
             + ReminderTable.NAME
-            + ReminderTable.ofServiceByKey(database) + " AND actor_key = ?";
+            + ReminderTable.ofServiceByKey(database)
+            + " AND actor_key = ?";
     return runner.run(connection -> Jdbc.strings(connection, sql, workflow, key));
   }
 }

@@ -122,7 +122,7 @@ record LaneRoutes(ConsumerAdmin consumers, Executor executor) {
     Map<String, Registered> known = new LinkedHashMap<>();
     listing.workflows().forEach(each -> known.put(each.status().service(), each));
     if (!onlyWorkflows) {
-      // A workflow that has the name of a consumer is still known by the name of its own consumer.
+      // If the names collide, the consumer wins, and '<name>.workflow-steps' selects the workflow.
       listing.consumers().forEach(each -> known.put(each.status().name(), each));
     }
     Registered owner = known.get(name);

@@ -14,7 +14,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 
 /**
  * The messages for the lanes of a workflow. They belong to the workflow's contract, so its access
- * rules and limits cover them. In those that callers see, {@code id} is the name of the lane, which
+ * rules and limits cover them. In the public operations, {@code id} is the name of the lane, which
  * only selects the node that serves the message.
  */
 public final class LaneProtocol {

@@ -18,7 +18,7 @@ public final class OperationNames {
   /** Reading the status of the lanes of a service's consumers. */
   public static final String READ_LANES = "lanes.read";
 
-  /** Limiting, pausing and resuming those lanes. */
+  /** Limiting, pausing and resuming the lanes of a service's consumers. */
   public static final String MANAGE_LANES = "lanes.manage";
 
   /** The operations that access a service's stored data without calling its actors. */
