@@ -32,9 +32,6 @@ final class JdbcWorkflowIndex implements WorkflowIndex {
           + " FROM (SELECT name FROM actormesh_reminder WHERE service = ?"
           + (" LIMIT " + MAX_REMINDERS + ") r");
 
-  private static final String DUE =
-      "SELECT due FROM actormesh_reminder WHERE service = ? AND actor_key = ? AND " + IS_DUE;
-
   private record Count(long rows, long running, long stuck) {
     Count plus(Count other) {
       return new Count(rows + other.rows, running + other.running, stuck + other.stuck);
@@ -192,7 +189,10 @@ final class JdbcWorkflowIndex implements WorkflowIndex {
                       connection, stuck, consumer.id(), consumer.source().partitionOf(id), id),
               Jdbc.first(
                   connection,
-                  DUE,
+                  "SELECT due FROM actormesh_reminder"
+                      + ReminderTable.ofServiceByKey(database)
+                      + " AND actor_key = ? AND "
+                      + IS_DUE,
                   row -> Instant.ofEpochMilli(row.getLong(1)),
                   consumer.source().service(),
                   id));
