@@ -11,29 +11,25 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.function.Function;
 
 /**
  * A queue that batches the requests of many actors to reduce the number of SQL statements. Requests
- * that arrive while a statement is running are batched into the next one. Each actor has at most
- * one request in flight, so the number of actors bounds the queue. This class is thread-safe.
+ * that arrive while the maximum number of statements is running are batched into the next
+ * statement. Each actor has at most one request in flight, so the number of actors bounds the
+ * queue. This class is thread-safe.
  */
 final class BatchQueue<R> {
 
   private record Request<R>(List<R> rows, CompletableFuture<Boolean> done) {}
 
   private final Function<List<R>, CompletionStage<?>> statement;
-  private final int maxStatements;
   private final int maxRows;
-  private final Executor overlap;
 
   /** The requests by entity type. The types take turns, so a backlog delays only its own type. */
   @GuardedBy("itself") private final Map<String, Queue<Request<R>>> queue = new LinkedHashMap<>();
 
-  @GuardedBy("queue") private int running;
-
-  @GuardedBy("queue") private boolean overlapRequested;
+  @GuardedBy("queue") private int permits;
 
   /**
    * Creates an empty queue.
@@ -42,16 +38,10 @@ final class BatchQueue<R> {
    *     must not throw
    * @param maxStatements the maximum number of concurrent statements
    * @param maxRows the maximum number of rows in a statement, unless a single request has more
-   * @param overlap starts a statement while another one is running. A delay makes batches larger
    */
-  BatchQueue(
-      Function<List<R>, CompletionStage<?>> statement,
-      int maxStatements,
-      int maxRows,
-      Executor overlap) {
+  BatchQueue(Function<List<R>, CompletionStage<?>> statement, int maxStatements, int maxRows) {
     this.statement = statement;
-    this.maxStatements = maxStatements;
-    this.overlap = overlap;
+    this.permits = maxStatements;
     this.maxRows = maxRows;
   }
 
@@ -62,35 +52,15 @@ final class BatchQueue<R> {
   CompletionStage<?> add(String persistenceId, List<R> rows) {
     String type = persistenceId.substring(0, Math.max(0, persistenceId.indexOf('|')));
     Request<R> request = new Request<>(rows, new CompletableFuture<>());
-    boolean idle;
     synchronized (queue) {
       queue.computeIfAbsent(type, any -> new ArrayDeque<>()).add(request);
-      idle = running == 0;
-      if (idle) {
-        running++;
-      } else if (running == maxStatements || overlapRequested) {
+      if (permits == 0) {
         return request.done();
-      } else {
-        overlapRequested = true;
       }
-    }
-    if (idle) {
-      runQueued();
-    } else {
-      overlap.execute(this::runOverlapping);
-    }
-    return request.done();
-  }
-
-  private void runOverlapping() {
-    synchronized (queue) {
-      overlapRequested = false;
-      if (running == maxStatements) {
-        return;
-      }
-      running++;
+      permits--;
     }
     runQueued();
+    return request.done();
   }
 
   /**
@@ -109,8 +79,8 @@ final class BatchQueue<R> {
   }
 
   /**
-   * Removes the next batch from the queue. If the queue is empty, the caller no longer counts as
-   * running.
+   * Removes the next batch from the queue. If the queue is empty, releases the caller's permit to
+   * run a statement.
    */
   private List<Request<R>> take() {
     List<Request<R>> batch = new ArrayList<>();
@@ -130,7 +100,7 @@ final class BatchQueue<R> {
         }
       }
       if (batch.isEmpty()) {
-        running--;
+        permits++;
       }
     }
     return batch;

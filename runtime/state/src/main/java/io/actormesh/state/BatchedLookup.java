@@ -1,16 +1,14 @@
 package io.actormesh.state;
 
-import io.actormesh.runtime.time.Timers;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A lookup that batches keys to reduce the number of queries. A lookup runs immediately if no query
- * is in flight; otherwise it is batched into the next query with the other waiting lookups. This
- * class is thread-safe.
+ * A lookup that batches keys to reduce the number of queries. A lookup runs immediately if fewer
+ * than two queries are in flight; otherwise it is batched into the next query with the other
+ * waiting lookups. This class is thread-safe.
  */
 final class BatchedLookup<K, V> {
 
@@ -32,12 +30,6 @@ final class BatchedLookup<K, V> {
    */
   private static final int MAX_KEYS_PER_QUERY = 16;
 
-  /**
-   * The time for which lookups wait before they start the second query. The first one usually ends
-   * sooner, and a round trip costs more CPU time than its keys.
-   */
-  private static final Duration OVERLAP_DELAY = Duration.ofMillis(10);
-
   private record Lookup<K, V>(K key, CompletableFuture<V> value) {}
 
   private final BatchQueue<Lookup<K, V>> queue;
@@ -52,8 +44,7 @@ final class BatchedLookup<K, V> {
                             query.run(connection, batch.stream().map(Lookup::key).toList()))
                     .thenAccept(values -> complete(batch, values)),
             MAX_CONCURRENT_QUERIES,
-            MAX_KEYS_PER_QUERY,
-            Timers.system().delayedExecutor(OVERLAP_DELAY, Runnable::run));
+            MAX_KEYS_PER_QUERY);
   }
 
   private void complete(List<Lookup<K, V>> batch, List<V> values) {

@@ -142,8 +142,7 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
         new BatchQueue<>(
             rows -> statements.run(connection -> insert(connection, rows)),
             section.getInt("parallelism"),
-            section.getInt("batchSize"),
-            Runnable::run);
+            section.getInt("batchSize"));
     // Pekko applies the adapters in this actor, where they would block another entity's thread.
     if (!hasEventAdapters(section)) {
       PluginDispatcher.runOnCallers(context());

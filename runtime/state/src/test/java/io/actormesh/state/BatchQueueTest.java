@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -32,21 +31,9 @@ class BatchQueueTest {
               return statements.size() == 1 ? firstResult : laterStatements.apply(rows);
             },
             1,
-            MAX_ROWS,
-            Runnable::run);
+            MAX_ROWS);
     queue.add("Cart|1", List.of("first"));
     return queue;
-  }
-
-  private BatchQueue<String> queueForTwoStatements(Executor overlap) {
-    return new BatchQueue<>(
-        rows -> {
-          statements.add(rows);
-          return firstResult;
-        },
-        2,
-        MAX_ROWS,
-        overlap);
   }
 
   private static CompletableFuture<?> add(BatchQueue<String> queue, String... rows) {
@@ -82,36 +69,18 @@ class BatchQueueTest {
 
   @Test
   void concurrentStatementsAreLimited() {
-    BatchQueue<String> queue = queueForTwoStatements(Runnable::run);
+    BatchQueue<String> queue =
+        new BatchQueue<>(
+            rows -> {
+              statements.add(rows);
+              return firstResult;
+            },
+            2,
+            MAX_ROWS);
 
     List.of("a", "b", "c").forEach(row -> queue.add("Cart|1", List.of(row)));
 
     assertThat(statements).containsExactly(List.of("a"), List.of("b"));
-  }
-
-  @Test
-  void requestsBehindASlowStatementShareTheOverlappingOne() {
-    List<Runnable> delayed = new ArrayList<>();
-    BatchQueue<String> queue = queueForTwoStatements(delayed::add);
-    List.of("a", "b", "c").forEach(row -> queue.add("Cart|1", List.of(row)));
-    assertThat(statements).containsExactly(List.of("a"));
-    assertThat(delayed).hasSize(1);
-
-    delayed.get(0).run();
-
-    assertThat(statements).containsExactly(List.of("a"), List.of("b", "c"));
-  }
-
-  @Test
-  void noRequestWaitsForTheOverlapOnceTheStatementHasEnded() {
-    BatchQueue<String> queue = queueForTwoStatements(never -> {});
-    queue.add("Cart|1", List.of("a"));
-    CompletableFuture<?> waiting = add(queue, "b");
-
-    firstResult.complete(true);
-
-    assertThat(waiting).isCompleted();
-    assertThat(add(queue, "c")).isCompleted();
   }
 
   @Test
