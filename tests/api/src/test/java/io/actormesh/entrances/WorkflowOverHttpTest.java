@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 
 /** Calls workflows with a {@link MeshClient} through a real ingress. */
 @MeshTest(nodes = 1)
-@Tag("extended")
+@Tag("full")
 class WorkflowOverHttpTest {
   sealed interface Payment {}
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
  * Runs the shop on two nodes. One node hosts only the pricing and orders services, and a {@link
  * WireTap} records the calls that other nodes send to it.
  */
-@Tag("extended")
+@Tag("full")
 class StorefrontMeshTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(20);

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
     nodes = 1,
     config =
         "actormesh.state.user = shop\nactormesh.state.url = \"" + CalendarRemindersTest.URL + "\"")
-@Tag("extended")
+@Tag("full")
 class CalendarRemindersTest {
 
   static final String URL =

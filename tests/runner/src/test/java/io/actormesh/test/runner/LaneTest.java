@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the nested classes in real test JVMs. Neither Surefire nor the runner finds them. */
-@Tag("extended")
+@Tag("full")
 class LaneTest {
 
   private static final Duration GENEROUS = Duration.ofMinutes(1);
