@@ -32,6 +32,27 @@ final class JdbcWorkflowIndex implements WorkflowIndex {
           + " FROM (SELECT name FROM actormesh_reminder WHERE service = ?"
           + (" LIMIT " + MAX_REMINDERS + ") r");
 
+  /**
+   * Merges one page of each partition, which the primary key has in order. The partitions are read
+   * from the rows, because a repartitioning leaves rows beyond the consumer's number.
+   */
+  private static final NumberedSql POSTGRESQL_IDS =
+      idsQuery(
+          """
+          WITH RECURSIVE parts(part) AS (SELECT -1 UNION ALL
+            SELECT (SELECT partition_id FROM actormesh_pending
+                WHERE consumer_id = ?1 AND partition_id > part ORDER BY partition_id LIMIT 1)
+              FROM parts WHERE part IS NOT NULL)
+          SELECT id FROM parts, LATERAL (SELECT DISTINCT entity_key AS id FROM actormesh_pending
+            WHERE consumer_id = ?1 AND partition_id = part AND entity_key > ?3 ORDER BY id LIMIT ?4) p\
+          """,
+          "actor_key COLLATE \"C\"");
+
+  private static final NumberedSql H2_IDS =
+      idsQuery(
+          "SELECT DISTINCT entity_key AS id FROM actormesh_pending WHERE consumer_id = ?1 AND entity_key > ?3",
+          "actor_key");
+
   private record Count(long rows, long running, long stuck) {
     Count plus(Count other) {
       return new Count(rows + other.rows, running + other.running, stuck + other.stuck);
@@ -164,15 +185,24 @@ final class JdbcWorkflowIndex implements WorkflowIndex {
               + " AND entity_key > ? ORDER BY entity_key LIMIT ?";
       return runner.run(connection -> Jdbc.strings(connection, sql, consumer.id(), after, limit));
     }
-    var sql =
-        new NumberedSql(
-            ("SELECT id FROM ((SELECT DISTINCT " + pendingKey + " AS id FROM actormesh_pending")
-                + (" WHERE consumer_id = ?1 AND " + pendingKey + " > ?3 ORDER BY id LIMIT ?4)")
-                + (" UNION (SELECT actor_key FROM actormesh_reminder WHERE service = ?2 AND "
-                    + IS_DUE)
-                + " AND actor_key > ?3 ORDER BY service, actor_key LIMIT ?4)) k ORDER BY id LIMIT ?4");
+    NumberedSql sql = database == Database.POSTGRESQL ? POSTGRESQL_IDS : H2_IDS;
     Object[] arguments = sql.arguments(consumer.id(), consumer.source().service(), after, limit);
-    return runner.run(connection -> Jdbc.strings(connection, sql.text(), arguments));
+    return runner.run(
+        connection ->
+            IndexOrder.run(connection, database, it -> Jdbc.strings(it, sql.text(), arguments)));
+  }
+
+  /**
+   * Returns the query for a page of the IDs that have a pending row or a reminder.
+   *
+   * @param reminderKey the key of a reminder, in the collation of the pending rows
+   */
+  private static NumberedSql idsQuery(String pendingIds, String reminderKey) {
+    String page = " ORDER BY id LIMIT ?4";
+    return new NumberedSql(
+        ("SELECT id FROM ((" + pendingIds + page + ") UNION (SELECT " + reminderKey + " AS id")
+            + (" FROM actormesh_reminder WHERE service = ?2 AND " + IS_DUE)
+            + (" AND " + reminderKey + " > ?3" + page + ")) k" + page));
   }
 
   @Override

@@ -125,6 +125,9 @@ class PostgresLaneCostTest {
         300,
         () -> store.skip(consumer, "flood50", 1) + store.skip(consumer, "single50", 1));
     limit("retry", 100, () -> store.retry(consumer, "flood77") || store.retryAll(consumer) > 0);
+    limit("page of instances", 1000, () -> store.workflows().ids(consumer, false, "flood5", 51));
+    assertThat(store.workflows().ids(consumer, false, "flood99999", 3))
+        .containsExactly("flood999990", "flood999991", "flood999992");
     limit("failing keys", 100, () -> store.failingKeys(consumer, "", 10));
     limit("page of a repartitioning", 1200, () -> store.pendingKeys(consumer, 1, "", 500));
     try (Connection connection = Sql.connect(server.url())) {

@@ -45,7 +45,8 @@ public interface WorkflowIndex {
   Optional<Long> recentlyWaiting(RegisteredConsumer consumer);
 
   /**
-   * Returns the IDs of unfinished instances in the database's sort order.
+   * Returns the IDs of unfinished instances in ascending order, regardless of the database's
+   * locale.
    *
    * @param after the last ID of the previous page, or an empty string for the first page
    */
