@@ -87,10 +87,13 @@ final class ConsumerRoutes {
         .thenApply(unused -> QueryParameters.of(request, route.parameters()))
         .thenCompose(
             query ->
-                consumers
-                    .list()
+                (reportsCounts(route) ? consumers.list() : consumers.listWithoutCounts())
                     .thenComposeAsync(all -> perform(route, name, query, all, path), executor))
         .exceptionally(failure -> JsonResponses.stateProblem(failure, path));
+  }
+
+  private static boolean reportsCounts(Route route) {
+    return route == Route.LIST || route == Route.DETAILS || route == Route.RETIRE;
   }
 
   private CompletionStage<HttpResponse> perform(

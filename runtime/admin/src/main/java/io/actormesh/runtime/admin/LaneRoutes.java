@@ -68,7 +68,7 @@ record LaneRoutes(ConsumerAdmin consumers, Executor executor) {
         .thenCompose(
             parsed ->
                 consumers
-                    .list()
+                    .listWithoutCounts()
                     .thenComposeAsync(all -> perform(route, name, parsed, all, path), executor))
         .exceptionally(failure -> JsonResponses.stateProblem(failure, path));
   }

@@ -86,7 +86,7 @@ final class WorkflowRoutes {
         .thenCompose(
             parsed ->
                 consumers
-                    .list()
+                    .listWithoutCounts()
                     .thenComposeAsync(all -> perform(route, name, parsed, all, path), executor))
         .exceptionally(failure -> JsonResponses.stateProblem(failure, path));
   }

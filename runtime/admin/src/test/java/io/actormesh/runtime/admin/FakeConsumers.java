@@ -50,6 +50,11 @@ record FakeConsumers(Map<String, String> missing) implements ConsumerAdmin {
   }
 
   @Override
+  public CompletionStage<Listing> listWithoutCounts() {
+    return list();
+  }
+
+  @Override
   public CompletionStage<Page> parked(Registered consumer, String after, int limit) {
     return completedStage(new Page(List.of(new ParkedKey("ann", 7, 2, Instant.EPOCH, "no")), ""));
   }

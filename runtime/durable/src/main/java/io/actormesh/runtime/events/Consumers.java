@@ -86,6 +86,9 @@ public interface Consumers {
    */
   CompletionStage<List<ConsumerStatus>> status();
 
+  /** Returns the same consumers as {@link #status}, with zero for all counts. Reads no backlog. */
+  CompletionStage<List<ConsumerStatus>> statusWithoutCounts();
+
   /** Returns the first page of the keys whose first pending event has failed. */
   default CompletionStage<List<ParkedKey>> parked(String consumer, int limit) {
     return parked(consumer, "", limit);

@@ -59,6 +59,12 @@ public interface ConsumerAdmin {
   CompletionStage<Listing> list();
 
   /**
+   * Lists the consumers in order to find one by its name. Their counts and pauses are not read, so
+   * a large backlog does not delay the result.
+   */
+  CompletionStage<Listing> listWithoutCounts();
+
+  /**
    * Returns a page of the keys whose first pending event has failed.
    *
    * @param after the {@link Page#next} of the previous page, or an empty string for the first page

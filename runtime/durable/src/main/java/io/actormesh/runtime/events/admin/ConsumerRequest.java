@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * and component names are part of the wire format.
  *
  * @param key the entity's key; for {@link Action#PARKED}, the last key of the previous page
- * @param number the page size, or the sequence number of the event to skip
+ * @param number the page size, the sequence number of the event to skip, or {@link #WITHOUT_COUNTS}
  * @param workflow the request of {@link Action#WORKFLOW}
  * @param lanes the request of {@link Action#LANES}
  * @param origin the caller to which access rules apply, or null for an operator
@@ -28,6 +28,12 @@ public record ConsumerRequest(
     @Nullable CallOrigin origin,
     ActorRef<Reply> replyTo)
     implements ControlMessage {
+
+  /**
+   * The number with which {@link Action#LIST} omits the counts. An older node ignores it, whereas
+   * it would not reply to an unknown action.
+   */
+  static final long WITHOUT_COUNTS = 1;
 
   /** The methods of {@link ConsumerAdmin}. */
   public enum Action {

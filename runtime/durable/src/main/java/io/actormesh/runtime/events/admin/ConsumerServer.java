@@ -70,7 +70,10 @@ public final class ConsumerServer {
     String name = request.consumer();
     String key = request.key();
     return switch (request.action()) {
-      case LIST -> list();
+      case LIST ->
+          request.number() == ConsumerRequest.WITHOUT_COUNTS
+              ? consumers.statusWithoutCounts().thenApply(Reply::ofConsumers)
+              : list();
       case PARKED -> {
         int limit = (int) request.number();
         // The additional key reveals whether there is a next page.

@@ -54,12 +54,23 @@ public final class RoutedConsumerAdmin implements ConsumerAdmin {
 
   @Override
   public CompletionStage<Listing> list() {
+    return list(0);
+  }
+
+  @Override
+  public CompletionStage<Listing> listWithoutCounts() {
+    return list(ConsumerRequest.WITHOUT_COUNTS);
+  }
+
+  private CompletionStage<Listing> list(long number) {
     Map<NodeEntry, CompletableFuture<Reply>> replies = new LinkedHashMap<>();
     for (NodeEntry reporter : Reporters.byService(registry.get()).values()) {
       var unused =
           replies.computeIfAbsent(
               reporter,
-              node -> ask(node.id().address(), Action.LIST, "", "", 0, null).toCompletableFuture());
+              node ->
+                  ask(node.id().address(), Action.LIST, "", "", number, null)
+                      .toCompletableFuture());
     }
     return CompletableFuture.allOf(replies.values().toArray(CompletableFuture[]::new))
         .thenApply(all -> merge(replies));

@@ -7,6 +7,7 @@ import io.actormesh.runtime.events.ParkedKey;
 import io.actormesh.runtime.state.ConsumerBacklog;
 import io.actormesh.runtime.state.ConsumerStore;
 import io.actormesh.runtime.state.DeliveryFailure;
+import io.actormesh.runtime.state.LaneStore;
 import io.actormesh.runtime.state.PendingKey;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.WorkflowIndex;
@@ -33,10 +34,24 @@ record ConsumerOperations(
     Supplier<RegistrySnapshot> registry,
     Predicate<String> hasLanes) {
 
+  private static final ConsumerBacklog NO_BACKLOG =
+      new ConsumerBacklog(0, 0, Optional.empty(), false);
+
   List<ConsumerStatus> status() {
-    return stores.get().map(ConsumerStore::consumers).orElse(List.of()).stream()
-        .map(this::status)
+    return registered().stream().map(this::status).toList();
+  }
+
+  List<ConsumerStatus> statusWithoutCounts() {
+    return registered().stream()
+        .map(
+            it ->
+                status(
+                    it, NO_BACKLOG, false, isWorkflow(it) ? WorkflowIndex.Counts.NONE : null, null))
         .toList();
+  }
+
+  private List<RegisteredConsumer> registered() {
+    return stores.get().map(ConsumerStore::consumers).orElse(List.of());
   }
 
   /** Returns the status without the pause, and from the last check if nothing was pending. */
@@ -53,9 +68,10 @@ record ConsumerOperations(
             : null;
     return status(
         consumer,
-        quiet ? new ConsumerBacklog(0, 0, Optional.empty(), false) : store().backlog(consumer),
+        quiet ? NO_BACKLOG : store().backlog(consumer),
         false,
-        instances);
+        instances,
+        laneTotals(consumer));
   }
 
   private ConsumerStatus status(RegisteredConsumer consumer) {
@@ -63,14 +79,20 @@ record ConsumerOperations(
         consumer,
         store().backlog(consumer),
         store().paused().contains(consumer.id()),
-        isWorkflow(consumer) ? store().workflows().count(consumer) : null);
+        isWorkflow(consumer) ? store().workflows().count(consumer) : null,
+        laneTotals(consumer));
+  }
+
+  private LaneStore.@Nullable Totals laneTotals(RegisteredConsumer consumer) {
+    return hasLanes.test(consumer.name()) ? store().lanes().totals(consumer) : null;
   }
 
   private ConsumerStatus status(
       RegisteredConsumer consumer,
       ConsumerBacklog backlog,
       boolean paused,
-      WorkflowIndex.@Nullable Counts instances) {
+      WorkflowIndex.@Nullable Counts instances,
+      LaneStore.@Nullable Totals lanes) {
     ConsumerHosts hosts = hosts(consumer);
     return new ConsumerStatus(
         consumer.name(),
@@ -82,7 +104,7 @@ record ConsumerOperations(
         hosts.missingOn(),
         paused,
         instances,
-        hasLanes.test(consumer.name()) ? store().lanes().totals(consumer) : null);
+        lanes);
   }
 
   /**
@@ -92,7 +114,7 @@ record ConsumerOperations(
    */
   Set<String> behind(Set<String> local, Predicate<RegisteredConsumer> hasWork) {
     Set<String> names = new TreeSet<>(local);
-    for (RegisteredConsumer each : stores.get().map(ConsumerStore::consumers).orElse(List.of())) {
+    for (RegisteredConsumer each : registered()) {
       if (each.active() && !hasWork.test(each)) {
         names.remove(each.name());
       } else {

@@ -365,6 +365,11 @@ public final class NodeConsumers implements Consumers {
     return supplyAsync(operations::status, blocking);
   }
 
+  @Override
+  public CompletionStage<List<ConsumerStatus>> statusWithoutCounts() {
+    return supplyAsync(operations::statusWithoutCounts, blocking);
+  }
+
   /** Returns the statuses for the metrics, without a query while no event is pending. */
   public CompletionStage<List<ConsumerStatus>> recentStatus() {
     return supplyAsync(
