@@ -179,6 +179,26 @@ class WorkflowRetriesTest {
   }
 
   @Test
+  void stageThatOutlastsItsTimeoutKeepsItsLanesSlot() {
+    jobs = clientOf("quick-lanes");
+    CompletableFuture<Job> request = new CompletableFuture<>();
+    ACTIONS.put(
+        id,
+        (job, run) -> {
+          attempts.add(run.attempt());
+          return request;
+        });
+    jobs.lane(id).limit(LaneLimits.concurrency(1)).join();
+
+    jobs.start(id, new Job(), id).join();
+    await().atMost(TIMEOUT).until(() -> jobs.status(id).join().orElseThrow().failedAttempts() == 1);
+    await().atMost(TIMEOUT).during(ofSeconds(1)).until(() -> attempts.size() == 1);
+
+    request.completeExceptionally(new IOException("reset"));
+    await().atMost(TIMEOUT).until(() -> attempts.size() == 2);
+  }
+
+  @Test
   void stepWithoutAScheduleCanAskForADelay() {
     start(
         "plain",

@@ -221,6 +221,11 @@ final class AttemptExecutor implements DeliveryExecutor, RequestOrigin {
     }
   }
 
+  /** Returns whether a thread of this attempt is still running after its timeout. */
+  synchronized boolean isBlocked() {
+    return blocked != null;
+  }
+
   /** Holds the lock, so that no thread can have moved on to another task. */
   private synchronized void interrupt() {
     threads.forEach(Thread::interrupt);

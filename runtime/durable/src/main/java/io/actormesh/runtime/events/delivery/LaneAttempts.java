@@ -242,9 +242,7 @@ final class LaneAttempts {
     ended.add(attempt);
   }
 
-  /**
-   * Records that an attempt in flight has timed out and blocks its thread, or that it has returned.
-   */
+  /** Records that an attempt in flight has timed out and is still running, or that it has ended. */
   void setBlocked(long id, boolean value, long now) {
     ClaimedAttempt attempt = value ? inFlight.get(id) : blocked.remove(id);
     if (attempt == null) {
@@ -261,15 +259,18 @@ final class LaneAttempts {
   void onStored(ClaimedAttempt attempt, Outcome outcome, long now) {
     byKey.remove(attempt.key(), attempt);
     attempt.outcome = null;
+    // An attempt that outlasts its timeout keeps a slot of its lane only, and none of the node.
+    addBytes(attempt, -attempt.bytes);
+    if (attempt.seat != null) {
+      slots.release(attempt.seat.slot());
+    }
     if (!attempt.blocked) {
       vacate(attempt, !(outcome instanceof Handled handled) || handled.keepLane(), now);
     }
   }
 
   private void vacate(ClaimedAttempt attempt, boolean waits, long now) {
-    addBytes(attempt, -attempt.bytes);
     if (attempt.seat != null) {
-      slots.release(attempt.seat.slot());
       turns.onSlotFreed(attempt.seat.lane(), waits, now);
     }
   }

@@ -21,6 +21,7 @@ import io.actormesh.runtime.tracing.MeshSpan;
 import io.actormesh.runtime.tracing.Tracing;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.trace.SpanKind;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -36,6 +37,9 @@ final class ProcessorCalls {
   /** The limit on the data that attempts load, in bytes. */
   private static final long ATTEMPT_BYTES = Runtime.getRuntime().maxMemory() / 8;
 
+  /** The time after its timeout at which a stage that never completes loses its lane's slot. */
+  private static final Duration MAX_OVERRUN = Duration.ofMinutes(1);
+
   private static final AttributeKey<Long> SEQUENCE_NUMBER =
       AttributeKey.longKey("mesh.event.sequence_number");
   private static final AttributeKey<Long> ATTEMPT = AttributeKey.longKey("mesh.event.attempt");
@@ -46,6 +50,7 @@ final class ProcessorCalls {
 
   private final DeliveryEnvironment environment;
   private final AttemptExecutor.Shared shared;
+  private final BlockedThreads.Listener onBlocked;
   private volatile boolean discarded;
 
   ProcessorCalls(
@@ -61,6 +66,7 @@ final class ProcessorCalls {
     this.processor = processor;
 
     this.environment = environment;
+    this.onBlocked = onBlocked;
     this.shared =
         new AttemptExecutor.Shared(
             workers,
@@ -112,7 +118,11 @@ final class ProcessorCalls {
             (done, failure) -> {
               // A continuation that fails the handler's stage is still in the scope, but it is not
               // blocked. Only a timeout completes the outcome before the result.
-              scope.end(!result.isDone());
+              boolean timedOut = !result.isDone();
+              scope.end(timedOut);
+              if (timedOut && task.inLane() != null && !scope.isBlocked()) {
+                keepSlot(task, result);
+              }
               report.accept(failure);
             });
     try {
@@ -135,6 +145,16 @@ final class ProcessorCalls {
       result.completeExceptionally(failure);
     }
     var unused = result.whenComplete((value, failure) -> complete(outcome, failure));
+  }
+
+  /** Keeps the lane's slot for an asynchronous attempt, whose request may still be in flight. */
+  private void keepSlot(Task.Deliver task, CompletableFuture<@Nullable Object> result) {
+    onBlocked.setBlocked(task.id(), true);
+    var unused =
+        environment
+            .timers()
+            .completeOnTimeout(result.handle((value, failure) -> true), false, MAX_OVERRUN)
+            .thenRun(() -> onBlocked.setBlocked(task.id(), false));
   }
 
   private static EventOrigin originOf(StoredEvent event) {
