@@ -85,7 +85,8 @@ public final class Webhooks {
     var starts = new CompletableFuture<?>[plan.urls().size()];
     for (int i = 0; i < starts.length; i++) {
       Hook hook = new Hook(plan.urls().get(i), body);
-      String lane = event.key() + "@" + hook.url().getHost();
+      String host = hook.url().getRawAuthority();
+      String lane = HOSTS.contains(host) ? host : "rejected";
       starts[i] = HOOKS.client(clients).start(event.id() + "-" + i, hook, lane);
     }
     return CompletableFuture.allOf(starts);
