@@ -16,6 +16,7 @@ public record Rate(long permits, Duration period, long burst) {
   public Rate {
     require(permits >= 1, "permits", permits, ">= 1");
     require(!period.isNegative() && !period.isZero(), "period", period, "> 0");
+    require(period.toDays() < 36_500, "period", period, "less than 100 years");
     require(period.toNanos() >= permits, "permits", permits, "at most one per nanosecond");
     require(burst >= 1, "burst", burst, ">= 1");
     long maxNanos = Long.MAX_VALUE / 4;

@@ -69,7 +69,7 @@ final class ConsumerErasure {
           + " replace the erasure with EntityDecision.deleteAfter";
     }
     return WorkflowProtocol.workflowOf(consumer.name()).isPresent()
-        ? "is running a step of this instance. End the instance with 'meshctl workflows cancel' and 'meshctl workflows resolve', and try again"
+        ? "has a step of this instance that is running or waits in its lane. End the instance with 'meshctl workflows cancel', and try again. A step with an unknown outcome also needs 'meshctl workflows resolve'"
         : "has pending events of this key. Try again when they are delivered, or skip"
             + " them with 'meshctl consumers skip <consumer> <key> all'";
   }

@@ -21,6 +21,9 @@ public final class LaneNames {
 
   /** Returns the error message for an invalid name, or empty if the name is valid. */
   public static Optional<String> problem(@Nullable String name) {
+    if (".".equals(name) || "..".equals(name)) {
+      return Optional.of("lane: '" + name + "' (expected: a name that can be a segment of a URL)");
+    }
     int length = name == null ? 0 : name.length();
     return length < 1 || length > MAX_LENGTH
         ? Optional.of("lane has " + length + " characters (expected: 1 to " + MAX_LENGTH + ")")
