@@ -24,7 +24,11 @@ import java.util.stream.IntStream;
 final class LaneScans {
 
   private static final int LANES_PER_STEP = 256;
-  private static final int ROWS_PER_STEP = 5000;
+
+  /**
+   * The rows that one step of a scan reads. A new job waits for the step before it joins its lane.
+   */
+  private static final int ROWS_PER_STEP = 1000;
 
   /** The query for the next lane of a partition, and whether it is ready. */
   private static final String NEXT_LANE =

@@ -116,7 +116,7 @@ class PostgresLaneCostTest {
         "sweep",
         5000,
         () -> lanes.readyLanes(consumer, LaneScans.everywhere(consumer, ""), Instant.now()));
-    limit("scan", 11_000, () -> lanes.scan(consumer, 0, "", 256, true));
+    limit("scan", 2500, () -> lanes.scan(consumer, 0, "", 256, true));
     limit("page of keys", 600, () -> store.pendingKeys(consumer, 0, "", 256));
     limit("list", 1000, () -> lanes.list(consumer, "lane", 10));
     limit("snapshot", LaneStore.MAX_COUNT / 10, () -> lanes.snapshot(consumer, "flood"));
