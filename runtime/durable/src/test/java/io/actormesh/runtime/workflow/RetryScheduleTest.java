@@ -19,14 +19,14 @@ import org.junit.jupiter.api.Test;
 
 class RetryScheduleTest {
 
-  private static final Exception DOWN = new IOException("down");
+  private final Exception down = new IOException("down");
   private static final List<Duration> DELAYS = List.of(ofSeconds(5), ofHours(2));
 
   @Test
   void eachFailureUsesOneDelay() {
-    assertThat(new RetrySchedule(DELAYS, 0).delayAfter(DOWN, ZERO)).contains(ofSeconds(5));
-    assertThat(new RetrySchedule(DELAYS, 1).delayAfter(DOWN, ZERO)).contains(ofHours(2));
-    assertThat(new RetrySchedule(DELAYS, 2).delayAfter(DOWN, ZERO)).isEmpty();
+    assertThat(new RetrySchedule(DELAYS, 0).delayAfter(down, ZERO)).contains(ofSeconds(5));
+    assertThat(new RetrySchedule(DELAYS, 1).delayAfter(down, ZERO)).contains(ofHours(2));
+    assertThat(new RetrySchedule(DELAYS, 2).delayAfter(down, ZERO)).isEmpty();
     assertThat(new RetrySchedule(DELAYS, 7).delayAfter(new RetryLater(ofDays(1)), ZERO)).isEmpty();
   }
 
@@ -35,8 +35,8 @@ class RetryScheduleTest {
     RetrySchedule schedule = new RetrySchedule(DELAYS, 1);
 
     assertThat(schedule.delayAfter(new RetryLater(ofSeconds(1)), ZERO)).contains(ofSeconds(1));
-    assertThat(schedule.delayAfter(DOWN, ofSeconds(1))).contains(ofHours(2));
-    assertThat(schedule.delayAfter(DOWN, ofHours(3))).contains(ofHours(3));
+    assertThat(schedule.delayAfter(down, ofSeconds(1))).contains(ofHours(2));
+    assertThat(schedule.delayAfter(down, ofHours(3))).contains(ofHours(3));
   }
 
   @Test
@@ -52,8 +52,8 @@ class RetryScheduleTest {
   void taskWithoutAScheduleStoresOnlyALimitedNumberOfRequestedDelays() {
     RetryLater later = new RetryLater(ofSeconds(1));
 
-    assertThat(new RetrySchedule(null, 0).stores(DOWN, ofSeconds(60))).isFalse();
-    assertThat(new RetrySchedule(null, 0).stores(DOWN, ofSeconds(61))).isTrue();
+    assertThat(new RetrySchedule(null, 0).stores(down, ofSeconds(60))).isFalse();
+    assertThat(new RetrySchedule(null, 0).stores(down, ofSeconds(61))).isTrue();
     assertThat(new RetrySchedule(null, 999).stores(later, ZERO)).isTrue();
     assertThat(new RetrySchedule(null, 1_000).stores(later, ofHours(1))).isFalse();
   }
@@ -62,7 +62,7 @@ class RetryScheduleTest {
   void errorForCallersHasNoClassNameAndNoAdvice() {
     String message = "The service responded with HTTP status 503. Run 'meshctl check'.";
 
-    assertThat(StepResults.errorOf(new ExecutionException(DOWN))).isEqualTo("down");
+    assertThat(StepResults.errorOf(new ExecutionException(down))).isEqualTo("down");
     assertThat(StepResults.errorOf(new IOException("api.example.com\0\udc00is down")))
         .isEqualTo("api.example.com  is down");
     assertThat(
