@@ -142,7 +142,8 @@ final class ConsumerTables {
   private void upgrade(Connection connection) throws SQLException {
     String problem =
         "The table actormesh_pending in " + settings + " lacks the columns for retries and lanes";
-    String fix = ". As the owner of that table, run " + script("delivery");
+    String fix =
+        ". As the owner of that table and of actormesh_reminder, run " + script("delivery");
     if (!settings.createsTables()) {
       throw new SchemaException(problem + fix + ", or set actormesh.state.create-tables = on");
     }

@@ -63,7 +63,7 @@ final class LaneScans {
   }
 
   /** Returns the lowest name after another. For {@code >}, H2 would read all equal entries. */
-  private static String successor(String name) {
+  static String successor(String name) {
     return name + (char) 1;
   }
 

@@ -40,7 +40,7 @@ final class ReminderTable implements ReminderStore {
 
   private static final String COLUMNS =
       "service, actor_key, name, due, every, next_try, failures, message_type";
-  private static final String SELECT = "SELECT " + COLUMNS + ", message FROM " + NAME;
+  static final String SELECT = "SELECT " + COLUMNS + ", message FROM " + NAME;
 
   /** The number of index entries that a query reads if no index has its order or condition. */
   private static final int INDEX_PAGE = 10_000;
@@ -299,6 +299,12 @@ final class ReminderTable implements ReminderStore {
   }
 
   @Override
+  public LaneTurns findDueInLanes(String service, String from, long nowMillis, int limit) {
+    ReminderLanes lanes = new ReminderLanes(database, service);
+    return readPage(connection -> lanes.findDue(connection, from, nowMillis, limit));
+  }
+
+  @Override
   public List<StoredReminder> recentlyDue(
       String service, long afterMillis, long nowMillis, int limit) {
     String recent = " AND next_try > ? AND next_try <= ? AND failures = 0";
@@ -421,7 +427,7 @@ final class ReminderTable implements ReminderStore {
     return database != Database.ORACLE && database != Database.SQLSERVER;
   }
 
-  private static StoredReminder read(ResultSet row) throws SQLException {
+  static StoredReminder read(ResultSet row) throws SQLException {
     return new StoredReminder(
         row.getString("service"),
         row.getString("actor_key"),

@@ -204,6 +204,28 @@ class PostgresGrowthTest {
   }
 
   @Test
+  void lanesOfRemindersTakeTurnsWithoutReadingTheirBacklogs() throws Exception {
+    server.execute(ReminderLanes.index(Database.POSTGRESQL));
+    server.execute(
+        "insert into actormesh_reminder select 'lease', 'k' || n, 'due', n, 0, n, 0, '3/lease/'"
+            + " || case when n % 1000 = 0 then 'small' || n else 'large' || n % 2 end || ';t', 'm'"
+            + " from generate_series(1, 30000) n");
+    long before = reads();
+
+    try (ReminderStore reminders = new JdbcStateStore().reminders(settings())) {
+      var first = reminders.findDueInLanes("lease", "", 20_000, 40);
+      var rest = reminders.findDueInLanes("lease", first.next(), 20_000, 40);
+
+      assertThat(first.due()).hasSize(40).filteredOn(it -> it.type().contains("large")).hasSize(32);
+      assertThat(rest.due()).hasSize(12).doesNotContainAnyElementsOf(first.due());
+      assertThat(rest.next()).isEmpty();
+      assertThat(reminders.findDueInLanes("leas", "", 20_000, 40).due()).isEmpty();
+    }
+
+    assertThat(reads() - before).isLessThan(1000);
+  }
+
+  @Test
   void pollAndListOfRemindersReadAPageOfTheIndex() throws Exception {
     for (int size : SIZES) {
       server.execute(

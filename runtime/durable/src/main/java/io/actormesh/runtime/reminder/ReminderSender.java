@@ -77,6 +77,10 @@ public final class ReminderSender<C> {
   private final Tasks tasks;
   private final ReminderMessages<C> messages;
   private final boolean hasKeyField;
+
+  /** Whether the service is a workflow, the only kind whose reminders can have lanes. */
+  private final boolean isWorkflow;
+
   private final ReminderStore store;
   private final Executor blocking;
   private final InstantSource clock;
@@ -93,6 +97,9 @@ public final class ReminderSender<C> {
 
   /** Whether a read has succeeded, after which the clock no longer blocks. */
   private volatile boolean hasRead;
+
+  /** The position of the round through the lanes. Only a read changes it. */
+  private volatile String nextTurn = "";
 
   private volatile boolean hasBacklog;
   private volatile boolean storeUnavailable;
@@ -121,6 +128,9 @@ public final class ReminderSender<C> {
     this.client = client;
     this.messages = new ReminderMessages<>(client.contract(), keyField);
     this.hasKeyField = !keyField.equals(HeldPartitions.NO_FIELD);
+    this.isWorkflow =
+        client.contract().operations().stream()
+            .anyMatch(it -> BookkeepingReminder.class.isAssignableFrom(it.messageType()));
     this.store = store;
     this.blocking = blocking;
     this.clock = clock;
@@ -280,6 +290,12 @@ public final class ReminderSender<C> {
             .recentlyDue(service, after, now, limit)
             .forEach(reminder -> send(Lane.EXPRESS, reminder));
       }
+      if (hasBacklog && isWorkflow && isHalfFree(Lane.TURNS)) {
+        ReminderStore.LaneTurns turns =
+            store.findDueInLanes(service, nextTurn, now, window.availableSlots(Lane.TURNS));
+        nextTurn = turns.next();
+        turns.due().forEach(reminder -> send(Lane.TURNS, reminder));
+      }
       storeUnavailable = false;
       hasRead = true;
     } catch (RuntimeException e) {
@@ -294,6 +310,10 @@ public final class ReminderSender<C> {
     } finally {
       reading.set(false);
     }
+  }
+
+  private boolean isHalfFree(Lane lane) {
+    return window.availableSlots(lane) >= SendWindow.LANE_SIZE / 2;
   }
 
   private void send(Lane lane, StoredReminder reminder) {
@@ -412,10 +432,9 @@ public final class ReminderSender<C> {
       writing.decrementAndGet();
       window.release(reminder.key(), reminder.name());
     }
-    // To reduce the number of queries, the main lane is refilled only when half of its slots are
+    // To reduce the number of queries, a lane is refilled only when half of its slots are
     // free. The express lane has so few slots that it is refilled after each delivery.
-    if (hasBacklog
-        && (lane == Lane.EXPRESS || window.availableSlots(Lane.MAIN) >= SendWindow.LANE_SIZE / 2)) {
+    if (hasBacklog && (lane == Lane.EXPRESS || isHalfFree(lane))) {
       poll();
     }
   }

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Limits the number of in-flight reminders of a service, using two separate sets of slots called
+ * Limits the number of in-flight reminders of a service, using three separate sets of slots called
  * lanes. Thread-safe.
  *
  * <p>The main lane sends the oldest reminders first. A reminder that gets no reply occupies its
@@ -16,16 +16,20 @@ import java.util.Set;
  * full. The express lane admits only a few reminders per tick, because they may not get a reply
  * either and would then fill it as well. While it is empty, it also sends the newest of the older
  * reminders, so that those that became due during a failover do not wait for a large backlog.
+ *
+ * <p>During a backlog, the lanes of a workflow take turns in the third set of slots, so that an
+ * overdue retry does not wait for those of another of its lanes.
  */
 final class SendWindow {
 
   enum Lane {
     MAIN,
-    EXPRESS
+    EXPRESS,
+    TURNS
   }
 
   /**
-   * The number of slots per lane. Both lanes together stay far below the default {@code
+   * The number of slots per lane. All lanes together stay far below the default {@code
    * throttle.instance-in-flight}.
    */
   static final int LANE_SIZE = 128;
@@ -48,6 +52,8 @@ final class SendWindow {
   @GuardedBy("this") private int main;
 
   @GuardedBy("this") private int express;
+
+  @GuardedBy("this") private int turns;
 
   @GuardedBy("this") private int expressLimit;
 
@@ -80,7 +86,11 @@ final class SendWindow {
   }
 
   synchronized int availableSlots(Lane lane) {
-    return lane == Lane.MAIN ? LANE_SIZE - main : Math.max(0, expressLimit - express);
+    return switch (lane) {
+      case MAIN -> LANE_SIZE - main;
+      case EXPRESS -> Math.max(0, expressLimit - express);
+      case TURNS -> LANE_SIZE - turns;
+    };
   }
 
   /**
@@ -119,10 +129,10 @@ final class SendWindow {
   }
 
   @GuardedBy("this") private void adjustCount(Lane lane, int delta) {
-    if (lane == Lane.MAIN) {
-      main += delta;
-    } else {
-      express += delta;
+    switch (lane) {
+      case MAIN -> main += delta;
+      case EXPRESS -> express += delta;
+      case TURNS -> turns += delta;
     }
   }
 }

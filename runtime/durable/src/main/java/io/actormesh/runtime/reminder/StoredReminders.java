@@ -105,7 +105,11 @@ public final class StoredReminders<C> implements Reminders<C> {
   public <R> CompletionStage<Done> at(
       String name, Instant time, Function<ActorRef<R>, ? extends C> message) {
     ReminderMessages.Encoded encoded = encode(name, message);
-    Occurrence proposed = new Occurrence(time.toEpochMilli(), encoded.type(), encoded.bytes());
+    String type =
+        message instanceof MessageInLane<?, ?> inLane
+            ? StoredReminder.typeInLane(service, inLane.lane(), encoded.type())
+            : encoded.type();
+    Occurrence proposed = new Occurrence(time.toEpochMilli(), type, encoded.bytes());
     CompletionStage<Occurrence> occurrence =
         delivery == null || encoded.idempotent()
             ? completedFuture(proposed)

@@ -30,7 +30,8 @@ public interface ReminderStore extends AutoCloseable {
    *     a failure
    * @param failures the number of failed deliveries since the reminder became due
    * @param type the stored type of the message, such as {@code 1/cart/expire}. That of a calendar
-   *     reminder starts with its {@link #calendarPrefix}
+   *     reminder starts with its {@link #calendarPrefix}, and that of a reminder in a lane is a
+   *     {@link #typeInLane}
    */
   record StoredReminder(
       String service,
@@ -44,6 +45,14 @@ public interface ReminderStore extends AutoCloseable {
       ByteString message) {
 
     private static final String CALENDAR = "2/";
+
+    /** The start of the type of a reminder in a lane. */
+    public static final String IN_LANE = "3/";
+
+    /** Returns a type that only the reminders of one lane have, so that an index groups them. */
+    public static String typeInLane(String service, String lane, String messageType) {
+      return IN_LANE + service + "/" + lane + ";" + messageType;
+    }
 
     /**
      * Returns the start of a calendar reminder's type. A release without calendar reminders finds
@@ -60,9 +69,11 @@ public interface ReminderStore extends AutoCloseable {
           : "";
     }
 
-    /** Returns the type without a schedule. */
+    /** Returns the type without a schedule or a lane. */
     public String messageType() {
-      return schedule().isEmpty() ? type : type.substring(type.indexOf(';') + 1);
+      return schedule().isEmpty() && !type.startsWith(IN_LANE)
+          ? type
+          : type.substring(type.lastIndexOf(';') + 1);
     }
 
     /**
@@ -137,6 +148,21 @@ public interface ReminderStore extends AutoCloseable {
    * #PAGE_BYTES}.
    */
   List<StoredReminder> findDue(String service, long nowMillis, int limit);
+
+  /**
+   * A step of a round through the lanes of a service.
+   *
+   * @param next the position at which the round continues, or an empty string at its end
+   */
+  record LaneTurns(List<StoredReminder> due, String next) {}
+
+  /**
+   * Returns the oldest few due reminders of each of the next lanes. Its cost does not depend on the
+   * size of a lane. It needs the tables of consumers.
+   *
+   * @param from the position that the previous step has returned, or an empty string
+   */
+  LaneTurns findDueInLanes(String service, String from, long nowMillis, int limit);
 
   /**
    * Returns the periodic reminders that are due more than one interval after the given time, the

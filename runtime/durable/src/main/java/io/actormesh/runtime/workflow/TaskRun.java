@@ -86,7 +86,9 @@ final class TaskRun {
     long turn = instance.position().turn();
     Optional<Instant> deadline = instance.position().deadline();
     if (work != null && deadline.isPresent()) {
-      return runner.host().remind(context, attempt.id(), turn, deadline.get());
+      return runner
+          .host()
+          .remind(context, attempt.id(), turn, attempt.move().lane(), deadline.get());
     }
     if (work instanceof Wait || work instanceof Delay) {
       return runner.host().client(context).askWithStatus(BeginWait::new, attempt.id(), turn);

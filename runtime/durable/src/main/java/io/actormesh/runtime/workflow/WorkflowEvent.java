@@ -51,6 +51,9 @@ public sealed interface WorkflowEvent {
     /** Returns the stored size of the state that an attempt loads, or 0 if it is unknown. */
     int stateBytes();
 
+    /** Returns the lane of the instance, if it has one. */
+    Optional<String> lane();
+
     /** Returns the lane in which the task's action runs, or null if it has no lane or no action. */
     @Nullable String actionLane();
 
@@ -143,6 +146,11 @@ public sealed interface WorkflowEvent {
     @Override
     public int stateBytes() {
       return 0;
+    }
+
+    @Override
+    public Optional<String> lane() {
+      return Optional.empty();
     }
 
     @Override

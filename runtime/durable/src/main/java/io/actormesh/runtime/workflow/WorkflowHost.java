@@ -6,6 +6,7 @@ import io.actormesh.runtime.tracing.Tracing;
 import io.actormesh.runtime.workflow.WorkflowProtocol.Command;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
@@ -27,8 +28,13 @@ public interface WorkflowHost {
    */
   ServiceClient<Command> client(CallContext parent);
 
-  /** Schedules the reminder that ends the wait or delay of a turn, and replaces an earlier one. */
-  CompletionStage<Done> remind(CallContext parent, String id, long turn, Instant time);
+  /**
+   * Schedules the reminder that ends the wait or delay of a turn, and replaces an earlier one.
+   *
+   * @param lane the lane of the instance, if it has one
+   */
+  CompletionStage<Done> remind(
+      CallContext parent, String id, long turn, Optional<String> lane, Instant time);
 
   CompletionStage<Done> cancelReminder(CallContext parent, String id);
 

@@ -49,7 +49,7 @@ public record WorkflowRunner(WorkflowPlan plan, WorkflowHost host, LogThrottle l
     }
     if (moved instanceof Advanced move && move.isBetweenAttempts()) {
       return move.deadline()
-          .map(time -> awaitRetry(id, move.turn(), time, delivery))
+          .map(time -> awaitRetry(id, move, time, delivery))
           .orElseGet(() -> host.cancelReminder(delivery, id));
     }
     Task task = moved.task().orElseThrow();
@@ -73,7 +73,8 @@ public record WorkflowRunner(WorkflowPlan plan, WorkflowHost host, LogThrottle l
   }
 
   private CompletionStage<Done> awaitRetry(
-      String id, long turn, Instant time, CallContext delivery) {
+      String id, Advanced move, Instant time, CallContext delivery) {
+    long turn = move.turn();
     Duration delay = Duration.between(host.clock().instant(), time);
     if (delay.abs().compareTo(SHORT_DELAY) < 0) {
       // The reminder covers a crash or a failed call, and the entity ignores the second message.
@@ -81,6 +82,6 @@ public record WorkflowRunner(WorkflowPlan plan, WorkflowHost host, LogThrottle l
           .schedule(
               delay, () -> DONE.thenCompose(done -> host.client(delivery).ask(Due::new, id, turn)));
     }
-    return host.remind(delivery, id, turn, time);
+    return host.remind(delivery, id, turn, move.lane(), time);
   }
 }

@@ -4,6 +4,7 @@ import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.client.Bookkeeping;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.reminder.MessageInLane;
 import io.actormesh.runtime.tracing.Tracing;
 import io.actormesh.runtime.workflow.WorkflowHost;
 import io.actormesh.runtime.workflow.WorkflowProtocol;
@@ -11,10 +12,13 @@ import io.actormesh.runtime.workflow.WorkflowProtocol.Command;
 import io.actormesh.runtime.workflow.WorkflowProtocol.Due;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
 
 /** Adapts the clients of a node to the engine of one workflow. */
@@ -37,10 +41,15 @@ record NodeWorkflowHost(NodeClients node, ServiceContract<Command> contract)
   }
 
   @Override
-  public CompletionStage<Done> remind(CallContext parent, String id, long turn, Instant time) {
+  public CompletionStage<Done> remind(
+      CallContext parent, String id, long turn, Optional<String> lane, Instant time) {
+    Function<ActorRef<Done>, Command> due = replyTo -> new Due(id, turn, replyTo);
     return clients(parent)
         .reminders(contract)
-        .<Done>at(WorkflowProtocol.REMINDER, time, replyTo -> new Due(id, turn, replyTo));
+        .at(
+            WorkflowProtocol.REMINDER,
+            time,
+            lane.isPresent() ? new MessageInLane<>(lane.get(), due) : due);
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.actormesh.durable.consumers;
 
 import static io.actormesh.test.Stages.get;
 import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,6 +23,7 @@ import io.actormesh.runtime.node.WorkflowStatus.Phase;
 import io.actormesh.test.database.Sql;
 import io.actormesh.testkit.MeshCluster;
 import io.actormesh.throttle.Rate;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +62,15 @@ abstract class LaneDeliveryContract {
       Workflow.builder("jobs", Job.class).lanes(LIMITS).step("run", (job, run) -> run(job)).build();
   private final Map<String, List<String>> started = new ConcurrentHashMap<>();
   private final Map<String, CompletableFuture<?>> gates = new ConcurrentHashMap<>();
+  private final Workflow<Job> retried =
+      Workflow.builder("retried", Job.class)
+          .lanes(LIMITS)
+          .step(
+              "run",
+              (job, run) -> run.attempt() == 1 ? failedFuture(new IOException("down")) : run(job))
+          .retries(Duration.ofMinutes(1))
+          .build();
+  private String url;
   private MeshCluster mesh;
 
   /** Starts the database and returns its JDBC URL. */
@@ -71,10 +82,11 @@ abstract class LaneDeliveryContract {
   void start() throws Exception {
     String settings =
         "actormesh.keyed.partitions = 16\nactormesh.services.default.deadline = 30 s\n";
+    url = startDatabase();
     mesh =
         MeshCluster.builder()
             .nodes(2)
-            .config(Sql.settings(startDatabase()) + settings)
+            .config(Sql.settings(url) + settings)
             .each((node, index) -> describe(node))
             .start();
     List.of("blog", "posts", "jobs").forEach(name -> Partitions.awaitBalanced(mesh, name, 2));
@@ -84,6 +96,7 @@ abstract class LaneDeliveryContract {
     Blog.host(node);
     node.host(TOPIC)
         .host(workflow)
+        .host(retried)
         .consume(CONSUMER, this::read)
         .subscribe(SUBSCRIPTION, (message, blog) -> run(message.value()));
   }
@@ -140,6 +153,34 @@ abstract class LaneDeliveryContract {
         .atMost(30, SECONDS)
         .pollInterval(10, MILLISECONDS)
         .untilAsserted(() -> assertThat(started(lane)).hasSize(count));
+  }
+
+  @Test
+  void overdueRetryDoesNotWaitForThoseOfAnotherLane() throws Exception {
+    for (String lane : List.of("dead", "quiet;é")) {
+      get(retried.client(mesh).start(lane + ":1", new Job(lane + ":1", "retry"), lane));
+    }
+    String rows = "actormesh_reminder where service = 'retried' and name = 'due'";
+    await().atMost(30, SECONDS).until(() -> Sql.count(url, rows) == 2);
+    // As during downtime, both retries become overdue without being sent.
+    String reschedule =
+        "update actormesh_reminder set due = @, next_try = @ where service = 'retried'";
+    Sql.execute(url, reschedule.replace("@", Long.toString(Long.MAX_VALUE / 2)));
+    mesh.advance(Duration.ofMinutes(2));
+    try {
+      Sql.execute(
+          url,
+          "insert into actormesh_reminder select service, concat('copy', n), name, n, 0, n, 0,"
+              + " message_type, message from actormesh_reminder, generate_series(1, 21000) g(n)"
+              + " where service = 'retried' and actor_key = 'dead:1'");
+      Sql.execute(url, reschedule.replace("@", "20000") + " and actor_key = 'quiet;é:1'");
+
+      awaitStarts("quiet;é", 1);
+
+      assertThat(Sql.count(url, rows + " and due < 20000")).isGreaterThan(1000);
+    } finally {
+      Sql.execute(url, "delete from " + rows);
+    }
   }
 
   @ParameterizedTest

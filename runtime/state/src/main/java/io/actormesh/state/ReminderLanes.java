@@ -1,0 +1,72 @@
+package io.actormesh.state;
+
+import io.actormesh.runtime.state.ReminderStore;
+import io.actormesh.runtime.state.ReminderStore.LaneTurns;
+import io.actormesh.runtime.state.ReminderStore.StoredReminder;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The index of the reminders in lanes, and its query. The type of such a reminder names its service
+ * and its lane, so the query needs no column with which another index starts.
+ */
+record ReminderLanes(Database database, String service) {
+
+  private static final int REMINDERS_PER_TURN = 16;
+  private static final int ROWS_PER_PAGE = 256;
+  private static final int PAGES_PER_STEP = 16;
+
+  private static final String IN_LANE = "message_type LIKE '" + StoredReminder.IN_LANE + "%'";
+
+  /** Returns the statement that creates the index. */
+  static String index(Database database) {
+    return ("CREATE INDEX IF NOT EXISTS actormesh_reminder_lane ON " + ReminderTable.NAME)
+        + (" (" + type(database) + ", next_try)")
+        + (database == Database.POSTGRESQL ? " WHERE " + IN_LANE : "");
+  }
+
+  private static String type(Database database) {
+    return database == Database.POSTGRESQL ? "message_type COLLATE \"C\"" : "message_type";
+  }
+
+  /**
+   * Implements {@link ReminderStore#findDueInLanes}. A page covers many small lanes, and the next
+   * one skips the rest of its last lane. Blocks.
+   */
+  LaneTurns findDue(Connection connection, String from, long now, int limit) throws SQLException {
+    String type = type(database);
+    String sql =
+        (ReminderTable.SELECT + " WHERE " + type + " >= ? AND " + type + " < ?")
+            + (database == Database.POSTGRESQL ? " AND " + IN_LANE : "")
+            + (" ORDER BY " + type + ", next_try LIMIT " + ROWS_PER_PAGE);
+    String prefix = StoredReminder.IN_LANE + service;
+    String end = prefix + (char) ('/' + 1);
+    String next = from.isEmpty() ? prefix + '/' : from;
+    List<StoredReminder> due = new ArrayList<>();
+    for (int pages = 0; pages < PAGES_PER_STEP; pages++) {
+      List<StoredReminder> page = Jdbc.query(connection, sql, ReminderTable::read, next, end);
+      String lane = "";
+      int taken = 0;
+      for (StoredReminder reminder : page) {
+        if (!reminder.type().equals(lane)) {
+          lane = reminder.type();
+          next = LaneScans.successor(lane);
+          taken = 0;
+        }
+        if (reminder.tryMillis() <= now && taken < REMINDERS_PER_TURN) {
+          taken++;
+          due.add(reminder);
+          if (due.size() == limit) {
+            return new LaneTurns(due, next);
+          }
+        }
+      }
+      if (page.size() < ROWS_PER_PAGE) {
+        return new LaneTurns(due, "");
+      }
+    }
+    return new LaneTurns(due, next);
+  }
+}
