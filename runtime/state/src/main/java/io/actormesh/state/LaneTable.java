@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** The limits, pauses, rates and locks of lanes. All methods block. */
 final class LaneTable {
 
-  /** The time that stands for an empty queue. */
+  /** The value of a queue's head time if the queue is empty. */
   static final long NEVER = Long.MAX_VALUE;
 
   /**

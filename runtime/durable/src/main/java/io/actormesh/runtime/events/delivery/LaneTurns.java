@@ -185,7 +185,7 @@ final class LaneTurns {
     if (lane.woken) {
       enqueue(lane, lane.pace == Pace.NEW, now);
     } else if (isFull()) {
-      // The lane makes room for those that the sweep has not reached yet.
+      // This lane leaves memory, so that the sweep can add lanes that it has not reached yet.
       failing.remove(lane);
     } else if (next <= now) {
       enqueue(lane, false, now);
