@@ -275,7 +275,10 @@ final class HttpCall {
       if (reply == null) {
         MeshFailure failure = replies.foreign(exchange.url, response);
         // Other errors may be the service's own in a custom format, which every URL would repeat.
-        exchange.unusable = response.statusCode() < 400 || failure.code() == FailureCode.NOT_FOUND;
+        exchange.unusable =
+            response.statusCode() < 400
+                || response.statusCode() == 407
+                || failure.code() == FailureCode.NOT_FOUND;
         transport.demote(exchange.url);
         onFailure(exchange, failure);
       } else if (finish(FailureCode.CANCELLED)
@@ -305,10 +308,7 @@ final class HttpCall {
         Stream.iterate(error, Objects::nonNull, Throwable::getCause).limit(10).toList();
     // Without a body, only the error shows whether the request has been sent.
     boolean unconnected =
-        request.body().length == 0
-            && causes.stream()
-                .anyMatch(
-                    it -> it instanceof ConnectException || it instanceof SSLHandshakeException);
+        request.body().length == 0 && causes.stream().anyMatch(HttpCall::isConnectError);
     if (exchange.body.seal() && !unconnected) {
       return replies.failure(
           FailureCode.ENDPOINT_LOST,
@@ -327,6 +327,13 @@ final class HttpCall {
             ? "Check that the certificate is valid for this host. For a private certificate authority, pass an httpClient whose SSLContext trusts it."
             : CHECK_URL,
         error);
+  }
+
+  private static boolean isConnectError(Throwable error) {
+    return error instanceof ConnectException
+        || error instanceof SSLHandshakeException
+        // The JDK has no exception type for a proxy that refuses CONNECT.
+        || String.valueOf(error.getMessage()).startsWith("Tunnel failed");
   }
 
   /**

@@ -124,9 +124,11 @@ public final class MeshClient {
     }
 
     /**
-     * Sets the HTTP client, for example to configure TLS or a proxy.
+     * Sets the HTTP client, for example to configure TLS or a proxy. Set a proxy's password with
+     * {@code header("Proxy-Authorization", value)}.
      *
-     * @throws IllegalArgumentException if it follows redirects, which could reveal credentials
+     * @throws IllegalArgumentException if it follows redirects, which could reveal credentials, or
+     *     has an {@link java.net.Authenticator}
      */
     @CanIgnoreReturnValue
     public Builder httpClient(HttpClient client) {
@@ -136,16 +138,32 @@ public final class MeshClient {
                 + client.followRedirects()
                 + " (expected: NEVER, because a redirect could send the credentials to another server)");
       }
+      // Such a client omits Authorization before JDK 24 (JDK-8326949). On every JDK, it consumes
+      // 401
+      // and 407 responses and repeats the request, so the outcome of a call would be unknown.
+      if (client.authenticator().isPresent()) {
+        throw new IllegalArgumentException(
+            "The httpClient has an Authenticator (expected: none, because the JDK may then omit the Authorization header and repeat requests). Remove it, and use token or header for the ingress's credentials. "
+                + Replies.PROXY_ADVICE);
+      }
       http = client;
       return this;
     }
 
-    /** Creates the client, which connects on its first call. */
+    /**
+     * Creates the client, which connects on its first call.
+     *
+     * @throws IllegalStateException if both a token and an {@code Authorization} header are set
+     */
     public MeshClient build() {
       return build(Timers.system());
     }
 
     MeshClient build(Timers timers) {
+      if (tokens != null && headers.containsKey(RequestHeaders.AUTHORIZATION)) {
+        throw new IllegalStateException(
+            "Both token and the header Authorization are set (expected: one of them, because the token is sent in that header). Remove one, or use Proxy-Authorization for a proxy.");
+      }
       return new MeshClient(new Transport(urls, http, tokens, timers), headers);
     }
   }

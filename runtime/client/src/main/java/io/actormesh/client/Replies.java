@@ -48,6 +48,8 @@ record Replies(
   static final String JSON = "application/json";
   static final String NDJSON = "application/x-ndjson";
   static final String PROBLEM = "application/problem+json";
+  static final String PROXY_ADVICE =
+      "Set the proxy's credentials with header(\"Proxy-Authorization\", value) on the builder. For Basic credentials and an https URL, also start the JVM with -Djdk.http.auth.tunneling.disabledSchemes= (an empty value), or the JDK omits the header.";
 
   /** Returns the reader of a response's body, which is a {@link ReplyStream} or a byte array. */
   HttpResponse.BodySubscriber<Object> subscriber(
@@ -63,7 +65,10 @@ record Replies(
     if (response.body() instanceof ReplyStream stream) {
       return stream.toSource();
     }
-    byte[] body = (byte[]) response.body();
+    // The response to a refused CONNECT request has no body.
+    if (!(response.body() instanceof byte[] body)) {
+      return null;
+    }
     int status = response.statusCode();
     Object outcome = workflowOutcomes == null ? null : workflowOutcomes.get(status);
     // A problem document, or the error page of a proxy, can have the same status.
@@ -174,6 +179,13 @@ record Replies(
    */
   MeshFailure foreign(String url, HttpResponse<?> response) {
     int status = response.statusCode();
+    if (status == 407) {
+      return failure(
+          FailureCode.UNAUTHENTICATED,
+          Started.NO,
+          "The proxy for " + url + " returned HTTP status 407 (Proxy Authentication Required)",
+          PROXY_ADVICE);
+    }
     boolean refused =
         status == 307
             || status == 308

@@ -25,7 +25,7 @@ final class Transport {
   /** Each call needs a connection, and the ingress resets connections that arrive in a flood. */
   static final int MAX_ACTIVE_CALLS = 256;
 
-  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
   final JsonMessages json = new JsonMessages();
   final HttpClient http;

@@ -18,6 +18,7 @@ import io.opentelemetry.api.trace.TraceFlags;
 import io.opentelemetry.api.trace.TraceState;
 import io.opentelemetry.context.Context;
 import java.io.IOException;
+import java.net.Authenticator;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.ProxySelector;
@@ -93,6 +94,50 @@ class MeshClientTest {
   void stop() throws IOException {
     a.close();
     b.close();
+  }
+
+  @Test
+  void builderRejectsSettingsThatWouldOmitTheToken() {
+    var authenticating = HttpClient.newBuilder().authenticator(new Authenticator() {}).build();
+    assertThatThrownBy(() -> MeshClient.builder(a.url()).httpClient(authenticating))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContainingAll("Authenticator", "Proxy-Authorization");
+    assertThatThrownBy(
+            () -> MeshClient.builder(a.url()).token(() -> "t").header("Authorization", "x").build())
+        .hasMessageContaining("Both token and the header Authorization");
+  }
+
+  @Test
+  void proxyThatRequiresAuthenticationFailsTheCallAsNotStarted() throws Exception {
+    for (String scheme : List.of("http", "https")) {
+      var call = throughProxy(scheme).ask(Write::new);
+      a.next().respond(407, "", "Proxy-Authenticate: Basic realm=x", "Connection: close");
+      MeshFailure failure = failure(call);
+      assertThat(failure).hasMessageContainingAll("proxy", "407");
+      assertThat(failure.advice()).contains("Proxy-Authorization");
+      assertThat(failure.code()).isEqualTo(FailureCode.UNAUTHENTICATED);
+      assertThat(failure.started()).isEqualTo(Started.NO);
+    }
+  }
+
+  @Test
+  void proxyCredentialsAreSentWithTheToken() throws Exception {
+    var call = throughProxy("http").withHeader("Proxy-Authorization", "Basic dTpw").ask(Write::new);
+    var request = a.next();
+    assertThat(request.headers())
+        .containsEntry("proxy-authorization", "Basic dTpw")
+        .containsEntry("authorization", "Bearer t");
+    request.reply("\"ok\"");
+    assertThat(reply(call)).isEqualTo("ok");
+  }
+
+  private HttpServiceClient<Command> throughProxy(String scheme) {
+    var proxy = ProxySelector.of(new InetSocketAddress(a.address(), a.url().getPort()));
+    return MeshClient.builder(URI.create(scheme + "://" + b.url().getAuthority()))
+        .httpClient(HttpClient.newBuilder().proxy(proxy).build())
+        .token(() -> "t")
+        .build(time)
+        .client(CONTRACT);
   }
 
   @Test
