@@ -52,7 +52,7 @@ class ExternalTlsTest {
     String config =
         """
         actormesh.external {
-          default { scheme = https, authority-file = "%s", connect-timeout = 20 s, deadline = 30 s }
+          default { scheme = https, authority-file = "%s" }
           named { server-name = billing.test, endpoints = [{ address = "127.0.0.1:%2$d" }] }
           unnamed.endpoints = [{ address = "127.0.0.1:%2$d" }]
         }

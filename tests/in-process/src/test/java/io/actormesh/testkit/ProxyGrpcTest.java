@@ -266,12 +266,10 @@ class ProxyGrpcTest {
   void passesTheOfficialInteropCases() throws Exception {
     Prerequisites.require(GrpcInterop.isInstalled(), "gRPC's interop tests");
     int port = UnusedPorts.next();
-    // The connect timeout includes the HTTP/2 handshake, which is slow in a new server JVM.
     String config =
         """
         actormesh.external.interop {
           endpoints = [{ address = "127.0.0.1:%d" }]
-          connect-timeout = 20 s
           deadline = 1 m
         }
         actormesh.ingress.proxy = [

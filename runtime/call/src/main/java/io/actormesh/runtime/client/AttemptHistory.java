@@ -44,6 +44,11 @@ public final class AttemptHistory {
     return ++attempts;
   }
 
+  /** Exempts the current attempt, which has not been sent, from {@code max-attempts}. */
+  public void countReroute() {
+    reroutedAttempts++;
+  }
+
   /** Returns the most recent attempt failure, or null if no attempt has failed. */
   public @Nullable AttemptFailure lastFailure() {
     return lastFailure;

@@ -65,12 +65,10 @@ final class ActiveHealthCheck {
       return;
     }
     Duration timeout = schedule.get().timeout();
-    CompletableFuture<HealthProbe.Result> result = probe.run();
-    timers.schedule(
-        timeout,
-        () ->
-            result.complete(
-                new HealthProbe.Result("no response within " + timeout.toMillis() + " ms")));
+    CompletableFuture<Void> sent = new CompletableFuture<>();
+    CompletableFuture<HealthProbe.Result> result = probe.run(() -> sent.complete(null));
+    var timedOut = new HealthProbe.Result("no response within " + timeout.toMillis() + " ms");
+    var unusedTimer = sent.thenRun(() -> timers.schedule(timeout, () -> result.complete(timedOut)));
     var unused = result.thenAccept(this::onResult);
   }
 

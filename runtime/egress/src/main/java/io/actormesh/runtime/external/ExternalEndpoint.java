@@ -95,7 +95,8 @@ final class ExternalEndpoint {
                 webSockets,
                 environment.loops(),
                 environment.timers(),
-                environment.callbacks()));
+                environment.callbacks(),
+                () -> connectFailure == null));
   }
 
   private static ProxySelection proxies(ExternalSettings settings, boolean alwaysTunnel) {

@@ -23,8 +23,13 @@ interface HealthProbe {
     }
   }
 
-  /** Starts the probe. The future never fails, and completing it aborts the probe. */
-  CompletableFuture<Result> run();
+  /**
+   * Starts the probe. The future never fails, and completing it aborts the probe.
+   *
+   * @param startTimeout runs when the probe's request is sent. Until then, the connect timeout
+   *     applies, because the handshakes with a distant endpoint take several round trips
+   */
+  CompletableFuture<Result> run(Runnable startTimeout);
 
   /**
    * Returns the probe for a value of the {@code health-check} setting, or null for {@code none}.
@@ -34,11 +39,12 @@ interface HealthProbe {
   static @Nullable HealthProbe of(
       String setting, Upstream http, Upstream grpc, Supplier<Upstream> tcp) {
     if (setting.startsWith("/")) {
-      return () -> HealthProbes.http(http, setting);
+      return startTimeout -> HealthProbes.http(http, setting, startTimeout);
     }
     if (setting.startsWith("grpc")) {
-      return () -> HealthProbes.grpc(grpc, setting.replaceFirst("grpc:?", ""));
+      return startTimeout ->
+          HealthProbes.grpc(grpc, setting.replaceFirst("grpc:?", ""), startTimeout);
     }
-    return setting.equals("tcp") ? () -> HealthProbes.tcp(tcp.get()) : null;
+    return setting.equals("tcp") ? startTimeout -> HealthProbes.tcp(tcp.get()) : null;
   }
 }

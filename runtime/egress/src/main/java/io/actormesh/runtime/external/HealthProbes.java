@@ -45,9 +45,10 @@ final class HealthProbes {
   }
 
   /** Sends a GET request. As in Kubernetes, a status from 200 to 399 is healthy. */
-  static CompletableFuture<Result> http(Upstream upstream, String path) {
+  static CompletableFuture<Result> http(Upstream upstream, String path, Runnable startTimeout) {
     return send(
         upstream,
+        startTimeout,
         new UpstreamRequest(
             "GET", path, headers(), ByteString.emptyByteString(), null, true, MAX_RESPONSE_BYTES),
         response ->
@@ -61,7 +62,7 @@ final class HealthProbes {
    *
    * @param service an ASCII name of at most 127 characters, or empty to check the whole server
    */
-  static CompletableFuture<Result> grpc(Upstream upstream, String service) {
+  static CompletableFuture<Result> grpc(Upstream upstream, String service, Runnable startTimeout) {
     ByteBuffer frame = ByteBuffer.allocate(FRAME_HEADER_BYTES + 2 + service.length());
     frame.put((byte) 0).putInt(2 + service.length());
     // The request has one string field with the number 1.
@@ -69,6 +70,7 @@ final class HealthProbes {
     HttpHeaders headers = headers().set("content-type", "application/grpc").set("te", "trailers");
     return send(
         upstream,
+        startTimeout,
         new UpstreamRequest(
             "POST",
             "/grpc.health.v1.Health/Check",
@@ -104,12 +106,20 @@ final class HealthProbes {
   }
 
   private static CompletableFuture<Result> send(
-      Upstream upstream, UpstreamRequest request, Function<UpstreamResponse, Result> evaluate) {
+      Upstream upstream,
+      Runnable startTimeout,
+      UpstreamRequest request,
+      Function<UpstreamResponse, Result> evaluate) {
     CompletableFuture<Result> result = new CompletableFuture<>();
     Exchange exchange =
         upstream.send(
             request,
             new ResponseHandler() {
+              @Override
+              public void onSend() {
+                startTimeout.run();
+              }
+
               @Override
               public void onResponse(UpstreamResponse response) {
                 result.complete(evaluate.apply(response));

@@ -17,7 +17,10 @@ class ActiveHealthCheckTest {
     ActiveHealthCheck check =
         new ActiveHealthCheck(
             "billing",
-            CompletableFuture::new,
+            startTimeout -> {
+              startTimeout.run();
+              return new CompletableFuture<>();
+            },
             () -> new ServicePolicy.Health(second, second, 2, 2),
             time,
             () -> {});

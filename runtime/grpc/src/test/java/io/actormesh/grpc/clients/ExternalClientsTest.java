@@ -117,7 +117,7 @@ class ExternalClientsTest {
   void slowPythonClientReceivesTheWholeStreamDirectlyAndThroughAProxyRoute() throws Exception {
     String config =
         """
-        actormesh.external.backend { endpoints = [{ address = "127.0.0.1:%s" }], connect-timeout = 20 s }
+        actormesh.external.backend { endpoints = [{ address = "127.0.0.1:%s" }] }
         actormesh.ingress.proxy = [{ grpc-service = orders.v1.Orders, service = backend }]
         """
             .formatted(port(NODES.get(0)));

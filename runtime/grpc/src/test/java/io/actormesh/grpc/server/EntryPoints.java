@@ -86,7 +86,7 @@ final class EntryPoints implements AutoCloseable {
         admin.token-file = "%1$s/tokens"
         ingress.access-log.enabled = on
         remote-clusters.east { client-name = east, exports = [lab] }
-        external.default { deadline = 30 s, connect-timeout = 20 s }
+        external.default { deadline = 30 s }
         external.billing.endpoints = [{ address = "127.0.0.1:%2$d" }]
         external.cart.endpoints = [{ address = "127.0.0.1:%3$d" }]
         ingress.proxy = [{ prefix = "/billing", service = billing }, { grpc-service = shop.Cart, service = cart }]

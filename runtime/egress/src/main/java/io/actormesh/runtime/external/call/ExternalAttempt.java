@@ -1,5 +1,7 @@
 package io.actormesh.runtime.external.call;
 
+import io.actormesh.router.Endpoint;
+import io.actormesh.router.EndpointState;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.AttemptFailure;
 import io.actormesh.runtime.client.Call;
@@ -129,6 +131,29 @@ final class ExternalAttempt implements ResponseHandler {
     if (current != null) {
       current.cancel();
     }
+  }
+
+  /**
+   * Gives up a slow connection if the call can continue at another endpoint. The last attempt waits
+   * for the connect timeout, so that a call to distant endpoints does not leave each in turn.
+   */
+  @Override
+  public boolean tryFailOver() {
+    if (call.given.followsAnother()
+        || call.history.attempts() >= call.policy.maxAttempts()
+        || call.target.route().endpoints().endpoints().stream().noneMatch(this::isAlternative)) {
+      return false;
+    }
+    // The endpoint may only be distant, so the call can return to it if the other one fails.
+    call.history.countReroute();
+    return true;
+  }
+
+  private boolean isAlternative(Endpoint other) {
+    return !other.id().equals(attempt.endpoint().id())
+        && other.info().state() != EndpointState.UNAVAILABLE
+        && other.link() instanceof ExternalLink link
+        && link.isReachable();
   }
 
   /** Replaces the attempt timeout with the call's deadline, which alone limits the body. */

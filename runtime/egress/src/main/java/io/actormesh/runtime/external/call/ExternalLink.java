@@ -11,6 +11,7 @@ import io.actormesh.runtime.link.OutboundCall;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -26,12 +27,14 @@ public final class ExternalLink implements Link {
   private final LinkLoops loops;
   private final Ticker ticker;
   private final Executor callbacks;
+  private final BooleanSupplier reachable;
   private final AtomicLong lastResponseNanos;
 
   /**
    * Creates a link.
    *
    * @param callbacks the executor for application code that recreates a request
+   * @param reachable returns false if the latest connection attempt has failed
    */
   public ExternalLink(
       Upstream http,
@@ -39,7 +42,9 @@ public final class ExternalLink implements Link {
       Upstream webSockets,
       LinkLoops loops,
       Ticker ticker,
-      Executor callbacks) {
+      Executor callbacks,
+      BooleanSupplier reachable) {
+    this.reachable = reachable;
     this.http = http;
     this.grpc = grpc;
     this.webSockets = webSockets;
@@ -77,6 +82,10 @@ public final class ExternalLink implements Link {
     if (canceler != null) {
       canceler.run();
     }
+  }
+
+  boolean isReachable() {
+    return reachable.getAsBoolean();
   }
 
   /** Returns {@code UP}, because connections are opened on demand. */

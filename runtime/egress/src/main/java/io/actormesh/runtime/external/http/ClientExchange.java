@@ -4,7 +4,9 @@ import io.actormesh.runtime.external.http.UpstreamFailure.Kind;
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.util.concurrent.ScheduledFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -30,6 +32,7 @@ final class ClientExchange implements Exchange {
   private @Nullable RequestPump pump;
   private @Nullable HttpHeaders headers;
   private @Nullable ResponsePublisher publisher;
+  private @Nullable ScheduledFuture<?> failover;
   private int status;
   private boolean attached;
   private boolean resent;
@@ -69,6 +72,31 @@ final class ClientExchange implements Exchange {
   void attach(Wire newWire) {
     wire = newWire;
     attached = true;
+    cancelFailover();
+    handler.onSend();
+  }
+
+  /** Lets the handler withdraw the request if it still has no connection after the delay. */
+  void scheduleFailover(long delayMillis) {
+    if (!resent && !pool.loop().isShuttingDown()) {
+      failover =
+          pool.loop()
+              .schedule(
+                  () -> {
+                    if (handler.tryFailOver()) {
+                      abort(Kind.CONNECT, "no connection within " + delayMillis + " ms", null);
+                    }
+                  },
+                  delayMillis,
+                  TimeUnit.MILLISECONDS);
+    }
+  }
+
+  private void cancelFailover() {
+    if (failover != null) {
+      failover.cancel(false);
+      failover = null;
+    }
   }
 
   /** Releases the connection or stream, which may then carry another exchange. */
@@ -221,6 +249,7 @@ final class ClientExchange implements Exchange {
     }
     ended = true;
     wire = null;
+    cancelFailover();
     if (pump != null) {
       pump.stop();
     }

@@ -83,6 +83,7 @@ final class ConnectionPool {
       exchange.fail(Kind.POOL_EXHAUSTED, false, problem, null);
     } else {
       waiting.add(exchange);
+      exchange.scheduleFailover(upstream.failoverDelayMillis());
       serveWaiting();
     }
   }

@@ -36,6 +36,7 @@ final class Connector {
   private final UpstreamSettings settings;
   private final @Nullable SSLContext tls;
   private final Consumer<@Nullable UpstreamFailure> result;
+  private final long startNanos;
   private @Nullable ScheduledFuture<?> timeout;
   private @Nullable Channel channel;
   private @Nullable HttpProxy proxy;
@@ -48,6 +49,7 @@ final class Connector {
     this.settings = pool.upstream().settings();
     this.tls = tls;
     this.result = result;
+    this.startNanos = pool.upstream().nowNanos();
   }
 
   void start() {
@@ -87,8 +89,10 @@ final class Connector {
     if (done) {
       return;
     }
-    // An address that does not respond must leave time for the others.
-    long share = settings.connectTimeout().toMillis() / addresses.size();
+    // An address that does not respond must leave time for the others, and for the remaining
+    // handshakes. The TCP handshake takes only one round trip.
+    long millis = settings.connectTimeout().toMillis();
+    long share = Math.min(millis / 2, Math.max(500, millis / 8));
     boolean last = index == addresses.size() - 1;
     int port = proxy == null ? settings.port() : proxy.port();
     InetSocketAddress address = new InetSocketAddress(addresses.get(index), port);
@@ -100,8 +104,7 @@ final class Connector {
                     .group(pool.loop())
                     .channel(pool.upstream().loops().channel())
                     .disableResolver()
-                    .option(
-                        ChannelOption.CONNECT_TIMEOUT_MILLIS, last ? 0 : (int) Math.max(250, share))
+                    .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, last ? 0 : (int) share)
                     .option(ChannelOption.TCP_NODELAY, true)
                     .option(ChannelOption.SO_KEEPALIVE, true)
                     // Use the ingress's allocator, so that shared code sees only one ByteBuf class.
@@ -194,6 +197,7 @@ final class Connector {
 
   void succeed(PooledConnection connection) {
     if (finish()) {
+      pool.upstream().recordConnectTime(pool.upstream().nowNanos() - startNanos);
       pool.onConnected(connection, requireNonNull(dialed));
       result.accept(null);
     }

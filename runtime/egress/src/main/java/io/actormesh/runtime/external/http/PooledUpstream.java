@@ -14,12 +14,15 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** An upstream with one connection pool per event loop. */
 final class PooledUpstream implements Upstream {
+
+  private static final long MIN_FAILOVER_DELAY_MILLIS = 1000;
 
   private final UpstreamSettings settings;
   private final ProxySelection proxies;
@@ -35,6 +38,7 @@ final class PooledUpstream implements Upstream {
   private final Map<String, CompletableFuture<List<InetAddress>>> lookups =
       new ConcurrentHashMap<>();
 
+  private volatile long lastConnectNanos;
   private volatile boolean closed;
 
   PooledUpstream(
@@ -127,6 +131,20 @@ final class PooledUpstream implements Upstream {
 
   boolean isClosed() {
     return closed;
+  }
+
+  void recordConnectTime(long nanos) {
+    lastConnectNanos = nanos;
+  }
+
+  /**
+   * Returns how long a request waits for a connection before it may try another endpoint. The delay
+   * exceeds the duration of the latest connection setup, so that a distant endpoint keeps its
+   * calls.
+   */
+  long failoverDelayMillis() {
+    return Math.max(
+        MIN_FAILOVER_DELAY_MILLIS, TimeUnit.NANOSECONDS.toMillis(lastConnectNanos) * 3 / 2);
   }
 
   void countConnections(int change) {

@@ -7,6 +7,17 @@ package io.actormesh.runtime.external.http;
  */
 public interface ResponseHandler {
 
+  /** Called when the request has a connection, and again if the transport resends it. */
+  default void onSend() {}
+
+  /**
+   * Called when the request has waited unusually long for a connection. If this returns true, the
+   * request fails as not started. The connection attempt continues in either case.
+   */
+  default boolean tryFailOver() {
+    return false;
+  }
+
   /** Reports that the final response headers have arrived. The exchange may still fail. */
   default void onHead() {}
 

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param host the IP address (without brackets) or host name to connect to
  * @param tls the TLS configuration, or null for cleartext
  * @param serverName the name that is sent with SNI and that the server's certificate must match
- * @param connectTimeout the timeout for name resolution, the TCP and TLS handshakes and the HTTP/2
- *     preface together
+ * @param connectTimeout the timeout for name resolution, the TCP, proxy and TLS handshakes and the
+ *     HTTP/2 preface together
  * @param maxConnections the maximum number of connections per event loop. At most as many requests
  *     wait for a connection after this limit has been reached
  */

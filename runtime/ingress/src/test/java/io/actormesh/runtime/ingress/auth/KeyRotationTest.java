@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests key rotations in virtual time, with the default cooldown of 10 s and timeout of 3 s. */
+/** Tests key rotations in virtual time, with the default cooldown of 10 s and timeout of 5 s. */
 class KeyRotationTest {
 
   private static final InstantSource CLOCK = InstantSource.fixed(Instant.EPOCH);
@@ -178,7 +178,7 @@ class KeyRotationTest {
 
     time.advance(ofSeconds(10));
     CompletableFuture<String> slow = send(token("second"));
-    time.advance(ofSeconds(3));
+    time.advance(ofSeconds(5));
     assertThat(slow).isCompletedWithValue("keys-unavailable");
   }
 
