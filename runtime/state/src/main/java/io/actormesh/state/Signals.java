@@ -74,13 +74,14 @@ final class Signals {
 
   /** Returns a value that changes with any row of a small table. */
   Optional<String> version(String table, String primaryKey) {
+    // A server in FIPS mode rejects MD5.
     return readIfAccessible(
         table,
-        "md5(ARRAY(SELECT t::text || xmin FROM "
+        "encode(sha256(convert_to(ARRAY(SELECT t::text || xmin FROM "
             + table
             + " t ORDER BY "
             + primaryKey
-            + ")::text)");
+            + ")::text, 'UTF8')), 'hex')");
   }
 
   /** Returns the concatenation of values, or empty if one is unknown. */

@@ -25,7 +25,7 @@ import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tests that the signal of the next reminder neither stops announcements nor hides reminders. */
+/** Tests that signals neither stop announcements nor hide reminders and changes of tables. */
 @Tag("extended")
 class SignalsTest {
 
@@ -84,6 +84,31 @@ class SignalsTest {
                 assertThat(reminders.earliestAttempt("lease")).isEqualTo(OptionalLong.of(7));
               });
     }
+  }
+
+  @Test
+  void versionFollowsATableOnAServerWithoutMd5() throws Exception {
+    try (PostgresDatabase database = PostgresDatabase.create();
+        Connection connection = Sql.connect(database.url())) {
+      // The catalog belongs to this database, so other tests keep the function.
+      Sql.execute(connection, "ALTER FUNCTION pg_catalog.md5(text) RENAME TO disabled_md5");
+      Sql.execute(connection, "CREATE TABLE item (id text PRIMARY KEY)");
+      String empty = version(database);
+      assertThat(version(database)).isEqualTo(empty);
+
+      Sql.execute(connection, "INSERT INTO item VALUES ('Süd \\ \"')");
+
+      assertThat(version(database)).isNotEqualTo(empty);
+    }
+  }
+
+  /** Evaluates the table's accessibility and then its version. */
+  private String version(PostgresDatabase database) throws SQLException {
+    for (int statement = 0; statement < 2; statement++) {
+      var unused = signals.check().version("item", "id");
+      evaluate(signals.check(), database);
+    }
+    return signals.check().version("item", "id").orElseThrow();
   }
 
   private static void evaluate(Signals signals, PostgresDatabase database) throws SQLException {
