@@ -27,6 +27,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
@@ -188,6 +189,11 @@ final class KubernetesApi {
   /** Returns the namespace in which pods are listed. */
   String namespace() {
     return settings.namespace().orElseGet(this::ownNamespace);
+  }
+
+  /** Returns a reference to the pod's service account, if its token names one. */
+  Optional<Pod.Owner> serviceAccount() {
+    return ServiceAccountToken.account(token(), namespace());
   }
 
   private String ownNamespace() {

@@ -164,16 +164,15 @@ public final class LeaseRoster implements Roster {
     }
     MeshLease next =
         lease.with(members, Optional.of(self).filter(any -> change.role() == Role.FOUNDER));
-    CompletableFuture<HttpResponse<String>> sent =
-        lease.exists() ? replace(next, own) : api.request("POST", leases(), next.json(), TIMEOUT);
-    return sent.thenCompose(
-        response ->
-            switch (response.statusCode()) {
-              case HTTP_OK, HTTP_CREATED ->
-                  lease.exists() ? completedFuture(true) : recordUid(response, own);
-              case HTTP_CONFLICT -> completedFuture(false);
-              default -> throw error(response, own);
-            });
+    return save(next, own)
+        .thenCompose(
+            response ->
+                switch (response.statusCode()) {
+                  case HTTP_OK, HTTP_CREATED ->
+                      lease.exists() ? completedFuture(true) : recordUid(response, own);
+                  case HTTP_CONFLICT -> completedFuture(false);
+                  default -> throw error(response, own);
+                });
   }
 
   /** Records the UID that a new Lease has received. If that fails, the next change records it. */
@@ -182,13 +181,31 @@ public final class LeaseRoster implements Roster {
         .thenCompose(
             created -> {
               MeshLease lease = new MeshLease((ObjectNode) KubernetesApi.parseJson(created.body()));
-              return replace(lease.with(lease.members(), Optional.empty()), own);
+              return save(lease.with(lease.members(), Optional.empty()), own);
             })
         .handle((replaced, failure) -> true);
   }
 
-  private CompletableFuture<HttpResponse<String>> replace(MeshLease next, Pod own) {
-    return api.request("PUT", leases().named(MeshLease.name(own.mesh())), next.json(), TIMEOUT);
+  /**
+   * Writes the Lease with its current owners, or with unchanged owners if the API server rejects
+   * that. The admission plugin OwnerReferencesPermissionEnforcement, for example, requires the verb
+   * {@code delete} for a change of owners, and a join must not depend on it.
+   */
+  private CompletableFuture<HttpResponse<String>> save(MeshLease next, Pod own) {
+    MeshLease owned = next.withOwners(api.serviceAccount());
+    return send(owned, own)
+        .thenCompose(
+            response ->
+                switch (response.statusCode()) {
+                  case HTTP_OK, HTTP_CREATED, HTTP_CONFLICT -> completedFuture(response);
+                  default -> owned.equals(next) ? completedFuture(response) : send(next, own);
+                });
+  }
+
+  private CompletableFuture<HttpResponse<String>> send(MeshLease lease, Pod own) {
+    return lease.exists()
+        ? api.request("PUT", leases().named(MeshLease.name(own.mesh())), lease.json(), TIMEOUT)
+        : api.request("POST", leases(), lease.json(), TIMEOUT);
   }
 
   private ResourceQuery leases() {

@@ -10,6 +10,7 @@ import io.actormesh.membership.NodeId;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,7 @@ record MeshLease(ObjectNode json) {
   private record Content(int format, @Nullable List<Member> members, @Nullable String lease) {}
 
   private static final String ANNOTATION = "actormesh.io/members";
+  private static final String OWNERS = "ownerReferences";
   private static final int FORMAT = 1;
 
   private static final JsonMapper JSON =
@@ -102,10 +104,7 @@ record MeshLease(ObjectNode json) {
         "Upgrade this node. If the annotation was edited, stop all pods of the mesh and delete the Lease.");
   }
 
-  /**
-   * Returns the next version. Its owners are the controllers of its pods, so that Kubernetes
-   * deletes it with the last application, whose pods may have lost the permission to withdraw.
-   */
+  /** Returns the next version, with unchanged owners. */
   MeshLease with(List<Member> members, Optional<NodeId> founder) {
     ObjectNode next = json.deepCopy();
     ObjectNode metadata = next.withObjectProperty("metadata");
@@ -115,18 +114,36 @@ record MeshLease(ObjectNode json) {
             ANNOTATION,
             JSON.valueToTree(new Content(FORMAT, members, uid().isEmpty() ? null : uid()))
                 .toString());
-    if (!members.isEmpty()) {
-      metadata.set("ownerReferences", JSON.valueToTree(owners(members)));
-    }
     founder.ifPresent(
         process -> next.withObjectProperty("spec").put("holderIdentity", process.toString()));
     return new MeshLease(next);
   }
 
-  /** Returns no owners if a pod has no controller, because the Lease must outlive that pod. */
-  private static List<Pod.Owner> owners(List<Member> members) {
-    return members.stream().anyMatch(member -> member.owner() == null)
-        ? List.of()
-        : members.stream().map(Member::owner).filter(Objects::nonNull).distinct().toList();
+  /**
+   * Returns this version with the controllers of its pods as owners, so that Kubernetes deletes it
+   * with the last application, whose pods may have lost the permission to withdraw. It has no
+   * owners if a pod has no controller, because it must outlive that pod.
+   *
+   * @param account an additional owner of a new Lease. If the API server forbids changes of owners,
+   *     it keeps the Lease from being deleted with the ReplicaSet of the first revision.
+   */
+  MeshLease withOwners(Optional<Pod.Owner> account) {
+    List<Member> members = members();
+    if (members.isEmpty()) {
+      return this;
+    }
+    ObjectNode next = json.deepCopy();
+    ObjectNode metadata = next.withObjectProperty("metadata");
+    if (members.stream().anyMatch(member -> member.owner() == null)) {
+      metadata.remove(OWNERS);
+    } else {
+      List<Pod.Owner> owners =
+          Stream.concat(
+                  members.stream().map(Member::owner).filter(Objects::nonNull).distinct(),
+                  account.filter(any -> !exists()).stream())
+              .toList();
+      metadata.set(OWNERS, JSON.valueToTree(owners));
+    }
+    return new MeshLease(next);
   }
 }

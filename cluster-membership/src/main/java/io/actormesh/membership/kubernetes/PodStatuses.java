@@ -1,5 +1,8 @@
 package io.actormesh.membership.kubernetes;
 
+import static java.net.HttpURLConnection.HTTP_GONE;
+import static java.net.HttpURLConnection.HTTP_OK;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.actormesh.membership.roster.Roster.Status;
 import java.time.Duration;
@@ -12,8 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out whether the containers of recorded processes have stopped. This class is thread-safe.
@@ -21,10 +23,6 @@ import java.util.regex.Pattern;
 final class PodStatuses {
 
   private static final Duration WATCH_DURATION = Duration.ofSeconds(30);
-
-  /** The end of the API's error for an expired version, which names the oldest one that it has. */
-  private static final Pattern OLDEST_VERSION =
-      Pattern.compile("too old resource version: \\d+ \\((\\d+)\\)");
 
   private final KubernetesApi api;
   private final Optional<String> portName;
@@ -35,8 +33,7 @@ final class PodStatuses {
   /** The UIDs of the pods that have stopped after their deletion, and therefore never restart. */
   private final Set<String> ended = ConcurrentHashMap.newKeySet();
 
-  /** The version from which the next watch starts. The first is too old, which the API corrects. */
-  private volatile String version = "1";
+  private volatile WatchPosition position = WatchPosition.BEGINNING;
 
   PodStatuses(
       KubernetesApi api, Optional<String> portName, Optional<String> container, Duration timeout) {
@@ -95,19 +92,42 @@ final class PodStatuses {
    * deleted pod is often gone before its replacement starts. A failure only loses evidence.
    */
   void watch(String mesh) {
-    if (!watching.compareAndSet(false, true)) {
-      return;
+    if (watching.compareAndSet(false, true)) {
+      var unused =
+          CompletableFuture.completedFuture(mesh)
+              .thenCompose(this::runWatch)
+              .whenComplete((ignored, failure) -> watching.set(false));
     }
+  }
+
+  /** Runs a watch to its end, and retries it immediately if its version has expired. */
+  private CompletableFuture<Boolean> runWatch(String mesh) {
+    WatchPosition start = position;
     ResourceQuery query =
         ResourceQuery.pods(api.namespace())
             .with("labelSelector", selector(mesh))
             .with("watch", "true")
-            .with("resourceVersion", version)
+            .with("resourceVersion", start.version())
             .with("timeoutSeconds", Long.toString(WATCH_DURATION.toSeconds()));
-    var unused =
-        CompletableFuture.completedFuture(query)
-            .thenCompose(request -> api.watch(request, new Events(), WATCH_DURATION.plus(timeout)))
-            .whenComplete((response, failure) -> watching.set(false));
+    Events events = new Events();
+    return api.watch(query, events, WATCH_DURATION.plus(timeout))
+        .thenCompose(
+            response -> {
+              JsonNode error =
+                  response.statusCode() == HTTP_OK
+                      ? events.error
+                      : KubernetesApi.parseJson(response.body());
+              if (error == null) {
+                position = WatchPosition.at(position.version());
+              } else if (error.path("code").asInt() == HTTP_GONE && !start.isPresent()) {
+                position = position.afterExpiration(error.path("message").asText());
+                return runWatch(mesh);
+              } else {
+                // A margin may have led to a version that the server does not have yet.
+                position = WatchPosition.BEGINNING;
+              }
+              return CompletableFuture.completedFuture(true);
+            });
   }
 
   private static String selector(String mesh) {
@@ -115,6 +135,9 @@ final class PodStatuses {
   }
 
   private final class Events implements Flow.Subscriber<String> {
+    /** The Status object with which the server has ended the watch. */
+    volatile @Nullable JsonNode error;
+
     @Override
     public void onSubscribe(Flow.Subscription subscription) {
       subscription.request(Long.MAX_VALUE);
@@ -124,12 +147,10 @@ final class PodStatuses {
     public void onNext(String line) {
       JsonNode event = KubernetesApi.parseJson(line);
       if (event.path("type").asText().equals("ERROR")) {
-        // Without that hint, an empty version starts at the present.
-        Matcher oldest = OLDEST_VERSION.matcher(event.at("/object/message").asText());
-        version = oldest.find() ? oldest.group(1) : "";
+        error = event.path("object");
       } else if (event.has("object")) {
         observe(Pod.of(event.path("object")));
-        version = event.at("/object/metadata/resourceVersion").asText();
+        position = WatchPosition.at(event.at("/object/metadata/resourceVersion").asText());
       }
     }
 

@@ -9,6 +9,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.actormesh.membership.roster.Roster.Status;
 import io.actormesh.membership.tls.CredentialFiles;
 import io.actormesh.membership.tls.Credentials;
 import io.actormesh.test.OpenSsl;
@@ -19,11 +20,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -31,6 +34,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which resources discovery requests from a simulated API server. */
 class KubernetesRequestsTest {
@@ -104,6 +109,58 @@ class KubernetesRequestsTest {
         "labelSelector=app=greeter&fieldSelector=status.phase!=Failed,status.phase!=Succeeded"
             + "&limit=200";
     assertThat(podQueries).containsExactly(query, query + "&continue=2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 40})
+  void oneWatchFindsADeletionAlthoughTheHistoryKeepsExpiring(int expiredPerRequest) {
+    AtomicLong history = new AtomicLong(1000);
+    long deletion = 1001 + 10L * expiredPerRequest;
+    pods =
+        query -> {
+          if (!query.contains("watch=true")) {
+            return page("", "");
+          }
+          long oldest = history.addAndGet(expiredPerRequest);
+          long version = Long.parseLong(query.replaceAll(".*resourceVersion=(\\d+).*", "$1"));
+          if (version < oldest) {
+            return "{'type': 'ERROR', 'object': {'code': 410, 'message': 'too old resource version: "
+                + version
+                + " ("
+                + oldest
+                + ")'}}\n";
+          }
+          return version >= deletion
+              ? "\n"
+              : "{'type': 'DELETED', 'object': {'metadata': {'uid': 'u', 'deletionTimestamp': '2027-01-01T00:00:00Z'},"
+                  + " 'status': {'containerStatuses': [{'name': 'main', 'state': {'terminated': {}}}]}}}\n";
+        };
+    KubernetesApi api =
+        new KubernetesApi(
+            KubernetesSettings.from(config(), environment()), ForkJoinPool.commonPool());
+    PodStatuses statuses = new PodStatuses(api, Optional.empty(), Optional.empty(), TIMEOUT);
+    var member = new MeshLease.Member(MeshLeaseOwnersTest.PROCESS, "killed", "killed", "u", null);
+
+    statuses.watch("greeter");
+
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(statuses.of(List.of(member), "greeter").join())
+                    .containsEntry("u", Status.STOPPED));
+  }
+
+  @Test
+  void watchThatAlwaysExpiresStartsAtThePresent() {
+    WatchPosition position = WatchPosition.BEGINNING;
+    List<String> versions = new ArrayList<>();
+    for (int oldest = 100; !position.isPresent(); oldest += 100) {
+      position = position.afterExpiration("too old resource version: 1 (" + oldest + ")");
+      versions.add(position.version());
+    }
+
+    assertThat(versions).containsExactly("100", "400", "700", "1200", "2100", "");
+    assertThat(WatchPosition.BEGINNING.afterExpiration("compacted").isPresent()).isTrue();
   }
 
   private static void awaitLabels(EndpointSlices service, int from, int to) {
