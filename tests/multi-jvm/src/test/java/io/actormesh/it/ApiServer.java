@@ -28,7 +28,8 @@ import java.util.stream.Stream;
 
 /**
  * A real Kubernetes API on the loopback interface. Runs etcd and the API server with access control
- * and admission, but without controllers or kubelets.
+ * and admission, but without controllers or kubelets. It enforces permissions for owner references,
+ * as OpenShift does, and has {@link UnrelatedPodChanges}.
  */
 @Needs("kubernetes")
 final class ApiServer implements AutoCloseable {
@@ -39,6 +40,7 @@ final class ApiServer implements AutoCloseable {
   private final Path folder;
   private final int port = UnusedPorts.next();
   private final List<RunningProgram> processes = new ArrayList<>();
+  private Optional<UnrelatedPodChanges> changes = Optional.empty();
 
   private ApiServer(Path folder) throws IOException, GeneralSecurityException {
     this.folder = folder;
@@ -66,6 +68,7 @@ final class ApiServer implements AutoCloseable {
         "--service-cluster-ip-range=10.96.0.0/24",
         "--token-auth-file=tokens.csv",
         "--authorization-mode=RBAC",
+        "--enable-admission-plugins=OwnerReferencesPermissionEnforcement",
         "--service-account-issuer=https://kubernetes.default.svc",
         "--service-account-key-file=accounts.pem",
         "--service-account-signing-key-file=accounts.pem",
@@ -86,6 +89,7 @@ final class ApiServer implements AutoCloseable {
     ApiServer server = new ApiServer(folder);
     try {
       await().atMost(START_TIMEOUT).pollInterval(Duration.ofMillis(100)).until(server::isReady);
+      server.changes = Optional.of(new UnrelatedPodChanges(server.client()));
       return server;
     } catch (RuntimeException | AssertionError e) {
       server.close();
@@ -187,6 +191,7 @@ final class ApiServer implements AutoCloseable {
 
   @Override
   public void close() {
+    changes.ifPresent(UnrelatedPodChanges::close);
     processes.forEach(RunningProgram::kill);
   }
 

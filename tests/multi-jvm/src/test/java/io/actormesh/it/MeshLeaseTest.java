@@ -9,6 +9,7 @@ import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNode;
 import io.actormesh.testkit.jvm.JvmNodeBuilder;
+import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.rbac.RoleBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -188,6 +189,23 @@ class MeshLeaseTest {
     awaitMesh(launch(mesh, "next", "greeter"), 1);
 
     awaitRecorded("next");
+    // The server forbids a change of owners, so the Lease must outlive the first revision.
+    Lease lease = client.leases().inNamespace(SHOP).withName("actormesh-greeter").get();
+    String account =
+        client.serviceAccounts().inNamespace(SHOP).withName("greeter").get().getMetadata().getUid();
+    assertThat(lease.getMetadata().getOwnerReferences())
+        .map(OwnerReference::getUid)
+        .containsExactly("revision-killed", account);
+    String neighbor = UnrelatedPodChanges.NAME;
+    assertThat(
+            client
+                .pods()
+                .inNamespace(neighbor)
+                .withName(neighbor)
+                .get()
+                .getMetadata()
+                .getAnnotations())
+        .containsKey("changed");
   }
 
   @Tag("full")

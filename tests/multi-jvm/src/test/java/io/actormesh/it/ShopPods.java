@@ -48,7 +48,10 @@ final class ShopPods {
         server.kubectl("create", "token", "greeter", "-n", NAMESPACE).strip());
   }
 
-  /** Creates a running pod from the Deployment's template, with other labels. */
+  /**
+   * Creates a running pod from the Deployment's template, with other labels. Each pod has its own
+   * ReplicaSet, as if it belonged to a new revision.
+   */
   void create(String name, int contactPort, Map<String, String> labels) throws IOException {
     PodTemplateSpec template = Manifests.read().only(Deployment.class).getSpec().getTemplate();
     Pod pod =
@@ -56,6 +59,13 @@ final class ShopPods {
             .withNewMetadata()
             .withName(name)
             .withLabels(labels)
+            .addNewOwnerReference()
+            .withApiVersion("apps/v1")
+            .withKind("ReplicaSet")
+            .withName("revision-" + name)
+            .withUid("revision-" + name)
+            .withController(true)
+            .endOwnerReference()
             .endMetadata()
             .withSpec(template.getSpec())
             .editSpec()
