@@ -28,6 +28,28 @@ import org.jetbrains.annotations.ApiStatus;
  * components to headers, cookies or the whole body, passes a path parameter as the entity key, and
  * sets the statuses and headers of responses.
  *
+ * <p>A literal segment consists of letters, digits and {@code ._~-}. A suffix follows its
+ * parameter, as in {@code {name}.png} or {@code {name}:copy}. The component of a parameter must be
+ * an enum, a value type other than an array, or an {@code Optional} of either. A query parameter
+ * can also be bound to a list or set. A field that is sent both in the body and as a parameter must
+ * have the same value. A GET or DELETE request with a body other than {@code {}} or {@code null} is
+ * rejected with 400 by default. A one-way operation cannot have a GET route. An OPTIONS request
+ * returns 204 with an {@code Allow} header and does not call the service.
+ *
+ * <p>Paths are matched as follows:
+ *
+ * <ul>
+ *   <li>The whole path must match, and matching is case-sensitive. A trailing slash is ignored, but
+ *       {@code //greeter/greet} returns 404.
+ *   <li>For the same method, {@code /orders/latest} and {@code /orders/{id}.pdf} take precedence
+ *       over {@code /orders/{id}}.
+ *   <li>Percent-encoding is decoded once per segment, so {@code %2F} is part of a parameter's value
+ *       and not a separator.
+ *   <li>The segments {@code .} and {@code ..} never reach a service, even if they are encoded. They
+ *       are resolved before routing, or rejected.
+ *   <li>A path or query that contains invalid UTF-8 or control characters is rejected with 400.
+ * </ul>
+ *
  * <p>A service that declares a route has only its declared routes, unless you call {@link
  * #withDefaultRoutes()} or {@link #withGrpcMethods()}. A service that declares none has the default
  * routes.
@@ -145,6 +167,7 @@ public final class RouteBuilder<C> {
   /**
    * Sets the 4xx status of an error that the contract declares, and of its subclasses, on all
    * routes of the service. The problem document then also contains the error's name and fields.
+   * This method does not declare a route.
    */
   @CanIgnoreReturnValue
   public RouteBuilder<C> status(Class<? extends Throwable> error, int status) {
@@ -159,6 +182,11 @@ public final class RouteBuilder<C> {
    * <p>A default route takes the whole message from the body and returns the whole reply. It is
    * therefore rejected if a declared route of its operation binds a header or a cookie, omits a
    * part of the reply, or passes an entity key.
+   *
+   * <p>A route omits a part of the reply if {@code responseBody} or {@code notFoundIfEmpty} selects
+   * one of several components, or if its status allows no body although the reply has data. Two
+   * declared routes of one operation can differ in these options, which also restrict the calls
+   * that plain handlers make.
    */
   @CanIgnoreReturnValue
   public RouteBuilder<C> withDefaultRoutes() {

@@ -38,6 +38,16 @@ import java.util.Set;
  * cannot have a {@linkplain RouteBuilder#withDefaultRoutes() default route} if a route binds a
  * header or a cookie, or omits a part of the reply. Invalid options are reported in a {@link
  * RouteException}. Not thread-safe.
+ *
+ * <p>A route whose reply is a stream supports {@link #entityKey}, {@link #body}, {@link
+ * #requestHeader}, {@link #cookie} and {@link #errorStatus}. If the stream is a file, the route
+ * also supports {@link #status(int)}, {@link #responseHeader(String, String)}, {@link
+ * #responseBody} and {@link #attachment}. An operation that takes a stream never supports {@link
+ * #body}, but supports all other options if it sends one reply.
+ *
+ * <p>A WebSocket reads bound headers and cookies from its handshake. Its messages have no status or
+ * headers, and contain replies in their default JSON form. A route that omits a part of the reply
+ * therefore rejects the handshake with 400.
  */
 public final class RouteOptions {
 
@@ -76,6 +86,13 @@ public final class RouteOptions {
    *
    * <p>All routes of such a service need this option. The service cannot have default routes,
    * because their paths contain no key.
+   *
+   * <p>The key is the percent-decoded path segment, so {@code 007} and {@code 7} are different
+   * keys. An invalid key is rejected with 400.
+   *
+   * <p>A node that declares the service does not start if the routes lack this option, or if they
+   * have it and the placement is not {@code Placement.keyed()}. A node that only exposes the
+   * service cannot check the placement.
    */
   @CanIgnoreReturnValue
   public RouteOptions entityKey(String parameter) {
@@ -184,6 +201,19 @@ public final class RouteOptions {
    *
    * <p>If a streamed file declares its {@code Content-Length}, a {@code long} that is bound to
    * {@code Range} receives the position at which the service must start the stream.
+   *
+   * <p>The component can have the same types as a path parameter. Values are not percent-decoded,
+   * and an instant accepts HTTP dates. A request is rejected with 400 if it lacks a required
+   * header, sends the component in the body or query, or repeats a header that is not bound to a
+   * list or set. {@code Content-Type}, {@code Content-Length}, {@code Transfer-Encoding}, {@code
+   * Host}, {@code X-Mesh-Explain} and {@code Mesh-Fault-Authorization} cannot be bound.
+   *
+   * <p>The ingress does not write the values to problem documents or the access log. It does write
+   * the messages of {@code StatusReply.error} and of exceptions from a message's constructor, so do
+   * not put credentials in those messages.
+   *
+   * <p>The responses of a GET route list the bound headers in {@code Vary}, except for
+   * preconditions such as {@code If-None-Match}.
    */
   @CanIgnoreReturnValue
   public RouteOptions requestHeader(String name, String component) {
@@ -191,7 +221,14 @@ public final class RouteOptions {
     return this;
   }
 
-  /** Binds a cookie to a component. The cookie is required unless the component is optional. */
+  /**
+   * Binds a cookie to a component. The cookie is required unless the component is optional.
+   *
+   * <p>The rules of {@link #requestHeader} apply, except that the component cannot be a list or
+   * set, and that the first value of a repeated cookie is used. A request from another origin gets
+   * 403 unless {@code ingress.cors.origins} lists it or its method is safe, so other sites cannot
+   * use a bound cookie.
+   */
   @CanIgnoreReturnValue
   public RouteOptions cookie(String name, String component) {
     requestHeaders.add(new HeaderParameter(name, component, true));
@@ -201,6 +238,10 @@ public final class RouteOptions {
   /**
    * Sets the status of a successful response to a 2xx status or a redirect. A response with status
    * 204, 205 or 304 has no body.
+   *
+   * <p>No route can declare a status that makes clients retry: 407, 408, 417, 421, 425, 429, 449
+   * and all 5xx statuses. For the same reason, 303 is the only 3xx status for methods other than
+   * GET. A redirect requires a {@code Location} header.
    */
   @CanIgnoreReturnValue
   public RouteOptions status(int status) {
@@ -215,6 +256,11 @@ public final class RouteOptions {
    * body, without the enclosing object that names the type. A reply without fields has no body.
    *
    * <p>For a declared error, this method overrides {@link RouteBuilder#status}.
+   *
+   * <p>Subtypes without their own status have the status of a successful response. The restrictions
+   * of {@link #status(int)} on retries, redirects and bodies also apply. Metrics and the access log
+   * show the declared status. A reply is not a failed call, so its {@code outcome} in the access
+   * log is {@code OK} even if its status is 404 or 409.
    */
   @CanIgnoreReturnValue
   public RouteOptions status(Class<?> replyType, int status) {
@@ -263,6 +309,21 @@ public final class RouteOptions {
    *
    * <p>A streamed file can declare its {@code Content-Length}, which lets clients request ranges.
    * The response is aborted if the stream has another length.
+   *
+   * <p>The template is printable ASCII, and each placeholder must lead to an enum or a value type.
+   * Without a plus sign, all characters except letters, digits and {@code ._~-} are encoded, or in
+   * {@code Set-Cookie} only those that a cookie value cannot contain. Use the plus sign only for
+   * trusted values, which can then set a URL's host or a cookie's attributes. An instant is written
+   * as an HTTP date in {@code Last-Modified}, {@code Expires}, {@code Sunset}, {@code
+   * Memento-Datetime} and a cookie's {@code Expires}.
+   *
+   * <p>The header is also omitted if the reply's subtype does not have the component. If it exceeds
+   * 8,192 characters, the request fails with {@code MESH-REPLY-TOO-LARGE}. Problem documents and
+   * the 404 for an empty reply have no declared headers.
+   *
+   * <p>A route cannot declare {@code Retry-After}, {@code Refresh}, connection headers, or headers
+   * that the ingress sets, such as {@code Content-Type}, {@code X-Request-Id}, the CORS headers
+   * and, except for a streamed file, {@code Content-Length}.
    */
   @CanIgnoreReturnValue
   public RouteOptions responseHeader(String name, String template) {
