@@ -17,9 +17,17 @@ import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A failed HTTP request, for the function of {@code MeshNodeBuilder.errorResponses}. If that
- * function throws, the client receives the default response. It does not apply to gRPC, or to a
- * stream that has started.
+ * A failed HTTP request, for the function of {@code MeshNodeBuilder.errorResponses}. That function
+ * runs on an event loop, so it must not block. If it throws, the node logs the exception and sends
+ * the default response. It can return {@link #defaultResponse}, a JSON response from {@link
+ * #respond}, or any other {@link HttpResponse}.
+ *
+ * <p>The function does not apply to gRPC, to other clusters, to a stream that has started, to the
+ * server's {@code request-timeout}, or to a response that a Pekko HTTP route or a proxied service
+ * has produced.
+ *
+ * <p>The OpenAPI document leaves the body of errors open, unless {@code errorResponses} also
+ * receives the type of the body.
  */
 public final class HttpFailure {
   private static final JsonMapper JSON =
