@@ -16,6 +16,15 @@ import java.lang.annotation.Target;
  * }</pre>
  *
  * <p>The annotation does not affect JSON, stored data or messages sent between nodes.
+ *
+ * <p>The default number is a 29-bit hash of the name. It does not depend on the order of
+ * declarations, so it needs no lock file, and all nodes of a rolling update agree. A tag takes up
+ * to five bytes instead of one. If two names of one type have the same number, the node does not
+ * start until you rename one. For a record with 30 components, the probability is about one in a
+ * million.
+ *
+ * <p>With {@code @FormerName} alone, requests can use the former number, but old clients cannot
+ * read the field in replies, and the node logs a warning.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

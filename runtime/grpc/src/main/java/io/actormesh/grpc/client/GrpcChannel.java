@@ -16,6 +16,14 @@ import org.apache.pekko.actor.typed.ActorSystem;
  * <pre>{@code
  * var rates = RatesGrpc.newFutureStub(GrpcChannel.of(clients.onBehalfOf(replyTo).external("rates")));
  * }</pre>
+ *
+ * <p>Streams, deadlines, cancellation and interceptors work as in grpc-java. A unary call without a
+ * deadline gets the policy's. A streaming call has no default, because its response can follow a
+ * long upload. If you configure {@code deadline}, it applies until the service responds. The policy
+ * also replaces the stub's size limits, compression and wait-for-ready. A call with {@code
+ * CallCredentials} fails, so add credentials with an interceptor.
+ *
+ * <p>A call to an actor needs no credentials, and sees the description of every failure.
  */
 public final class GrpcChannel extends Channel {
 

@@ -18,6 +18,22 @@ import java.util.TreeMap;
  *
  * <p>A service that replies with this exception in {@code StatusReply.error} gives its own gRPC
  * clients the same status.
+ *
+ * <p>Those clients also receive the description and the error details. HTTP clients get the route's
+ * {@code errorStatus}, and Java callers get {@code Rejected}, with the code at the start of the
+ * message.
+ *
+ * <p>The server errors {@code UNAVAILABLE}, {@code DEADLINE_EXCEEDED}, {@code INTERNAL}, {@code
+ * UNKNOWN}, {@code UNIMPLEMENTED} and {@code DATA_LOSS} differ. Java callers get {@code
+ * ServiceFailed}. HTTP clients get 503 for the first, 504 for the second and otherwise 500, without
+ * the description, which is logged. The description is also withheld from gRPC clients if it starts
+ * with an error code of the mesh or the name of an exception class.
+ *
+ * <p>To send error details or other trailers, reply with {@link #of(GrpcCode, String,
+ * GrpcMetadata)} or grpc-java's {@code StatusProto.toStatusException(status)}. The trailers and the
+ * description share a limit of 12,000 bytes. The trailers count in URL-encoded form, and each
+ * character of the description counts as three bytes. Above the limit, the trailers are omitted,
+ * and the description says so.
  */
 public final class GrpcException extends RuntimeException {
 
