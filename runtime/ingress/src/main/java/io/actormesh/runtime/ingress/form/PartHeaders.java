@@ -7,13 +7,22 @@ import static java.util.Objects.requireNonNullElse;
 import java.io.ByteArrayOutputStream;
 import java.net.URLDecoder;
 import java.nio.charset.Charset;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the headers of one part of a multipart form. Not thread-safe. */
 final class PartHeaders {
   static final int MAX_HEADERS = 100;
   static final int MAX_HEADER_BYTES = 16 * 1024;
+
+  private static final int MAX_QUOTED_LENGTH = 64;
+  private static final String MULTIPART = "multipart/";
+  private static final Set<String> ENCODING_HEADERS =
+      Set.of("content-transfer-encoding", "content-encoding", "transfer-encoding");
+  private static final Set<String> IDENTITY_ENCODINGS =
+      Set.of("", "7bit", "8bit", "binary", "identity");
 
   /** The current header with its continuation lines, but without line breaks. */
   private final ByteArrayOutputStream header = new ByteArrayOutputStream();
@@ -23,6 +32,7 @@ final class PartHeaders {
   private int lines;
   private @Nullable String disposition;
   private @Nullable String mediaType;
+  private @Nullable String multipartType;
   private boolean emptyFileName;
 
   /** Adds a byte, and returns whether it has ended the headers. */
@@ -75,10 +85,28 @@ final class PartHeaders {
     }
     String name = text.substring(0, colon).strip();
     String value = text.substring(colon + 1).strip();
+    if (ENCODING_HEADERS.contains(name.toLowerCase(Locale.ROOT))) {
+      requireIdentity(name, value);
+    } else if (name.equalsIgnoreCase("Content-Type")
+        && value.regionMatches(true, 0, MULTIPART, 0, MULTIPART.length())) {
+      multipartType = value;
+    }
     if (name.equalsIgnoreCase("Content-Disposition") && disposition == null) {
       disposition = value;
     } else if (name.equalsIgnoreCase("Content-Type") && mediaType == null && !value.isEmpty()) {
       mediaType = value;
+    }
+  }
+
+  private static void requireIdentity(String header, String encoding) {
+    if (!IDENTITY_ENCODINGS.contains(encoding.replace("\"", "").toLowerCase(Locale.ROOT))) {
+      throw FormText.invalid(
+          "A part of the form has the unsupported header '"
+              + header
+              + ": "
+              + encoding.substring(0, Math.min(encoding.length(), MAX_QUOTED_LENGTH))
+              + "' (expected: 7bit, 8bit, binary or identity). Send the part's content without an"
+              + " encoding, and remove the header.");
     }
   }
 
@@ -92,6 +120,19 @@ final class PartHeaders {
           "A part of the form has no name (expected: Content-Disposition: form-data; name=\"...\").");
     }
     String path = parameter(value, "filename");
+    // Browsers upload a saved web page as a multipart/related file, which has no boundary
+    // parameter.
+    if (multipartType != null
+        && (path == null
+            || path.isEmpty()
+            || HeaderValue.parse(multipartType).parameter("boundary") != null)) {
+      throw FormText.invalid(
+          "The part '"
+              + name
+              + "' of the form contains nested parts, which are not supported. Send each"
+              + " file as a separate part with the same name (RFC 7578, section 4.3). With Netty's"
+              + " HttpPostRequestEncoder, select EncoderMode.HTML5.");
+    }
     emptyFileName = "".equals(path);
     return new BodyPart.Start(name, path == null ? null : baseName(path), mediaType);
   }

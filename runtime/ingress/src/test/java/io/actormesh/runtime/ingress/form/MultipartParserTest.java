@@ -72,6 +72,36 @@ class MultipartParserTest {
   }
 
   @ParameterizedTest
+  @CsvSource({
+    "Content-Transfer-Encoding: base64, without an encoding",
+    "content-transfer-encoding: Quoted-Printable, without an encoding",
+    "Content-Encoding: gzip, without an encoding",
+    "Transfer-Encoding: chunked, without an encoding",
+    "Content-Type: multipart/mixed; boundary=c, EncoderMode.HTML5",
+    "Content-Type: Multipart/Form-Data; boundary=c, nested parts"
+  })
+  void rejectsAHeaderThatChangesTheMeaningOfThePart(String header, String fix) {
+    assertRejected(form(FIELD + "\r\n" + header), fix);
+    assertRejected(form(header + "\r\n" + FIELD + "; filename=a"), fix);
+    assertRejected(
+        form(FIELD + "\r\nContent-Type: text/plain\r\nContent-Encoding: identity\r\n" + header),
+        fix);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"7bit", "8BIT", "binary"})
+  void acceptsIdentityEncodings(String encoding) {
+    assertThat(parse(form(FIELD + "\r\nContent-Transfer-Encoding: " + encoding)))
+        .isEqualTo("[f|null|null|x]");
+  }
+
+  @Test
+  void savedWebPageIsAFile() {
+    assertThat(parse(form(FIELD + "; filename=a.mht\r\nContent-Type: multipart/related")))
+        .isEqualTo("[f|a.mht|multipart/related|x]");
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"video/webm;codecs=vp8,opus", "Image/PNG", "text/plain", "nonsense"})
   void keepsTheMediaTypeAsSent(String type) {
     assertThat(parse(form(FIELD + "\r\ncontent-type: " + type)))
