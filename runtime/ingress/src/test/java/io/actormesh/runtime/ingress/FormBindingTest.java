@@ -179,17 +179,27 @@ class FormBindingTest {
   @CsvSource(
       quoteCharacter = '"',
       value = {
-        "nick_name=a, Did you mean 'nickname'?",
-        "nicknmae=a, Did you mean 'nickname'?",
-        "new=on, Did you mean 'news'?",
-        "address.city=Rome, Did you mean 'address'?",
-        "address%5Bcity%5D=Rome, Did you mean 'address'?",
+        "address.city=Rome, Send the whole value as 'address'",
+        "address%5Bcity%5D=Rome, Send the whole value as 'address'",
         "id=8, reads 'id' from its URL",
         "news=maybe, $.news",
         "size=SMALL&size=LARGE, specified 2 times"
       })
   void inputThatWouldBeLostIsRejected(String fields, String problem) throws Exception {
     assertRejected(submit("/profiles/7", FORM, fields), problem);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"nick_name, nickname", "Nickname, nickname", "nicknmae, nickname", "pews, news"})
+  void similarNameOnlyAddsAHintToTheWarning(String sent, String declared) throws Exception {
+    try (CapturedLogs logs = CapturedLogs.root().start()) {
+      assertThat(profile(sent + "=on").nickname()).isEmpty();
+      assertThat(logs.messages())
+          .filteredOn(message -> message.contains("'" + sent + "'"))
+          .singleElement()
+          .asString()
+          .contains("Did you mean '" + declared + "'?");
+    }
   }
 
   @Test

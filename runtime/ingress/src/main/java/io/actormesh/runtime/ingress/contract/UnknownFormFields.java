@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The rules for form fields that a route does not declare. Pages add buttons and tokens to their
- * forms, so such a field is logged and ignored, unless it appears to be meant for the service.
- * Thread-safe.
+ * forms, so such a field is logged and ignored, unless it is a file or names a component. The
+ * similarity of two names only adds a hint to a message. Thread-safe.
  */
 final class UnknownFormFields {
   private static final Logger LOG = LoggerFactory.getLogger(UnknownFormFields.class);
@@ -64,26 +64,26 @@ final class UnknownFormFields {
       }
       return;
     }
-    Optional<String> intended = intendedField(route, body, name);
-    if (intended.isPresent()) {
-      throw rejection(route, name, " Did you mean '" + intended.get() + "'?");
+    String outer = NESTING.split(name, 2)[0];
+    if (declared(route).anyMatch(outer::equals)) {
+      throw rejection(
+          route,
+          name,
+          " Paths into a field are not supported. Send the whole value as '" + outer + "'.");
     }
     if (body.unknownFiles.contains(name) || (strict && !body.fromBrowser)) {
-      throw rejection(route, name, "");
+      throw rejection(route, name, hint(route, body, name));
     }
-    log(route, name);
+    log(route, body, name);
   }
 
-  /** Returns the declared field of which the name is a nested path or a probable misspelling. */
-  private static Optional<String> intendedField(Route<?> route, BodyValues body, String name) {
-    String outer = NESTING.split(name, 2)[0];
-    // Frameworks mark their own fields with an underscore, as in _news beside the checkbox news.
+  /** Returns a sentence that suggests an absent field with a similar name, or an empty string. */
+  private static String hint(Route<?> route, BodyValues body, String name) {
     return declared(route)
-        .filter(
-            field ->
-                field.equals(outer)
-                    || (!name.startsWith("_") && isMisspelling(name, field) && !body.has(field)))
-        .findFirst();
+        .filter(field -> isMisspelling(name, field) && !body.has(field))
+        .findFirst()
+        .map(field -> " Did you mean '" + field + "'?")
+        .orElse("");
   }
 
   /** Returns whether two names differ only in case, separators and one typing error. */
@@ -126,7 +126,7 @@ final class UnknownFormFields {
                 + advice));
   }
 
-  private void log(Route<?> route, String name) {
+  private void log(Route<?> route, BodyValues body, String name) {
     String printable =
         name.substring(0, Math.min(name.length(), MAX_LOGGED_LENGTH)).replaceAll("[^ -~]", "?");
     Set<String> logged = loggedByRoute.computeIfAbsent(route.label(), first -> new HashSet<>());
@@ -136,11 +136,12 @@ final class UnknownFormFields {
       }
     }
     LOG.warn(
-        "Ignored the unknown form field '{}' of {}, which accepts {}. If it is a button or a token,"
+        "Ignored the unknown form field '{}' of {}, which accepts {}.{} If it is a button or a token,"
             + " list it in @JsonIgnoreProperties on {}. Further occurrences are not logged.",
         printable,
         route.label(),
         declared(route).toList(),
+        hint(route, body, name),
         route.operation().messageType().getSimpleName());
   }
 }
