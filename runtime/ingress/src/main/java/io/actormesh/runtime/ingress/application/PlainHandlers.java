@@ -8,7 +8,6 @@ import io.actormesh.runtime.ingress.request.AttachedRequest;
 import io.actormesh.runtime.ingress.request.AttachedRoute;
 import io.actormesh.runtime.ingress.request.HandlerAdmission;
 import io.actormesh.runtime.ingress.request.IngressContext;
-import io.actormesh.runtime.ingress.request.Ranges;
 import io.actormesh.runtime.ingress.request.RequestExchange;
 import io.actormesh.runtime.ingress.route.HandlerRoute;
 import java.util.Map;
@@ -90,7 +89,7 @@ public final class PlainHandlers {
               if (response.entity().isStrict()) {
                 request.stopReading();
               }
-              execution.respond(Ranges.apply(execution.request().exchange.request, response));
+              execution.respond(response);
             });
   }
 }

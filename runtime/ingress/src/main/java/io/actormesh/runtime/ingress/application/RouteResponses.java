@@ -1,6 +1,7 @@
 package io.actormesh.runtime.ingress.application;
 
 import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.ingress.request.ConditionalResponses;
 import io.actormesh.runtime.ingress.request.IngressSettings;
 import io.actormesh.runtime.ingress.request.OpenStreams;
 import io.actormesh.runtime.ingress.request.RequestExchange;
@@ -86,8 +87,15 @@ final class RouteResponses {
     }
     requireNoControlCharacters("The reason phrase", response.status().reason());
     requireNoControlCharacters("The content type", response.entity().getContentType().toString());
-    HttpResponse checked = response.withHeaders(headers(response));
-    ResponseEntity entity = response.entity();
+    HttpResponse checked =
+        ConditionalResponses.apply(
+            exchange,
+            response.withHeaders(headers(response)),
+            ConditionalResponses.Options.WITH_RANGES);
+    if (ConditionalResponses.dropsBody(response, checked)) {
+      discard(response);
+    }
+    ResponseEntity entity = checked.entity();
     if (entity instanceof HttpEntity.Strict strict) {
       exchange.recordBytes(strict.getData().size());
       return checked;
@@ -99,7 +107,7 @@ final class RouteResponses {
       discard(response);
       return checked;
     }
-    return checked.withEntity(download(request, response));
+    return checked.withEntity(download(request, checked));
   }
 
   private List<HttpHeader> headers(HttpResponse response) {

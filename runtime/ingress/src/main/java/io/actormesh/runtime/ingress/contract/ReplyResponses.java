@@ -6,7 +6,6 @@ import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.problem.Responses;
-import io.actormesh.runtime.ingress.request.Ranges;
 import io.actormesh.runtime.ingress.request.RequestExchange;
 import io.actormesh.runtime.ingress.route.ResponseCase;
 import io.actormesh.runtime.ingress.route.ResponseContent;
@@ -35,11 +34,12 @@ final class ReplyResponses {
    * @throws InvalidRequestException if the reply cannot be serialized or is too large
    */
   HttpResponse response(RequestExchange exchange, Route<?> route, Object reply) {
+    return ContractConditions.apply(exchange, route, fullResponse(exchange, route, reply), 0);
+  }
+
+  private HttpResponse fullResponse(RequestExchange exchange, Route<?> route, Object reply) {
     if (!route.response().cases().isEmpty()) {
-      HttpResponse response =
-          Preconditions.apply(
-              exchange.request, route, declaredResponse(exchange, route.response(), reply));
-      return route.ranges().enabled() ? Ranges.apply(exchange.request, response) : response;
+      return declaredResponse(exchange, route.response(), reply);
     }
     if (route.operation().oneWay()) {
       return Responses.accepted();

@@ -5,13 +5,13 @@ import io.actormesh.runtime.ingress.auth.GuardedRequest;
 import io.actormesh.runtime.ingress.auth.RouteAccess;
 import io.actormesh.runtime.ingress.observe.IngressObserver.RouteObserver;
 import io.actormesh.runtime.ingress.problem.Responses;
+import io.actormesh.runtime.ingress.request.ConditionalResponses;
 import io.actormesh.runtime.ingress.request.IngressContext;
 import io.actormesh.runtime.ingress.request.IngressRoute;
 import io.actormesh.runtime.ingress.request.RequestExchange;
 import io.actormesh.runtime.util.Sha256;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.apache.pekko.http.javadsl.model.ContentType;
@@ -85,21 +85,10 @@ public final class StaticPage implements IngressRoute {
   public CompletionStage<HttpResponse> serve(IngressContext context, RequestExchange exchange) {
     exchange.routeObserver = observer;
     observer.begin();
-    return context.respond(exchange, respond(exchange.request));
-  }
-
-  /** Returns the page, or a 304 response if the client's cached copy is up to date. */
-  private HttpResponse respond(HttpRequest request) {
-    if (redirectResponse != null) {
-      return redirectResponse;
-    }
-    HttpResponse fullResponse = response();
-    String tag = fullResponse.getHeader("ETag").map(HttpHeader::value).orElse("");
-    Optional<String> ifNoneMatch = request.getHeader("If-None-Match").map(HttpHeader::value);
-    return ifNoneMatch.isPresent()
-            && (ifNoneMatch.get().contains(tag) || ifNoneMatch.get().equals("*"))
-        ? fullResponse.withEntity(HttpEntities.EMPTY).withStatus(StatusCodes.NOT_MODIFIED)
-        : fullResponse;
+    HttpResponse page = redirectResponse == null ? response() : redirectResponse;
+    return context.respond(
+        exchange,
+        ConditionalResponses.apply(exchange, page, ConditionalResponses.Options.WITH_RANGES));
   }
 
   private HttpResponse response() {

@@ -100,7 +100,7 @@ final class StreamRequestHandler {
     }
     boolean sendsFile = route.operation().streamsReply() && route.response().body().isPresent();
     if (exchange.request.method() == HttpMethods.HEAD && !sendsFile) {
-      return handleHead(exchange);
+      return handleHead(exchange, route);
     }
     Function<C, CompletionStage<Object>> untilResponse =
         sendsFile
@@ -147,9 +147,10 @@ final class StreamRequestHandler {
    * Responds to a {@code HEAD} request with the headers of the corresponding {@code GET} request,
    * without opening a stream.
    */
-  private CompletionStage<HttpResponse> handleHead(RequestExchange exchange) {
+  private CompletionStage<HttpResponse> handleHead(RequestExchange exchange, Route<?> route) {
     StreamMedia media = ContentNegotiation.choose(exchange.request.getHeaders());
-    exchange.responseFactory = reply -> StreamResponses.headResponse(media);
+    exchange.responseFactory =
+        reply -> ContractConditions.apply(exchange, route, StreamResponses.headResponse(media), 0);
     return CompletableFuture.completedFuture(
         completion.finish(exchange, NotUsed.getInstance(), null));
   }

@@ -7,6 +7,7 @@ import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.problem.Responses;
+import io.actormesh.runtime.ingress.request.ConditionalResponses;
 import io.actormesh.runtime.ingress.request.OpenStream;
 import io.actormesh.runtime.ingress.request.Ranges;
 import io.actormesh.runtime.ingress.request.RequestCompletion;
@@ -96,11 +97,19 @@ final class StreamResponses {
     Source<Object, NotUsed> elements = elements(reply);
     abandonIfUnread(openStream, elements);
     StreamEncoder encoder = newEncoder(exchange, route, stream, media);
-    return chunkedResponse(
-        media,
-        elements
-            .via(openStream.throttle())
-            .via(new StreamBody(encoder, openStream, problemMapper(exchange), settings, ticker)));
+    HttpResponse whole =
+        chunkedResponse(
+            media,
+            elements
+                .via(openStream.throttle())
+                .via(
+                    new StreamBody(
+                        encoder, openStream, problemMapper(exchange), settings, ticker)));
+    HttpResponse selected = ContractConditions.apply(exchange, route, whole, 0);
+    if (ConditionalResponses.dropsBody(whole, selected)) {
+      openStream.abandon();
+    }
+    return selected;
   }
 
   /**
@@ -179,13 +188,11 @@ final class StreamResponses {
     HttpResponse head =
         HttpResponse.create().withStatus(only.status()).withHeaders(headers.of(only));
     HttpResponse response =
-        Preconditions.apply(
-            exchange.request,
+        ContractConditions.apply(
+            exchange,
             route,
-            only.body().isEmpty() ? head : head.withEntity(entity(type, length, bytes)));
-    if (route.ranges().enabled()) {
-      response = Ranges.apply(exchange.request, response, file.offset());
-    }
+            only.body().isEmpty() ? head : head.withEntity(entity(type, length, bytes)),
+            file.offset());
     ResponseEntity selected = response.entity();
     if (selected.isStrict() || exchange.request.method() == HttpMethods.HEAD) {
       openStream.abandon();

@@ -11,7 +11,9 @@ import io.actormesh.runtime.ingress.problem.GrpcResponses;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.request.AttachedRequest;
+import io.actormesh.runtime.ingress.request.ConditionalResponses;
 import io.actormesh.runtime.ingress.request.OpenStream;
+import io.actormesh.runtime.ingress.request.Ranges;
 import io.actormesh.runtime.ingress.stream.OpenEndedBody;
 import io.actormesh.runtime.telemetry.StreamEnd;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -19,6 +21,7 @@ import io.netty.util.concurrent.EventExecutor;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
@@ -103,12 +106,16 @@ final class ProxyReply implements ResponseRelay.Listener {
     } else if (expectedBytes >= 0 && expectedBytes != result.body().size()) {
       onLengthMismatch();
     } else if (!ended) {
-      HttpResponse converted = route.responses.complete(result, request);
+      HttpResponse converted = select(route.responses.complete(result, request));
       recordGrpcStatus(result.trailers());
+      int bytes =
+          converted.status().intValue() == result.status()
+              ? result.body().size()
+              : (int) converted.entity().getContentLengthOption().orElse(0);
       if (stream == null) {
-        request.exchange.recordBytes(result.body().size());
+        request.exchange.recordBytes(bytes);
       } else {
-        stream.recordBytesSent(result.body().size());
+        stream.recordBytesSent(bytes);
       }
       HttpResponse recorded = request.respond(converted);
       end(StreamEnd.COMPLETED);
@@ -148,11 +155,34 @@ final class ProxyReply implements ResponseRelay.Listener {
     if (openEnded != null) {
       stream.watchCredentials();
     }
-    response.complete(
-        request.respond(
-            ProxyResponses.isUpgrade(result) && requestBody != null
-                ? route.responses.upgraded(result, relay, requestBody)
-                : route.responses.streamed(result, relay)));
+    HttpResponse whole =
+        ProxyResponses.isUpgrade(result) && requestBody != null
+            ? route.responses.upgraded(result, relay, requestBody)
+            : route.responses.streamed(result, relay);
+    HttpResponse selected = select(whole);
+    selected.getAttribute(Ranges.SELECTED).ifPresent(relay::sendOnly);
+    HttpResponse recorded = request.respond(selected);
+    if (ConditionalResponses.dropsBody(whole, selected)) {
+      end(StreamEnd.COMPLETED);
+      body.cancel();
+    }
+    response.complete(recorded);
+  }
+
+  /** Evaluates the preconditions and the range, which the service may have ignored. */
+  private HttpResponse select(HttpResponse upstream) {
+    HttpRequest http = request.http();
+    // The service has received If-Match, and may have compared it with a tag that it does not send.
+    boolean versionChecked =
+        http.getHeader("If-Match").isPresent()
+            && upstream.getHeader("ETag").filter(tag -> !tag.value().startsWith("W/")).isEmpty();
+    // Without a validator, the service may generate different bytes for each request.
+    boolean ranges =
+        http.getHeader("Range").isPresent()
+            && (upstream.getHeader("ETag").isPresent()
+                || upstream.getHeader("Last-Modified").isPresent());
+    return ConditionalResponses.apply(
+        request.exchange, upstream, new ConditionalResponses.Options(versionChecked, ranges, 0));
   }
 
   void onRequestChunk(int bytes) {

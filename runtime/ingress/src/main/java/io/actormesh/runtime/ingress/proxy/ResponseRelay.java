@@ -1,9 +1,13 @@
 package io.actormesh.runtime.ingress.proxy;
 
+import static java.util.Objects.requireNonNull;
+
 import io.actormesh.runtime.external.http.ResponseStream;
 import io.actormesh.runtime.ingress.http.LoopTasks;
 import io.actormesh.runtime.ingress.http.TruncatedResponseException;
+import io.actormesh.runtime.ingress.request.ByteRange;
 import io.actormesh.runtime.stream.BufferedPublisher;
+import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.List;
@@ -43,6 +47,7 @@ final class ResponseRelay implements Publisher<ByteString>, Subscriber<ByteStrin
   private @Nullable Subscriber<? super ByteString> client;
   private @Nullable Subscription subscription;
   private @Nullable List<HttpHeader> trailers;
+  private @Nullable ByteRange range;
   private long receivedBytes;
   private long demand;
   private boolean ended;
@@ -58,6 +63,11 @@ final class ResponseRelay implements Publisher<ByteString>, Subscriber<ByteStrin
     this.loop = loop;
     this.source = source;
     this.listener = listener;
+  }
+
+  /** Restricts the body to a range. Must be called before the client subscribes. */
+  void sendOnly(ByteRange selected) {
+    range = selected;
   }
 
   FirstMessage firstMessage() {
@@ -152,11 +162,25 @@ final class ResponseRelay implements Publisher<ByteString>, Subscriber<ByteStrin
           if (expectedBytes >= 0 && receivedBytes > expectedBytes) {
             listener.onLengthMismatch();
           } else if (client != null) {
-            demand--;
-            listener.onResponseChunk(chunk);
-            client.onNext(chunk);
+            forward(client, chunk);
           }
         });
+  }
+
+  private void forward(Subscriber<? super ByteString> receiver, ByteString chunk) {
+    ByteString part = range == null ? chunk : range.slice(chunk, receivedBytes - chunk.size());
+    if (range != null && part.isEmpty()) {
+      // A skipped chunk still counts as progress for the stream's timeouts.
+      listener.onResponseChunk(part);
+      requireNonNull(subscription).request(1);
+      return;
+    }
+    demand--;
+    listener.onResponseChunk(part);
+    receiver.onNext(part);
+    if (range != null && receivedBytes >= range.end()) {
+      listener.onResponseEnd(EmptyHttpHeaders.INSTANCE);
+    }
   }
 
   @Override

@@ -4,6 +4,7 @@ import java.math.BigInteger;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.pekko.util.ByteString;
 
 /**
  * The bytes of a file that a {@code Range} header selects (RFC 9110, section 14.1.2).
@@ -11,7 +12,7 @@ import java.util.regex.Pattern;
  * @param start the position of the first byte
  * @param end the position after the last byte
  */
-record ByteRange(long start, long end) {
+public record ByteRange(long start, long end) {
   private static final Pattern SINGLE =
       Pattern.compile("(?i)bytes=[ \\t,]*+(\\d{0,40})-(\\d{0,40})[ \\t,]*+");
   private static final BigInteger MAX_POSITION = BigInteger.valueOf(Long.MAX_VALUE - 1);
@@ -37,6 +38,17 @@ record ByteRange(long start, long end) {
 
   private static long number(String digits) {
     return new BigInteger(digits).min(MAX_POSITION).longValue();
+  }
+
+  /**
+   * Returns the bytes of a chunk that lie in this range, given the chunk's position in the file.
+   */
+  public ByteString slice(ByteString chunk, long position) {
+    long from = Math.max(start, position);
+    long until = Math.min(end, position + chunk.size());
+    return from < until
+        ? chunk.slice((int) (from - position), (int) (until - position))
+        : ByteString.emptyByteString();
   }
 
   /** Returns the number of bytes, which is 0 if the range is unsatisfiable. */

@@ -74,13 +74,12 @@ final class RangeSlice extends FlowStage<ByteString, ByteString> {
         failStage(wrongLength("has at least " + position + " bytes"));
         return;
       }
-      long from = Math.max(range.start(), start);
-      long until = Math.min(range.end(), position);
-      if (from >= until) {
+      ByteString part = range.slice(chunk, start);
+      if (part.isEmpty()) {
         pull(in);
         return;
       }
-      ByteString part = chunk.slice((int) (from - start), (int) (until - start));
+      long until = Math.min(range.end(), position);
       if (until == length) {
         held = part;
         pull(in);

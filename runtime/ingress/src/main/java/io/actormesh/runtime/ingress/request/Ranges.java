@@ -1,9 +1,12 @@
 package io.actormesh.runtime.ingress.request;
 
 import io.actormesh.runtime.client.HttpDateParser;
+import io.actormesh.runtime.ingress.http.PublishedBody;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.apache.pekko.NotUsed;
+import org.apache.pekko.http.javadsl.model.AttributeKey;
 import org.apache.pekko.http.javadsl.model.HttpEntities;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
@@ -17,28 +20,27 @@ import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 
-/** Serves range requests (RFC 9110, section 14). Preconditions must be evaluated first. */
+/** Serves range requests (RFC 9110, section 14). {@link ConditionalResponses} applies them. */
 public final class Ranges {
   private static final HttpHeader ACCEPT_BYTES = RawHeader.create("Accept-Ranges", "bytes");
+
+  /** The range of a {@link PublishedBody} to send. The route's publisher must omit the rest. */
+  public static final AttributeKey<ByteRange> SELECTED =
+      AttributeKey.create("selected-range", ByteRange.class);
 
   private Ranges() {}
 
   /**
    * Returns the response with {@code Accept-Ranges}, or a 206 or 416 response in its place. Only a
    * 200 response of a known length to a GET or HEAD request is changed.
-   */
-  public static HttpResponse apply(HttpRequest request, HttpResponse response) {
-    return apply(request, response, 0);
-  }
-
-  /**
-   * Applies the range of a request to a response whose stream omits the start of the file.
    *
-   * @param offset 0, or a position for which {@link #startsAt} is true
+   * @param offset the position in the file at which the response's stream starts
    */
-  public static HttpResponse apply(HttpRequest request, HttpResponse response, long offset) {
+  static HttpResponse apply(HttpRequest request, HttpResponse response, long offset) {
     ResponseEntity entity = response.entity();
-    long length = entity.getContentLengthOption().orElse(0);
+    PublishedBody published = response.getAttribute(PublishedBody.KEY).orElse(null);
+    long length =
+        (published == null ? entity.getContentLengthOption() : published.length()).orElse(0);
     if (!acceptsRanges(request, response, length)) {
       return response;
     }
@@ -54,10 +56,19 @@ public final class Ranges {
       return whole;
     }
     String positions = "bytes " + range.start() + "-" + (range.end() - 1) + "/" + length;
-    return whole
-        .withStatus(StatusCodes.PARTIAL_CONTENT)
-        .addHeader(RawHeader.create("Content-Range", positions))
-        .withEntity(slice(entity, range, offset, length));
+    HttpResponse partial =
+        whole
+            .withStatus(StatusCodes.PARTIAL_CONTENT)
+            .removeHeader("Content-Digest")
+            .removeHeader("Content-MD5")
+            .addHeader(RawHeader.create("Content-Range", positions));
+    return published == null
+        ? partial.withEntity(slice(entity, range, offset, length))
+        : partial
+            .addAttribute(SELECTED, range)
+            .addAttribute(
+                PublishedBody.KEY,
+                new PublishedBody(published.chunks(), OptionalLong.of(range.size())));
   }
 
   private static ResponseEntity slice(

@@ -110,7 +110,10 @@ public final class RequestCompletion {
   }
 
   /** Completes a request with a response that needs no conversion. */
-  public HttpResponse complete(RequestExchange exchange, HttpResponse response) {
+  public HttpResponse complete(RequestExchange exchange, HttpResponse routeResponse) {
+    HttpResponse response =
+        ConditionalResponses.apply(
+            exchange, routeResponse, ConditionalResponses.Options.WITHOUT_RANGES);
     long now = ticker.nowNanos();
     release(exchange);
     int status = response.status().intValue();

@@ -116,6 +116,9 @@ public final class RequestExchange implements Claimant {
   /** Whether the request body has been read or is being read. */
   public boolean bodyConsumed;
 
+  /** Whether the response has passed {@link ConditionalResponses}. */
+  boolean conditionsEvaluated;
+
   /**
    * The deadline of the call that reads the body as a stream, or zero. The client may pause for
    * this time if it exceeds {@code body-timeout}.
