@@ -74,6 +74,8 @@ public final class FormFile {
 
   /**
    * Returns the file's name, which may be empty. The client chooses it, so never use it as a path.
+   * It arrives without its directories, and browsers write a quote in it as {@code %22}. A raw body
+   * has an empty name, and the names {@code .} and {@code ..} become empty.
    */
   public String name() {
     return name;

@@ -14,7 +14,8 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
  * <p>Read the body once, with one method of this interface or as the entity of {@link #http}. These
  * methods block until the client has sent the data. If the body is invalid, too large or stalled,
  * they throw an exception, from which the ingress derives the response if the handler does not
- * catch it.
+ * catch it: 413 or 400, or 520 after a stall or if the spool is full, because the handler may have
+ * had effects. A compressed body is not decompressed.
  */
 public interface RouteRequest {
 
@@ -61,6 +62,9 @@ public interface RouteRequest {
    * its own access rules, limits and validation. The request keeps the client's address and
    * headers, except for those that describe the body or select a representation, and its own
    * headers take precedence. It never matches a plain handler.
+   *
+   * <p>The headers that are not inherited include {@code Accept}, {@code Range}, {@code
+   * Idempotency-Key} and preconditions.
    *
    * @param request a request with a relative URI and a body that is not streamed
    * @return the response, whose body must be consumed or returned from the handler

@@ -387,6 +387,16 @@ public final class MeshNodeBuilder {
    * })
    * }</pre>
    *
+   * <p>Among handlers and contracts alike, a literal takes precedence over a parameter, and a
+   * parameter over the rest of a path, which may be empty. A trailing slash is ignored. Two routes
+   * with the same method and shape fail the start. Pekko HTTP routes receive the remaining
+   * requests.
+   *
+   * <p>The method can also be {@code HEAD}, {@code OPTIONS} or a WebDAV method. Unless they are
+   * declared, {@code HEAD} runs the handler for {@code GET}, and {@code OPTIONS} lists the path's
+   * methods. The ingress answers the preflight requests of allowed origins itself, so list the
+   * protocol's headers in {@code ingress.cors}.
+   *
    * @param route a method and a path template, in which {@code {name}} matches one segment and a
    *     final {@code {*name}} the rest of the path. If several routes match, the most specific one
    *     applies
@@ -403,6 +413,14 @@ public final class MeshNodeBuilder {
    * Serves the application's own Pekko HTTP routes on the ingress port, under the ingress's
    * authentication, access rules and limits. They receive the requests that match no route of an
    * exposed service. If this method is called more than once, the routes are tried in that order.
+   *
+   * <p>The node calls each function once, before it opens the port. Plain handlers and the API
+   * documentation also take precedence. With {@code pekko.http.server.transparent-head-requests}, a
+   * rejected HEAD request is tried again as GET.
+   *
+   * <p>The ingress sets {@code Connection}, {@code X-Request-Id}, the trace headers and, if
+   * configured, the CORS headers. It ignores a route's values with a warning, and sends no {@code
+   * Server} header and no trailers.
    *
    * <pre>{@code
    * .routes(context -> path("ping", () -> complete("pong")))

@@ -11,6 +11,10 @@ import org.apache.pekko.http.javadsl.server.Route;
  *
  * <p>Bind each call to its HTTP request with {@link #withRequest}. A call through an unbound client
  * throws an {@link IllegalStateException}.
+ *
+ * <p>A bound client calls with the request's identity, deadline, priority, baggage and trace. Its
+ * calls come from the ingress, match the condition {@code route = "*"} and count against the HTTP
+ * client's rate limits. A route that calls no service is not rate limited.
  */
 public interface RouteContext extends ServiceClients {
 

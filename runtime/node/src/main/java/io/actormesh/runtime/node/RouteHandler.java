@@ -9,6 +9,9 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 /**
  * A plain handler, which is a function from an HTTP request to its response.
  *
+ * <p>A node runs up to 1,000 handlers concurrently, on threads that it creates on demand. A handler
+ * holds its thread while it reads a body, and is not interrupted when it times out.
+ *
  * @see MeshNodeBuilder#route
  */
 @FunctionalInterface
