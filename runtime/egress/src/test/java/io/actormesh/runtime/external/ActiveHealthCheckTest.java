@@ -11,6 +11,27 @@ import org.junit.jupiter.api.Test;
 class ActiveHealthCheckTest {
 
   @Test
+  void timeoutDoesNotRunWhileTheProbeConnects() {
+    VirtualTime time = new VirtualTime();
+    Duration second = Duration.ofSeconds(1);
+    var response = new CompletableFuture<HealthProbe.Result>();
+    ActiveHealthCheck check =
+        new ActiveHealthCheck(
+            "billing",
+            startTimeout -> response,
+            () -> new ServicePolicy.Health(second, second, 1, 1),
+            time,
+            () -> {});
+    check.start();
+
+    time.advance(Duration.ofSeconds(4));
+    response.complete(HealthProbe.Result.HEALTHY);
+
+    assertThat(check.failure()).isNull();
+    assertThat(check.isPending()).isFalse();
+  }
+
+  @Test
   void firstProbeThatTimesOutDoesNotExcludeEndpoint() {
     VirtualTime time = new VirtualTime();
     Duration second = Duration.ofSeconds(1);
