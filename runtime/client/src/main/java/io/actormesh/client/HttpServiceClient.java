@@ -30,8 +30,20 @@ import org.jspecify.annotations.Nullable;
  * fails temporarily is retried if it has not started, or if its operation is idempotent or takes an
  * idempotency key. {@link MeshFailure#started()} covers all attempts.
  *
- * <p>The methods that send a message throw an {@link IllegalArgumentException} if its operation is
- * internal, or has a streamed argument, a file or an actor reference other than the reply ref.
+ * <p>The client generates an idempotency key for each call to an operation that is declared with
+ * {@code deduplicated} or {@code forwardIdempotencyKey()}, unless it has {@code
+ * requireIdempotencyKey()}. A {@code DurableEntity} honors an explicit key without a declaration.
+ *
+ * <p>If an ingress does not answer a repeatable call within its share of the deadline, at most 10
+ * seconds, the client also sends the call to the next URL. Any other call that has been sent waits
+ * until its deadline, and only later calls use the next URL. A URL that answers with neither a
+ * reply nor a problem document moves to the end of the list. After a redirect, a 404, a 407 or a
+ * web page, the call continues at the other URLs if it may be retried. It fails immediately once
+ * every URL has presented an invalid certificate.
+ *
+ * <p>An invalid argument causes a synchronous {@link IllegalArgumentException}. The methods that
+ * send a message also throw an {@link IllegalArgumentException} if its operation is internal, or
+ * has a streamed argument, a file or an actor reference other than the reply ref.
  *
  * @param <C> the protocol of the service
  */

@@ -134,8 +134,9 @@ public final class HttpWorkflowClient<S> {
   }
 
   /**
-   * Queries the status until the instance has finished or failed, also through outages. The future
-   * fails with {@link java.util.concurrent.TimeoutException} after the timeout, and with {@link
+   * Queries the status, at intervals that grow to 1 second, until the instance has finished or
+   * failed, also through outages. The future fails with {@link
+   * java.util.concurrent.TimeoutException} after the timeout, and with {@link
    * java.util.NoSuchElementException} if no instance has the ID.
    */
   public CompletableFuture<HttpWorkflowStatus<S>> result(String id, Duration timeout) {

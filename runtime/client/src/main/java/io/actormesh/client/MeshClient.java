@@ -64,8 +64,8 @@ public final class MeshClient {
 
   /**
    * Returns the elements of a streamed reply as a blocking stream, which needs no actor system. The
-   * stream throws a {@link MeshFailure} if the reply fails or is cut off. Close it to cancel the
-   * rest of the reply.
+   * stream throws a {@link MeshFailure} if the reply fails, is cut off, or is silent for longer
+   * than one minute and the deadline. It is not resumed. Close it to cancel the rest of the reply.
    *
    * @param reply an unmodified reply of an {@link HttpServiceClient}, which can be read only once
    */
@@ -104,8 +104,9 @@ public final class MeshClient {
     /**
      * Sets the source of the bearer token. The supplier is called before each attempt, concurrently
      * and on threads of the client, so it should cache its token. It may block. If it throws an
-     * exception, it is called again with a backoff until the deadline. If the ingress reports that
-     * a token has expired, the supplier is called again and the call is repeated once.
+     * exception, it is called again with a backoff until the deadline, and the call then fails with
+     * {@code MESH-UNAUTHENTICATED} and that cause. If the ingress reports that a token has expired,
+     * the supplier is called again and the call is repeated once.
      */
     @CanIgnoreReturnValue
     public Builder token(Supplier<String> supplier) {

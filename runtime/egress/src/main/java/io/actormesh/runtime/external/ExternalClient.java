@@ -52,6 +52,11 @@ import org.jspecify.annotations.Nullable;
  *       rejects the call.
  * </ul>
  *
+ * <p>While the service is overloaded, the client rejects only calls whose own method and path have
+ * timed out or been rejected three times in their last eight calls. Path segments with digits count
+ * as IDs, so {@code /orders/17/charge} and {@code /orders/18/charge} are one path. While more than
+ * 256 paths fail, a path counts as failing until it has succeeded.
+ *
  * <p>A failed request is retried on another address if it was not sent, or if its method is
  * idempotent (GET, HEAD, OPTIONS, PUT or DELETE). Canceling the future aborts the request.
  */

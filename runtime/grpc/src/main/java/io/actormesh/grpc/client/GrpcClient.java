@@ -117,7 +117,7 @@ public final class GrpcClient {
     return new GrpcClient(service, headers.copy().set(lowerCase, values), deadline, priority);
   }
 
-  /** Calls a unary method. */
+  /** Calls a unary method, and sends the remaining time as {@code grpc-timeout}. */
   public <R> CompletableFuture<R> call(GrpcMethod<R> method, MessageLite request) {
     return single(method, request(method, frame(request), null, false));
   }
