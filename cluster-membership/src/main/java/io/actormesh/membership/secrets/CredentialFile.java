@@ -23,6 +23,7 @@ public final class CredentialFile {
   private static final int MAX_BYTES = 16 << 20;
   private static final String BYTE_ORDER_MARK = "\uFEFF";
   private static final Pattern USUAL_PATH = Pattern.compile(".+\\.[a-z]{3,4}|(/[a-z._-]+){2,}");
+  private static final Pattern INVISIBLE = Pattern.compile("[\\p{Z}\\p{Cc}\\p{Cf}]");
   private static final Pattern WORD_AFTER_HASH = Pattern.compile("#+[^#\\s]\\S*");
 
   /** A line that is neither blank nor a comment, with its number, which starts at 1. */
@@ -101,6 +102,15 @@ public final class CredentialFile {
     if (line.text().strip().matches("(//|;).*")) {
       throw malformed(
           line, "# at the start of a comment, and neither // nor ; at the start of an entry");
+    }
+  }
+
+  /** Fails if a field contains a character that a reader would overlook or take for a separator. */
+  public void checkFields(Line line) throws CredentialFileException {
+    if (line.fields().stream().anyMatch(INVISIBLE.asPredicate())) {
+      throw malformed(
+          line,
+          "spaces or tabs between the fields, and no invisible character, such as a no-break space");
     }
   }
 

@@ -68,4 +68,11 @@ class CredentialFileTest {
     assertThat(file.read()).isEqualTo("second");
     assertThat(file.warning()).isEmpty();
   }
+
+  @Test
+  void noBreakSpaceBetweenFieldsIsRejected() {
+    CredentialFile file = new CredentialFile(Path.of("tokens"), "ann\u00a0read\u00a0token");
+    assertThatThrownBy(() -> file.checkFields(file.lines().get(0)))
+        .hasMessageContaining("no-break space");
+  }
 }

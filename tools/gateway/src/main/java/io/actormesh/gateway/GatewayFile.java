@@ -12,6 +12,7 @@ import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigValue;
+import io.actormesh.runtime.config.ConfigEncoding;
 import io.actormesh.runtime.config.ConfigurationException;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.StraySettings;
@@ -63,11 +64,13 @@ record GatewayFile(Config settings, String file) {
 
     // Includes are resolved against the file's directory, which a bare file name does not have.
     Config settings =
-        ConfigFactory.parseFile(
-            file.getAbsoluteFile(),
-            ConfigParseOptions.defaults()
-                .setAllowMissing(false)
-                .setIncluder(new Required(null, sources)));
+        ConfigEncoding.parse(
+            () ->
+                ConfigFactory.parseFile(
+                    file.getAbsoluteFile(),
+                    ConfigParseOptions.defaults()
+                        .setAllowMissing(false)
+                        .setIncluder(new Required(null, sources))));
     return new GatewayFile(settings, file.getAbsolutePath());
   }
 

@@ -33,6 +33,7 @@ record AdminToken(String name, AdminRole role, String text) {
   static List<AdminToken> parseAll(CredentialFile file) throws CredentialFileException {
     List<AdminToken> tokens = new ArrayList<>();
     for (CredentialFile.Line line : file.entries()) {
+      file.checkFields(line);
       tokens.add(parse(line).orElseThrow(() -> file.malformed(line, FORMAT)));
     }
     return tokens;

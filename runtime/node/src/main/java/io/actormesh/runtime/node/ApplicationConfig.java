@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigResolveOptions;
+import io.actormesh.runtime.config.ConfigEncoding;
 import io.actormesh.runtime.config.ConfigurationException;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.LoadedSettings;
@@ -95,10 +96,15 @@ final class ApplicationConfig {
    */
   Config load() {
     try {
+      if (complete == null) {
+        var unused = ConfigEncoding.parse(ConfigFactory::defaultApplication);
+      }
       Config loaded = merged();
+      ConfigEncoding.checkSources(loaded);
       requireDefaults(loaded);
       return http.mark(UnsetCredentials.mark(loaded, unresolved()));
     } catch (ConfigException e) {
+
       // Substitutions fail to resolve if a library's reference.conf is missing. Check for that case
       // first, so that the root cause is reported.
       requireDefaults(ConfigFactory.defaultReferenceUnresolved());

@@ -8,9 +8,13 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.config.ConfigurationException;
 import io.actormesh.runtime.config.Finding;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ApplicationConfigTest {
 
@@ -138,5 +142,17 @@ class ApplicationConfigTest {
   private static void setProperty(String key, String value) {
     System.setProperty(key, value);
     ConfigFactory.invalidateCaches();
+  }
+
+  @Test
+  void includedFileThatIsNotUtf8IsRejected(@TempDir Path folder) throws Exception {
+    Files.writeString(
+        folder.resolve("site.conf"),
+        "actormesh.node.name = \"Lager Süd\"",
+        StandardCharsets.ISO_8859_1);
+    Path file = Files.writeString(folder.resolve("application.conf"), "include \"site.conf\"");
+    ApplicationConfig config = new ApplicationConfig();
+    config.add(ConfigFactory.parseFile(file.toFile()));
+    assertThatThrownBy(config::load).hasMessageContainingAll("site.conf", "not UTF-8 text");
   }
 }

@@ -35,7 +35,8 @@ final class PolicyText {
    * @throws IllegalArgumentException if the text is invalid; the message contains the position
    */
   static Config parse(String text) {
-    return DottedKeys.expand(parse(text, "request"));
+    // HOCON does not end a comment at a lone CR, so the rest of the text would be ignored.
+    return DottedKeys.expand(parse(text.replaceAll("\r(?!\n)", "\n"), "request"));
   }
 
   /**

@@ -97,4 +97,9 @@ class PolicyTextTest {
   private static String canonical(String text) {
     return PolicyText.canonical(PolicyText.parse(text));
   }
+
+  @Test
+  void carriageReturnEndsAComment() {
+    assertThat(PolicyText.parse("# Note\rdeadline = 2 s").getString("deadline")).isEqualTo("2 s");
+  }
 }

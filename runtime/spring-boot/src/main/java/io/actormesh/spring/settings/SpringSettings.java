@@ -3,6 +3,7 @@ package io.actormesh.spring.settings;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
+import io.actormesh.runtime.config.ConfigEncoding;
 import io.actormesh.runtime.config.SettingsMigration;
 import io.actormesh.runtime.config.SpringFiles;
 import io.actormesh.runtime.contract.ServiceContract;
@@ -49,7 +50,7 @@ public final class SpringSettings {
         sources()
             .map(this::convert)
             .reduce(overrides(), Config::withFallback)
-            .withFallback(files());
+            .withFallback(ConfigEncoding.parse(SpringSettings::files));
     boolean needsIngress =
         hasRoutes
             || !application

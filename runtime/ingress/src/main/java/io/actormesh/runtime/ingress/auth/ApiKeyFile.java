@@ -18,6 +18,7 @@ final class ApiKeyFile {
   private ApiKeyFile() {}
 
   static Entry parse(CredentialFile file, CredentialFile.Line line) throws CredentialFileException {
+    file.checkFields(line);
     List<String> fields = line.fields();
     if (fields.size() < 2
         || fields.size() > 3
