@@ -228,8 +228,10 @@ class IngressTokensTest {
     assertThat(denied.body()).contains("MESH-FORBIDDEN").contains("\"service\":\"shop\"");
     assertThat(denied.headers().firstValue("WWW-Authenticate")).isEmpty();
     assertThat(delete(writer)).isEqualTo(403);
-    assertThat(delete("Bearer " + issuer.token(TokenIssuer.claims().claim("roles", "admin x"))))
+    assertThat(delete("Bearer " + issuer.token(TokenIssuer.claims().claim("roles", "admin"))))
         .isEqualTo(200);
+    assertThat(delete("Bearer " + issuer.token(TokenIssuer.claims().claim("roles", "store admin"))))
+        .isEqualTo(403);
     assertThat(delete("Bearer " + issuer.token(TokenIssuer.claims().subject("root"))))
         .isEqualTo(200);
   }

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.nimbusds.jose.JOSEException;
 import io.actormesh.runtime.call.Ticker;
-import io.actormesh.runtime.config.IngressSecurity;
+import io.actormesh.runtime.config.JwtIssuer;
 import io.actormesh.runtime.ingress.auth.AuthenticationResult;
 import io.actormesh.runtime.ingress.auth.Authenticator;
 import io.actormesh.runtime.ingress.request.IngressSettings;
@@ -69,6 +69,24 @@ class OpenIdDiscoveryTest {
   }
 
   @Test
+  void eachListedIssuerIsDiscovered() throws Exception {
+    String first = issuer.serveDiscovery("/a");
+    String second = issuer.serveDiscovery("/b");
+    Authenticator authenticator = open(first, "issuer = [\"" + first + "\", \"" + second + "\"]");
+    assertAccepts(authenticator, first);
+    assertAccepts(authenticator, second);
+  }
+
+  @Test
+  void templateInTheDocumentIsReported() {
+    issuer.serve(DOCUMENT, TokenIssuer.discoveryDocument(issuer.url("/{tenantid}"), issuer.url()));
+    assertThat(open(name, "").warnings())
+        .singleElement()
+        .asString()
+        .contains("each accepted tenant");
+  }
+
+  @Test
   void oauthMetadataIsTheFallback() throws Exception {
     issuer.serve(
         "/.well-known/oauth-authorization-server/realms/shop",
@@ -98,9 +116,9 @@ class OpenIdDiscoveryTest {
 
   @Test
   void documentMayReferOnlyToProtectedKeys() {
-    IngressSecurity.Jwt local = settings(name, "").security().auth().jwt().orElseThrow();
-    IngressSecurity.Jwt remote =
-        settings(TokenIssuer.NAME, "").security().auth().jwt().orElseThrow();
+    JwtIssuer local = settings(name, "").security().auth().jwt().orElseThrow().issuers().get(0);
+    JwtIssuer remote =
+        settings(TokenIssuer.NAME, "").security().auth().jwt().orElseThrow().issuers().get(0);
     assertThat(local.allowsKeysAt(URI.create("http://keys.test/"))).isFalse();
     assertThat(remote.allowsKeysAt(URI.create(issuer.url()))).isFalse();
     assertThat(remote.allowsKeysAt(URI.create("https://keys.test/"))).isTrue();
@@ -160,6 +178,7 @@ class OpenIdDiscoveryTest {
       assertThat(schemes.at("/bearer/scheme").asText()).isEqualTo("bearer");
       assertThat(schemes.at("/openId/openIdConnectUrl").asText()).isEqualTo(issuer.url(DOCUMENT));
       assertThat(schemes.at("/openId/x-client-id").asText()).isEqualTo("docs");
+      assertThat(schemes.at("/openId/x-audience").asText()).isEqualTo("shop-api");
       assertThat(
               ingress
                   .send(ingress.request("GET", "/docs"))

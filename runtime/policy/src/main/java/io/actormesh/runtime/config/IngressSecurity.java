@@ -198,9 +198,7 @@ public record IngressSecurity(
   /**
    * The settings for JWT authentication.
    *
-   * @param keys the location of the issuer's key set (JWKS) or of a discovery document that names
-   *     it, as a {@code file:} or {@code https:} URI
-   * @param issuer the required value of the {@code iss} claim
+   * @param issuers the accepted issuers, of which there is at least one
    * @param audiences the accepted values of the {@code aud} claim
    * @param algorithms the accepted signature algorithms
    * @param identityClaim the claim that identifies the caller
@@ -210,24 +208,22 @@ public record IngressSecurity(
    * @param refresh how often the key set is refreshed
    * @param cooldown the interval within which unknown key IDs trigger at most two refreshes
    * @param timeout the timeout for fetching the key set
-   * @param authorities a PEM file with the CA certificates to trust when fetching {@code keys}, or
-   *     empty to use the JVM's trust store
+   * @param authorities a PEM file with the CA certificates to trust when fetching keys, or empty to
+   *     use the JVM's trust store
    * @param allowMissingAudience whether a token without an {@code aud} claim is accepted
    * @param scheme the word that precedes the token in the {@code Authorization} header
-   * @param secret the shared key, which replaces {@code keys} and makes the issuer and the
-   *     audiences optional
+   * @param secret the shared key, which replaces the key set and makes the issuer and the audiences
+   *     optional
    * @param secretFile a file with shared keys, which replaces {@code secret}
    * @param requiredClaims the accepted values of further claims, by the claim's name or path
    * @param allowIdTokens whether a token that declares itself an ID token is accepted
    * @param allowBoundTokens whether a token that is bound to a key is accepted without a proof
-   * @param discovery the issuer's OpenID discovery document, if the keys or the login need it
    * @param loginClientId the OAuth client with which the documentation page logs users in
    * @hidden
    */
   public record Jwt(
-      URI keys,
-      String issuer,
-      Set<String> audiences,
+      List<JwtIssuer> issuers,
+      List<String> audiences,
       Set<String> algorithms,
       String identityClaim,
       String rolesClaim,
@@ -244,7 +240,6 @@ public record IngressSecurity(
       Map<String, List<String>> requiredClaims,
       boolean allowIdTokens,
       boolean allowBoundTokens,
-      Optional<URI> discovery,
       Optional<String> loginClientId) {
 
     /** The limit on the secrets in a file, because a forged token is checked against each. */
@@ -252,7 +247,8 @@ public record IngressSecurity(
 
     public Jwt {
       requiredClaims = Map.copyOf(requiredClaims);
-      audiences = Set.copyOf(audiences);
+      issuers = List.copyOf(issuers);
+      audiences = List.copyOf(audiences);
       algorithms = Set.copyOf(algorithms);
     }
 
@@ -261,13 +257,9 @@ public record IngressSecurity(
       return secret.isPresent() || secretFile.isPresent();
     }
 
-    /**
-     * Returns whether a discovery document may refer to keys at this URL. A document that was
-     * protected by TLS may not refer to plain HTTP, not even on a loopback address.
-     */
-    public boolean allowsKeysAt(URI url) {
-      return JwtKeys.isSecure(url)
-          && (url.getScheme().equals("https") || keys.getScheme().equals("http"));
+    /** Returns the discovery document of the first issuer, at which the documentation logs in. */
+    public Optional<URI> discovery() {
+      return issuers.get(0).discovery();
     }
 
     /** Parses a line of the secret file. */

@@ -2,7 +2,6 @@ package io.actormesh.runtime.config;
 
 import io.actormesh.membership.secrets.CredentialFile;
 import io.actormesh.membership.secrets.CredentialFileException;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,31 +41,23 @@ final class JwtKeys {
           "roles-claim",
           "login-client-id");
 
-  private static final String DISCOVERY_PATH = "/.well-known/openid-configuration";
-
   private JwtKeys() {}
 
   static Optional<IngressSecurity.Jwt> read(StrictConfig jwt) {
-    Optional<URI> jwks =
-        Protection.read(jwt, "jwks", TextRule.PATH, "secret", "secret-file")
-            .flatMap(text -> parseJwksUri(jwt, text));
     Optional<SecretKey> secret =
         Protection.read(jwt, "secret", SECRET, "jwks", "secret-file").map(JwtKeys::toKey);
     Optional<Path> secretFile = Protection.file(jwt, "secret-file", "jwks", "secret");
     boolean shared = secret.isPresent() || secretFile.isPresent();
-    String issuer = Protection.read(jwt, "issuer", TextRule.LINE, "jwks").orElse("");
+
     Optional<String> loginClientId = jwt.optionalString("login-client-id", TextRule.LINE);
-    boolean discoversKeys = !issuer.isEmpty() && SOURCES.stream().noneMatch(jwt::isSet);
-    boolean offersLogin = loginClientId.isPresent() && (jwks.isPresent() || shared);
-    Optional<URI> discovery =
-        discoversKeys || offersLogin ? discoveryUri(jwt, issuer, discoversKeys) : Optional.empty();
-    Optional<URI> keys = discoversKeys ? discovery : jwks;
+    List<JwtIssuer> issuers =
+        JwtIssuerKeys.read(
+            jwt, shared, SOURCES.stream().noneMatch(jwt::isSet), loginClientId.isPresent());
     Set<String> algorithms = Set.copyOf(jwt.stringList("algorithms", ALGORITHM));
     IngressSecurity.Jwt settings =
         new IngressSecurity.Jwt(
-            keys.orElse(URI.create("file:///none")),
-            issuer,
-            Set.copyOf(jwt.stringList("audience", TextRule.LINE)),
+            issuers,
+            jwt.stringList("audience", TextRule.LINE),
             shared && algorithms.equals(DEFAULT_ALGORITHMS) ? Set.of("HS256") : algorithms,
             jwt.string("identity-claim", TextRule.LINE),
             jwt.string("roles-claim", TextRule.LINE),
@@ -83,7 +74,6 @@ final class JwtKeys {
             requiredClaims(jwt),
             jwt.flag("allow-id-tokens"),
             jwt.flag("allow-bound-tokens"),
-            discovery,
             loginClientId);
     List<String> sources = SOURCES.stream().filter(key -> Protection.hasValue(jwt, key)).toList();
     if (sources.size() > 1) {
@@ -93,7 +83,7 @@ final class JwtKeys {
           "Remove one of them");
     }
     checkAlgorithms(jwt, settings);
-    if (keys.isEmpty() && !shared) {
+    if (issuers.isEmpty()) {
       checkUnused(jwt);
       return Optional.empty();
     }
@@ -200,7 +190,7 @@ final class JwtKeys {
   }
 
   private static void checkJwt(StrictConfig jwt, IngressSecurity.Jwt settings) {
-    if (settings.issuer().isEmpty() && !settings.hasSecret()) {
+    if (settings.issuers().get(0).names().isEmpty() && !settings.hasSecret()) {
       jwt.reject(
           "issuer",
           "an issuer is required when jwks is set",
@@ -224,7 +214,9 @@ final class JwtKeys {
           "the list is empty, so every token with an aud claim would be rejected",
           "List the accepted values, or remove the setting");
     }
-    if (settings.authorities().isPresent() && !"https".equals(settings.keys().getScheme())) {
+    if (settings.authorities().isPresent()
+        && settings.issuers().stream()
+            .noneMatch(issuer -> "https".equals(issuer.keys().getScheme()))) {
       jwt.reject(
           "authority-file",
           "authority-file can only be used when the keys come from an https URL",
@@ -242,52 +234,5 @@ final class JwtKeys {
           "the list of signature algorithms is empty",
           "List the algorithms that the issuer uses, such as RS256");
     }
-  }
-
-  private static Optional<URI> parseJwksUri(StrictConfig jwt, String text) {
-    if (!text.contains("://")) {
-      return Optional.of(Path.of(text).toAbsolutePath().toUri());
-    }
-    Optional<URI> url = secureUrl(text);
-    if (url.isPresent()) {
-      return url;
-    }
-    jwt.reject(
-        "jwks",
-        "invalid JWKS location (expected: a file path or an https URL)",
-        "Use a file path or an https URL. Plain http is allowed only for loopback addresses,"
-            + " because an attacker who replaces the keys in transit could forge tokens");
-    return Optional.empty();
-  }
-
-  /** Returns the URL of the issuer's metadata (OpenID Connect Discovery 1.0, section 4). */
-  private static Optional<URI> discoveryUri(StrictConfig jwt, String issuer, boolean forKeys) {
-    Optional<URI> url =
-        secureUrl(issuer.replaceFirst("/$", "") + DISCOVERY_PATH)
-            .filter(uri -> uri.getUserInfo() == null && uri.getPath().endsWith(DISCOVERY_PATH));
-    if (url.isEmpty() || issuer.contains("/.well-known/")) {
-      jwt.reject(
-          "issuer",
-          "invalid issuer for OpenID discovery (expected: an https URL without credentials, a query"
-              + " or /.well-known; plain http only for a loopback address)",
-          "Set it to the iss claim of the tokens. If the claim is not an https URL, "
-              + (forKeys ? "also set jwks, secret or secret-file" : "remove login-client-id"));
-      return Optional.empty();
-    }
-    return url;
-  }
-
-  private static Optional<URI> secureUrl(String text) {
-    try {
-      return Optional.of(URI.create(text)).filter(JwtKeys::isSecure);
-    } catch (IllegalArgumentException malformed) {
-      return Optional.empty();
-    }
-  }
-
-  static boolean isSecure(URI url) {
-    return url.getHost() != null
-        && ("https".equals(url.getScheme())
-            || ("http".equals(url.getScheme()) && HostNames.isLoopback(url.getHost())));
   }
 }

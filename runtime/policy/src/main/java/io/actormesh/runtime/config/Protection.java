@@ -5,6 +5,7 @@ import io.actormesh.membership.secrets.CredentialFileException;
 import io.actormesh.membership.secrets.ReloadingFile;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -49,6 +50,19 @@ final class Protection {
     }
     String value = section.string(key, rule);
     return section.isValid(key) ? Optional.of(value) : Optional.empty();
+  }
+
+  /** Reads a setting like {@link #read}, but also accepts a list. A string is a single value. */
+  static List<String> readAll(
+      StrictConfig section, String key, TextRule rule, String... alternatives) {
+    boolean isList =
+        section.isSet(key)
+            && section.has(key)
+            && section.text(key).isEmpty()
+            && !section.isEmpty(key);
+    return isList
+        ? section.stringList(key, rule)
+        : read(section, key, rule, alternatives).stream().toList();
   }
 
   /** Reads a setting that names a file. */

@@ -10,6 +10,7 @@ import io.actormesh.membership.tls.TlsFileException;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.IngressSecurity;
+import io.actormesh.runtime.config.JwtIssuer;
 import io.actormesh.runtime.time.Timers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,7 +20,9 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -39,18 +42,18 @@ public final class Authenticator {
   private final String apiKeyHeader;
   private final @Nullable ApiKeys apiKeys;
   private final @Nullable JwtVerifier tokens;
-  private final @Nullable SigningKeys signingKeys;
+  private final List<SigningKeys> signingKeys;
   private final List<String> challenges;
   private final Duration refreshInterval;
   private @Nullable ApiKeyTable seenApiKeys;
-  private @Nullable Jwks seenSigningKeys;
+  private final Map<JwtIssuer, Jwks> seenSigningKeys = new HashMap<>();
   private long revision;
 
   private Authenticator(
       IngressSecurity.Auth settings,
       @Nullable ApiKeys apiKeys,
       @Nullable JwtVerifier tokens,
-      @Nullable SigningKeys signingKeys) {
+      List<SigningKeys> signingKeys) {
     this.apiKeyHeader = settings.apiKeys().header();
     this.apiKeys = apiKeys;
     this.tokenPrefix = settings.jwt().map(IngressSecurity.Jwt::scheme).orElse("Bearer") + " ";
@@ -79,9 +82,12 @@ public final class Authenticator {
       ApiKeys keys = settings.apiKeys().configured() ? ApiKeys.open(settings.apiKeys()) : null;
       IngressSecurity.Jwt jwt = settings.jwt().orElse(null);
       if (jwt == null) {
-        return new Authenticator(settings, keys, null, null);
+        return new Authenticator(settings, keys, null, List.of());
       }
-      SigningKeys signingKeys = new SigningKeys(jwt, clock, Timers.system(), blocking);
+      List<SigningKeys> signingKeys = new ArrayList<>();
+      for (JwtIssuer issuer : jwt.issuers()) {
+        signingKeys.add(new SigningKeys(jwt, issuer, clock, Timers.system(), blocking));
+      }
       return new Authenticator(
           settings, keys, new JwtVerifier(jwt, signingKeys, clock, ticker), signingKeys);
     } catch (IOException e) {
@@ -104,11 +110,13 @@ public final class Authenticator {
               "Each line must contain an identity, the SHA-256 hash of its key and, optionally,"
                   + " roles"));
     }
-    settings
-        .jwt()
-        .filter(jwt -> !jwt.hasSecret() && "file".equals(jwt.keys().getScheme()))
-        .flatMap(Authenticator::problemOfKeyFile)
-        .ifPresent(
+    settings.jwt().filter(jwt -> !jwt.hasSecret()).stream()
+        .flatMap(
+            jwt ->
+                jwt.issuers().stream()
+                    .filter(issuer -> "file".equals(issuer.keys().getScheme()))
+                    .flatMap(issuer -> problemOfKeyFile(jwt, issuer).stream()))
+        .forEach(
             problem ->
                 findings.add(
                     Finding.error(
@@ -123,9 +131,9 @@ public final class Authenticator {
     return findings;
   }
 
-  private static Optional<String> problemOfKeyFile(IngressSecurity.Jwt jwt) {
+  private static Optional<String> problemOfKeyFile(IngressSecurity.Jwt jwt, JwtIssuer issuer) {
     try {
-      Path path = Path.of(jwt.keys());
+      Path path = Path.of(issuer.keys());
       Path directory = Path.of("").toAbsolutePath();
       // Only the path as it was written shows whether it is a misplaced secret.
       CredentialFile file =
@@ -168,11 +176,15 @@ public final class Authenticator {
   }
 
   /**
-   * Fetches the issuer's signing keys for the first time. The returned stage completes normally
+   * Fetches each issuer's signing keys for the first time. The returned stage completes normally
    * even if the attempt fails.
    */
   public CompletionStage<Boolean> warmUp() {
-    return signingKeys == null ? CompletableFuture.completedFuture(true) : signingKeys.refresh();
+    CompletionStage<Boolean> all = CompletableFuture.completedFuture(true);
+    for (SigningKeys keys : signingKeys) {
+      all = all.thenCombine(keys.refresh(), Boolean::logicalAnd);
+    }
+    return all;
   }
 
   /** Returns the interval at which {@link #refresh} should be called. */
@@ -188,8 +200,8 @@ public final class Authenticator {
     if (apiKeys != null) {
       apiKeys.refresh();
     }
-    if (signingKeys != null) {
-      var unused = signingKeys.refresh();
+    for (SigningKeys keys : signingKeys) {
+      var unused = keys.refresh();
     }
   }
 
@@ -202,9 +214,7 @@ public final class Authenticator {
     if (apiKeys != null) {
       apiKeys.warning().ifPresent(all::add);
     }
-    if (signingKeys != null) {
-      signingKeys.warning().ifPresent(all::add);
-    }
+    signingKeys.forEach(keys -> keys.warning().ifPresent(all::add));
     return all;
   }
 
@@ -215,17 +225,19 @@ public final class Authenticator {
   @SuppressWarnings("ReferenceEquality") // A reload replaces the immutable key sets.
   public synchronized long revision() {
     ApiKeyTable table = apiKeys == null ? null : apiKeys.table();
-    Jwks keys = signingKeys == null ? null : signingKeys.current();
-    boolean withdrawn =
-        seenSigningKeys != null
-            && keys != null
-            && keys != seenSigningKeys
-            && !keys.retainsKeysOf(seenSigningKeys);
+    boolean withdrawn = false;
+    for (SigningKeys source : signingKeys) {
+      Jwks keys = source.current();
+      if (keys != null) {
+        Jwks seen = seenSigningKeys.put(source.issuer(), keys);
+        withdrawn |= seen != null && keys != seen && !keys.retainsKeysOf(seen);
+      }
+    }
     if (withdrawn || table != seenApiKeys) {
       revision++;
     }
     seenApiKeys = table;
-    seenSigningKeys = keys;
+
     return revision;
   }
 

@@ -37,20 +37,29 @@ final class Claims {
     return value instanceof String || value instanceof Number || value instanceof Boolean;
   }
 
-  /** Returns whether a claim has a form that {@link #names} understands. */
-  static boolean isListOfNames(@Nullable Object claim) {
-    return claim instanceof String
-        || claim instanceof Map
-        || (claim instanceof Collection<?> list && list.stream().allMatch(Claims::isScalar));
-  }
-
-  /** Returns the words of a string, the elements of an array, or the keys of an object. */
-  static Set<String> names(@Nullable Object claim) {
+  /**
+   * Returns the names in the claim at a path: a single value, the elements of an array, or the keys
+   * of an object. Only a string of scopes is a list (RFC 8693, section 4.2). A missing claim has no
+   * names.
+   *
+   * @return null if the names are unknown, because the token only refers to the claim or because
+   *     the claim has another form
+   */
+  static @Nullable Set<String> names(Map<?, ?> claims, String path) {
+    if (isReferredTo(claims, path)) {
+      return null;
+    }
+    Object claim = find(claims, path);
     Set<String> names = new TreeSet<>();
-    if (claim instanceof String text) {
+    if (claim instanceof String text && (path.equals("scope") || path.equals("scp"))) {
       names.addAll(Arrays.asList(text.strip().split("\\s+", -1)));
+    } else if (isScalar(claim)) {
+      names.add(String.valueOf(claim));
     } else if (claim instanceof Collection<?> list) {
-      list.stream().filter(Claims::isScalar).forEach(value -> names.add(String.valueOf(value)));
+      if (!list.stream().allMatch(Claims::isScalar)) {
+        return null;
+      }
+      list.forEach(value -> names.add(String.valueOf(value)));
     } else if (claim instanceof Map<?, ?> object) {
       object.forEach(
           (name, value) -> {
@@ -61,6 +70,19 @@ final class Claims {
     }
     names.remove("");
     return names;
+  }
+
+  /**
+   * Returns whether a claim or its parent is aggregated or distributed (OpenID Connect Core 1.0,
+   * section 5.6.2), or is replaced by Entra ID's {@code hasgroups}.
+   */
+  private static boolean isReferredTo(Map<?, ?> claims, String path) {
+    if (path.equals("groups") && hasAnyOf(claims.get("hasgroups"), List.of("true", "True"))) {
+      return true;
+    }
+    return claims.get("_claim_names") instanceof Map<?, ?> referred
+        && referred.keySet().stream()
+            .anyMatch(name -> path.equals(name) || path.startsWith(name + "."));
   }
 
   /** Returns whether the value of an object's key grants it, unlike {@code "admin": false}. */

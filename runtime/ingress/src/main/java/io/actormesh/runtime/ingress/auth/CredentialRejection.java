@@ -46,6 +46,10 @@ public enum CredentialRejection {
   CLAIM("claim", "The token lacks a required claim value."),
   /** The token's identity claim is missing, is invalid or belongs to an API key. */
   IDENTITY("identity", "The token's identity claim is missing or invalid."),
+  /** The token only refers to its roles or scopes, or lists them in an unknown form. */
+  UNKNOWN_ROLES(
+      "unknown-roles",
+      "The token does not list the caller's roles or scopes by name. The user may have too many groups."),
   /** The token's key is unknown, and the key set could not be refreshed in time. */
   KEYS_UNAVAILABLE("keys-unavailable", "The issuer's signing keys (JWKS) are unavailable."),
   /** The application's authenticator has rejected the credentials. */

@@ -9,6 +9,7 @@ import io.actormesh.membership.tls.CredentialFiles;
 import io.actormesh.membership.tls.Credentials;
 import io.actormesh.membership.tls.TlsFileException;
 import io.actormesh.runtime.config.IngressSecurity.Jwt;
+import io.actormesh.runtime.config.JwtIssuer;
 import io.actormesh.runtime.time.Timers;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -34,11 +35,13 @@ final class JwksRetriever extends DefaultResourceRetriever {
   private static final int MAX_BYTES = 1 << 20;
 
   private final Jwt settings;
+  private final JwtIssuer issuer;
   private final InstantSource clock;
 
-  JwksRetriever(Jwt settings, InstantSource clock) {
+  JwksRetriever(Jwt settings, JwtIssuer issuer, InstantSource clock) {
     super((int) settings.timeout().toMillis(), (int) settings.timeout().toMillis(), MAX_BYTES);
     this.settings = settings;
+    this.issuer = issuer;
     this.clock = clock;
     setHeaders(Map.of("Accept", List.of("application/jwk-set+json, application/json")));
   }
@@ -51,22 +54,22 @@ final class JwksRetriever extends DefaultResourceRetriever {
   }
 
   private boolean discoversKeys() {
-    return settings.discovery().filter(settings.keys()::equals).isPresent();
+    return issuer.discovery().filter(issuer.keys()::equals).isPresent();
   }
 
   private Map<String, Object> fetchConfigured() throws IOException, ParseException {
     try {
-      return fetch(settings.keys());
+      return fetch(issuer.keys());
     } catch (FileNotFoundException missing) {
       if (!discoversKeys()) {
         throw missing;
       }
     }
     // RFC 8414, section 3.1, inserts the well-known path before the issuer's path.
-    URI issuer = URI.create(settings.issuer());
-    String path = issuer.getRawPath().replaceFirst("/$", "");
+    URI base = URI.create(issuer.name());
+    String path = base.getRawPath().replaceFirst("/$", "");
     try {
-      return fetch(issuer.resolve("/.well-known/oauth-authorization-server" + path));
+      return fetch(base.resolve("/.well-known/oauth-authorization-server" + path));
     } catch (FileNotFoundException missing) {
       throw new IOException(
           "The issuer has no discovery document (HTTP 404). Correct "
@@ -78,19 +81,27 @@ final class JwksRetriever extends DefaultResourceRetriever {
 
   /** Validates a discovery document (OpenID Connect Discovery 1.0, section 4.3). */
   private URI keysUrl(Map<String, Object> document) throws IOException, ParseException {
-    if (!settings.issuer().equals(document.get("issuer"))) {
+    if (!issuer.name().equals(document.get("issuer"))) {
+      if (document.get("issuer") instanceof String named && named.contains("{")) {
+        throw new IOException(
+            "The discovery document serves many tenants, and its issuer is the template '"
+                + JwtVerifier.loggable(named)
+                + "'. List the issuer of each accepted tenant in "
+                + SigningKeys.SECTION
+                + ".issuer");
+      }
       throw new IOException(
           "The discovery document names the issuer '"
               + JwtVerifier.loggable(document.get("issuer"))
               + "' (expected: exactly '"
-              + settings.issuer()
+              + issuer.name()
               + "'). Set "
               + SigningKeys.SECTION
               + ".issuer to the iss claim of your issuer's tokens. If the node needs another URL to"
               + " reach the issuer, also set jwks");
     }
     URI url = JSONObjectUtils.getURI(document, "jwks_uri");
-    if (url == null || !settings.allowsKeysAt(url)) {
+    if (url == null || !issuer.allowsKeysAt(url)) {
       throw new IOException(
           "The discovery document needs an https URL as its jwks_uri. Correct the issuer's public"
               + " URL, or set "

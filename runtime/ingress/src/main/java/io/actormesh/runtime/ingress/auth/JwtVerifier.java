@@ -1,11 +1,14 @@
 package io.actormesh.runtime.ingress.auth;
 
+import static java.util.stream.Collectors.joining;
+
 import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import io.actormesh.runtime.call.Identity;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.config.IngressSecurity.Jwt;
+import io.actormesh.runtime.config.JwtIssuer;
 import io.actormesh.runtime.time.LogThrottle;
 import java.text.ParseException;
 import java.time.Instant;
@@ -40,9 +43,10 @@ final class JwtVerifier {
   private final LogThrottle audienceLog;
   private final LogThrottle claimLog;
   private final LogThrottle rolesLog;
+  private final LogThrottle unknownRolesLog;
   private final LogThrottle typeLog;
   private final Jwt settings;
-  private final SigningKeys keys;
+  private final List<SigningKeys> issuers;
   private final InstantSource clock;
 
   /**
@@ -51,15 +55,16 @@ final class JwtVerifier {
    */
   private volatile boolean rolesSeen;
 
-  JwtVerifier(Jwt settings, SigningKeys keys, InstantSource clock, Ticker ticker) {
+  JwtVerifier(Jwt settings, List<SigningKeys> issuers, InstantSource clock, Ticker ticker) {
     this.ticker = ticker;
     this.issuerLog = LogThrottle.oncePerMinute(ticker.nowNanos());
     this.audienceLog = LogThrottle.oncePerMinute(ticker.nowNanos());
     this.claimLog = LogThrottle.oncePerMinute(ticker.nowNanos());
     this.rolesLog = LogThrottle.oncePerMinute(ticker.nowNanos());
+    this.unknownRolesLog = LogThrottle.oncePerMinute(ticker.nowNanos());
     this.typeLog = LogThrottle.oncePerMinute(ticker.nowNanos());
     this.settings = settings;
-    this.keys = keys;
+    this.issuers = List.copyOf(issuers);
     this.clock = clock;
   }
 
@@ -81,15 +86,41 @@ final class JwtVerifier {
               ? CredentialRejection.TOKEN_TYPE
               : CredentialRejection.ALGORITHM);
     }
+    if (issuers.size() == 1) {
+      return check(token, issuers.get(0));
+    }
+    String claimed;
+    try {
+      claimed = token.getJWTClaimsSet().getIssuer();
+    } catch (ParseException | RuntimeException | StackOverflowError e) {
+      return AuthenticationResult.rejected(CredentialRejection.MALFORMED);
+    }
+    // The unverified claim only selects the keys, so no key verifies another issuer's token.
+    for (SigningKeys keys : issuers) {
+      if (keys.issuer().accepts(claimed)) {
+        return check(token, keys);
+      }
+    }
+    return AuthenticationResult.rejected(wrongIssuer(claimed));
+  }
+
+  private CredentialRejection wrongIssuer(@Nullable String claimed) {
+    String expected =
+        issuers.stream().flatMap(keys -> keys.issuer().names().stream()).collect(joining("', '"));
+    logMismatch(issuerLog, "iss", claimed, "issuer", expected);
+    return CredentialRejection.ISSUER;
+  }
+
+  private AuthenticationResult check(SignedJWT token, SigningKeys keys) {
     Jwks keySet = keys.current();
     if (keySet != null && keySet.hasKeyFor(token.getHeader())) {
-      return verify(token, keySet);
+      return verify(token, keys.issuer(), keySet);
     }
-    if (settings.hasSecret() || (keySet != null && isForeignOrExpired(token))) {
+    if (settings.hasSecret() || (keySet != null && isForeignOrExpired(token, keys.issuer()))) {
       return AuthenticationResult.rejected(CredentialRejection.UNKNOWN_SIGNER);
     }
     return new AuthenticationResult.Pending(
-        keys.refreshFor(token).thenApply(conclusive -> checkAfterRefresh(token, conclusive)));
+        keys.refreshFor(token).thenApply(conclusive -> checkAfterRefresh(token, keys, conclusive)));
   }
 
   private static boolean declaresOtherType(SignedJWT token) {
@@ -102,11 +133,11 @@ final class JwtVerifier {
   }
 
   /** Returns whether the unverified claims show that no new key could make the token valid. */
-  private boolean isForeignOrExpired(SignedJWT token) {
+  private boolean isForeignOrExpired(SignedJWT token, JwtIssuer issuer) {
     try {
       JWTClaimsSet claims = token.getJWTClaimsSet();
       Date expiry = claims.getExpirationTime();
-      return !settings.issuer().equals(claims.getIssuer())
+      return !issuer.accepts(claims.getIssuer())
           || expiry == null
           || clock.instant().minus(settings.clockSkew()).isAfter(expiry.toInstant());
     } catch (ParseException | RuntimeException | StackOverflowError malformed) {
@@ -114,16 +145,17 @@ final class JwtVerifier {
     }
   }
 
-  private AuthenticationResult checkAfterRefresh(SignedJWT token, boolean conclusive) {
+  private AuthenticationResult checkAfterRefresh(
+      SignedJWT token, SigningKeys keys, boolean conclusive) {
     Jwks keySet = keys.current();
     if (keySet != null && keySet.hasKeyFor(token.getHeader())) {
-      return verify(token, keySet);
+      return verify(token, keys.issuer(), keySet);
     }
     return AuthenticationResult.rejected(
         conclusive ? CredentialRejection.UNKNOWN_SIGNER : CredentialRejection.KEYS_UNAVAILABLE);
   }
 
-  private AuthenticationResult verify(SignedJWT token, Jwks keySet) {
+  private AuthenticationResult verify(SignedJWT token, JwtIssuer issuer, Jwks keySet) {
     if (!keySet.verifies(token)) {
       return AuthenticationResult.rejected(CredentialRejection.SIGNATURE);
     }
@@ -131,19 +163,19 @@ final class JwtVerifier {
       CredentialRejection rejection = validateType(token.getHeader(), token.getJWTClaimsSet());
       return rejection != null
           ? AuthenticationResult.rejected(rejection)
-          : authenticate(token.getJWTClaimsSet());
+          : authenticate(issuer, token.getJWTClaimsSet());
     } catch (ParseException | RuntimeException | StackOverflowError e) {
       return AuthenticationResult.rejected(CredentialRejection.MALFORMED);
     }
   }
 
-  private AuthenticationResult authenticate(JWTClaimsSet claims) {
-    CredentialRejection rejection = validateClaims(claims);
+  private AuthenticationResult authenticate(JwtIssuer issuer, JWTClaimsSet claims) {
+    CredentialRejection rejection = validateClaims(issuer, claims);
     if (rejection != null) {
       return AuthenticationResult.rejected(rejection);
     }
-    Object identity = Claims.find(claims.getClaims(), settings.identityClaim());
-    if (!(identity instanceof String name) || !Identity.isValid(name)) {
+    String identity = identity(issuer, claims);
+    if (identity == null) {
       logUnusable(
           claimLog,
           "Rejected a token",
@@ -153,17 +185,60 @@ final class JwtVerifier {
           claims);
       return AuthenticationResult.rejected(CredentialRejection.IDENTITY);
     }
-    Set<String> scopes = Claims.names(claims.getClaim("scope"));
-    scopes.addAll(Claims.names(claims.getClaim("scp")));
+    Set<String> roles = names(claims, settings.rolesClaim());
+    Set<String> scopes = names(claims, "scope");
+    Set<String> scp = names(claims, "scp");
+    // A deny rule or a handler would take unknown roles for none.
+    if (roles == null || scopes == null || scp == null) {
+      return AuthenticationResult.rejected(CredentialRejection.UNKNOWN_ROLES);
+    }
+    scopes.addAll(scp);
+    logIfRolesNeverSeen(claims);
     return new AuthenticationResult.Identified(
-        new AuthenticatedCaller(name, roles(claims), scopes),
+        new AuthenticatedCaller(identity, roles, scopes),
         claims.getExpirationTime().toInstant().toEpochMilli() + settings.clockSkew().toMillis());
   }
 
-  private Set<String> roles(JWTClaimsSet claims) {
-    Object claim = Claims.find(claims.getClaims(), settings.rolesClaim());
-    boolean expected = !rolesSeen && !settings.rolesClaim().equals(DEFAULT_ROLES_CLAIM);
-    if (claim == null ? expected : !Claims.isListOfNames(claim)) {
+  /** Returns the caller's identity, or null if it is invalid or belongs to another issuer. */
+  private @Nullable String identity(JwtIssuer issuer, JWTClaimsSet claims) {
+    if (!(Claims.find(claims.getClaims(), settings.identityClaim()) instanceof String subject)
+        || !Identity.isValid(subject)) {
+      return null;
+    }
+    if (!issuer.identityPrefix().isEmpty()) {
+      String qualified = issuer.identityPrefix() + subject;
+      return Identity.isValid(qualified) ? qualified : null;
+    }
+    for (int i = 1; i < issuers.size(); i++) {
+      if (subject.startsWith(issuers.get(i).issuer().identityPrefix())) {
+        return null;
+      }
+    }
+    return subject;
+  }
+
+  /** Returns the roles or scopes in a claim, or null if they are unknown. */
+  private @Nullable Set<String> names(JWTClaimsSet claims, String path) {
+    Set<String> names = Claims.names(claims.getClaims(), path);
+    if (names == null && unknownRolesLog.isDue(ticker.nowNanos())) {
+      LOG.warn(
+          "Rejected a token, because its claim '{}' is only referred to (_claim_names or hasgroups)"
+              + " or is unusable (expected: a name, an array of names or an object). Configure the"
+              + " issuer to include the names, or check {}.roles-claim. For users with more than 200"
+              + " groups in Entra ID, emit only the groups that are assigned to the application",
+          path,
+          SigningKeys.SECTION);
+    }
+    return names;
+  }
+
+  private void logIfRolesNeverSeen(JWTClaimsSet claims) {
+    if (rolesSeen || settings.rolesClaim().equals(DEFAULT_ROLES_CLAIM)) {
+      return;
+    }
+    if (Claims.find(claims.getClaims(), settings.rolesClaim()) != null) {
+      rolesSeen = true;
+    } else {
       logUnusable(
           rolesLog,
           "Found no roles in a token",
@@ -171,10 +246,7 @@ final class JwtVerifier {
           settings.rolesClaim(),
           "an array of names, a string or an object",
           claims);
-    } else if (claim != null && !rolesSeen) {
-      rolesSeen = true;
     }
-    return Claims.names(claim);
   }
 
   private @Nullable CredentialRejection validateType(JWSHeader header, JWTClaimsSet claims) {
@@ -207,10 +279,9 @@ final class JwtVerifier {
     }
   }
 
-  private @Nullable CredentialRejection validateClaims(JWTClaimsSet claims) {
-    if (!settings.issuer().isEmpty() && !settings.issuer().equals(claims.getIssuer())) {
-      logMismatch(issuerLog, "iss", claims.getIssuer(), "issuer", settings.issuer());
-      return CredentialRejection.ISSUER;
+  private @Nullable CredentialRejection validateClaims(JwtIssuer issuer, JWTClaimsSet claims) {
+    if (!issuer.accepts(claims.getIssuer())) {
+      return wrongIssuer(claims.getIssuer());
     }
     List<String> audience = claims.getAudience();
     // A token that names its recipients is valid only for them (RFC 7519, section 4.1.3).

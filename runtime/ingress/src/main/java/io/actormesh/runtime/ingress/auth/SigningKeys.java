@@ -3,6 +3,7 @@ package io.actormesh.runtime.ingress.auth;
 import com.nimbusds.jose.KeySourceException;
 import com.nimbusds.jwt.SignedJWT;
 import io.actormesh.runtime.config.IngressSecurity.Jwt;
+import io.actormesh.runtime.config.JwtIssuer;
 import io.actormesh.runtime.config.SecretValues;
 import io.actormesh.runtime.time.Timers;
 import java.io.IOException;
@@ -23,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The signing keys of the token issuer. Downloads run on an executor, and event loops only read the
+ * The signing keys of one token issuer. Downloads run on an executor, and event loops only read the
  * last valid key set. Thread-safe.
  */
 final class SigningKeys {
@@ -35,6 +36,7 @@ final class SigningKeys {
   private static final int FINGERPRINT_LENGTH = 64;
 
   private final Jwt settings;
+  private final JwtIssuer issuer;
   private final Timers timers;
   private final String location;
   private final @Nullable GrantFile<SecretKey> secretFile;
@@ -53,11 +55,12 @@ final class SigningKeys {
   /** The number of the last successful download. */
   private volatile long lastSuccess;
 
-  SigningKeys(Jwt settings, InstantSource clock, Timers timers, Executor blocking)
+  SigningKeys(Jwt settings, JwtIssuer issuer, InstantSource clock, Timers timers, Executor blocking)
       throws IOException {
     this.settings = settings;
+    this.issuer = issuer;
     this.timers = timers;
-    this.location = SecretValues.redactUrl(settings.keys().toString());
+    this.location = SecretValues.redactUrl(issuer.keys().toString());
     Path path = settings.secretFile().orElse(null);
     this.secretFile =
         path == null
@@ -66,8 +69,12 @@ final class SigningKeys {
     List<SecretKey> secrets =
         secretFile == null ? settings.secret().stream().toList() : secretFile.entries();
     this.current = settings.hasSecret() ? Jwks.ofSecrets(secrets, settings.algorithms()) : null;
-    this.retriever = new JwksRetriever(settings, clock);
+    this.retriever = new JwksRetriever(settings, issuer, clock);
     this.downloads = new KeyDownloads(settings, timers, blocking, this::download);
+  }
+
+  JwtIssuer issuer() {
+    return issuer;
   }
 
   /** Returns the last valid key set, or null if no download has succeeded yet. */
@@ -175,7 +182,7 @@ final class SigningKeys {
     } catch (IOException | ParseException | KeySourceException | RuntimeException e) {
       failure = SecretValues.redactUrl(String.valueOf(e.getMessage()));
       // Unlike an issuer's outage, a broken file can hide the removal of a key.
-      if (current != null && "file".equals(settings.keys().getScheme())) {
+      if (current != null && "file".equals(issuer.keys().getScheme())) {
         current = Jwks.EMPTY;
       }
     }

@@ -163,7 +163,14 @@ public final class ApiDocumentRoutes {
       IngressSecurity.Jwt jwt = auth.jwt().orElseThrow();
       jwt.discovery()
           .map(URI::toASCIIString)
-          .map(url -> new ApiSecurity("openId", ApiSecurity.Kind.OPEN_ID, url, jwt.loginClientId()))
+          .map(
+              url ->
+                  new ApiSecurity(
+                      "openId",
+                      ApiSecurity.Kind.OPEN_ID,
+                      url,
+                      jwt.loginClientId(),
+                      jwt.loginClientId().flatMap(id -> jwt.audiences().stream().findFirst())))
           .ifPresent(schemes::add);
     } else if ((auth.application() && declared.isEmpty()) || auth.jwt().isPresent()) {
       // Client generators know only the registered schemes, so the client supplies the whole

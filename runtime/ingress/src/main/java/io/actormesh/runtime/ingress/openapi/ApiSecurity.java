@@ -10,12 +10,14 @@ import java.util.Optional;
  * @param header the name of the header, the cookie or the HTTP scheme; ignored for {@link
  *     Kind#JWT}; the URL of the discovery document for {@link Kind#OPEN_ID}
  * @param clientId the OAuth client of the documentation page, for {@link Kind#OPEN_ID}
+ * @param audience the audience that this client requests
  */
-public record ApiSecurity(String name, Kind kind, String header, Optional<String> clientId) {
+public record ApiSecurity(
+    String name, Kind kind, String header, Optional<String> clientId, Optional<String> audience) {
 
   /** Creates a scheme without an OAuth client. */
   public ApiSecurity(String name, Kind kind, String header) {
-    this(name, kind, header, Optional.empty());
+    this(name, kind, header, Optional.empty(), Optional.empty());
   }
 
   /** The type of credential that a client sends. */

@@ -104,6 +104,7 @@ public final class OpenApi {
         case OPEN_ID -> {
           scheme.put("type", "openIdConnect").put("openIdConnectUrl", security.header());
           security.clientId().ifPresent(id -> scheme.put("x-client-id", id));
+          security.audience().ifPresent(audience -> scheme.put("x-audience", audience));
         }
         case HTTP -> scheme.put("type", "http").put("scheme", security.header());
         case API_KEY ->

@@ -15,13 +15,21 @@ class ClaimsTest {
       textBlock =
           """
           resource_access.shop.api.roles | {"resource_access": {"shop": {}, "shop.api": {"roles": ["a", "b"]}}} | [a, b]
-          https://shop.example/user.roles | {"https://shop.example/user": {"roles": "a b"}} | [a, b]
+          https://shop.example/user.roles | {"https://shop.example/user": {"roles": "a b"}} | [a b]
+          role | {"role": "a,b"} | [a,b]
+          scope | {"scope": "a b"} | [a, b]
+          scp | {"scp": "a b"} | [a, b]
+          groups | {"_claim_names": {"groups": "src1"}} | null
+          groups | {"groups": [], "hasgroups": true} | null
+          realm.roles | {"_claim_names": {"realm": "src1"}} | null
+          roles | {"roles": [{"name": "a"}]} | null
+          roles | {"roles": "a", "hasgroups": true, "_claim_names": {"groups": "src1"}} | [a]
           urn:project:roles | {"urn:project:roles": {"a": {"1": "shop.example"}}} | [a]
           roles | {"roles": {"a": true, "b": false, "c": null, "d": {}}} | [a]
           roles.a | {"roles": ["a"]} | []
           """)
   void rolesAreFoundInTheFormsOfCommonIssuers(String path, String json, String roles)
       throws ParseException {
-    assertThat(Claims.names(Claims.find(JSONObjectUtils.parse(json), path))).hasToString(roles);
+    assertThat(String.valueOf(Claims.names(JSONObjectUtils.parse(json), path))).isEqualTo(roles);
   }
 }

@@ -25,6 +25,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Date;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
@@ -55,8 +56,8 @@ class KeyRotationTest {
             .auth()
             .jwt()
             .orElseThrow();
-    keys = new SigningKeys(settings, CLOCK, time, inFlight::add);
-    verifier = new JwtVerifier(settings, keys, CLOCK, time);
+    keys = new SigningKeys(settings, settings.issuers().get(0), CLOCK, time, inFlight::add);
+    verifier = new JwtVerifier(settings, List.of(keys), CLOCK, time);
   }
 
   @BeforeEach

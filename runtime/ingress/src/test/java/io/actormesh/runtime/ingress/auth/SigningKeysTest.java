@@ -32,17 +32,16 @@ class SigningKeysTest {
   private List<String> keysAfter(String replacement) throws Exception {
     Path file = Files.writeString(folder.resolve("jwks"), "{\"keys\":[" + key("old") + "]}");
     VirtualTime time = new VirtualTime();
+    var settings =
+        IngressFixture.withConfig(
+                "auth.jwt { jwks = \"" + file + "\", issuer = i, audience = [a] }")
+            .security()
+            .auth()
+            .jwt()
+            .orElseThrow();
     SigningKeys keys =
         new SigningKeys(
-            IngressFixture.withConfig(
-                    "auth.jwt { jwks = \"" + file + "\", issuer = i, audience = [a] }")
-                .security()
-                .auth()
-                .jwt()
-                .orElseThrow(),
-            InstantSource.system(),
-            time,
-            Runnable::run);
+            settings, settings.issuers().get(0), InstantSource.system(), time, Runnable::run);
     keys.refresh().toCompletableFuture().join();
     Files.writeString(file, replacement);
     time.advance(Duration.ofMinutes(5));

@@ -71,6 +71,8 @@ async function begin(scheme, scope) {
     response_type: 'code', client_id: scheme['x-client-id'], redirect_uri: REDIRECT_URI, scope, state: attempt.state,
     code_challenge: base64Url(new Uint8Array(challenge)), code_challenge_method: 'S256',
   }).forEach(([name, value]) => url.searchParams.set(name, value));
+  // Without an audience, Auth0 issues an opaque token. Issuers ignore unknown parameters (RFC 6749, section 3.1).
+  if (scheme['x-audience']) url.searchParams.set('audience', scheme['x-audience']);
   location.assign(url);
 }
 
