@@ -29,7 +29,6 @@ import org.jspecify.annotations.Nullable;
 /** Reads whole forms. Thread-safe. */
 public final class FormReader {
   private static final String MULTIPART = "multipart/form-data";
-  private static final String URL_ENCODED = "application/x-www-form-urlencoded";
 
   /** The estimated heap size of the buffers of one reading, including its small files. */
   public static final int BUFFER_BYTES = 4 * PartReader.CHUNK_BYTES;
@@ -90,8 +89,7 @@ public final class FormReader {
         size -> {
           throw unsupported(requireNonNullElse(contentType, "application/octet-stream"));
         };
-    return readBytes(
-            body, HeaderValue.parse(contentType).type().equals(URL_ENCODED) ? reserve : reject)
+    return readBytes(body, UrlEncodedForm.matches(contentType) ? reserve : reject)
         .map(
             bytes -> {
               UrlEncodedForm.parse(bytes, contentType, (name, value) -> add(fields, name, value));
@@ -161,7 +159,7 @@ public final class FormReader {
             "Unsupported Content-Type "
                 + type
                 + " (expected: "
-                + URL_ENCODED
+                + UrlEncodedForm.MEDIA_TYPE
                 + " or "
                 + MULTIPART
                 + ")."));
