@@ -10,11 +10,15 @@ import io.netty.util.UncheckedBooleanSupplier;
  * Reads only a little from each socket while evicted connections still hold their buffers. An event
  * loop closes them only after it has read from all ready sockets, which could otherwise allocate a
  * multiple of the memory budget.
+ *
+ * <p>Reads are also smaller while the budget is under pressure. A connection can pause only after a
+ * read, so full reads of many concurrent uploads would exhaust the budget and cause resets.
  */
 // Netty has deprecated Handle, but its allocators must still return one.
 @SuppressWarnings("deprecation")
 final class PacedReads extends AdaptiveRecvByteBufAllocator {
   private static final int PACED_READ_BYTES = 512;
+  private static final int PRESSURE_READ_BYTES = 8 * 1024;
 
   /** Netty's default for sockets, which it applies only to its own allocator. */
   private static final int MAX_READS_PER_PASS = 16;
@@ -41,8 +45,11 @@ final class PacedReads extends AdaptiveRecvByteBufAllocator {
 
     @Override
     public ByteBuf allocate(ByteBufAllocator allocator) {
-      return budget.awaitsEvictions()
-          ? allocator.ioBuffer(PACED_READ_BYTES)
+      if (budget.awaitsEvictions()) {
+        return allocator.ioBuffer(PACED_READ_BYTES);
+      }
+      return budget.isUnderPressure()
+          ? allocator.ioBuffer(Math.min(adaptive.guess(), PRESSURE_READ_BYTES))
           : adaptive.allocate(allocator);
     }
 
