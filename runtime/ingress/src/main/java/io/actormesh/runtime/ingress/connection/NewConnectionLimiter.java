@@ -15,7 +15,13 @@ import org.jspecify.annotations.Nullable;
  * <p>A connection counts as <em>new</em> while it has no request in flight and has received at most
  * one request. Otherwise it is <em>established</em>. The limiter admits {@code maxNew} connections
  * per second, in bursts of up to {@code maxNew / 10}. While at least {@code maxNew} connections
- * count as new, it admits only {@code maxNew / 10} per second.
+ * count as new, it admits only {@code maxNew / 10} per second. A connection that has served a
+ * request and closed does not count against the rate.
+ *
+ * <p>The ingress queues 1,000 or {@code 2 * maxNew} connections, whichever is larger, but at most a
+ * quarter of {@code max-connections}. The newest connection is admitted first, and those that have
+ * sent data are preferred. An overflow closes the oldest connections, and limits the queue to
+ * {@code maxNew} until it is empty.
  *
  * @param <T> the type of the connections
  */

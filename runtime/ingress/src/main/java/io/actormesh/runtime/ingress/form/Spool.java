@@ -14,7 +14,13 @@ import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The directory and the disk budget for the uploaded files of all requests. Thread-safe. */
+/**
+ * The directory and the disk budget for the uploaded files of all requests. Thread-safe.
+ *
+ * <p>An upload takes its space as its bytes arrive, whatever length it declares. The upload that
+ * reaches the limit is rejected and returns its space in the same step, so the others continue.
+ * Space is available again as soon as a request ends.
+ */
 public final class Spool {
   private static final Logger LOG = LoggerFactory.getLogger(Spool.class);
   private static final String MAX_SIZE = "ingress.spool.max-size";

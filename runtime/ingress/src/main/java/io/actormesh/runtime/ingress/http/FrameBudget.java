@@ -6,6 +6,12 @@ import io.actormesh.runtime.call.Ticker;
  * A per-connection token bucket for HTTP/2 frames that carry no request data. The bucket refills by
  * a tenth of its capacity per second. Sending data to the client also adds tokens, because clients
  * respond to data with WINDOW_UPDATE and PING frames. Not thread-safe.
+ *
+ * <p>Resets, pings, settings, priorities, window updates, empty DATA frames, continuations, unknown
+ * frames and excess streams consume tokens. Netty's limits on empty frames and queued control
+ * frames apply in addition. The capacity grows by two for each stream by which {@code
+ * max-concurrent-streams} is set above 256. The reset of a gRPC call after 2 ms, or of another
+ * request after 1 s, is refunded, because clients reset every request that expires.
  */
 final class FrameBudget {
 

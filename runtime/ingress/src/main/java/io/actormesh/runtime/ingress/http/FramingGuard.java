@@ -12,6 +12,23 @@ import org.jspecify.annotations.Nullable;
  * regardless of the application's Netty version. Bytes are forwarded unchanged, but the request
  * line and headers are buffered until they are complete. A rejected request or chunk is replaced by
  * a {@link FramingError}, and all further input is discarded.
+ *
+ * <p>This handler, the decoder and {@link RequestReader} together reject:
+ *
+ * <ul>
+ *   <li>a {@code Content-Length} that accompanies {@code Transfer-Encoding}, is repeated even with
+ *       equal values, or is empty, a list, signed, hexadecimal or longer than 18 digits
+ *   <li>a {@code Transfer-Encoding} other than a single {@code chunked}, or any in HTTP/1.0
+ *   <li>a header without a name or colon, with a space before the colon, or with control characters
+ *   <li>a bare CR, a folded header line, or a line that ends with a bare LF, including chunk sizes
+ *       and trailers
+ *   <li>a chunk size that is not hexadecimal, exceeds 31 bits or is followed by whitespace, a chunk
+ *       that is longer than its size, or an oversized chunk extension
+ *   <li>a request target with a scheme other than {@code http}, {@code https}, {@code ws} and
+ *       {@code wss}
+ *   <li>a {@code Host} header that is missing in HTTP/1.1, repeated, invalid or different from the
+ *       host in the request target
+ * </ul>
  */
 final class FramingGuard extends ChannelInboundHandlerAdapter {
 

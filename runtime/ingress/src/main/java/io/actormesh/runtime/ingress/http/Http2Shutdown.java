@@ -11,6 +11,11 @@ import java.util.concurrent.TimeUnit;
  * The graceful shutdown of an HTTP/2 connection with two GOAWAY frames (RFC 9113, section 6.8).
  * Must be used on the connection's event loop.
  *
+ * <p>The first frame is sent at the start of the quiet period, however the connection negotiated
+ * HTTP/2. A connection that is opened during that period receives it at the end of the period, one
+ * round trip before the second. Streams after the last one that the second frame names are reset
+ * with {@code REFUSED_STREAM}.
+ *
  * <p>The final GOAWAY frame bypasses Netty's codec. If the codec knew the last stream ID, it would
  * not create later streams, and would treat a DATA or RST_STREAM frame of such a stream as a
  * connection error. That would fail every request in flight on the connection.
