@@ -1,5 +1,7 @@
 package io.actormesh.runtime.ingress.application;
 
+import static java.util.Objects.requireNonNull;
+
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.client.RequestScope;
@@ -8,13 +10,12 @@ import io.actormesh.runtime.ingress.auth.AuthenticatedCaller;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.problem.Responses;
-import io.actormesh.runtime.ingress.request.BodyCollector;
-import io.actormesh.runtime.ingress.request.BodyReservation;
 import io.actormesh.runtime.ingress.request.IngressSettings;
 import io.actormesh.runtime.ingress.request.OpenStreams;
 import io.actormesh.runtime.ingress.request.RequestBody;
 import io.actormesh.runtime.ingress.request.RequestCompletion;
 import io.actormesh.runtime.ingress.request.RequestExchange;
+import io.actormesh.runtime.ingress.request.RetainedBody;
 import io.actormesh.runtime.tracing.MeshSpan;
 import java.net.InetAddress;
 import java.util.Optional;
@@ -64,7 +65,9 @@ public final class ApplicationExchange {
   private boolean started;
   private boolean completing;
   private long bodyBytes;
-  private long reservedBytes;
+
+  /** The charge for the body, or null if the body is too small to be charged. */
+  private volatile @Nullable RetainedBody retained;
 
   ApplicationExchange(
       RequestExchange exchange, Shared shared, Scopes scopes, @Nullable BoundCallGuard guard) {
@@ -109,17 +112,16 @@ public final class ApplicationExchange {
   /** Reserves memory for a buffered body, or for the stream that will read the body. */
   void reserveBodyMemory() {
     HttpEntity entity = exchange.request.entity();
-    long length = entity.getContentLengthOption().orElse(0);
     if (entity.isStrict()) {
-      exchange.recordBytes((int) length);
+      exchange.recordBytes((int) entity.getContentLengthOption().orElse(0));
     }
-    if (entity.isStrict() && length <= RequestBody.UNCOUNTED_BYTES) {
-      return;
-    }
-    BodyReservation memory = shared.bodies().reservation(exchange);
-    if (!(entity.isStrict() ? memory.tryResize(length) : memory.tryStartReading(length))) {
-      throw new InvalidRequestException(memory.exhausted());
-    }
+    retained = shared.bodies().reserveForApplication(exchange);
+  }
+
+  /** Keeps the body charged, even after the response, until the returned task has run once. */
+  Runnable holdBodyMemory() {
+    RetainedBody body = retained;
+    return body == null ? () -> {} : body.hold();
   }
 
   /** Marks the route as started. Returns false if the request has already failed. */
@@ -144,24 +146,17 @@ public final class ApplicationExchange {
   }
 
   /**
-   * Charges a chunk of the body to the memory budget. The ingress cannot know whether the route
-   * retains the chunk, so it charges the first {@code max-body} bytes, and assumes that a route
-   * that accepts more streams them.
+   * Charges a chunk of a streamed body to the memory budget.
    *
    * @throws InvalidRequestException if the memory budget is exhausted, or the body exceeds the
    *     {@code maxBody} of a called operation
    */
-  public synchronized void onBodyChunk(int bytes) {
+  public synchronized void onBodyChunk(ByteString chunk) {
     if (completing) {
       return;
     }
-    if (bodyBytes < shared.settings().requests().maxBody()) {
-      reservedBytes += bytes + BodyCollector.BYTES_PER_CHUNK;
-      BodyReservation memory = shared.bodies().reservation(exchange);
-      if (!memory.tryResize(reservedBytes)) {
-        throw new InvalidRequestException(memory.exhausted());
-      }
-    }
+    requireNonNull(retained).onChunk(chunk);
+    int bytes = chunk.size();
     bodyBytes += bytes;
     exchange.recordBytes(bytes);
     if (exchange.record != null) {
@@ -173,14 +168,18 @@ public final class ApplicationExchange {
   }
 
   /**
-   * Limits the part of a form that stays in memory, which {@link #onBodyChunk} has charged.
+   * Limits and charges the part of a form that stays in memory.
    *
-   * @throws InvalidRequestException if it exceeds {@code max-body}
+   * @throws InvalidRequestException if it exceeds {@code max-body} or the memory budget
    */
-  void reserveFields(long bytes) {
+  synchronized void reserveFields(long bytes) {
     int limit = shared.settings().requests().maxBody();
     if (bytes > limit) {
       throw new InvalidRequestException(RequestBody.tooLarge(limit));
+    }
+    RetainedBody body = retained;
+    if (body != null && !completing) {
+      body.onFields(bytes);
     }
   }
 
@@ -196,6 +195,8 @@ public final class ApplicationExchange {
   /** Returns the task with which the stream of the response ends the request. */
   Runnable endWithDownload() {
     downloading = true;
+    // The response may be computed from the request body.
+    onEnd(holdBodyMemory());
     return this::end;
   }
 

@@ -108,6 +108,8 @@ final class RouteRunner {
 
   private void start(RouteExecution execution, Code code) {
     queued.release(Work.ONE, Outcome.UNUSED, 0, 0);
+    // Code that blocks beyond its timeout still retains the body.
+    Runnable releaseBody = execution.request().holdBodyMemory();
     try {
       HttpRequest request = execution.start();
       if (request != null) {
@@ -115,6 +117,8 @@ final class RouteRunner {
       }
     } catch (Exception failure) {
       execution.fail(failure);
+    } finally {
+      releaseBody.run();
     }
   }
 

@@ -161,7 +161,7 @@ final class Upload extends FlowStage<ByteString, ByteString> {
       allowance.add(chunk.size());
       onProgress.run();
       try {
-        request.onBodyChunk(chunk.size());
+        request.onBodyChunk(chunk);
       } catch (InvalidRequestException exhausted) {
         failRequest.accept(exhausted);
         failRoute(exhausted);

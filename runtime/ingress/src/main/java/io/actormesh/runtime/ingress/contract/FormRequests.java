@@ -118,7 +118,7 @@ final class FormRequests {
     } else {
       values.addBody(body, exchange.client().contentType());
     }
-    return parsed.thenApply(done -> messages.read(route, values, parameters, null));
+    return parsed.thenApply(done -> decode(exchange, route, values, parameters));
   }
 
   /**
@@ -163,8 +163,19 @@ final class FormRequests {
             exchange.record.onBodyRead(size.get(), ticker.nowNanos() - exchange.startedNanos);
           }
           permits.acquire(exchange);
-          return messages.read(route, values, parameters, null);
+          return decode(exchange, route, values, parameters);
         });
+  }
+
+  private <C> C decode(
+      RequestExchange exchange,
+      Route<C> route,
+      BodyValues values,
+      Map<String, List<String>> parameters) {
+    for (List<String> field : values.parts.json().values()) {
+      field.forEach(json -> bodies.reserveJsonField(exchange, json));
+    }
+    return messages.read(route, values, parameters, null);
   }
 
   private static boolean isMultipart(RequestExchange exchange, Route<?> route) {

@@ -8,6 +8,7 @@ import io.actormesh.runtime.memory.MemoryBudget;
 import io.actormesh.runtime.memory.MemoryBudget.Ceiling;
 import io.actormesh.throttle.share.Claimant;
 import io.actormesh.throttle.share.Share;
+import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +46,7 @@ public final class BodyReservation {
   private @Nullable Share share;
   private long reserved;
   private boolean closed;
+  private int holders;
 
   BodyReservation(MemoryBudget budget, RequestHead head, Claimant claimant) {
     this.claimant = claimant;
@@ -57,13 +59,19 @@ public final class BodyReservation {
    * JSON value, because a decoded list of short values is more than ten times as large as its text.
    */
   static long decodedSize(byte[] json) {
+    return (long) COPIES * json.length + valueOverhead(ByteBuffer.wrap(json));
+  }
+
+  /** Estimates the heap size of the values in a piece of JSON, excluding their text. */
+  static long valueOverhead(ByteBuffer json) {
     long values = 0;
-    for (byte b : json) {
+    for (int i = json.position(); i < json.limit(); i++) {
+      byte b = json.get(i);
       if (b == ',' || b == '{' || b == '[') {
         values++;
       }
     }
-    return (long) COPIES * json.length + BYTES_PER_VALUE * values;
+    return BYTES_PER_VALUE * values;
   }
 
   /**
@@ -108,12 +116,33 @@ public final class BodyReservation {
     return true;
   }
 
+  /** Adds to the reservation, and returns whether that succeeded. */
+  synchronized boolean tryGrow(long bytes) {
+    return tryResize(Math.max(0, reserved - overhead) + bytes);
+  }
+
+  /** Keeps the memory reserved, even after {@link #close}, until the returned task has run once. */
+  synchronized Runnable hold() {
+    holders++;
+    return this::endHold;
+  }
+
+  private synchronized void endHold() {
+    holders--;
+    releaseIfUnused();
+  }
+
   synchronized void close() {
     closed = true;
-    if (share != null) {
+    releaseIfUnused();
+  }
+
+  private void releaseIfUnused() {
+    if (closed && holders == 0 && share != null) {
       share.release(reserved);
+      share = null;
+      reserved = 0;
     }
-    reserved = 0;
   }
 
   /**

@@ -1,9 +1,12 @@
 package io.actormesh.runtime.ingress.request;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.connection.RequestClient;
 import io.actormesh.runtime.ingress.form.FormReader;
+import io.actormesh.runtime.ingress.form.UrlEncodedForm;
 import io.actormesh.runtime.ingress.observe.IngressObserver;
 import io.actormesh.runtime.ingress.problem.BodyProblems;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
@@ -33,6 +36,7 @@ import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
+import org.jspecify.annotations.Nullable;
 import scala.concurrent.duration.FiniteDuration;
 
 /** Reads or discards request bodies, subject to size limits and timeouts. */
@@ -213,7 +217,8 @@ public final class RequestBody {
    */
   public void reserveForm(RequestExchange exchange, long fieldBytes, OptionalLong limit) {
     long length = exchange.request.entity().getContentLengthOption().orElse(Long.MAX_VALUE);
-    reserveFields(exchange, fieldBytes, limit, Math.min(length, FormReader.BUFFER_BYTES));
+    long buffers = Math.min(length, FormReader.BUFFER_BYTES);
+    reserveFields(exchange, fieldBytes, limit, buffers + formOverhead(exchange, fieldBytes));
   }
 
   /** Reserves memory for the fields beside a streamed file. The stream limit bounds its buffers. */
@@ -235,6 +240,49 @@ public final class RequestBody {
     if (bytes > UNCOUNTED_BYTES && !reservation(exchange).tryResize(bytes)) {
       throw new InvalidRequestException(reservation(exchange).exhausted());
     }
+  }
+
+  /** Reserves memory for the values that a JSON field of a form is about to be decoded to. */
+  public void reserveJsonField(RequestExchange exchange, String json) {
+    long bytes = BodyReservation.valueOverhead(UTF_8.encode(json));
+    if (bytes > 0 && !reservation(exchange).tryGrow(bytes)) {
+      throw new InvalidRequestException(reservation(exchange).exhausted());
+    }
+  }
+
+  private static long formOverhead(RequestExchange exchange, long length) {
+    boolean form =
+        length > 0
+            && !isJson(exchange.request.entity().getContentType())
+            && UrlEncodedForm.matches(exchange.client().contentType());
+    return form ? UrlEncodedForm.maxOverhead(length) : 0;
+  }
+
+  /**
+   * Reserves memory for a body that the application's code will read.
+   *
+   * @return the charge, or null if the body has arrived and is too small to be charged
+   * @throws InvalidRequestException if the memory budget is exhausted
+   */
+  public @Nullable RetainedBody reserveForApplication(RequestExchange exchange) {
+    RequestEntity entity = exchange.request.entity();
+    OptionalLong declared = entity.getContentLengthOption();
+    long length = declared.orElse(0);
+    int maxBody = settings.requests().maxBody();
+    long formOverhead = formOverhead(exchange, declared.orElse(maxBody));
+    if (entity.isStrict() && length <= UNCOUNTED_BYTES && formOverhead <= 4 * UNCOUNTED_BYTES) {
+      return null;
+    }
+    BodyReservation reservation = reservation(exchange);
+    var body =
+        new RetainedBody(
+            reservation, maxBody, length, isJson(entity.getContentType()), formOverhead);
+    if (entity instanceof HttpEntity.Strict buffered) {
+      body.onChunk(buffered.getData());
+    } else {
+      body.charge();
+    }
+    return body;
   }
 
   /** Fails a stage that reads a part of a body if it exceeds the body timeout. */
@@ -263,7 +311,8 @@ public final class RequestBody {
 
   private byte[] decompressAndReserve(RequestExchange exchange, byte[] body) {
     byte[] decompressed = BodyCoding.decompress(exchange.head, body, settings.requests().maxBody());
-    long size = BodyReservation.decodedSize(decompressed);
+    long size =
+        BodyReservation.decodedSize(decompressed) + formOverhead(exchange, decompressed.length);
     // A small body of many short values can still be large when it is decoded.
     if (decompressed.length > UNCOUNTED_BYTES || size > 4 * UNCOUNTED_BYTES) {
       BodyReservation reservation = reservation(exchange);
