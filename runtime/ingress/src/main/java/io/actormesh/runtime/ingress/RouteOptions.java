@@ -118,6 +118,24 @@ public final class RouteOptions {
    * {@code List} of it, receives the files with its name, and so does a {@code byte[]} or a {@code
    * Source<byte[], NotUsed>}. Any other component is a field or a part that contains JSON. The
    * parts may arrive in any order.
+   *
+   * <p>A checkbox binds to a {@code boolean}, which is true for {@code on}, {@code true}, {@code 1}
+   * or {@code yes}, and false for {@code off}, {@code false}, {@code 0}, {@code no} or nothing. A
+   * hidden field of the same name can precede or follow it. An empty number, date or {@code select}
+   * is an empty {@code Optional}, and an empty text input is the empty string. A {@code
+   * datetime-local} input binds to a {@code LocalDateTime}, because the browser sends no offset. A
+   * list of records is one JSON array, or one part for each element.
+   *
+   * <p>A part is a file if it has a file name, or a media type other than text, JSON or XML. An
+   * empty part without a file name counts as no file. Other text for a file gets 400, such as the
+   * {@code undefined} that {@code FormData.append} sends for a missing file.
+   *
+   * <p>A {@code byte[]} stays in memory and is part of the message, so {@code max-payload} also
+   * limits it. A {@code Source} is one required file, which is spooled first if a later field could
+   * change the message. To avoid that, send every field before the file, and bind lists and
+   * checkboxes to the query. Read the stream once, and reply afterward. The rest of the body then
+   * has {@code ingress.body-timeout}, and a stream that is still being read fails. If the reply is
+   * also a stream, the upload has no minimum rate once the call has started.
    */
   @CanIgnoreReturnValue
   public RouteOptions form() {
@@ -129,6 +147,9 @@ public final class RouteOptions {
   /**
    * Binds the unparsed body to a component of type {@link FormFile}, {@code byte[]}, {@code String}
    * or {@code Source<byte[], NotUsed>}. Components without another binding are read from the query.
+   *
+   * <p>The media types also apply to the operation's other routes and to gRPC, which respond with
+   * 415 or {@code INVALID_ARGUMENT}. An empty type counts as {@code application/octet-stream}.
    *
    * @param mediaTypes the accepted types, such as {@code image/png} or {@code image/*}
    */
@@ -177,6 +198,10 @@ public final class RouteOptions {
    *
    * <p>The smallest limit of an operation also applies to its routes that declare none, to its
    * WebSockets and to its gRPC method.
+   *
+   * <p>On those routes and protocols, it limits the total size of the decoded files, form texts or
+   * stream elements. It never raises their {@code ingress.max-body}, which also applies to a stream
+   * without this option. The result is 413, the close code 1009, or {@code RESOURCE_EXHAUSTED}.
    */
   @CanIgnoreReturnValue
   public RouteOptions maxBody(long bytes) {
@@ -214,6 +239,11 @@ public final class RouteOptions {
    *
    * <p>The responses of a GET route list the bound headers in {@code Vary}, except for
    * preconditions such as {@code If-None-Match}.
+   *
+   * <p>If a file ends before the position in {@code Range}, the service replies with an empty
+   * stream. If the range does not apply, the service is called again with 0. A suffix range such as
+   * {@code bytes=-500} also starts at 0. If {@code Range} is bound to a {@code String}, the service
+   * serves the ranges itself.
    */
   @CanIgnoreReturnValue
   public RouteOptions requestHeader(String name, String component) {
@@ -357,6 +387,13 @@ public final class RouteOptions {
   /**
    * Sets the media type of successful responses, and sends a {@code String} or a {@code byte[]}
    * unchanged instead of as JSON. A stream of such values becomes one file.
+   *
+   * <p>The media type keeps its parameters. A value that is not one media type becomes {@code
+   * application/octet-stream}, and is logged once. An empty stream also has that type if the
+   * template refers to its first element. Text is UTF-8 unless the media type has a charset.
+   *
+   * <p>A media type from a placeholder may have come from an upload, so the response has {@code
+   * X-Content-Type-Options: nosniff} and a sandbox as its {@code Content-Security-Policy}.
    *
    * @param template the media type, with the placeholders of {@link #responseHeader(String,
    *     String)}. In a stream, {@code reply} is the first element
