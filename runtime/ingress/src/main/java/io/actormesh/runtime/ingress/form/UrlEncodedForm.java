@@ -26,7 +26,7 @@ public final class UrlEncodedForm {
     return contentType != null && HeaderValue.parse(contentType).type().equals(MEDIA_TYPE);
   }
 
-  /** Returns the most heap that the fields of a form of this length need beside their text. */
+  /** Returns the maximum heap size of the fields of a form, excluding their text. */
   public static long maxOverhead(long length) {
     return BYTES_PER_FIELD * Math.min(length - length / 2, MAX_FIELDS);
   }

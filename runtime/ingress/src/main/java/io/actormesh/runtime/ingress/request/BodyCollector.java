@@ -32,7 +32,7 @@ public final class BodyCollector
    * The estimated heap overhead of each chunk, in bytes. The overhead dominates memory use if a
    * client sends one byte at a time.
    */
-  public static final int BYTES_PER_CHUNK = 64;
+  static final int BYTES_PER_CHUNK = 64;
 
   private final Inlet<ByteString> in = Inlet.create("BodyCollector.in");
   private final SinkShape<ByteString> shape = SinkShape.of(in);
