@@ -69,7 +69,9 @@ final class Claims {
           });
     }
     names.remove("");
-    return names;
+    // Such a name cannot travel with a call, and dropping it would defeat a deny rule.
+    boolean usable = names.stream().flatMapToInt(String::chars).noneMatch(Character::isISOControl);
+    return usable ? names : null;
   }
 
   /**

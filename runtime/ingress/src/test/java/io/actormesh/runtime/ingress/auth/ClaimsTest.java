@@ -23,6 +23,7 @@ class ClaimsTest {
           groups | {"groups": [], "hasgroups": true} | null
           realm.roles | {"_claim_names": {"realm": "src1"}} | null
           roles | {"roles": [{"name": "a"}]} | null
+          roles | {"roles": ["a", "b\\n"]} | null
           roles | {"roles": "a", "hasgroups": true, "_claim_names": {"groups": "src1"}} | [a]
           urn:project:roles | {"urn:project:roles": {"a": {"1": "shop.example"}}} | [a]
           roles | {"roles": {"a": true, "b": false, "c": null, "d": {}}} | [a]
