@@ -157,6 +157,7 @@ class DownloadsTest {
           If-Range      | Mon, 04 May 2026 10:00:01 GMT | 200 | 0123456789
           If-None-Match | "1"                           | 304 | ''
           If-Match      | "2"                           | 412 | ''
+          If-Match      | "1-mesh-gzip"                 | 412 | ''
           """)
   void preconditionsComeFirst(String name, String value, int status, String body) throws Exception {
     for (String path : PATHS) {

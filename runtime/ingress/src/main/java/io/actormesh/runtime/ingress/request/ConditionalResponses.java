@@ -41,7 +41,12 @@ public final class ConditionalResponses {
     }
     exchange.conditionsEvaluated = true;
     HttpResponse selected = Preconditions.apply(request, response, options.versionChecked());
-    return options.ranges() ? Ranges.apply(request, selected, options.offset()) : selected;
+    if (!options.ranges()) { return selected; }
+    HttpResponse ranged = Ranges.apply(request, selected, options.offset());
+    // A range of the plain bytes must not complete a client's compressed copy.
+    return ranged.status().intValue() == 206 && exchange.client().compressedTags() != null && request.getHeader("If-Match").isPresent()
+        ? Preconditions.FAILED
+        : ranged;
   }
 
   /** Returns whether the evaluation has dropped a response's body, which the route must cancel. */

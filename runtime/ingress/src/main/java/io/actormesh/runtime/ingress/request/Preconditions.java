@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * 13.2.2).
  */
 final class Preconditions {
-  private static final HttpResponse FAILED =
+  static final HttpResponse FAILED =
       HttpResponse.create().withStatus(StatusCodes.PRECONDITION_FAILED);
 
   private Preconditions() {}
