@@ -34,6 +34,9 @@ public final class BodyReservation {
    */
   private static final int BYTES_PER_VALUE = 48;
 
+  /** The worst-case heap size of a small JSON array or object: a hash set or map with its table. */
+  private static final int BYTES_PER_CONTAINER = 192;
+
   /**
    * The number of copies of a body in memory: the raw bytes, the UTF-16 text and the encoded
    * message.
@@ -64,14 +67,9 @@ public final class BodyReservation {
 
   /** Estimates the heap size of the values in a piece of JSON, excluding their text. */
   static long valueOverhead(ByteBuffer json) {
-    long values = 0;
-    for (int i = json.position(); i < json.limit(); i++) {
+    long bytes = 0; for (int i = json.position(); i < json.limit(); i++) {
       byte b = json.get(i);
-      if (b == ',' || b == '{' || b == '[') {
-        values++;
-      }
-    }
-    return BYTES_PER_VALUE * values;
+      if (b == ',') { bytes += BYTES_PER_VALUE; } else if (b == '{' || b == '[') { bytes += BYTES_PER_CONTAINER; } } return bytes;
   }
 
   /**

@@ -36,7 +36,13 @@ class RetainedBodyTest {
   }
 
   @Test
-  void bodiesOfUnknownLengthStopAtTheBudget() {
+  void smallArraysAreChargedAsTheHashSetsThatTheyCanBecome() {
+    start(MAX_BODY, true).onChunk(ByteString.fromString("[1],".repeat(MAX_BODY / 4)));
+
+    assertThat(used()).isGreaterThan(200L * MAX_BODY / 4);
+  }
+
+  @Test void bodiesOfUnknownLengthStopAtTheBudget() {
     ByteString chunk = ByteString.fromString("x".repeat(MAX_BODY));
 
     assertThatThrownBy(
