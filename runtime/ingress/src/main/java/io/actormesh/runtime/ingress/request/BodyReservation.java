@@ -67,9 +67,16 @@ public final class BodyReservation {
 
   /** Estimates the heap size of the values in a piece of JSON, excluding their text. */
   static long valueOverhead(ByteBuffer json) {
-    long bytes = 0; for (int i = json.position(); i < json.limit(); i++) {
+    long bytes = 0;
+    for (int i = json.position(); i < json.limit(); i++) {
       byte b = json.get(i);
-      if (b == ',') { bytes += BYTES_PER_VALUE; } else if (b == '{' || b == '[') { bytes += BYTES_PER_CONTAINER; } } return bytes;
+      if (b == ',') {
+        bytes += BYTES_PER_VALUE;
+      } else if (b == '{' || b == '[') {
+        bytes += BYTES_PER_CONTAINER;
+      }
+    }
+    return bytes;
   }
 
   /**

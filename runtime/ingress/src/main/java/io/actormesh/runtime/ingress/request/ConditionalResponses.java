@@ -41,10 +41,14 @@ public final class ConditionalResponses {
     }
     exchange.conditionsEvaluated = true;
     HttpResponse selected = Preconditions.apply(request, response, options.versionChecked());
-    if (!options.ranges()) { return selected; }
+    if (!options.ranges()) {
+      return selected;
+    }
     HttpResponse ranged = Ranges.apply(request, selected, options.offset());
     // A range of the plain bytes must not complete a client's compressed copy.
-    return ranged.status().intValue() == 206 && exchange.client().compressedTags() != null && request.getHeader("If-Match").isPresent()
+    return ranged.status().intValue() == 206
+            && exchange.client().compressedTags() != null
+            && request.getHeader("If-Match").isPresent()
         ? Preconditions.FAILED
         : ranged;
   }

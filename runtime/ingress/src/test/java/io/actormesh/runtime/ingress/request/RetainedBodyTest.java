@@ -42,7 +42,8 @@ class RetainedBodyTest {
     assertThat(used()).isGreaterThan(200L * MAX_BODY / 4);
   }
 
-  @Test void bodiesOfUnknownLengthStopAtTheBudget() {
+  @Test
+  void bodiesOfUnknownLengthStopAtTheBudget() {
     ByteString chunk = ByteString.fromString("x".repeat(MAX_BODY));
 
     assertThatThrownBy(
