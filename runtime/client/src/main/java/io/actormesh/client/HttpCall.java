@@ -80,6 +80,8 @@ final class HttpCall {
   private static final int MAX_REPORTED_ATTEMPTS = 10;
   private static final String CHECK_URL =
       "Check the URL's host and port, and that the ingress is running and reachable.";
+  private static final String CHECK_PROXY =
+      "The proxy refused the CONNECT request. Check that the proxy allows the URL's host and port and can reach them.";
   private static final String CHECK_OUTCOME =
       "Repeat the call only with the same idempotency key, or check first whether it took effect.";
 
@@ -319,21 +321,26 @@ final class HttpCall {
     exchange.unusable = causes.stream().anyMatch(CertificateException.class::isInstance);
     // The JDK reports an unknown host as a ConnectException without a message.
     boolean unknownHost = causes.stream().anyMatch(UnresolvedAddressException.class::isInstance);
+    String advice = causes.stream().anyMatch(HttpCall::isTunnelError) ? CHECK_PROXY : CHECK_URL;
     return replies.failure(
         FailureCode.NO_ROUTE,
         Started.NO,
         "Failed to connect to " + exchange.url + ": " + (unknownHost ? "unknown host" : error),
         exchange.unusable
             ? "Check that the certificate is valid for this host. For a private certificate authority, pass an httpClient whose SSLContext trusts it."
-            : CHECK_URL,
+            : advice,
         error);
   }
 
   private static boolean isConnectError(Throwable error) {
     return error instanceof ConnectException
         || error instanceof SSLHandshakeException
-        // The JDK has no exception type for a proxy that refuses CONNECT.
-        || String.valueOf(error.getMessage()).startsWith("Tunnel failed");
+        || isTunnelError(error);
+  }
+
+  private static boolean isTunnelError(Throwable error) {
+    // The JDK has no exception type for a proxy that refuses CONNECT.
+    return String.valueOf(error.getMessage()).startsWith("Tunnel failed");
   }
 
   /**

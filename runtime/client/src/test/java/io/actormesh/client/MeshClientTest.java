@@ -108,6 +108,13 @@ class MeshClientTest {
   }
 
   @Test
+  void proxyThatRefusesTunnelIsNamedInTheAdvice() throws Exception {
+    var call = throughProxy("https").withDeadline(Duration.ofMillis(40)).ask(Write::new);
+    a.next().respond(403, "", "Connection: close");
+    assertThat(failure(call).advice()).contains("proxy").doesNotContain("ingress");
+  }
+
+  @Test
   void proxyThatRequiresAuthenticationFailsTheCallAsNotStarted() throws Exception {
     for (String scheme : List.of("http", "https")) {
       var call = throughProxy(scheme).ask(Write::new);
