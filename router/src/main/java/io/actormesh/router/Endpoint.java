@@ -163,8 +163,8 @@ public final class Endpoint {
   }
 
   /**
-   * Returns whether the endpoint's node is connected but has recently sent no data. The node may be
-   * paused or may have crashed.
+   * Returns whether the endpoint's node has recently sent no data or is slow to complete the
+   * handshake. The node may be paused or may have crashed.
    */
   public boolean silent() {
     return ready && health.contact() == Contact.SILENT;

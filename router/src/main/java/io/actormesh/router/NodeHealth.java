@@ -22,7 +22,7 @@ public final class NodeHealth {
     UNTRIED,
     /** The peer is connected and responsive. */
     REACHED,
-    /** The peer is connected but has recently sent no data. */
+    /** The peer has recently sent no data, or is slow to complete the handshake. */
     SILENT,
     /** The connection broke or could not be established. */
     LOST,

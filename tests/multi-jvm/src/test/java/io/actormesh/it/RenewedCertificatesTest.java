@@ -53,7 +53,6 @@ class RenewedCertificatesTest {
           "actormesh.services.default.balance.algorithm", "round-robin",
           "actormesh.services.default.balance.slow-start.window", "0 s",
           "actormesh.services.default.deadline", "60 s",
-          "actormesh.link.connect-timeout", "10 s",
           "actormesh.cluster.failure-detector.acceptable-pause", "30 s");
 
   /** The cluster port, link port and admin URI of a node. */

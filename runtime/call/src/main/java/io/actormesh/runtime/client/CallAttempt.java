@@ -253,16 +253,15 @@ public sealed class CallAttempt<C> extends OutboundCall permits FaultyAttempt {
   }
 
   @Override
-  protected boolean canFailOver() {
+  protected boolean canFailOver(boolean mayHaveRun) {
     ServiceRoute route = call.target.route();
-    return call.policy.idempotent()
+    return (!mayHaveRun || (call.policy.idempotent() && !route.isStateful()))
         && call.history.hasAttemptsLeft(call.policy)
         && !call.isArgumentConsumed()
-        && !route.isStateful()
         && Stream.concat(
                 route.endpoints().endpoints().stream().filter(other -> route.canReach(other, call)),
                 route.remoteEndpoints(call).stream())
-            .anyMatch(Endpoint::selectable);
+            .anyMatch(other -> other.selectable() && (mayHaveRun || !call.tried(other)));
   }
 
   @Override

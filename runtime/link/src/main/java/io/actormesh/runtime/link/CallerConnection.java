@@ -592,7 +592,7 @@ final class CallerConnection implements Connection, ConnectionMonitor.Monitored,
 
   /** Abandons a call that another endpoint can serve. Other calls keep waiting for the peer. */
   private void failOver(OutboundCall call) {
-    if (call.canFailOver()) {
+    if (call.canFailOver(true)) {
       remove(call);
       recall(call);
       CallCompletion.failed(

@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConnectionDialer {
 
+  /** The interval at which the lane is notified that a connection attempt is still in progress. */
+  static final long FAILOVER_NANOS = TimeUnit.SECONDS.toNanos(1);
+
   private static final long MEMBERSHIP_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
   /**
@@ -34,6 +37,7 @@ final class ConnectionDialer {
   private final Backoff backoff;
   private @Nullable CallerConnection pendingConnection;
   private @Nullable Future<?> timer;
+  private @Nullable Future<?> failoverTimer;
   private long firstDialNanos;
   private boolean dialing;
   private boolean renewalPending;
@@ -52,7 +56,16 @@ final class ConnectionDialer {
     }
     dialing = true;
     firstDialNanos = context.ticker().nowNanos();
+    cancel(failoverTimer);
+    failoverTimer = newTimer(FAILOVER_NANOS, this::onFailoverTimer);
     connect();
+  }
+
+  private void onFailoverTimer() {
+    if (dialing && !stopped) {
+      failoverTimer = newTimer(FAILOVER_NANOS, this::onFailoverTimer);
+      lane.onSlowDial();
+    }
   }
 
   /**
@@ -81,7 +94,7 @@ final class ConnectionDialer {
   }
 
   void onHandshakeSucceeded() {
-    cancelTimer();
+    cancel(timer);
     dialing = false;
     pendingConnection = null;
     backoff.reset();
@@ -101,7 +114,8 @@ final class ConnectionDialer {
 
   void stop() {
     stopped = true;
-    cancelTimer();
+    cancel(timer);
+    cancel(failoverTimer);
     CallerConnection connection = pendingConnection;
     pendingConnection = null;
     if (connection != null) {
@@ -115,7 +129,7 @@ final class ConnectionDialer {
       return;
     }
     pendingConnection = null;
-    cancelTimer();
+    cancel(timer);
     boolean notYetMember = connection.peerCloseReason() == CloseReason.NOT_YET_IN_VIEW;
     if (notYetMember && remainingNanos() > MEMBERSHIP_RETRY_NANOS) {
       schedule(MEMBERSHIP_RETRY_NANOS, this::connect);
@@ -177,7 +191,7 @@ final class ConnectionDialer {
     if (cause != null && connection != null) {
       connection.onClosed(String.valueOf(cause.getMessage()));
     } else if (cause != null && !stopped) {
-      cancelTimer();
+      cancel(timer);
       lane.redialLater(String.valueOf(cause.getMessage()));
     } else if (stopped) {
       var unused = done.channel().close();
@@ -200,17 +214,20 @@ final class ConnectionDialer {
   }
 
   private void schedule(long nanos, Runnable task) {
-    cancelTimer();
+    cancel(timer);
+    timer = newTimer(nanos, task);
+  }
+
+  private @Nullable Future<?> newTimer(long nanos, Runnable task) {
     try {
-      timer = resources.loop().schedule(task, nanos, TimeUnit.NANOSECONDS);
+      return resources.loop().schedule(task, nanos, TimeUnit.NANOSECONDS);
     } catch (RejectedExecutionException shutDown) {
       stopped = true;
+      return null;
     }
   }
 
-  private void cancelTimer() {
-    Future<?> scheduled = timer;
-    timer = null;
+  private static void cancel(@Nullable Future<?> scheduled) {
     if (scheduled != null) {
       scheduled.cancel(false);
     }

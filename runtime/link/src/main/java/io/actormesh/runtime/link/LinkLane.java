@@ -228,7 +228,7 @@ final class LinkLane implements OutboundCallOwner {
   }
 
   private boolean canWait() {
-    return current != null || state == LinkState.CONNECTING;
+    return current != null || state == LinkState.CONNECTING || state == LinkState.SILENT;
   }
 
   private LinkFailure unusableFailure() {
@@ -384,6 +384,28 @@ final class LinkLane implements OutboundCallOwner {
   void renewNow() {
     if (current != null || dialer.isDialing()) {
       dialer.renew();
+    }
+  }
+
+  /**
+   * Reports the peer as silent while the connection attempt continues, and fails the calls that
+   * another endpoint can serve. The other calls wait for the handshake, unless the cluster has
+   * marked the peer as unreachable.
+   */
+  void onSlowDial() {
+    if (current != null || !canWait()) {
+      return;
+    }
+    transitionTo(LinkState.SILENT, "the handshake has not completed yet");
+    held.returnTo(waiting);
+    for (int remaining = waiting.size(); remaining > 0; remaining--) {
+      OutboundCall call = waiting.remove();
+      if (call.completed || isPeerUnreachable() || call.canFailOver(false)) {
+        resources.wheel().remove(call);
+        CallCompletion.failed(call, LinkFailure.NOT_CONNECTED, false, unusableDetail());
+      } else {
+        waiting.add(call);
+      }
     }
   }
 

@@ -5,15 +5,15 @@ package io.actormesh.runtime.link;
  */
 public enum LinkState {
   /**
-   * The connection has not been established yet. The link is usable, and calls wait for up to the
-   * connect timeout.
+   * The connection has not been established yet. The link is usable, and calls wait for the
+   * handshake.
    */
   CONNECTING,
   /** The link is connected and the peer is responding. */
   UP,
   /**
-   * The link is connected but not usable, because nothing has been received from the peer within
-   * {@link LinkTimes#silentAfter()}.
+   * The link is not usable, because nothing has been received from the peer within {@link
+   * LinkTimes#silentAfter()}, or because connecting has taken more than 1 s so far.
    */
   SILENT,
   /** The link is not usable, because the peer has announced that it accepts no new calls. */

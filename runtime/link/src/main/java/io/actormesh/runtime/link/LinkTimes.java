@@ -7,8 +7,8 @@ import java.util.List;
 /**
  * The timeouts and intervals of links. All durations must be positive and at most one day.
  *
- * @param connectTimeout the timeout for connecting and completing the handshake, which also limits
- *     how long calls wait for a connection; defaults to 2 s
+ * @param connectTimeout the timeout for connecting and completing the handshake; calls that have
+ *     another endpoint wait for at most 1 s; defaults to 5 s
  * @param pingInterval the idle time after which a PING is sent; defaults to 250 ms
  * @param silentAfter the time without data from the peer after which the link stops accepting new
  *     calls; longer than {@code pingInterval}; defaults to 500 ms
@@ -39,7 +39,7 @@ public record LinkTimes(
   /** The default timeouts and intervals. */
   public static final LinkTimes DEFAULT =
       new LinkTimes(
-          Duration.ofSeconds(2),
+          Duration.ofSeconds(5),
           Duration.ofMillis(250),
           Duration.ofMillis(500),
           Duration.ofSeconds(1),

@@ -90,9 +90,11 @@ public abstract class OutboundCall extends OutboundSlot implements Claimant {
   }
 
   /**
-   * Returns whether the call can be retried on another endpoint even if this attempt has started.
+   * Returns whether the call can be retried on another endpoint.
+   *
+   * @param mayHaveRun whether the peer may have started this attempt
    */
-  protected boolean canFailOver() {
+  protected boolean canFailOver(boolean mayHaveRun) {
     return false;
   }
 

@@ -109,6 +109,26 @@ final class InMemoryLink implements Link {
   void dial() {
     firstDialNanos = network.ticker().nowNanos();
     network.deliver(this::handshake);
+    long started = firstDialNanos;
+    schedule(ConnectionDialer.FAILOVER_NANOS, () -> onSlowDial(started));
+  }
+
+  private void onSlowDial(long started) {
+    if (server != null || started != firstDialNanos || !isAwaitingHandshake()) {
+      return;
+    }
+    transitionTo(LinkState.SILENT, "the handshake has not completed yet");
+    for (OutboundCall call : List.copyOf(waiting)) {
+      if (call.canFailOver(false)) {
+        waiting.remove(call);
+        CallCompletion.failed(call, LinkFailure.NOT_CONNECTED, false, stateReason);
+      }
+    }
+    schedule(ConnectionDialer.FAILOVER_NANOS, () -> onSlowDial(started));
+  }
+
+  private boolean isAwaitingHandshake() {
+    return server == null && (state == LinkState.CONNECTING || state == LinkState.SILENT);
   }
 
   private void handshake() {
@@ -183,7 +203,7 @@ final class InMemoryLink implements Link {
           call,
           Refusal.of(RefusalReason.TOO_LARGE, detail).withLimit("max-payload", maxBytes),
           LoadReport.NONE);
-    } else if (server == null && state != LinkState.CONNECTING) {
+    } else if (server == null && !isAwaitingHandshake()) {
       CallCompletion.failed(call, unavailableFailure(), false, stateReason);
     } else if (waiting.size() >= transport.settings().limits().waitingCalls()) {
       call.limit = limit();
@@ -335,12 +355,13 @@ final class InMemoryLink implements Link {
   }
 
   void onBroken(LinkFailure failure, String cause) {
+    boolean dialing = isAwaitingHandshake();
     server = null;
     silence = null;
     boolean hadCalls = !inFlight.isEmpty();
     failStreams(streamFault(failure), cause);
     failInFlight(failure, cause);
-    if (state != LinkState.CONNECTING || hadCalls) {
+    if (!dialing || hadCalls) {
       markDown(cause);
     }
   }

@@ -8,7 +8,9 @@ import io.actormesh.membership.tls.ReloadingCredentials;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +40,31 @@ class LinkTlsTest {
       awaitOutcome(small, "reply secret");
       awaitOutcome(large, "reply 500000 bytes");
       assertThat(Arrays.equals(large.reply(), large.message())).isTrue();
+    }
+  }
+
+  @Test
+  void onlyCallsWithoutAnotherEndpointWaitForHandshakeWithDistantNode() throws Exception {
+    LinkTls tls = clusterCerts.tls();
+    UnaryOperator<LinkSettings> defaults = s -> s.withTls(tls).withTimes(LinkTimes.DEFAULT);
+    try (NettyNode server = new NettyNode("server", 11, defaults, MembershipGate.allowAll());
+        NettyNode client = new NettyNode("client", 12, defaults, MembershipGate.allowAll());
+        TcpProxy ocean = new TcpProxy(server.peer().linkPort(), Duration.ofMillis(400))) {
+      Link link = client.transport().to(server.peerAt(ocean.port()));
+      TestCall leaving = TestCall.echo("leaving").withAnotherEndpoint();
+      TestCall early = TestCall.echo("early");
+      link.send(leaving);
+      link.send(early);
+
+      // TCP, TLS and HELLO take at least three round trips, which exceeds 1 s.
+      awaitOutcome(leaving, "NOT_CONNECTED not started");
+      TestCall late = TestCall.echo("late");
+      link.send(late);
+
+      awaitOutcome(early, "reply early");
+      awaitOutcome(late, "reply late");
+      assertThat(client.states)
+          .startsWith("SILENT: the handshake has not completed yet", "UP: connected");
     }
   }
 

@@ -5,20 +5,32 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.locks.LockSupport;
 
-/** A TCP proxy between a caller and a node that can reset connections or suspend forwarding. */
+/**
+ * A TCP proxy between a caller and a node that can reset connections, or delay or suspend
+ * forwarding.
+ */
 final class TcpProxy implements AutoCloseable {
 
   private final ServerSocket serverSocket;
   private final int targetPort;
+  private final long oneWayNanos;
   private final List<Socket> sockets = new CopyOnWriteArrayList<>();
   private final Semaphore forwardingGate = new Semaphore(1);
   private boolean blackHole;
 
   TcpProxy(int targetPort) {
+    this(targetPort, Duration.ZERO);
+  }
+
+  /** Creates a proxy that adds a round-trip time to the TCP handshake and to all data. */
+  TcpProxy(int targetPort, Duration roundTrip) {
+    this.oneWayNanos = roundTrip.toNanos() / 2;
     this.targetPort = targetPort;
     try {
       serverSocket = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -62,6 +74,7 @@ final class TcpProxy implements AutoCloseable {
   private void accept() throws IOException {
     while (true) {
       Socket caller = serverSocket.accept();
+      delay(2 * oneWayNanos);
       Socket node = new Socket(InetAddress.getLoopbackAddress(), targetPort);
       sockets.add(caller);
       sockets.add(node);
@@ -76,11 +89,19 @@ final class TcpProxy implements AutoCloseable {
         to) {
       int count = from.getInputStream().read(buffer);
       while (count > 0) {
+        delay(oneWayNanos);
         forwardingGate.acquireUninterruptibly();
         forwardingGate.release();
         to.getOutputStream().write(buffer, 0, count);
         count = from.getInputStream().read(buffer);
       }
+    }
+  }
+
+  private static void delay(long nanos) {
+    long end = System.nanoTime() + nanos;
+    for (long remaining = nanos; remaining > 0; remaining = end - System.nanoTime()) {
+      LockSupport.parkNanos(remaining);
     }
   }
 

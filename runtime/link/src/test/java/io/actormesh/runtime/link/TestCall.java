@@ -89,7 +89,7 @@ public final class TestCall extends OutboundCall {
   }
 
   @Override
-  protected boolean canFailOver() {
+  protected boolean canFailOver(boolean mayHaveRun) {
     return canFailOver;
   }
 

@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** This node's view of the mesh, as served by the admin API. */
 final class NodeMeshView implements MeshView {
@@ -267,13 +268,17 @@ final class NodeMeshView implements MeshView {
   @Override
   public boolean probeLinks() {
     return node.links().openToAllHosts(node.id()).values().stream()
-        .anyMatch(state -> state == LinkState.CONNECTING || state == LinkState.DOWN);
+        .anyMatch(state -> state == LinkState.CONNECTING || isLost(state));
   }
 
   @Override
   public List<String> lostBy(NodeView other) {
-    boolean down = node.links().openToAllHosts(node.id()).get(other.name()) == LinkState.DOWN;
+    boolean down = isLost(node.links().openToAllHosts(node.id()).get(other.name()));
     return down && other.lostBy().isEmpty() ? List.of(node.name()) : other.lostBy();
+  }
+
+  private static boolean isLost(@Nullable LinkState state) {
+    return state == LinkState.SILENT || state == LinkState.DOWN;
   }
 
   @Override

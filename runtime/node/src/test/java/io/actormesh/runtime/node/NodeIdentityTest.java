@@ -148,7 +148,6 @@ class NodeIdentityTest {
     String settings =
         """
         actormesh.cluster.profile = fast
-        actormesh.link.connect-timeout = 10 s
         actormesh.services.default { deadline = 20 s, max-attempts = 1 }
         actormesh.cluster.tls {
           enabled = on, reload-interval = 100 ms, warn-before = 0 s
