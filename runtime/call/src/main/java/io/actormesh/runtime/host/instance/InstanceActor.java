@@ -1,6 +1,7 @@
 package io.actormesh.runtime.host.instance;
 
 import io.actormesh.runtime.host.dispatch.RunningHandler;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -14,8 +15,11 @@ public final class InstanceActor {
   /** Whether the actor has taken a token, and has not finished with it. */
   volatile boolean busy;
 
-  /** The handler that the watchdog has found last, or null. It may have returned since. */
-  private volatile @Nullable RunningHandler sampled;
+  /**
+   * The handler that the watchdog has found last, or null. The reference is weak, because a handler
+   * that has returned would retain its message. The watchdog retains a running one.
+   */
+  private volatile @Nullable WeakReference<RunningHandler> sampled;
 
   public InstanceActor(ActorRef<RunToken> ref) {
     this.ref = ref;
@@ -47,12 +51,13 @@ public final class InstanceActor {
   }
 
   public void onSampled(RunningHandler handler) {
-    sampled = handler;
+    sampled = new WeakReference<>(handler);
   }
 
   /** Returns the handler that has been running since the last sample, or null. */
   @Nullable RunningHandler handler() {
-    RunningHandler handler = sampled;
+    WeakReference<RunningHandler> last = sampled;
+    RunningHandler handler = last == null ? null : last.get();
     return handler != null && handler.isRunning() ? handler : null;
   }
 

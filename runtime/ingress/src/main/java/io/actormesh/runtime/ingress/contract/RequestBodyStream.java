@@ -11,9 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.stream.javadsl.Source;
+import org.jspecify.annotations.Nullable;
 
 /** Adapts a request body to the streaming argument of an operation. */
 final class RequestBodyStream {
@@ -70,6 +72,8 @@ final class RequestBodyStream {
    */
   CompletionStage<Object> replyOrBodyFailure(CompletionStage<Object> reply) {
     CompletableFuture<Object> result = new CompletableFuture<>();
+    // The reply refers to the message, which an unread request stream must not retain.
+    AtomicReference<@Nullable CompletionStage<Object>> pending = new AtomicReference<>(reply);
     stream.setAbortHandler(
         abort -> bodyFailure.completeExceptionally(new InvalidRequestException(abort.problem())));
     // Register this callback first. A failed request stream also fails the call, and the client
@@ -83,13 +87,14 @@ final class RequestBodyStream {
                 ProblemDetails problem = problem(failure).afterCall();
                 stream.abort(outcome(problem), problem);
                 if (result.completeExceptionally(new InvalidRequestException(problem))) {
-                  cancel(reply);
+                  cancel(pending.get());
                 }
               }
             });
     var unusedReply =
         reply.whenComplete(
             (value, failure) -> {
+              pending.set(null);
               if (failure != null) {
                 result.completeExceptionally(failure);
               } else {
@@ -99,7 +104,7 @@ final class RequestBodyStream {
     return result;
   }
 
-  private static void cancel(CompletionStage<Object> reply) {
+  private static void cancel(@Nullable CompletionStage<Object> reply) {
     if (reply instanceof CompletableFuture<Object> future) {
       future.cancel(false);
     }

@@ -219,6 +219,8 @@ public final class OpenStream implements UnreadResponse {
     if (ended.compareAndSet(false, true)) {
       abortHandler.set(null);
       unwatchCredentials();
+      // An unread request stream would retain the message after its memory has been released.
+      exchange.streamCall = null;
       onEnd.run();
       streams.onStreamEnded(this);
       observer.streamEnd(outcome);
