@@ -49,6 +49,11 @@ public final class PlainHandlers {
       }
 
       @Override
+      public boolean namesOperation() {
+        return true;
+      }
+
+      @Override
       public RouteAccess access(AccessRules rules, HttpRequest request) {
         return rules.of(GuardedRequest.of(request, route.guarded()));
       }

@@ -55,7 +55,7 @@ public interface IngressRoute {
     return null;
   }
 
-  /** Returns whether {@link #operation} belongs to a contract, instead of being an HTTP method. */
+  /** Returns whether the route and its {@link #operation} identify the work without the path. */
   default boolean namesOperation() {
     return false;
   }
