@@ -29,6 +29,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -37,12 +38,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
+import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Directives;
 import org.apache.pekko.http.javadsl.unmarshalling.Unmarshaller;
+import org.apache.pekko.stream.javadsl.Source;
 
 /** The node and the clients of {@link BodyBudgetTest}. */
 public final class BodyBudgetRun {
@@ -52,6 +55,13 @@ public final class BodyBudgetRun {
   }
 
   public record Values(List<String> values, ActorRef<String> replyTo) implements Command {}
+
+  public record Sets(List<Set<Integer>> a, ActorRef<String> replyTo) implements Command {}
+
+  public record Maps(List<Map<String, String>> a, ActorRef<String> replyTo) implements Command {}
+
+  public record Attach(List<Set<Integer>> a, Source<byte[], NotUsed> file, ActorRef<String> replyTo)
+      implements Command {}
 
   public record Text(String text, ActorRef<String> replyTo) implements Command {}
 
@@ -131,12 +141,16 @@ public final class BodyBudgetRun {
                 http.withDefaultRoutes()
                     .post("/form", Text.class, route -> route.form())
                     .post("/raw", Text.class, route -> route.rawBody("text", TEXT))
+                    .post("/attach", Attach.class, route -> route.form())
                     .post("/file", Store.class, route -> route.form()))
         .route("POST /handler/bytes", (request, clients) -> retain(request.bytes()).get(1, MINUTES))
         .route("POST /handler/text", (request, clients) -> retain(request.text()).get(1, MINUTES))
         .route(
             "POST /handler/form",
             (request, clients) -> retain(request.form(1 << 20)).get(1, MINUTES))
+        .route(
+            "POST /handler/upload",
+            (request, clients) -> retain(request.form(4 << 20)).get(1, MINUTES))
         .routes(
             context ->
                 Directives.path(
@@ -205,11 +219,77 @@ public final class BodyBudgetRun {
     var tooManyFields =
         List.of(post("/form", FORM, tinyFields), post("/handler/form", FORM, tinyFields));
     assertThat(send("too many fields", tooManyFields, 8)).contains(400).isSubsetOf(400, 503);
+    sendSmallContainers();
+    sendBodiesThatGrowAfterTheRouteStarts(text);
+  }
+
+  private void sendSmallContainers() throws Exception {
+    byte[] tooManySets = array("[1]", SIZE);
+    for (var request :
+        List.of(
+            post("/bulk/sets", JSON, tooManySets),
+            post("/bulk/sets", JSON, gzip(tooManySets)).header("Content-Encoding", "gzip"),
+            post("/attach", MULTIPART, setsAndFile(SIZE - 200)))) {
+      assertThat(send("too many sets", List.of(request), 1)).containsExactly(413);
+    }
+    byte[] maps = array("{\"\":\"\"}", SIZE);
+    for (var request :
+        List.of(
+            post("/bulk/sets", JSON, array("[1]", SIZE / 2)),
+            post("/bulk/maps", JSON, maps),
+            post("/bulk/maps", JSON, gzip(maps)).header("Content-Encoding", "gzip"),
+            post("/attach", MULTIPART, setsAndFile(SIZE / 2)))) {
+      assertThat(send("small containers", List.of(request), 30)).isSubsetOf(200, 503);
+      await()
+          .pollDelay(Duration.ZERO)
+          .until(() -> send("alone", List.of(request), 1).contains(200));
+    }
+  }
+
+  private void sendBodiesThatGrowAfterTheRouteStarts(byte[] text) throws Exception {
+    byte[] dense = array("1", SIZE);
+    byte[] fieldAndFile =
+        bytes(
+            part("name=text", "x".repeat(SIZE))
+                + part("name=file; filename=a", "x".repeat(SIZE))
+                + "--b--\r\n");
+    var chunked = BodyPublishers.ofInputStream(() -> new ByteArrayInputStream(text));
+    sendWaiting(
+        "chunked",
+        BEYOND_HEAP,
+        post("/handler/bytes", TEXT, text).POST(chunked),
+        post("/pekko", TEXT, text).POST(chunked));
+    sendWaiting("dense JSON", 30, post("/handler/text", JSON, dense), post("/pekko", JSON, dense));
+    sendWaiting("field and file", 30, post("/handler/upload", MULTIPART, fieldAndFile));
+  }
+
+  /** Sends requests that wait for each other's memory, so the routes respond in rounds. */
+  private void sendWaiting(String name, int count, HttpRequest.Builder... kinds) throws Exception {
+    List<CompletableFuture<Integer>> responses = start(List.of(kinds), count);
+    await()
+        .pollInterval(Duration.ofMillis(200))
+        .atMost(Duration.ofMinutes(1))
+        .until(
+            () -> {
+              respond();
+              return responses.stream().allMatch(Future::isDone);
+            });
+    assertThat(statuses(name, responses)).contains(200).isSubsetOf(200, 503);
   }
 
   /** Sends requests concurrently, and returns the distinct statuses. */
   private List<Integer> send(String name, List<HttpRequest.Builder> kinds, int count)
       throws Exception {
+    List<CompletableFuture<Integer>> responses = start(kinds, count);
+    await()
+        .pollInterval(Duration.ofMillis(20))
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> responses.stream().filter(Future::isDone).count() + RETAINED.size() >= count);
+    respond();
+    return statuses(name, responses);
+  }
+
+  private List<CompletableFuture<Integer>> start(List<HttpRequest.Builder> kinds, int count) {
     List<CompletableFuture<Integer>> responses = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       HttpRequest request = kinds.get(i % kinds.size()).build();
@@ -227,13 +307,17 @@ public final class BodyBudgetRun {
                           .map(BodyBudgetRun::statusOf)
                           .orElse(response.statusCode())));
     }
-    await()
-        .pollInterval(Duration.ofMillis(20))
-        .atMost(Duration.ofMinutes(1))
-        .until(() -> responses.stream().filter(Future::isDone).count() + RETAINED.size() >= count);
+    return responses;
+  }
+
+  private static void respond() {
     while (!RETAINED.isEmpty()) {
       RETAINED.remove().response().complete(HttpResponse.create());
     }
+  }
+
+  private static List<Integer> statuses(String name, List<CompletableFuture<Integer>> responses)
+      throws Exception {
     Map<Integer, Integer> statuses = new TreeMap<>();
     for (CompletableFuture<Integer> response : responses) {
       statuses.merge(response.get(1, MINUTES), 1, Integer::sum);
@@ -272,12 +356,24 @@ public final class BodyBudgetRun {
   }
 
   private static byte[] multipart(String parameters) {
-    return bytes(
-        "--b\r\nContent-Disposition: form-data; "
-            + parameters
-            + "\r\n\r\n"
-            + "x".repeat(SIZE)
-            + "\r\n--b--\r\n");
+    return bytes(part(parameters, "x".repeat(SIZE)) + "--b--\r\n");
+  }
+
+  private static byte[] setsAndFile(int size) {
+    String sets = part("name=a\r\nContent-Type: " + JSON, elements("[1]", size));
+    return bytes(sets + part("name=file; filename=a", "x") + "--b--\r\n");
+  }
+
+  private static String part(String parameters, String content) {
+    return "--b\r\nContent-Disposition: form-data; " + parameters + "\r\n\r\n" + content + "\r\n";
+  }
+
+  private static byte[] array(String element, int size) {
+    return bytes("{\"a\":" + elements(element, size) + "}");
+  }
+
+  private static String elements(String element, int size) {
+    return "[" + (element + ",").repeat(size / (element.length() + 1)) + element + "]";
   }
 
   private static byte[] gzip(byte[] body) throws IOException {

@@ -5,6 +5,7 @@ import io.actormesh.throttle.share.Claimant;
 import io.actormesh.throttle.share.LimitHolder;
 import io.actormesh.throttle.share.Share;
 import io.actormesh.throttle.share.SharedLimit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
@@ -48,6 +49,7 @@ public final class MemoryBudget {
   private final Ticker ticker;
   private final LongAccumulator peak = new LongAccumulator(Math::max, 0);
   private final LongAdder rejections = new LongAdder();
+  private final AtomicReference<@Nullable Claimant> overdrawing = new AtomicReference<>();
 
   public MemoryBudget(String name, long limit, Ticker ticker, Consumer<LimitHolder> listener) {
     this.shares = new SharedLimit("memory." + name, limit, true, listener);
@@ -71,14 +73,46 @@ public final class MemoryBudget {
    * @return the share with which to release the bytes, or null if they were not reserved
    */
   public @Nullable Share tryReserve(Claimant claimant, long bytes, long held, Ceiling ceiling) {
+    Share share = acquire(claimant, bytes, held, ceiling);
+    if (share == null) {
+      rejections.increment();
+    }
+    return share;
+  }
+
+  /**
+   * Reserves bytes like {@link #tryReserve}, for work that waits if they are not available. One
+   * claimant at a time may exceed the budget until it calls {@link #endOverdraft}, because
+   * claimants that wait for each other's memory would otherwise deadlock.
+   */
+  public @Nullable Share tryReserveOrOverdraw(
+      Claimant claimant, long bytes, long held, Ceiling ceiling) {
+    Share share = acquire(claimant, bytes, held, ceiling);
+    if (share == null
+        && (overdrawing.compareAndSet(null, claimant) || claimant.equals(overdrawing.get()))) {
+      share = shares.tryAcquireOversized(claimant, bytes, limit + held);
+      if (share == null) {
+        endOverdraft(claimant);
+      }
+      peak.accumulate(shares.used());
+    }
+    return share;
+  }
+
+  /** Lets another claimant exceed the budget, if the given one has been allowed to. */
+  public void endOverdraft(Claimant claimant) {
+    if (claimant.equals(overdrawing.get())) {
+      overdrawing.set(null);
+    }
+  }
+
+  private @Nullable Share acquire(Claimant claimant, long bytes, long held, Ceiling ceiling) {
     long eighth = limit / 8;
     Share share = shares.tryAcquire(claimant, bytes, eighth * ceiling.eighths, 0);
     if (share == null) {
       share = shares.tryAcquireOversized(claimant, bytes, eighth + held);
     }
-    if (share == null) {
-      rejections.increment();
-    } else {
+    if (share != null) {
       peak.accumulate(shares.used());
     }
     return share;

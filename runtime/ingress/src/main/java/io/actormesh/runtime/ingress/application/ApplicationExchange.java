@@ -146,16 +146,15 @@ public final class ApplicationExchange {
   }
 
   /**
-   * Charges a chunk of a streamed body to the memory budget.
+   * Records a chunk of a streamed body.
    *
-   * @throws InvalidRequestException if the memory budget is exhausted, or the body exceeds the
-   *     {@code maxBody} of a called operation
+   * @throws InvalidRequestException if the body exceeds the {@code maxBody} of a called operation
    */
   public synchronized void onBodyChunk(ByteString chunk) {
     if (completing) {
       return;
     }
-    requireNonNull(retained).onChunk(chunk);
+    streamedBody().onChunk(chunk);
     int bytes = chunk.size();
     bodyBytes += bytes;
     exchange.recordBytes(bytes);
@@ -167,10 +166,20 @@ public final class ApplicationExchange {
     }
   }
 
+  /** Charges the recorded chunks, and returns false if the reader has to wait for memory. */
+  synchronized boolean tryChargeBody() {
+    return completing || streamedBody().tryCharge();
+  }
+
+  /** Returns the charge for a body that did not arrive together with the headers. */
+  RetainedBody streamedBody() {
+    return requireNonNull(retained);
+  }
+
   /**
    * Limits and charges the part of a form that stays in memory.
    *
-   * @throws InvalidRequestException if it exceeds {@code max-body} or the memory budget
+   * @throws InvalidRequestException if it exceeds {@code max-body}
    */
   synchronized void reserveFields(long bytes) {
     int limit = shared.settings().requests().maxBody();

@@ -22,6 +22,7 @@ import org.apache.pekko.stream.stage.AsyncCallback;
 import org.apache.pekko.stream.stage.GraphStageLogic;
 import org.apache.pekko.stream.stage.TimerGraphStageLogic;
 import org.apache.pekko.util.ByteString;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The stage through which a route reads a streamed request body. It charges the body to the memory
@@ -29,6 +30,11 @@ import org.apache.pekko.util.ByteString;
  * discards the rest of the body, so that the client can receive the response.
  */
 final class Upload extends FlowStage<ByteString, ByteString> {
+
+  private static final Duration MEMORY_POLL_INTERVAL = Duration.ofMillis(50);
+
+  /** The number of polls, two minutes in total, after which a request fails for lack of memory. */
+  private static final int MAX_MEMORY_POLLS = 2_400;
 
   private final AtomicBoolean claimed = new AtomicBoolean();
   private final CompletableFuture<Done> aborted = new CompletableFuture<>();
@@ -91,6 +97,10 @@ final class Upload extends FlowStage<ByteString, ByteString> {
     private final boolean firstReader;
     private boolean reading;
     private long discardedBytes;
+    private int memoryPolls;
+
+    /** The chunk that waits for memory, or null. */
+    private @Nullable ByteString waiting;
 
     Logic(boolean firstReader) {
       super(shape);
@@ -120,8 +130,9 @@ final class Upload extends FlowStage<ByteString, ByteString> {
 
             @Override
             public void onUpstreamFinish() {
-              request.onBodyEnd();
-              completeStage();
+              if (waiting == null) {
+                endBody();
+              }
             }
 
             @Override
@@ -159,15 +170,41 @@ final class Upload extends FlowStage<ByteString, ByteString> {
       cancelTimer(in);
       allowance.stopWaiting();
       allowance.add(chunk.size());
-      onProgress.run();
       try {
         request.onBodyChunk(chunk);
-      } catch (InvalidRequestException exhausted) {
-        failRequest.accept(exhausted);
-        failRoute(exhausted);
+      } catch (InvalidRequestException tooLarge) {
+        reject(tooLarge);
         return;
       }
-      push(out, chunk);
+      pushWhenCharged(chunk);
+    }
+
+    /** Waits for memory, because a client cannot safely retry a request whose route has started. */
+    private void pushWhenCharged(ByteString chunk) {
+      onProgress.run();
+      if (request.tryChargeBody()) {
+        waiting = null;
+        push(out, chunk);
+        if (isClosed(in)) {
+          endBody();
+        }
+      } else if (++memoryPolls > MAX_MEMORY_POLLS) {
+        reject(new InvalidRequestException(request.streamedBody().exhausted()));
+      } else {
+        waiting = chunk;
+        scheduleOnce(in, MEMORY_POLL_INTERVAL);
+      }
+    }
+
+    private void endBody() {
+      request.streamedBody().onEnd();
+      request.onBodyEnd();
+      completeStage();
+    }
+
+    private void reject(InvalidRequestException problem) {
+      failRequest.accept(problem);
+      failRoute(problem);
     }
 
     private void failRoute(Throwable failure) {
@@ -178,6 +215,7 @@ final class Upload extends FlowStage<ByteString, ByteString> {
     }
 
     private void startDiscarding() {
+      waiting = null;
       RequestHead head = request.exchange.head;
       if (!reading && head.expectsContinue() && !head.http2()) {
         // The client has not received "100 Continue", so it uploads nothing.
@@ -206,6 +244,10 @@ final class Upload extends FlowStage<ByteString, ByteString> {
     public void onTimer(Object key) {
       if (isClosed(out)) {
         completeStage();
+        return;
+      }
+      if (waiting != null) {
+        pushWhenCharged(waiting);
         return;
       }
       InvalidRequestException problem = new InvalidRequestException(BodyProblems.timedOut(timeout));

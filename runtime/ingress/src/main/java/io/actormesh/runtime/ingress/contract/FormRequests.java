@@ -172,9 +172,7 @@ final class FormRequests {
       Route<C> route,
       BodyValues values,
       Map<String, List<String>> parameters) {
-    for (List<String> field : values.parts.json().values()) {
-      field.forEach(json -> bodies.reserveJsonField(exchange, json));
-    }
+    bodies.reserveJsonFields(exchange, values.parts.json().values());
     return messages.read(route, values, parameters, null);
   }
 

@@ -104,6 +104,7 @@ final class StreamedUpload<C> {
     return head.thenApply(
             part -> {
               values.addAll(form);
+              context.bodies.reserveJsonFields(exchange, values.parts.json().values());
               values.describeFile(name, part.fileName(), part.mediaType());
               paced.set(RequestBodyStream.isPaced(route));
               return new Upload<>(
@@ -130,6 +131,8 @@ final class StreamedUpload<C> {
       if (values.isFinal()) {
         return StreamedFile.Fields.FINAL;
       }
+      // If the values do not fit, the same check fails the request when its message is decoded.
+      context.bodies.reserveJsonFields(exchange, values.parts.json().values());
       values.describeFile(file.name(), file.fileName(), file.mediaType());
       messages.read(route, values, parameters, Source.empty());
       return StreamedFile.Fields.SUFFICIENT;

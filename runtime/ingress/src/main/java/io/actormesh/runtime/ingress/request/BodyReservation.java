@@ -3,12 +3,12 @@ package io.actormesh.runtime.ingress.request;
 import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.memory.MemoryBudget;
 import io.actormesh.runtime.memory.MemoryBudget.Ceiling;
 import io.actormesh.throttle.share.Claimant;
 import io.actormesh.throttle.share.Share;
-import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,15 +29,6 @@ public final class BodyReservation {
   private static final int SMALL_BYTES = 64 * 1024;
 
   /**
-   * The worst-case heap size of a decoded JSON value: an object header, a reference and a short
-   * string.
-   */
-  private static final int BYTES_PER_VALUE = 48;
-
-  /** The worst-case heap size of a small JSON array or object: a hash set or map with its table. */
-  private static final int BYTES_PER_CONTAINER = 192;
-
-  /**
    * The number of copies of a body in memory: the raw bytes, the UTF-16 text and the encoded
    * message.
    */
@@ -48,6 +39,7 @@ public final class BodyReservation {
   private final Claimant claimant;
   private @Nullable Share share;
   private long reserved;
+  private long valueBytes;
   private boolean closed;
   private int holders;
 
@@ -58,57 +50,57 @@ public final class BodyReservation {
   }
 
   /**
-   * Estimates the heap size of a JSON body after decoding. The estimate includes an overhead per
-   * JSON value, because a decoded list of short values is more than ten times as large as its text.
-   */
-  static long decodedSize(byte[] json) {
-    return (long) COPIES * json.length + valueOverhead(ByteBuffer.wrap(json));
-  }
-
-  /** Estimates the heap size of the values in a piece of JSON, excluding their text. */
-  static long valueOverhead(ByteBuffer json) {
-    long bytes = 0;
-    for (int i = json.position(); i < json.limit(); i++) {
-      byte b = json.get(i);
-      if (b == ',') {
-        bytes += BYTES_PER_VALUE;
-      } else if (b == '{' || b == '[') {
-        bytes += BYTES_PER_CONTAINER;
-      }
-    }
-    return bytes;
-  }
-
-  /**
    * Reserves the memory needed to start reading a body, and returns whether that succeeded.
    *
    * @param declaredLength the declared length of the body, or 0 if it is unknown
    */
   public boolean tryStartReading(long declaredLength) {
-    return resize(overhead, declaredLength > SMALL_BYTES ? Ceiling.HALF : Ceiling.FULL);
+    return resize(overhead, declaredLength > SMALL_BYTES ? Ceiling.HALF : Ceiling.FULL, false);
   }
 
   /** Reserves the memory for reading and discarding the body of a rejected request. */
   boolean tryStartDiscarding() {
-    return resize(overhead, Ceiling.LARGE);
+    return resize(overhead, Ceiling.LARGE, false);
   }
 
   /**
    * Resizes the reservation to fit a body of the given size, and returns whether that succeeded.
    * Shrinking always succeeds unless the reservation has been closed.
    */
-  public boolean tryResize(long bodyBytes) {
-    return resize(overhead + bodyBytes, bodyBytes > SMALL_BYTES ? Ceiling.LARGE : Ceiling.FULL);
+  public synchronized boolean tryResize(long bodyBytes) {
+    return resize(overhead + bodyBytes + valueBytes, ceiling(bodyBytes + valueBytes), false);
   }
 
-  private synchronized boolean resize(long total, Ceiling ceiling) {
+  /**
+   * Reserves the first part of a body that may grow, and leaves room for started ones to finish.
+   */
+  boolean tryStartGrowing(long bodyBytes) {
+    return resize(overhead + bodyBytes, Ceiling.HALF, false);
+  }
+
+  /** Resizes the reservation for a request that can no longer be rejected, and waits instead. */
+  boolean tryResizeOrOverdraw(long bodyBytes) {
+    return resize(overhead + bodyBytes, ceiling(bodyBytes), true);
+  }
+
+  private static Ceiling ceiling(long bodyBytes) {
+    return bodyBytes > SMALL_BYTES ? Ceiling.LARGE : Ceiling.FULL;
+  }
+
+  private synchronized boolean resize(long total, Ceiling ceiling, boolean mayOverdraw) {
     if (closed) {
       return false;
     }
     if (total <= reserved) {
       requireNonNull(share).release(reserved - total);
+      if (total < reserved) {
+        budget.endOverdraft(claimant);
+      }
     } else {
-      Share grown = budget.tryReserve(claimant, total - reserved, reserved, ceiling);
+      Share grown =
+          mayOverdraw
+              ? budget.tryReserveOrOverdraw(claimant, total - reserved, reserved, ceiling)
+              : budget.tryReserve(claimant, total - reserved, reserved, ceiling);
       if (grown == null) {
         return false;
       }
@@ -121,9 +113,29 @@ public final class BodyReservation {
     return true;
   }
 
-  /** Adds to the reservation, and returns whether that succeeded. */
-  synchronized boolean tryGrow(long bytes) {
-    return tryResize(Math.max(0, reserved - overhead) + bytes);
+  /**
+   * Sets the estimated size of the decoded JSON values, which is charged in addition to the body.
+   *
+   * @throws InvalidRequestException if the values can never fit, or the budget is exhausted
+   */
+  synchronized void reserveValues(long bytes) {
+    if (bytes > budget.limit()) {
+      throw new InvalidRequestException(
+          ProblemDetails.of(
+                  FailureCode.BODY_TOO_LARGE,
+                  "The JSON in the request has too many values. Decoding them needs about "
+                      + bytes
+                      + " bytes, but the node's memory budget is "
+                      + budget.limit()
+                      + " bytes.")
+              .withFix("Send fewer values per request, or give the node a larger heap.")
+              .withLimit("memory." + budget.name(), budget.limit()));
+    }
+    long body = Math.max(0, reserved - overhead - valueBytes);
+    if (!resize(overhead + body + bytes, ceiling(body + bytes), false)) {
+      throw new InvalidRequestException(exhausted());
+    }
+    valueBytes = bytes;
   }
 
   /** Keeps the memory reserved, even after {@link #close}, until the returned task has run once. */
@@ -145,6 +157,7 @@ public final class BodyReservation {
   private void releaseIfUnused() {
     if (closed && holders == 0 && share != null) {
       share.release(reserved);
+      budget.endOverdraft(claimant);
       share = null;
       reserved = 0;
     }

@@ -15,7 +15,10 @@ import io.actormesh.runtime.ingress.stream.NdjsonElements;
 import io.actormesh.runtime.memory.MemoryBudget;
 import io.actormesh.throttle.share.Claimant;
 import io.actormesh.throttle.stream.ByteLimit;
+import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -242,11 +245,17 @@ public final class RequestBody {
     }
   }
 
-  /** Reserves memory for the values that a JSON field of a form is about to be decoded to. */
-  public void reserveJsonField(RequestExchange exchange, String json) {
-    long bytes = BodyReservation.valueOverhead(UTF_8.encode(json));
-    if (bytes > 0 && !reservation(exchange).tryGrow(bytes)) {
-      throw new InvalidRequestException(reservation(exchange).exhausted());
+  /** Reserves memory for the values that the JSON fields of a form are about to be decoded to. */
+  public void reserveJsonFields(
+      RequestExchange exchange, Collection<? extends List<String>> fields) {
+    long bytes = 0;
+    for (List<String> field : fields) {
+      for (String json : field) {
+        bytes += new JsonValueSize().add(UTF_8.encode(json));
+      }
+    }
+    if (bytes > UNCOUNTED_BYTES) {
+      reservation(exchange).reserveValues(bytes);
     }
   }
 
@@ -276,12 +285,15 @@ public final class RequestBody {
     BodyReservation reservation = reservation(exchange);
     var body =
         new RetainedBody(
-            reservation, maxBody, length, isJson(entity.getContentType()), formOverhead);
+            reservation,
+            maxBody,
+            declared.orElse(RetainedBody.UNKNOWN_LENGTH),
+            isJson(entity.getContentType()),
+            formOverhead);
     if (entity instanceof HttpEntity.Strict buffered) {
       body.onChunk(buffered.getData());
-    } else {
-      body.charge();
     }
+    body.reserve();
     return body;
   }
 
@@ -311,12 +323,19 @@ public final class RequestBody {
 
   private byte[] decompressAndReserve(RequestExchange exchange, byte[] body) {
     byte[] decompressed = BodyCoding.decompress(exchange.head, body, settings.requests().maxBody());
+    long values =
+        isJson(exchange.request.entity().getContentType())
+            ? new JsonValueSize().add(ByteBuffer.wrap(decompressed))
+            : 0;
     long size =
-        BodyReservation.decodedSize(decompressed) + formOverhead(exchange, decompressed.length);
+        (long) BodyReservation.COPIES * decompressed.length
+            + values
+            + formOverhead(exchange, decompressed.length);
     // A small body of many short values can still be large when it is decoded.
     if (decompressed.length > UNCOUNTED_BYTES || size > 4 * UNCOUNTED_BYTES) {
       BodyReservation reservation = reservation(exchange);
-      if (!reservation.tryResize(size)) {
+      reservation.reserveValues(values);
+      if (!reservation.tryResize(size - values)) {
         throw new InvalidRequestException(reservation.exhausted());
       }
       exchange.messageBytes = (int) Math.min(size, Integer.MAX_VALUE);

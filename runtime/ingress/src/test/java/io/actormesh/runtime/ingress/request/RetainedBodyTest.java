@@ -23,36 +23,49 @@ class RetainedBodyTest {
     RetainedBody body = start(MAX_BODY, true);
     long reserved = used();
 
-    body.onChunk(ByteString.fromString("\"abcdefghijklmnopq\",".repeat(MAX_BODY / 20)));
+    receive(body, "\"abcdefghijklmnopq\",".repeat(MAX_BODY / 20));
 
     assertThat(used()).isEqualTo(reserved).isGreaterThan(3L * MAX_BODY);
   }
 
   @Test
   void tinyJsonValuesAreChargedAsTheyArrive() {
-    start(MAX_BODY, true).onChunk(ByteString.fromString("1,".repeat(MAX_BODY / 2)));
+    receive(start(MAX_BODY, true), "1,".repeat(MAX_BODY / 2));
 
     assertThat(used()).isGreaterThan(20L * MAX_BODY);
   }
 
   @Test
   void smallArraysAreChargedAsTheHashSetsThatTheyCanBecome() {
-    start(MAX_BODY, true).onChunk(ByteString.fromString("[1],".repeat(MAX_BODY / 4)));
+    receive(start(MAX_BODY, true), "[1],".repeat(MAX_BODY / 4));
 
     assertThat(used()).isGreaterThan(200L * MAX_BODY / 4);
   }
 
   @Test
-  void bodiesOfUnknownLengthStopAtTheBudget() {
-    ByteString chunk = ByteString.fromString("x".repeat(MAX_BODY));
+  void punctuationInStringsIsNotChargedAsValues() {
+    RetainedBody body = start(MAX_BODY, true);
+    long reserved = used();
 
-    assertThatThrownBy(
-            () -> {
-              for (int i = 0; i < 34; i++) {
-                new RetainedBody(newReservation(), MAX_BODY, 0, false, 0).onChunk(chunk);
-              }
-            })
+    receive(body, "\"\\");
+    receive(body, "\"" + "[".repeat(MAX_BODY / 2));
+
+    assertThat(used()).isEqualTo(reserved);
+  }
+
+  @Test
+  void oneBodyAtATimeExceedsTheBudgetWhileTheOthersWait() {
+    String dense = "[[],".repeat(MAX_BODY / 4);
+    RetainedBody first = start(MAX_BODY, true);
+    RetainedBody second = start(newReservation(), MAX_BODY, true);
+
+    assertThat(receive(first, dense)).isTrue();
+    assertThat(receive(second, dense)).isFalse();
+    assertThatThrownBy(() -> start(newReservation(), RetainedBody.UNKNOWN_LENGTH, false))
         .hasMessageContaining("memory budget");
+
+    reservation.close();
+    assertThat(second.tryCharge()).isTrue();
   }
 
   @Test
@@ -67,15 +80,24 @@ class RetainedBodyTest {
   }
 
   private RetainedBody start(long declaredBytes, boolean json) {
+    return start(reservation, declaredBytes, json);
+  }
+
+  private static RetainedBody start(BodyReservation reservation, long declaredBytes, boolean json) {
     var body = new RetainedBody(reservation, MAX_BODY, declaredBytes, json, 0);
-    body.charge();
+    body.reserve();
     return body;
+  }
+
+  private static boolean receive(RetainedBody body, String chunk) {
+    body.onChunk(ByteString.fromString(chunk));
+    return body.tryCharge();
   }
 
   private BodyReservation newReservation() {
     var names = new PropagatedNames(Set.of(), Set.of(), "");
     RequestHead head = RequestHead.read(HttpRequest.POST("/"), new Random(1), names);
-    return new BodyReservation(budget, head, Claimant.of("service", "", null));
+    return new BodyReservation(budget, head, Claimant.of("service", "", new Object()));
   }
 
   private long used() {
