@@ -15,7 +15,21 @@ export class Problem extends Error {
   ) {
     super(message);
   }
+
+  /** Whether the same request may succeed later. */
+  get transient(): boolean {
+    return this.status === 0 || this.status === 429 || this.status >= 500;
+  }
+
+  /** Whether the request needs a token, or a token with a higher role. */
+  get denied(): boolean {
+    return this.status === 401 || this.status === 403;
+  }
 }
+
+/** Dispatches "invalidate" when loaded data may be outdated: after a change, even a failed one, and after a new token. */
+export const invalidations = new EventTarget();
+const invalidate = () => invalidations.dispatchEvent(new Event("invalidate"));
 
 export interface Change {
   method: "PUT" | "POST" | "DELETE";
@@ -27,7 +41,7 @@ export interface Change {
 type TokenPrompt = (reason: string) => Promise<string>;
 
 let tokenPrompt: TokenPrompt = () => Promise.reject(new Problem(401, "An admin token is required."));
-let pendingToken: Promise<string> | null = null;
+let pendingToken: Promise<void> | null = null;
 /** Whether the user has dismissed the token prompt. Prevents polling from opening the prompt again. */
 let promptDismissed = false;
 
@@ -50,7 +64,7 @@ export function get<T>(path: string, signal?: AbortSignal, reviver?: Reviver): P
 
 export function change<T>(path: string, request: Change): Promise<T> {
   allowTokenPrompt();
-  return send<T>(path, request);
+  return send<T>(path, request).finally(invalidate);
 }
 
 async function send<T>(path: string, request: Change | null, signal?: AbortSignal, reviver?: Reviver): Promise<T> {
@@ -76,15 +90,16 @@ async function send<T>(path: string, request: Change | null, signal?: AbortSigna
     }
     if (token === sessionStorage.getItem(TOKEN_KEY)) {
       pendingToken ??= requestToken(token === null ? "" : detail);
-      sessionStorage.setItem(TOKEN_KEY, await pendingToken);
+      await pendingToken;
     }
   }
 }
 
 /** Opens the token prompt. Concurrent requests share one prompt. */
-async function requestToken(reason: string): Promise<string> {
+async function requestToken(reason: string): Promise<void> {
   try {
-    return await tokenPrompt(reason);
+    sessionStorage.setItem(TOKEN_KEY, await tokenPrompt(reason));
+    invalidate();
   } catch (failure) {
     promptDismissed = true;
     throw failure;

@@ -1,7 +1,11 @@
 import { useEffect, useState } from "preact/hooks";
-import { allowTokenPrompt, get, Problem, type Reviver } from "./api";
+import { allowTokenPrompt, get, invalidations, type Problem, type Reviver } from "./api";
 
-/** The state of a polled API resource. */
+/** The interval of a resource that is not polled, because each request for it is written to the audit log. */
+export const ON_DEMAND = Infinity;
+const RETRY_MILLIS = 1000;
+
+/** The state of an API resource. */
 export interface Live<T> {
   /** The last successful response. It is kept when later requests fail. */
   data?: T;
@@ -9,74 +13,66 @@ export interface Live<T> {
   failure?: Problem;
   /** The time of the last successful response, in epoch milliseconds. */
   at: number;
-}
-
-const latest = new Map<string, Live<unknown>>();
-
-/**
- * Polls the admin API. At most one request is in flight, and polling pauses while the page is hidden.
- *
- * @param path the path relative to /mesh/v1/
- * @param delayMillis the delay between a response and the next request
- */
-export function useLive<T>(path: string, delayMillis = 1000): Live<T> {
-  const [, redraw] = useState(0);
-  useEffect(() => watch(path, delayMillis, () => redraw((count) => count + 1)), [path, delayMillis]);
-  return (latest.get(path) ?? { at: 0 }) as Live<T>;
+  onDemand?: boolean;
+  /** Loads the resource now, and prompts for a token if necessary. */
+  reload?: () => void;
 }
 
 /**
- * Loads a resource when its path changes or `reload` is called. Use it instead of polling for routes that require a token,
- * because each such request is written to the audit log.
+ * Loads a resource, and loads it again at an interval, after a transient failure, after every change and with every new token.
+ * At most one request is in flight, and none is sent while the page is hidden.
  *
  * @param path the path relative to /mesh/v1/
+ * @param intervalMillis the delay between a response and the next request, or {@link ON_DEMAND}
  */
-export function useOnDemand<T>(path: string, reviver?: Reviver): Live<T> & { reload: () => void } {
-  const [live, setLive] = useState<Live<T>>({ at: 0 });
+export function useLive<T>(path: string, intervalMillis = 1000, reviver?: Reviver): Live<T> & { reload: () => void } {
+  const [state, setState] = useState<{ path: string; data?: T; failure?: Problem; at: number }>({ path, at: 0 });
   const [reloads, setReloads] = useState(0);
+  const restart = () => setReloads((count) => count + 1);
   useEffect(() => {
     const controller = new AbortController();
-    allowTokenPrompt();
-    get<T>(path, controller.signal, reviver).then(
-      (data) => setLive({ data, at: Date.now() }),
-      (failure) => controller.signal.aborted || setLive((previous) => ({ ...previous, failure })),
-    );
-    return () => controller.abort();
-  }, [path, reloads]);
-  return { ...live, reload: () => setReloads((count) => count + 1) };
-}
-
-function watch(path: string, delayMillis: number, onUpdate: () => void): () => void {
-  const controller = new AbortController();
-  let timer: ReturnType<typeof setTimeout> | undefined;
-  let inFlight = false;
-  const poll = async () => {
-    if (inFlight || document.hidden) {
-      return;
-    }
-    inFlight = true;
-    clearTimeout(timer);
-    await refresh(path, controller.signal);
-    inFlight = false;
-    if (!controller.signal.aborted) {
-      onUpdate();
-      timer = setTimeout(poll, delayMillis);
-    }
-  };
-  document.addEventListener("visibilitychange", poll, { signal: controller.signal });
-  void poll();
-  return () => {
-    controller.abort();
-    clearTimeout(timer);
+    const { signal } = controller;
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const load = async () => {
+      if (document.hidden) {
+        return document.addEventListener("visibilitychange", load, { signal, once: true });
+      }
+      const result: { data?: T; failure?: Problem } = await get<T>(path, signal, reviver).then(
+        (data) => ({ data, failure: undefined, at: Date.now() }),
+        (failure) => ({ failure }),
+      );
+      if (!signal.aborted) {
+        setState((previous) => ({ ...(previous.path === path ? previous : { path, at: 0 }), ...result }));
+        const delay = result.failure?.transient ? RETRY_MILLIS : result.failure?.denied ? ON_DEMAND : intervalMillis;
+        timer = delay === ON_DEMAND ? undefined : setTimeout(load, delay);
+      }
+    };
+    invalidations.addEventListener("invalidate", restart, { signal });
+    void load();
+    return () => (controller.abort(), clearTimeout(timer));
+  }, [path, intervalMillis, reloads]);
+  return {
+    ...(state.path === path ? state : { at: 0 }),
+    onDemand: intervalMillis === ON_DEMAND,
+    reload: () => (allowTokenPrompt(), restart()),
   };
 }
 
-async function refresh(path: string, signal: AbortSignal): Promise<void> {
-  try {
-    latest.set(path, { data: await get(path, signal), at: Date.now() });
-  } catch (failure) {
-    if (!signal.aborted) {
-      latest.set(path, { at: 0, ...latest.get(path), failure: failure as Problem });
+export function useOnDemand<T>(path: string, reviver?: Reviver): Live<T> & { reload: () => void } {
+  return useLive<T>(path, ON_DEMAND, reviver);
+}
+
+/** The state of a form or button that sends changes. `run` ignores an action while the previous one is in flight. */
+export function useChange() {
+  const [state, setState] = useState<{ busy: boolean; failure?: Problem }>({ busy: false });
+  const run = (action: () => Promise<unknown>) => {
+    if (!state.busy) {
+      setState({ busy: true });
+      action().then(
+        () => setState({ busy: false }),
+        (failure) => setState({ busy: false, failure }),
+      );
     }
-  }
+  };
+  return { ...state, run };
 }

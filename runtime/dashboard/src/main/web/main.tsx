@@ -1,6 +1,6 @@
 import "./app.css";
 import { render } from "preact";
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useRef } from "preact/hooks";
 import { Check } from "./check";
 import { Consumer } from "./consumer";
 import { Consumers } from "./consumers";
@@ -11,6 +11,7 @@ import { MissingMajority } from "./majority";
 import { Nodes } from "./nodes";
 import { Overview } from "./overview";
 import { Empty, Loaded, State } from "./parts";
+import { useRoute } from "./route";
 import { Service } from "./service";
 import { nodeStatuses, withNodeNames } from "./status";
 import { TokenDialog } from "./token";
@@ -28,19 +29,8 @@ const PAGES = [
   { path: "check", name: "Check" },
 ];
 
-function useRoute(): string[] {
-  const read = () => location.hash.replace(/^#\/?/, "").split("/").map(decodeURIComponent);
-  const [route, setRoute] = useState(read);
-  useEffect(() => {
-    const onHashChange = () => setRoute(read());
-    addEventListener("hashchange", onHashChange);
-    return () => removeEventListener("hashchange", onHashChange);
-  }, []);
-  return route;
-}
-
 function App() {
-  const route = useRoute();
+  const route = useRoute().path;
   const nodes = useLive<NodesPage>("nodes?scope=local");
   const timeline = useLive<{ events: NodeEvent[] }>("timeline", 2000);
   const events = withNodeNames(timeline.data?.events ?? []);

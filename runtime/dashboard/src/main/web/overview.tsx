@@ -4,7 +4,7 @@ import { failureRate, latency, plural, rate, tick } from "./format";
 import { Graph } from "./graph";
 import { coverageNote, record } from "./history";
 import { useLive } from "./live";
-import { CallStat, Empty, FailureRatio, FailureStat, Loaded, Missing, Panel, Rejected, Stat, State, Table } from "./parts";
+import { CallStat, Empty, FailureRatio, FailureStat, LivePanel, Loaded, Panel, Rejected, Stat, State, Table } from "./parts";
 import { markUnresponsive, type NodeStatus } from "./status";
 import type { Failure, ServiceTraffic, Traffic } from "./types";
 
@@ -17,7 +17,6 @@ export function Overview({ nodes: members }: { nodes: NodeStatus[] }) {
       {(data) => (
         <>
           <h1 class="hidden">Overview</h1>
-          <Missing nodes={data.missing} />
           <Stats traffic={data} nodes={nodes} />
           {data.services.length === 0 ? (
             <Empty title="No services yet">
@@ -157,8 +156,8 @@ function Charts({ traffic, at }: { traffic: Traffic; at: number }) {
 function RecentFailures() {
   const live = useLive<{ failures: Failure[]; missing: string[] }>("failures", 3000);
   return (
-    <Panel title="Recent failures" note={<a href="#/failures">All</a>}>
-      <Loaded live={live}>{({ failures }) => <FailureList failures={failures.filter(hasFailed)} maxGroups={4} />}</Loaded>
-    </Panel>
+    <LivePanel title="Recent failures" note={<a href="#/failures">All</a>} live={live}>
+      {({ failures }) => <FailureList failures={failures.filter(hasFailed)} maxGroups={4} />}
+    </LivePanel>
   );
 }

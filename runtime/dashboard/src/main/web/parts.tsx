@@ -1,8 +1,8 @@
-import type { ComponentChildren } from "preact";
-import { useEffect, useRef } from "preact/hooks";
-import { allowTokenPrompt, type Problem } from "./api";
+import { type ComponentChildren, createContext } from "preact";
+import { useContext, useEffect, useRef, useState } from "preact/hooks";
+import type { Problem } from "./api";
 import type { Live } from "./live";
-import { count, duration, failureRate, rate, share } from "./format";
+import { clock, count, duration, failureRate, rate, share } from "./format";
 import type { Calls } from "./types";
 
 /** The visual style of a status: healthy, needs attention, failed, or neutral. */
@@ -18,22 +18,58 @@ export function State({ tone, children }: { tone: Tone; children: ComponentChild
   );
 }
 
+/** The resource from which the enclosed panels take their data. */
+const Source = createContext<Live<unknown> | null>(null);
+
 interface PanelProps {
   title: string;
   note?: ComponentChildren;
-  children: ComponentChildren;
 }
 
-export function Panel({ title, note, children }: PanelProps) {
+/** A titled section. It shows the age of the data of the enclosing {@link Loaded}. */
+export function Panel({ title, note, children }: PanelProps & { children: ComponentChildren }) {
   const id = `panel-${title.toLowerCase().replace(/\W+/g, "-")}`;
+  const live = useContext(Source);
   return (
     <section class="panel" aria-labelledby={id}>
       <header>
         <h2 id={id}>{title}</h2>
         {note && <div class="note">{note}</div>}
+        {live?.data !== undefined && <Age at={live.at} />}
+        {live?.onDemand && (
+          <button class="small" onClick={live.reload}>
+            Refresh
+          </button>
+        )}
       </header>
       {children}
     </section>
+  );
+}
+
+/** A panel with a resource of its own. Its title and `tools` are also shown while there is no data. */
+export function LivePanel<T>({ live, tools, children, ...panel }: PanelProps & LoadedProps<T> & { tools?: ComponentChildren }) {
+  return (
+    <Source.Provider value={live}>
+      <Panel {...panel}>
+        {tools && <div class="tools">{tools}</div>}
+        <Loaded live={live}>{children}</Loaded>
+      </Panel>
+    </Source.Provider>
+  );
+}
+
+function Age({ at }: { at: number }) {
+  const [, redraw] = useState(0);
+  useEffect(() => {
+    const timer = setInterval(() => redraw(Date.now()), 1000);
+    return () => clearInterval(timer);
+  }, []);
+  const age = Date.now() - at;
+  return (
+    <time class="age note" dateTime={new Date(at).toISOString()} title={`Loaded at ${clock(at)}`}>
+      updated {age < 2000 ? "now" : `${duration(age)} ago`}
+    </time>
   );
 }
 
@@ -111,34 +147,46 @@ interface LoadedProps<T> {
   children: (data: T) => ComponentChildren;
 }
 
-/** Renders the most recent data of a polled resource, or a loading indicator or an error if there is no data. */
+/** Renders the most recent data of a resource with its warnings, the failure of the last request, or a loading indicator. */
 export function Loaded<T>({ live, children }: LoadedProps<T>) {
-  if (live.data === undefined) {
-    return live.failure ? (
+  const { data, failure } = live;
+  const remedy = failure?.denied ? (
+    <button class="small" onClick={live.reload}>
+      Enter token
+    </button>
+  ) : (
+    failure?.transient && "Retrying every second."
+  );
+  if (data === undefined) {
+    return failure ? (
       <div class="empty" role="alert">
-        <strong>{live.failure.message}</strong>
-        {live.failure.status === 401 ? (
-          <p>
-            <button onClick={allowTokenPrompt}>Enter token</button>
-          </p>
-        ) : (
-          <p>Retrying every second.</p>
-        )}
+        <strong>{failure.message}</strong>
+        <p>{remedy}</p>
       </div>
     ) : (
       <Loading />
     );
   }
   return (
-    <>
-      {live.failure && (
+    <Source.Provider value={live}>
+      {failure && (
         <p class="notice warn">
-          <span role="alert">{live.failure.message}</span> Showing data from {duration(Date.now() - live.at)} ago.
+          <span role="alert">{failure.message}</span> Showing data from {clock(live.at)}. {remedy}
         </p>
       )}
-      {children(live.data)}
-    </>
+      <Warnings of={data} />
+      {children(data)}
+    </Source.Provider>
   );
+}
+
+/** The `warnings` of a response, and the nodes that it lists as `missing`. */
+export function Warnings({ of }: { of: unknown }) {
+  const { warnings = [], missing = [] } = (of ?? {}) as { warnings?: string[]; missing?: string[] | Record<string, string> };
+  const gaps = Array.isArray(missing)
+    ? missing.slice(0, 1).map(() => `Data is missing for ${missing.join(", ")}, which did not respond in time.`)
+    : Object.entries(missing).map(([node, reason]) => `${node}: ${reason}`);
+  return <>{[...warnings, ...gaps].map((text) => <p class="notice warn">{text}</p>)}</>;
 }
 
 /** A warning that lists the nodes whose statistics are missing. */
