@@ -134,7 +134,7 @@ class CommandLineTest {
     assertThat(meshctl("policies", "check", "greeter", "-s", "deadlin = 2 s").code()).isEqualTo(1);
     CommandRun diff = meshctl("policies", "diff", "greeter", "-s", "deadline = 2 s");
     assertThat(diff.code()).isEqualTo(1);
-    assertThat(diff.out()).contains("deadline", "2 s");
+    assertThat(diff.out()).contains("deadline", "2 s", "--if-revision 0.");
 
     assertThat(meshctl("policies", "history", "greeter").out()).contains("has not been changed");
 
@@ -155,6 +155,13 @@ class CommandLineTest {
     assertThat(meshctl("policies", "rollback", "greeter", "1").code()).isZero();
     assertThat(deadline(mesh.node(1))).isEqualTo(Duration.ofSeconds(2));
     assertThat(meshctl("policies", "delete", "greeter", "--if-revision", "1").code()).isEqualTo(3);
+    assertThat(meshctl("policies", "rollback", "greeter", "0", "--if-revision", "2").code())
+        .isEqualTo(3);
+    assertThat(meshctl("policies", "rollback", "greeter", "0", "--if-revision", "3").code())
+        .isZero();
+    assertThat(deadline(mesh.node(1))).isNotEqualTo(Duration.ofSeconds(2));
+    assertThat(meshctl("policies", "history", "greeter").out())
+        .containsPattern("0 .*configuration files");
     assertThat(meshctl("policies", "delete", "greeter").code()).isZero();
   }
 

@@ -1,6 +1,7 @@
 package io.actormesh.meshctl;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options shared by all commands that modify a policy. */
@@ -12,7 +13,7 @@ final class ChangeOptions {
       description =
           "Applies the change only if this is the current revision, to avoid overwriting a"
               + " concurrent change.")
-  private String revision = "";
+  private @Nullable Long revision;
 
   @Option(
       names = "--author",
@@ -42,10 +43,15 @@ final class ChangeOptions {
             .execute(
                 request
                     .with("wait", waitSeconds + "s")
-                    .header("If-Match", revision.isEmpty() ? "" : '"' + revision + '"')
-                    .header("X-Author", author.isEmpty() ? user : author));
+                    .header("If-Match", revision == null ? "" : "\"" + revision + "\"")
+                    .header("X-Author", headerValue(author.isEmpty() ? user : author)));
     context.show(response.body(), body -> printResult(body, context));
     return (response.status() == 202 ? ExitStatus.PARTIAL : ExitStatus.SUCCESS).code();
+  }
+
+  /** Encodes a name as in RFC 8187 unless it is ASCII, which is all that the JDK's client sends. */
+  private static String headerValue(String name) {
+    return name.matches("\\p{Print}*") ? name : "UTF-8''" + AdminRequest.encode(name);
   }
 
   private static void printResult(JsonNode response, CommandContext context) {

@@ -41,6 +41,7 @@ final class PolicyHistoryCommand implements Callable<Integer> {
     if (table.isEmpty()) {
       context.println("The policy " + service + " has not been changed at run time.");
     } else {
+      table.row("0", "-", "-", "(configuration files)");
       context.println(table);
     }
   }

@@ -24,7 +24,8 @@ final class PolicyRollbackCommand implements Callable<Integer> {
   @Parameters(
       index = "1",
       paramLabel = "<revision>",
-      description = "A revision number from 'meshctl policies history'.")
+      description =
+          "A revision number from 'meshctl policies history', or 0 for the configuration files.")
   private long revision;
 
   @Mixin private ChangeOptions change = new ChangeOptions();

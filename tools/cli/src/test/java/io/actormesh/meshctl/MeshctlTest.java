@@ -302,6 +302,21 @@ class MeshctlTest {
   }
 
   @Test
+  void rollbackSendsRevisionAndEncodedAuthorAndRejectsAnEmptyRevision() {
+    node.on("POST /mesh/v1/policies/a/rollback?revision=0&wait=10s", 200, "{}");
+
+    FakeNode.Run run =
+        node.meshctl("policies", "rollback", "a", "0", "--if-revision", "1", "--author", "Jü 李");
+
+    assertThat(run.code()).as(run.err()).isZero();
+    assertThat(node.lastRequest().headers())
+        .containsEntry("X-author", List.of("UTF-8''J%C3%BC%20%E6%9D%8E"))
+        .containsEntry("If-match", List.of("\"1\""));
+    assertThat(node.meshctl("policies", "delete", "a", "--if-revision", "").err())
+        .contains("--if-revision");
+  }
+
+  @Test
   void invalidPolicyFailsCheckAndDiff() {
     node.on(
         "PUT /mesh/v1/policies/greeter?dryRun=true",

@@ -13,7 +13,6 @@ import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.http.javadsl.model.AttributeKey;
 import org.apache.pekko.http.javadsl.model.AttributeKeys;
 import org.apache.pekko.http.javadsl.model.HttpEntities;
-import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -31,12 +30,6 @@ import org.slf4j.LoggerFactory;
  * response status.
  */
 final class AdminGuard {
-
-  /**
-   * The request header that names the author of a change in the policy history. If the request has
-   * a named token, the token's name overrides this header.
-   */
-  static final String AUTHOR_HEADER = "X-Author";
 
   private static final Logger AUDIT = LoggerFactory.getLogger("actormesh.audit");
   private static final Set<String> GUARDED_SEGMENTS = Set.of("mesh", ClusterHttpRoutes.PATH);
@@ -137,7 +130,9 @@ final class AdminGuard {
   private static HttpRequest withAuthor(String principal, HttpRequest request) {
     return isUnnamed(principal)
         ? request
-        : request.removeHeader(AUTHOR_HEADER).addHeader(RawHeader.create(AUTHOR_HEADER, principal));
+        : request
+            .removeHeader(AuthorHeader.NAME)
+            .addHeader(RawHeader.create(AuthorHeader.NAME, principal));
   }
 
   private static boolean isUnnamed(String principal) {
@@ -146,8 +141,7 @@ final class AdminGuard {
 
   /** Returns the client's unverified {@code X-Author} header, quoted and sanitized for the log. */
   private static String claimedAuthor(HttpRequest request) {
-    String name = request.getHeader(AUTHOR_HEADER).map(HttpHeader::value).orElse("");
-    return "(\"" + name.replaceAll("[\\p{Cntrl}\"]", "?") + "\")";
+    return "(\"" + AuthorHeader.read(request).replace('"', '?') + "\")";
   }
 
   private static void audit(

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.admin;
 
 import io.actormesh.runtime.controller.PolicyOutcome;
+import io.actormesh.runtime.controller.PolicyPreview;
 import io.actormesh.runtime.failure.FailureCode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -46,6 +47,17 @@ final class PolicyReplies {
       case INVALID -> JsonResponses.problem(FailureCode.BAD_REQUEST, 422, detail, path);
       case UNAVAILABLE -> JsonResponses.problem(FailureCode.NO_MAJORITY, 503, detail, path);
     };
+  }
+
+  /** Creates the HTTP response for a dry run that was compared with the given revision. */
+  static HttpResponse of(PolicyPreview preview, long revision) {
+    Map<String, Object> body = new LinkedHashMap<>();
+    body.put("problems", preview.problems());
+    body.put("warnings", preview.warnings());
+    body.put("differences", preview.differences());
+    body.put("missing", preview.missing());
+    body.put("revision", revision);
+    return JsonResponses.json(preview.problems().isEmpty() ? 200 : 422, body);
   }
 
   /**

@@ -187,11 +187,8 @@ final class PolicyRequests {
   }
 
   static String author(HttpRequest request) {
-    return request
-        .getHeader(AdminGuard.AUTHOR_HEADER)
-        .map(HttpHeader::value)
-        .filter(name -> !name.isBlank() && name.length() <= 100)
-        .orElse("admin API client");
+    String name = AuthorHeader.read(request);
+    return name.isBlank() || name.length() > 100 ? "admin API client" : name;
   }
 
   static Duration waitTimeout(HttpRequest request) {

@@ -17,12 +17,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.jspecify.annotations.Nullable;
 
 /** The routes under {@code /mesh/v1/policies}. */
 final class PolicyRoutes {
+
+  /** The revision without runtime settings, which precedes every history and is never stored. */
+  private static final PolicyRevision CONFIGURATION_FILES = new PolicyRevision(0, "", "", 0);
 
   private final MeshView mesh;
   private final MeshPolicies policies;
@@ -81,10 +85,7 @@ final class PolicyRoutes {
    * revision in {@code If-Match} when it changes the policy.
    */
   private HttpResponse show(String name, String path) {
-    long revision =
-        Optional.ofNullable(policies.state().policies().get(name))
-            .map(policy -> policy.current().revision())
-            .orElse(0L);
+    long revision = current(name).revision();
     return mesh.policy(name)
         .map(
             values -> {
@@ -96,11 +97,8 @@ final class PolicyRoutes {
   }
 
   private HttpResponse history(String name, String path) {
-    List<PolicyRevision> revisions =
-        Optional.ofNullable(policies.state().policies().get(name))
-            .map(StoredPolicy::revisions)
-            .orElseGet(List::of);
-    return revisions.isEmpty() && mesh.policy(name).isEmpty()
+    List<PolicyRevision> revisions = revisions(name);
+    return isUnknown(name)
         ? MeshRoutes.unknownService(mesh, name, path)
         : JsonResponses.json(
             200, Map.of("revisions", revisions.stream().map(PolicyRoutes::revision).toList()));
@@ -108,8 +106,7 @@ final class PolicyRoutes {
 
   private CompletionStage<HttpResponse> write(HttpRequest request, String name) {
     String path = request.getUri().path();
-    // A stored policy can still be changed or deleted after its service has left the mesh.
-    if (mesh.policy(name).isEmpty() && !policies.state().policies().containsKey(name)) {
+    if (isUnknown(name)) {
       return CompletableFuture.completedStage(MeshRoutes.unknownService(mesh, name, path));
     }
     String text;
@@ -118,7 +115,7 @@ final class PolicyRoutes {
       text = PolicyRequests.settings(request);
       merged =
           PolicyRequests.isPatch(request)
-              ? MeshPolicies.patched(text, currentSettings(name))
+              ? MeshPolicies.patched(text, MeshPolicies.restoring(name, current(name)))
               : text;
     } catch (PolicyRequests.TooLargeException e) {
       return CompletableFuture.completedStage(PolicyRequests.tooLarge(e, path));
@@ -131,27 +128,33 @@ final class PolicyRoutes {
   }
 
   private CompletionStage<HttpResponse> preview(String name, String text) {
+    // Read first, so that a concurrent change makes the revision stale instead of going unnoticed.
+    long revision = current(name).revision();
     return policies
         .preview(name, text)
-        .thenApplyAsync(
-            preview -> JsonResponses.json(preview.problems().isEmpty() ? 200 : 422, preview),
-            executor);
+        .thenApplyAsync(preview -> PolicyReplies.of(preview, revision), executor);
   }
 
   private CompletionStage<HttpResponse> rollBack(HttpRequest request, String name) {
     String path = request.getUri().path();
-    long requestedRevision =
-        PolicyRequests.parseNumber(request.getUri().query().get("revision").orElse(""));
+    if (isUnknown(name)) {
+      return CompletableFuture.completedStage(MeshRoutes.unknownService(mesh, name, path));
+    }
+    String requested = request.getUri().query().get("revision").orElse("");
+    long number = PolicyRequests.parseNumber(requested);
     Optional<PolicyRevision> revision =
-        Optional.ofNullable(policies.state().policies().get(name))
-            .flatMap(policy -> policy.revision(requestedRevision));
+        Stream.concat(revisions(name).stream(), Stream.of(CONFIGURATION_FILES))
+            .filter(each -> each.revision() == number)
+            .findFirst();
     if (revision.isEmpty()) {
       String detail =
-          "Unknown revision of policy '"
+          "Unknown revision '"
+              + requested
+              + "' of policy '"
               + name
-              + "'; "
-              + path.replace("rollback", "history")
-              + " lists the available revisions.";
+              + "' (expected: 0 for the configuration files, or a revision that "
+              + path.replaceFirst("rollback/*$", "history")
+              + " lists).";
       return CompletableFuture.completedStage(
           JsonResponses.problem(FailureCode.NOT_FOUND, 404, detail, path));
     }
@@ -174,10 +177,18 @@ final class PolicyRoutes {
         .thenApplyAsync(outcome -> PolicyReplies.of(name, outcome, path), executor);
   }
 
-  private String currentSettings(String name) {
-    return Optional.ofNullable(policies.state().policies().get(name))
-        .map(policy -> MeshPolicies.restoring(name, policy.current()))
-        .orElse("");
+  /** Returns whether the name has neither a service nor a stored policy, which can outlive it. */
+  private boolean isUnknown(String name) {
+    return revisions(name).isEmpty() && mesh.policy(name).isEmpty();
+  }
+
+  private List<PolicyRevision> revisions(String name) {
+    StoredPolicy policy = policies.state().policies().get(name);
+    return policy == null ? List.of() : policy.revisions();
+  }
+
+  private PolicyRevision current(String name) {
+    return revisions(name).stream().findFirst().orElse(CONFIGURATION_FILES);
   }
 
   private CompletionStage<HttpResponse> renderAsync(Supplier<HttpResponse> renderer) {

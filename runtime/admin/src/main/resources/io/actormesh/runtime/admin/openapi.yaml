@@ -1096,7 +1096,7 @@ paths:
       - {$ref: '#/components/parameters/Policy'}
       - name: revision
         in: query
-        description: A revision number from the policy's history.
+        description: A revision number from the policy's history, or 0 for the configuration files.
         schema: {type: integer}
         required: true
       - {$ref: '#/components/parameters/DryRun'}
@@ -1247,7 +1247,7 @@ components:
     Author:
       name: X-Author
       in: header
-      description: The author to record in the policy history.
+      description: The author to record in the policy history, as UTF-8 or encoded as in RFC 8187, such as UTF-8''J%C3%BCrgen.
       schema: {type: string}
     DryRun:
       name: dryRun
@@ -2116,7 +2116,7 @@ components:
         revisions:
           type: array
           items: {$ref: '#/components/schemas/Revision'}
-          description: The revisions, most recent first.
+          description: The stored revisions, most recent first. Revision 0, the configuration files, precedes them.
       required: [revisions]
     Applied:
       type: object
@@ -2167,7 +2167,8 @@ components:
           type: object
           additionalProperties: {type: string}
           description: The nodes that did not validate the change, each with the reason.
-      required: [problems, warnings, differences, missing]
+        revision: {type: integer, description: 'The revision that the change was compared with, for use in If-Match.'}
+      required: [problems, warnings, differences, missing, revision]
     LostNodes:
       type: object
       required: [nodes, dryRun]

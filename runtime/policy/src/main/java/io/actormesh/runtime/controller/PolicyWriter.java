@@ -145,7 +145,7 @@ final class PolicyWriter {
               + revision
               + ", but the request expected revision "
               + change.expectedRevision()
-              + ".";
+              + ". Nothing was changed. Review the current revision, and repeat the change.";
       return reject(request, Status.CONFLICT, revision, reason);
     }
     long now = dependencies.clock().millis();
