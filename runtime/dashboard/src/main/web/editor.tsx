@@ -1,62 +1,39 @@
-import { useState } from "preact/hooks";
-import { change, Problem } from "./api";
-import { setting } from "./format";
-import { Table } from "./parts";
-import type { Applied, Difference, Preview } from "./types";
+import type { ComponentChildren } from "preact";
+import { useEffect, useState } from "preact/hooks";
+import { change, type Change, type Problem } from "./api";
+import { setting, settings } from "./format";
+import { useChange } from "./live";
+import { ErrorNotice, Table, Warnings } from "./parts";
+import type { Applied, Difference, Preview, Revision } from "./types";
 
 const AUTHOR_KEY = "actormesh.author";
 
-/** Sends a policy change with the author's name and, if given, the expected revision. */
-export function sendChange<T>(path: string, method: "PUT" | "POST", body?: string, revision?: number): Promise<T> {
-  const headers: Record<string, string> = { "Content-Type": "text/plain; charset=utf-8" };
-  const author = localStorage.getItem(AUTHOR_KEY)?.replace(/[^\x20-\x7e]/g, "?").trim();
-  headers["X-Author"] = author || "dashboard";
-  if (revision !== undefined) {
-    headers["If-Match"] = `"${revision}"`;
-  }
-  return change<T>(path, { method, body, headers });
-}
-
-interface EditorProps {
-  name: string;
-  revision: number;
-  settings: string;
+export interface EditorProps {
+  /** The path of the policy, relative to /mesh/v1/. */
+  path: string;
+  /** The revision that the page shows as active. */
+  current: Revision;
   onApplied: (applied: Applied) => void;
 }
 
-/** An editor for the runtime settings of a policy. A change must be previewed before it can be applied. */
-export function PolicyEditor({ name, revision, settings, onApplied }: EditorProps) {
-  const [text, setText] = useState(settings);
-  const [author, setAuthor] = useState(localStorage.getItem(AUTHOR_KEY) ?? "");
-  const [preview, setPreview] = useState<Preview | null>(null);
-  const [problem, setProblem] = useState("");
-  const [busy, setBusy] = useState(false);
-  const path = `policies/${encodeURIComponent(name)}`;
-  // The API rejects an empty body to guard against accidentally empty files. Sending {} is safe here,
-  // because the preview shows which settings would be deleted.
-  const body = text.trim() === "" ? "{}" : text;
-
-  const attempt = async (action: () => Promise<void>) => {
-    if (busy) {
-      return;
-    }
-    setBusy(true);
-    setProblem("");
-    await action().catch((failure: Problem) => setProblem(failure.message));
-    setBusy(false);
-  };
-  const loadPreview = () =>
-    attempt(async () => {
-      setPreview(null);
-      setPreview(await sendChange<Preview>(`${path}?dryRun=true`, "PUT", body).catch(previewFromFailure));
-    });
-  const apply = () =>
-    attempt(async () => {
-      localStorage.setItem(AUTHOR_KEY, author);
-      onApplied(await sendChange<Applied>(path, "PUT", body, revision));
-    });
+/** An editor for the runtime settings of a policy. It follows the active revision until the user types. */
+export function PolicyEditor({ name, path, current, onApplied }: EditorProps & { name: string }) {
+  const [edit, setEdit] = useState({ text: "", base: 0, applied: true });
+  // Applied text remains until the page has loaded its revision, so that the previous settings do not reappear.
+  const { text, base } = edit.applied && current.revision >= edit.base ? { text: settings(current.settings), base: current.revision } : edit;
   return (
-    <form class="editor" onSubmit={(event) => (event.preventDefault(), loadPreview())}>
+    <ChangeForm
+      action="Apply"
+      // The API rejects an empty body, which could be an accidentally empty file. Here, the preview shows what is deleted.
+      request={{ method: "PUT", body: text.trim() === "" ? "{}" : text }}
+      {...{ path, current, base }}
+      onApplied={(applied) => {
+        const base = applied.revision;
+        // The user may have typed while the request was in flight.
+        setEdit((latest) => (latest.applied || latest.text === text ? { text, base, applied: true } : { ...latest, base }));
+        onApplied(applied);
+      }}
+    >
       <label>
         Runtime settings, which override <code>actormesh.services.{name}</code>
         <textarea
@@ -64,23 +41,72 @@ export function PolicyEditor({ name, revision, settings, onApplied }: EditorProp
           spellcheck={false}
           placeholder={'deadline = 2 s\nroutes = [{ to = "version:2.0" }]'}
           value={text}
-          onInput={(event) => (setText(event.currentTarget.value), setPreview(null))}
+          onInput={(event) => setEdit({ text: event.currentTarget.value, base, applied: false })}
         />
       </label>
-      {problem && (
-        <p class="notice bad" role="alert">
-          {problem}
+    </ChangeForm>
+  );
+}
+
+interface ChangeFormProps extends EditorProps {
+  action: string;
+  request: Change;
+  /** The revision that was active when the user began the change. */
+  base: number;
+  /** Closes the enclosing dialog. A form in a dialog loads its first preview immediately. */
+  onCancel?: () => void;
+  children: ComponentChildren;
+}
+
+/** Previews a policy change and applies it. A preview is valid only for the request and the revision that it was loaded for. */
+export function ChangeForm({ action, path, request, current, base, onApplied, onCancel, children }: ChangeFormProps) {
+  const [author, setAuthor] = useState(localStorage.getItem(AUTHOR_KEY) ?? "");
+  const [previewed, setPreviewed] = useState<{ subject: string; preview: Preview }>();
+  const { run, busy, failure } = useChange();
+  const subject = JSON.stringify([path, request, current.revision]);
+  const preview = previewed?.subject === subject ? previewed.preview : undefined;
+  const send = <T,>(dryRun: boolean) => {
+    const headers = {
+      "Content-Type": "text/plain; charset=utf-8",
+      "If-Match": `"${current.revision}"`,
+      "X-Author": `UTF-8''${encodeURIComponent(author.trim() || "dashboard")}`,
+    };
+    return change<T>(dryRun ? `${path}${path.includes("?") ? "&" : "?"}dryRun=true` : path, { ...request, headers });
+  };
+  const loadPreview = () =>
+    run(async () => {
+      setPreviewed(undefined);
+      setPreviewed({ subject, preview: await send<Preview>(true).catch(previewFromFailure) });
+    });
+  const apply = () =>
+    run(async () => {
+      onApplied(await send<Applied>(false));
+      setPreviewed(undefined);
+    });
+  useEffect(() => onCancel && loadPreview(), []);
+  return (
+    <form class="editor" onSubmit={(event) => (event.preventDefault(), loadPreview())}>
+      {children}
+      <ErrorNotice failure={failure} />
+      {current.revision > base && !busy && (
+        <p class="notice warn" role="status">
+          Meanwhile, {current.author} has applied revision {current.revision}. Your change would replace it.
         </p>
       )}
       {preview && <Findings preview={preview} />}
       <div class="buttons">
         <label class="author">
           Your name
-          <input value={author} maxLength={60} onInput={(event) => setAuthor(event.currentTarget.value)} />
+          <input
+            value={author}
+            maxLength={60}
+            onInput={({ currentTarget: { value } }) => (setAuthor(value), localStorage.setItem(AUTHOR_KEY, value))}
+          />
         </label>
+        {onCancel && <button type="button" onClick={onCancel}>Cancel</button>}
         <button aria-disabled={busy}>Preview changes</button>
-        <button type="button" class="main" aria-disabled={busy} disabled={!preview || preview.problems.length > 0} onClick={apply}>
-          Apply
+        <button type="button" class="main" aria-disabled={busy} disabled={preview?.problems.length !== 0} onClick={apply}>
+          {action}
         </button>
       </div>
     </form>
@@ -103,9 +129,7 @@ function Findings({ preview }: { preview: Preview }) {
       {preview.problems.map((problem) => (
         <p class="notice bad">{problem}</p>
       ))}
-      {preview.warnings.map((warning) => (
-        <p class="notice warn">{warning}</p>
-      ))}
+      <Warnings of={{ warnings: preview.warnings }} />
       {Object.entries(preview.missing).map(([node, reason]) => (
         <p class="notice warn">
           Not validated by {node}: {reason}

@@ -1,83 +1,59 @@
 import { useEffect, useRef, useState } from "preact/hooks";
-import { get, Problem } from "./api";
-import { PolicyEditor, sendChange } from "./editor";
+import { ChangeForm, type EditorProps, PolicyEditor } from "./editor";
 import { ago, setting, settings } from "./format";
-import { Dialog, Empty, Loaded, Panel, Table } from "./parts";
-import type { Live } from "./live";
-import type { Applied, Policy, PolicyValue, Revision } from "./types";
+import { useLive } from "./live";
+import { Dialog, Empty, LivePanel, Loaded, Panel, Table, Warnings } from "./parts";
+import type { Applied, History, Policy, PolicyValue, Revision } from "./types";
 
 const NO_SETTINGS = "no runtime settings; only the configuration files apply";
-
-/** Loads a service's policy and its revisions. Also returns a function that reloads them. */
-function usePolicy(name: string): [Live<[Policy, Revision[]]>, () => void] {
-  const [live, setLive] = useState<Live<[Policy, Revision[]]>>({ at: 0 });
-  const [reloadCount, setReloadCount] = useState(0);
-  useEffect(() => {
-    const controller = new AbortController();
-    const path = `policies/${encodeURIComponent(name)}`;
-    Promise.all([get<Policy>(path, controller.signal), history(path, controller.signal)])
-      .then((data) => setLive({ data, at: Date.now() }))
-      .catch((failure: Problem) => controller.signal.aborted || setLive((before) => ({ ...before, failure })));
-    return () => controller.abort();
-  }, [name, reloadCount]);
-  return [live, () => setReloadCount((count) => count + 1)];
-}
-
-/** Returns the revisions of a policy, most recent first, or an empty list if it was never changed at runtime. */
-async function history(path: string, signal: AbortSignal): Promise<Revision[]> {
-  const { policies } = await get<{ policies: { name: string }[] }>("policies", signal);
-  const name = decodeURIComponent(path.slice("policies/".length));
-  if (!policies.some((policy) => policy.name === name)) {
-    return [];
-  }
-  const { revisions } = await get<{ revisions: Revision[] }>(`${path}/history`, signal);
-  return [...revisions].sort((a, b) => b.revision - a.revision);
-}
+/** The revision that precedes the stored revisions of every policy. */
+const CONFIGURATION_FILES: Revision = { revision: 0, author: "configuration files", at: "", settings: "" };
 
 /** The effective policy of a service, with its revision history and an editor. */
 export function PolicyPanel({ name }: { name: string }) {
-  const [live, reload] = usePolicy(name);
-  const [applied, setApplied] = useState<Applied | null>(null);
-  const onApplied = (latest: Applied) => (setApplied(latest), reload());
+  const path = `policies/${encodeURIComponent(name)}`;
+  const history = useLive<History>(`${path}/history`);
+  const effective = useLive<Policy>(path);
+  const [applied, onApplied] = useState<Applied | null>(null);
   return (
-    <Loaded live={live}>
-      {([policy, revisions]) => (
-        <>
-          {applied && <Outcome applied={applied} />}
-          <div class="columns even">
-            <Panel title="Edit policy" note="applies immediately to all nodes">
-              <PolicyEditor
-                key={`${name} ${policy.revision}`}
-                name={name}
-                revision={policy.revision}
-                settings={settings(revisions[0]?.settings ?? "")}
-                onApplied={onApplied}
-              />
-            </Panel>
-            <Panel title="History" note={revisions.length > 0 && `revision ${revisions[0]!.revision} is active`}>
-              <History name={name} revisions={revisions} onApplied={onApplied} />
-            </Panel>
-          </div>
-          <Panel title="Effective policy">
-            <Values policy={policy} />
-          </Panel>
-        </>
-      )}
-    </Loaded>
+    <>
+      <Loaded live={history}>
+        {({ revisions }) => {
+          const props = { path, current: revisions[0] ?? CONFIGURATION_FILES, onApplied };
+          return (
+            <>
+              {applied && applied.revision >= props.current.revision && <Outcome applied={applied} />}
+              <div class="columns even">
+                <Panel title="Edit policy" note="applies immediately to all nodes">
+                  <PolicyEditor name={name} {...props} />
+                </Panel>
+                <Panel title="History" note={`revision ${props.current.revision} is active`}>
+                  <Revisions revisions={[...revisions, CONFIGURATION_FILES]} {...props} />
+                </Panel>
+              </div>
+            </>
+          );
+        }}
+      </Loaded>
+      <LivePanel title="Effective policy" live={effective}>
+        {(policy) => <Values policy={policy} />}
+      </LivePanel>
+    </>
   );
 }
 
-/** Shows how many nodes have applied a change, and why the other nodes have not. */
+/** Shows how many nodes have applied a change, why the other nodes have not, and the warnings. */
 function Outcome({ applied }: { applied: Applied }) {
-  const missing = Object.entries(applied.missing);
   const element = useRef<HTMLParagraphElement>(null);
-  // The form that had the focus has been remounted, so the focus moves to this message.
+  // The button that had the focus is now disabled or gone, so the focus moves to this message.
   useEffect(() => element.current?.focus(), [applied]);
   return (
-    <p ref={element} tabIndex={-1} class={`notice ${missing.length === 0 ? "good" : "warn"}`}>
-      Revision {applied.revision} is active on {applied.applied.replace("/", " of ")} nodes.
-      {missing.map(([node, reason]) => `\n${node}: ${reason}`)}
-    </p>
+    <>
+      <p ref={element} tabIndex={-1} class="notice good">
+        Revision {applied.revision} is active on {applied.applied.replace("/", " of ")} nodes.
+      </p>
+      <Warnings of={applied} />
+    </>
   );
 }
 
@@ -135,69 +111,50 @@ function entries(prefix: string, values: Record<string, PolicyValue>): [string, 
   return Object.entries(values).map(([key, value]) => [prefix + key, value]);
 }
 
-function History(props: { name: string; revisions: Revision[]; onApplied: (applied: Applied) => void }) {
-  const [rollbackTarget, setRollbackTarget] = useState<Revision | null>(null);
-  if (props.revisions.length === 0) {
-    return <Empty title="No runtime changes">Only the configuration files apply.</Empty>;
-  }
+function Revisions({ revisions, path, current, onApplied }: EditorProps & { revisions: Revision[] }) {
+  const [rollback, setRollback] = useState<{ target: Revision; base: number } | null>(null);
+  const close = () => setRollback(null);
   return (
     <>
       <ol class="revisions">
-        {props.revisions.map((revision, index) => (
-          <li key={revision.revision}>
+        {revisions.map((each) => (
+          <li key={each.revision}>
             <div>
-              <strong>{revision.revision}</strong>
+              <strong>{each.revision}</strong>
               <span>
-                {revision.author}, <time dateTime={revision.at}>{ago(revision.at)} ago</time>
+                {each.author}
+                {each.at && <time dateTime={each.at}>, {ago(each.at)} ago</time>}
               </span>
-              {index > 0 && (
-                <button class="small" onClick={() => setRollbackTarget(revision)} aria-label={`Roll back to revision ${revision.revision}`}>
+              {each !== current && (
+                <button
+                  class="small"
+                  onClick={() => setRollback({ target: each, base: current.revision })}
+                  aria-label={`Roll back to revision ${each.revision}`}
+                >
                   Roll back
                 </button>
               )}
             </div>
-            <pre>{settings(revision.settings) || NO_SETTINGS}</pre>
+            <pre>{settings(each.settings) || NO_SETTINGS}</pre>
           </li>
         ))}
       </ol>
-      {rollbackTarget && <RollBack {...props} revision={rollbackTarget} onClose={() => setRollbackTarget(null)} />}
-    </>
-  );
-}
-
-function RollBack(props: { name: string; revision: Revision; onApplied: (applied: Applied) => void; onClose: () => void }) {
-  const [problem, setProblem] = useState("");
-  const [busy, setBusy] = useState(false);
-  const submit = async () => {
-    if (busy) {
-      return;
-    }
-    setBusy(true);
-    try {
-      const path = `policies/${encodeURIComponent(props.name)}/rollback?revision=${props.revision.revision}`;
-      const applied = await sendChange<Applied>(path, "POST");
-      props.onClose();
-      props.onApplied(applied);
-    } catch (failure) {
-      setProblem((failure as Problem).message);
-      setBusy(false);
-    }
-  };
-  return (
-    <Dialog title={`Roll back to revision ${props.revision.revision}?`} onClose={props.onClose}>
-      <p>The following settings will be restored on all nodes and apply to all new calls:</p>
-      <pre>{settings(props.revision.settings) || NO_SETTINGS}</pre>
-      {problem && (
-        <p class="notice bad" role="alert">
-          {problem}
-        </p>
+      {rollback && (
+        <Dialog title={`Roll back to revision ${rollback.target.revision}?`} onClose={close}>
+          <ChangeForm
+            action="Roll back"
+            path={`${path}/rollback?revision=${rollback.target.revision}`}
+            request={{ method: "POST" }}
+            current={current}
+            base={rollback.base}
+            onApplied={(applied) => (close(), onApplied(applied))}
+            onCancel={close}
+          >
+            <p>The following settings will be restored on all nodes and apply to all new calls:</p>
+            <pre>{settings(rollback.target.settings) || NO_SETTINGS}</pre>
+          </ChangeForm>
+        </Dialog>
       )}
-      <div class="buttons">
-        <button onClick={props.onClose}>Cancel</button>
-        <button class="main" aria-disabled={busy} onClick={submit}>
-          Roll back
-        </button>
-      </div>
-    </Dialog>
+    </>
   );
 }

@@ -5,7 +5,7 @@ import { KeysPanel } from "./keys";
 import { useLive } from "./live";
 import { REJECTED } from "./failures";
 import { Limits } from "./limits";
-import { CallStat, Empty, FailureRatio, FailureStat, Loaded, Missing, Panel, Rejected, Stat, State, Table } from "./parts";
+import { CallStat, Empty, FailureRatio, FailureStat, Loaded, Panel, Rejected, Stat, State, Table } from "./parts";
 import { PolicyPanel } from "./policy";
 import type { Calls, Endpoint, Service as ServicePage } from "./types";
 
@@ -31,7 +31,6 @@ export function Service({ name }: { name: string }) {
       <Loaded live={live}>
         {(service) => (
           <>
-            <Missing nodes={service.missing} />
             {service.panic && (
               <p class="notice bad">Panic mode: too many endpoints are unhealthy, so calls are sent to all endpoints.</p>
             )}

@@ -127,8 +127,8 @@ class DashboardTest {
       page.locator("dialog input").fill(TOKEN);
       page.keyboard().press("Enter");
 
-      assertThat(page.locator("main > .notice")).containsText("active on 3 of 3 nodes");
-      assertThat(page.locator(".revisions li")).hasCount(1);
+      assertThat(page.locator("main > .notice.good")).containsText("active on 3 of 3 nodes");
+      assertThat(page.locator(".revisions li")).hasCount(2);
       assertThat(page.locator(".revisions li").first()).containsText("ann");
       Map<String, Long> before = callsByVersion();
       mesh.buy(30);
@@ -139,10 +139,10 @@ class DashboardTest {
       page.locator("textarea").fill("");
       page.locator("button:text('Preview changes')").click();
       apply.click();
-      assertThat(page.locator(".revisions li")).hasCount(2);
+      assertThat(page.locator(".revisions li")).hasCount(3);
       page.getByLabel("Roll back to revision 1").click();
       page.locator("dialog button:text('Roll back')").click();
-      assertThat(page.locator(".revisions li")).hasCount(3);
+      assertThat(page.locator(".revisions li")).hasCount(4);
       assertThat(page.locator("textarea")).hasValue("routes = [{ to = \"version:2.0\" }]");
     }
     browser.discardErrors("401 (Unauthorized)");
@@ -240,8 +240,8 @@ class DashboardTest {
       assertThat(page.locator("dialog input")).isFocused();
       page.keyboard().type(TOKEN);
       page.keyboard().press("Enter");
-      assertThat(page.locator("main > .notice")).containsText("active on 3 of 3 nodes");
-      assertThat(page.locator("main > .notice")).isFocused();
+      assertThat(page.locator("main > .notice.good")).containsText("active on 3 of 3 nodes");
+      assertThat(page.locator("main > .notice.good")).isFocused();
       assertThat(AccessibilityCheck.violations(page)).isEmpty();
 
       tabBackTo(page, page.locator("nav a:text('Nodes')"));
@@ -271,7 +271,7 @@ class DashboardTest {
       page.locator("dialog input").tap();
       page.keyboard().type(TOKEN);
       page.locator("dialog button:text('Continue')").tap();
-      assertThat(page.locator("main > .notice")).containsText("active on 3 of 3 nodes");
+      assertThat(page.locator("main > .notice.good")).containsText("active on 3 of 3 nodes");
 
       Browser.screenshot(page, "dashboard-service-on-a-phone");
 
