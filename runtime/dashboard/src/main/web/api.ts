@@ -50,9 +50,10 @@ export function onTokenNeeded(prompt: TokenPrompt): void {
   tokenPrompt = prompt;
 }
 
-/** Allows the token prompt to open again after the user has dismissed it. */
-export function allowTokenPrompt(): void {
+/** Prompts for a token, even if the user has dismissed the prompt before. */
+export function enterToken(): void {
   promptDismissed = false;
+  (pendingToken ??= requestToken("")).catch(() => {});
 }
 
 /** The second argument of `JSON.parse`. Only recent browsers pass the source text of a value. */
@@ -63,7 +64,7 @@ export function get<T>(path: string, signal?: AbortSignal, reviver?: Reviver): P
 }
 
 export function change<T>(path: string, request: Change): Promise<T> {
-  allowTokenPrompt();
+  promptDismissed = false;
   return send<T>(path, request).finally(invalidate);
 }
 
@@ -80,7 +81,8 @@ async function send<T>(path: string, request: Change | null, signal?: AbortSigna
         // The body can be truncated, for example if the user navigates away. Do not treat it as a valid response.
         throw new Problem(0, "The node's response was incomplete.");
       }
-      return body as T;
+      // A challenge in a successful response means that a token with a higher role would reveal more.
+      return response.headers.has("WWW-Authenticate") ? { ...body, redacted: true } : body;
     }
     const detail: string = body?.detail ?? `The node responded with status ${response.status}.`;
     // After a 403 response, a token with a higher role may succeed.
@@ -98,7 +100,12 @@ async function send<T>(path: string, request: Change | null, signal?: AbortSigna
 /** Opens the token prompt. Concurrent requests share one prompt. */
 async function requestToken(reason: string): Promise<void> {
   try {
-    sessionStorage.setItem(TOKEN_KEY, await tokenPrompt(reason));
+    let token = await tokenPrompt(reason);
+    // The browser refuses to send other characters in a header.
+    for (let invalid; (invalid = /[^\x20-\x7e]/u.exec(token)); ) {
+      token = await tokenPrompt(`The token contains "${invalid[0]}", but only ASCII characters are allowed.`);
+    }
+    sessionStorage.setItem(TOKEN_KEY, token);
     invalidate();
   } catch (failure) {
     promptDismissed = true;

@@ -1,35 +1,68 @@
 import { useEffect, useRef } from "preact/hooks";
 import uPlot from "uplot";
-import { clock } from "./format";
-import type { History } from "./history";
+import { clock, count, plural, rate, tick } from "./format";
+import { useLive } from "./live";
+import { LivePanel } from "./parts";
+import type { TrafficHistory } from "./types";
 
-const MIN_RANGE_SECONDS = 60;
+const HEIGHT = 130;
+const RANGE_SECONDS = 300;
 /** The padding to the right of the chart, in pixels. */
 const RIGHT_PADDING = 14;
 const TIME_LABEL_WIDTH = 52;
 
-interface ChartProps {
-  /** The text alternative for screen readers. */
-  label: string;
-  history: History;
-  /** The name and color of each series. The color is the name of a CSS variable. */
-  lines: { name: string; color: string }[];
-  value: (value: number) => string;
-  height?: number;
+/** The calls of the last five minutes to one service, or to all services. */
+export function TrafficCharts({ service = "" }: { service?: string }) {
+  const live = useLive<TrafficHistory>(`traffic/history?service=${encodeURIComponent(service)}`, 2500);
+  return (
+    <LivePanel title="Last five minutes" live={live}>
+      {({ calls, failed, intervals, intervalSeconds }) => {
+        const times = intervals.map((_, index) => live.at / 1000 - (intervals.length - 1 - index) * intervalSeconds);
+        const rates = (field: "calls" | "failed") => intervals.map((interval) => interval[field] / intervalSeconds);
+        return (
+          <>
+            <p class="totals">
+              {plural(calls, "call")}, <span class={failed > 0 ? "fails" : undefined}>{count(failed)} failed</span>
+            </p>
+            <Chart
+              data={[times, rates("calls"), rates("failed")]}
+              lines={[
+                { name: "calls per second", color: "accent" },
+                { name: "failed", color: "bad" },
+              ]}
+              value={rate}
+            />
+            <Chart
+              data={[times, intervals.map((interval) => interval.p99Micros)]}
+              lines={[{ name: "99th percentile", color: "violet" }]}
+              value={tick}
+            />
+          </>
+        );
+      }}
+    </LivePanel>
+  );
 }
 
-/** A line chart of the recent values of one or more metrics. */
-export function Chart({ label, history, lines, value, height = 130 }: ChartProps) {
+interface ChartProps {
+  /** The times in epoch seconds, followed by the values of each line. */
+  data: uPlot.AlignedData;
+  /** The name and color of each line. The color is the name of a CSS variable. */
+  lines: { name: string; color: string }[];
+  value: (value: number) => string;
+}
+
+function Chart({ data, lines, value }: ChartProps) {
   const container = useRef<HTMLDivElement>(null);
   const plot = useRef<uPlot | null>(null);
   useEffect(() => {
     const element = container.current!;
     const draw = () => {
       plot.current?.destroy();
-      plot.current = new uPlot(options(element, lines, value, height), data(history), element);
+      plot.current = new uPlot(options(element, lines, value), plot.current?.data ?? data, element);
     };
     draw();
-    const size = new ResizeObserver(() => plot.current?.setSize({ width: element.clientWidth, height }));
+    const size = new ResizeObserver(() => plot.current?.setSize({ width: element.clientWidth, height: HEIGHT }));
     size.observe(element);
     const colors = matchMedia("(prefers-color-scheme: dark)");
     colors.addEventListener("change", draw);
@@ -38,11 +71,11 @@ export function Chart({ label, history, lines, value, height = 130 }: ChartProps
       colors.removeEventListener("change", draw);
       plot.current?.destroy();
     };
-  }, [history]);
-  useEffect(() => plot.current?.setData(data(history)));
+  }, []);
+  useEffect(() => plot.current?.setData(data));
   return (
     <figure class="chart">
-      <div ref={container} role="img" aria-label={label} />
+      <div ref={container} role="img" aria-label={`Chart of ${lines.map((line) => line.name).join(" and ")}`} />
       <figcaption>
         {lines.map((line) => (
           <span class={`key ${line.color}`}>{line.name}</span>
@@ -52,8 +85,9 @@ export function Chart({ label, history, lines, value, height = 130 }: ChartProps
   );
 }
 
-function data(history: History): uPlot.AlignedData {
-  return [history.times, ...history.series];
+function isolatedPoints(plot: uPlot, series: number): number[] {
+  const values = plot.data[series]!;
+  return [...values.keys()].filter((at) => values[at] != null && values[at - 1] == null && values[at + 1] == null);
 }
 
 /** Returns whether a time label fits without being clipped or overlapping the y-axis. */
@@ -62,12 +96,7 @@ function fits(plot: uPlot, at: number): boolean {
   return position > TIME_LABEL_WIDTH / 2 && position < plot.over.clientWidth + RIGHT_PADDING - TIME_LABEL_WIDTH / 2;
 }
 
-function options(
-  element: HTMLElement,
-  lines: ChartProps["lines"],
-  value: (value: number) => string,
-  height: number,
-): uPlot.Options {
+function options(element: HTMLElement, lines: ChartProps["lines"], value: ChartProps["value"]): uPlot.Options {
   const style = getComputedStyle(element);
   const color = (name: string) => style.getPropertyValue(`--${name}`).trim();
   const axis = {
@@ -78,12 +107,12 @@ function options(
   };
   return {
     width: element.clientWidth,
-    height,
+    height: HEIGHT,
     padding: [8, RIGHT_PADDING, 0, 0],
     legend: { show: false },
     cursor: { show: false },
     scales: {
-      x: { range: (_, min, max) => [Math.min(min, max - MIN_RANGE_SECONDS), max] },
+      x: { range: () => [Date.now() / 1000 - RANGE_SECONDS, Date.now() / 1000] },
       y: { range: (_, __, max) => [0, Math.max(1, (max || 0) * 1.15)] },
     },
     axes: [
@@ -101,7 +130,8 @@ function options(
       ...lines.map((line, index) => ({
         stroke: color(line.color),
         width: 1.75,
-        points: { show: false },
+        // A value between two gaps has no line.
+        points: { show: false, size: 4, fill: color(line.color), filter: isolatedPoints },
         fill: index === 0 ? `${color(line.color)}1c` : undefined,
       })),
     ],

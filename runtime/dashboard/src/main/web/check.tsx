@@ -26,7 +26,7 @@ export function Check() {
       <h1>Check</h1>
       <Loaded live={live}>
         {({ nodes, services, findings }) => (
-          <Panel title="Findings" note={`${plural(nodes, "node")} and ${plural(services, "service")} checked, refreshed every 10\u00a0s`}>
+          <Panel title="Findings" note={`${plural(nodes, "node")} and ${plural(services, "service")}  checked`}>
             {findings.length === 0 ? (
               <Empty title="No problems found">Nothing needs attention.</Empty>
             ) : (

@@ -8,14 +8,18 @@ const CARD_WIDTH = 184;
 /** The height of a card without its instances: three lines of text, the padding and the border. */
 const HEADER_HEIGHT = 81;
 const ROW_HEIGHT = 22;
-/** The card size on a phone, where three cards must fit side by side. */
+/** The card size in a compact layout. On a phone, three cards fit side by side. */
 const SMALL_CARD = { width: 106, height: 96 };
 const CALLER = { width: 140, height: 40 };
 /** The size and position of the rate label on an edge. */
 const LABEL = { width: 48, height: 18, labelpos: "c" };
 const MARGIN = 10;
 const MAX_INSTANCES = 6;
-const MIN_SCALE = 0.72;
+/** The scale below which a more compact layout is tried. */
+const READABLE_SCALE = 0.85;
+/** The scale below which the graph scrolls. */
+const MIN_SCALE = 0.6;
+const PHONE_WIDTH = 560;
 
 const CALLERS: Record<string, string> = { http: "HTTP clients", nodes: "Application code" };
 
@@ -41,13 +45,14 @@ interface Line {
 }
 
 interface Layout {
+  small: boolean;
   width: number;
   height: number;
   boxes: Map<string, Box>;
   lines: Line[];
 }
 
-/** The call graph: services with their instances, and the calls between the services. */
+/** The call graph, in the first layout that fits. Services that have neither made nor received a call are listed below it. */
 export function Graph({ traffic, downNodes }: { traffic: Traffic; downNodes: Set<string> }) {
   const container = useRef<HTMLDivElement>(null);
   const [availableWidth, setAvailableWidth] = useState(0);
@@ -56,15 +61,18 @@ export function Graph({ traffic, downNodes }: { traffic: Traffic; downNodes: Set
     size.observe(container.current!);
     return () => size.disconnect();
   }, []);
-  const vertical = availableWidth < 560;
   const shape = layoutKey(traffic);
-  const drawing = useMemo(() => computeLayout(shape, vertical), [shape, vertical]);
+  const layouts = useMemo(
+    () => [computeLayout(shape, false, false), computeLayout(shape, true, false), computeLayout(shape, true, true), computeLayout(shape, false, true)],
+    [shape],
+  ).filter((each) => each.small || availableWidth >= PHONE_WIDTH);
+  const drawing = layouts.find((each) => each.width * READABLE_SCALE <= availableWidth) ?? layouts.sort((a, b) => a.width - b.width)[0]!;
   const scale = Math.max(MIN_SCALE, Math.min(1, availableWidth / drawing.width));
   const services = new Map(traffic.services.map((service) => [service.name, service]));
   const calls = new Map(traffic.edges.map((edge) => [`${edge.from} ${edge.to}`, edge.calls]));
   return (
-    <div ref={container} class={vertical ? "graph small" : "graph"} tabIndex={0} role="group" aria-label="Services and the calls between them">
-      {availableWidth > 0 && (
+    <div ref={container} class={drawing.small ? "graph small" : "graph"} tabIndex={0} role="group" aria-label="Services and the calls between them">
+      {availableWidth > 0 && drawing.boxes.size > 0 && (
         <div class="sheet" style={pixels({ width: drawing.width * scale, height: drawing.height * scale })}>
           <div class="drawing" style={{ ...pixels({ width: drawing.width, height: drawing.height }), transform: `scale(${scale})` }}>
             <svg width={drawing.width} height={drawing.height} aria-hidden="true">
@@ -81,8 +89,19 @@ export function Graph({ traffic, downNodes }: { traffic: Traffic; downNodes: Set
           </div>
         </div>
       )}
+      <div class="unconnected">
+        {traffic.services
+          .filter(({ name }) => !drawing.boxes.has(`service:${name}`))
+          .map((service) => (
+            <Card box={{ id: service.name, x: 0, y: 0, ...cardSize(service.places.length, drawing.small) }} service={service} downNodes={downNodes} />
+          ))}
+      </div>
     </div>
   );
+}
+
+function cardSize(places: number, small: boolean) {
+  return small ? { ...SMALL_CARD } : { width: CARD_WIDTH, height: HEADER_HEIGHT + Math.min(places, MAX_INSTANCES + 1) * ROW_HEIGHT };
 }
 
 function Card({ box, service, downNodes }: { box: Box; service?: ServiceTraffic; downNodes: Set<string> }) {
@@ -107,7 +126,7 @@ function Card({ box, service, downNodes }: { box: Box; service?: ServiceTraffic;
         </span>
       </span>
       <span class={failureRate(service.calls) > 0 ? "failed fails" : "failed quiet"}>
-        {service.calls.callsPerSecond > 0 ? `${share(failureRate(service.calls), service.calls.callsPerSecond)} failed` : "no calls"}
+        {service.calls.callsPerSecond > 0 ? `${share(failureRate(service.calls), service.calls.callsPerSecond)} failed` : "idle for 10 s"}
       </span>
       <span class="places">
         {places.map((instance) => (
@@ -151,19 +170,18 @@ function byName(a: Instance, b: Instance): number {
 /** Returns a key that contains all inputs of the layout. The layout is recomputed only when the key changes. */
 function layoutKey(traffic: Traffic): string {
   return JSON.stringify([
-    traffic.services.map((service) => [service.name, Math.min(service.places.length, MAX_INSTANCES + 1)]).sort(),
+    traffic.services.map((service) => [service.name, service.places.length]).sort(),
     traffic.edges.map((edge) => [edge.from, edge.to]).sort(),
   ]);
 }
 
-function computeLayout(shape: string, vertical: boolean): Layout {
+function computeLayout(shape: string, vertical: boolean, small: boolean): Layout {
   const [services, edges] = JSON.parse(shape) as [[string, number][], [string, string][]];
   const graph = new DagreGraph();
-  graph.setGraph({ rankdir: vertical ? "TB" : "LR", nodesep: vertical ? 10 : 20, edgesep: 8, ranksep: vertical ? 30 : 44 });
+  graph.setGraph({ rankdir: vertical ? "TB" : "LR", nodesep: small ? 10 : 20, edgesep: 8, ranksep: vertical || small ? 30 : 44 });
   graph.setDefaultEdgeLabel(() => ({ ...LABEL }));
   for (const [name, places] of services) {
-    const height = HEADER_HEIGHT + places * ROW_HEIGHT;
-    graph.setNode(`service:${name}`, vertical ? { ...SMALL_CARD } : { width: CARD_WIDTH, height });
+    graph.setNode(`service:${name}`, cardSize(places, small));
   }
   for (const [from, to] of edges) {
     const target = `service:${to}`;
@@ -175,11 +193,12 @@ function computeLayout(shape: string, vertical: boolean): Layout {
     }
     graph.setEdge(from, target);
   }
+  graph.nodes().forEach((id: string) => graph.nodeEdges(id)?.length || graph.removeNode(id));
   layout(graph);
-  return readLayout(graph, vertical);
+  return { small, ...readLayout(graph, vertical) };
 }
 
-function readLayout(graph: InstanceType<typeof DagreGraph>, vertical: boolean): Layout {
+function readLayout(graph: InstanceType<typeof DagreGraph>, vertical: boolean): Omit<Layout, "small"> {
   const boxes = new Map<string, Box>();
   for (const id of graph.nodes()) {
     const { x, y, width, height } = graph.node(id) as Box;

@@ -1,5 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
-import { allowTokenPrompt, get, invalidations, type Problem, type Reviver } from "./api";
+import { get, invalidations, type Problem, type Reviver } from "./api";
 
 /** The interval of a resource that is not polled, because each request for it is written to the audit log. */
 export const ON_DEMAND = Infinity;
@@ -14,7 +14,7 @@ export interface Live<T> {
   /** The time of the last successful response, in epoch milliseconds. */
   at: number;
   onDemand?: boolean;
-  /** Loads the resource now, and prompts for a token if necessary. */
+  /** Loads the resource now. */
   reload?: () => void;
 }
 
@@ -54,7 +54,7 @@ export function useLive<T>(path: string, intervalMillis = 1000, reviver?: Revive
   return {
     ...(state.path === path ? state : { at: 0 }),
     onDemand: intervalMillis === ON_DEMAND,
-    reload: () => (allowTokenPrompt(), restart()),
+    reload: restart,
   };
 }
 

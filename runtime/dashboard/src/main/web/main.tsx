@@ -117,7 +117,9 @@ function Connection({ live }: { live: Live<NodesPage> }) {
   const self = live.data?.nodes.find((node) => node.self)?.name;
   return (
     <div class="connection">
-      {live.failure ? (
+      {live.failure?.denied ? (
+        <State tone="warn">token required</State>
+      ) : live.failure ? (
         <State tone="bad">{live.at ? `no response for ${duration(Date.now() - live.at)}` : "no response"}</State>
       ) : (
         <State tone={self ? "good" : "idle"}>{self ? `connected to ${self}` : "connecting"}</State>

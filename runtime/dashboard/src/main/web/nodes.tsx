@@ -1,8 +1,8 @@
 import { useState } from "preact/hooks";
-import { change, Problem } from "./api";
+import { Confirmation } from "./confirmation";
 import { ago, clock, duration } from "./format";
 import { useLive } from "./live";
-import { Dialog, Empty, Panel, ShortenedName, State, Table, type Tone } from "./parts";
+import { Empty, Panel, ShortenedName, State, Table, type Tone } from "./parts";
 import type { NodeStatus } from "./status";
 import type { MeshNode, NodeEvent, Nodes as NodesPage } from "./types";
 
@@ -57,7 +57,16 @@ export function Nodes({ nodes, events }: { nodes: NodeStatus[]; events: NodeEven
       <Panel title="Timeline" note="as observed by this node">
         <Timeline events={events} />
       </Panel>
-      {nodeToDrain && <DrainDialog node={nodeToDrain} onClose={() => setNodeToDrain(null)} />}
+      {nodeToDrain && (
+        <Confirmation
+          title={`Drain ${nodeToDrain.name}?`}
+          text="The node stops accepting calls, completes the calls in flight, and leaves the mesh. Its process then exits."
+          action={`Drain ${nodeToDrain.name}`}
+          path={`nodes/${encodeURIComponent(nodeToDrain.address)}/drain`}
+          onDone={() => {}}
+          onClose={() => setNodeToDrain(null)}
+        />
+      )}
     </>
   );
 }
@@ -150,39 +159,5 @@ function Timeline({ events }: { events: NodeEvent[] }) {
           ))}
       </ol>
     </>
-  );
-}
-
-function DrainDialog({ node, onClose }: { node: NodeStatus; onClose: () => void }) {
-  const [problem, setProblem] = useState("");
-  const [busy, setBusy] = useState(false);
-  const submit = async () => {
-    if (busy) {
-      return;
-    }
-    setBusy(true);
-    try {
-      await change(`nodes/${encodeURIComponent(node.address)}/drain`, { method: "POST" });
-      onClose();
-    } catch (failure) {
-      setProblem((failure as Problem).message);
-      setBusy(false);
-    }
-  };
-  return (
-    <Dialog title={`Drain ${node.name}?`} onClose={onClose}>
-      <p>The node stops accepting calls, completes the calls in flight, and leaves the mesh. Its process then exits.</p>
-      {problem && (
-        <p class="notice bad" role="alert">
-          {problem}
-        </p>
-      )}
-      <div class="buttons">
-        <button onClick={onClose}>Cancel</button>
-        <button class="danger" aria-disabled={busy} onClick={submit}>
-          Drain {node.name}
-        </button>
-      </div>
-    </Dialog>
   );
 }

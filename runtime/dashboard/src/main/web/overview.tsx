@@ -1,8 +1,7 @@
-import { Chart } from "./chart";
+import { TrafficCharts } from "./chart";
 import { FailureList, hasFailed } from "./failures";
-import { failureRate, latency, plural, rate, tick } from "./format";
+import { latency, plural, rate } from "./format";
 import { Graph } from "./graph";
-import { coverageNote, record } from "./history";
 import { useLive } from "./live";
 import { CallStat, Empty, FailureRatio, FailureStat, LivePanel, Loaded, Panel, Rejected, Stat, State, Table } from "./parts";
 import { markUnresponsive, type NodeStatus } from "./status";
@@ -25,18 +24,18 @@ export function Overview({ nodes: members }: { nodes: NodeStatus[] }) {
           ) : (
             <div class="columns">
               <div>
-                <Panel title="Calls between services" note="calls per second and recent 99th percentile latency">
+                <Panel title="Calls between services" note="calls per second and 99th percentile, last 10 s">
                   <Graph traffic={data} downNodes={unhealthyNodeNames(nodes)} />
                 </Panel>
-                <Panel title="Services">
+                <Panel title="Services" note="last 10 s">
                   <Services services={data.services} />
                 </Panel>
               </div>
               <div>
+                <TrafficCharts />
                 <Panel title="Nodes" note={<a href="#/nodes">Timeline</a>}>
                   <NodeList nodes={nodes} />
                 </Panel>
-                <Charts traffic={data} at={traffic.at} />
                 <RecentFailures />
               </div>
             </div>
@@ -124,32 +123,6 @@ function NodeList({ nodes }: { nodes: NodeStatus[] }) {
         </li>
       ))}
     </ul>
-  );
-}
-
-function Charts({ traffic, at }: { traffic: Traffic; at: number }) {
-  const { callsPerSecond, p99Micros } = traffic.calls;
-  const failed = failureRate(traffic.calls);
-  const rates = record("traffic", at, [callsPerSecond, failed]);
-  const latencies = record("latency", at, [p99Micros]);
-  return (
-    <Panel title="Last five minutes" note={coverageNote(rates)}>
-      <Chart
-        label={`Calls per second, currently ${rate(callsPerSecond)}, of which ${rate(failed)} failed`}
-        history={rates}
-        lines={[
-          { name: "calls per second", color: "accent" },
-          { name: "failed", color: "bad" },
-        ]}
-        value={rate}
-      />
-      <Chart
-        label={`99th percentile latency, currently ${latency(p99Micros)}`}
-        history={latencies}
-        lines={[{ name: "99th percentile", color: "violet" }]}
-        value={tick}
-      />
-    </Panel>
   );
 }
 

@@ -1,6 +1,6 @@
 import { type ComponentChildren, createContext } from "preact";
-import { useContext, useEffect, useRef, useState } from "preact/hooks";
-import type { Problem } from "./api";
+import { useContext, useEffect, useId, useRef, useState } from "preact/hooks";
+import { enterToken, type Problem } from "./api";
 import type { Live } from "./live";
 import { clock, count, duration, failureRate, rate, share } from "./format";
 import type { Calls } from "./types";
@@ -99,7 +99,7 @@ export function Rejected({ calls }: { calls: Calls }) {
 /** A summary statistic with the call rate, and with the rate of attempts if calls are being retried. */
 export function CallStat({ calls }: { calls: Calls }) {
   const attempts = calls.attemptsPerSecond > calls.callsPerSecond ? `, ${rate(calls.attemptsPerSecond)} attempts per second` : "";
-  return <Stat name="Calls per second" value={rate(calls.callsPerSecond)} more={`${count(calls.inFlight)} in flight${attempts}`} />;
+  return <Stat name="Calls per second" value={rate(calls.callsPerSecond)} more={`last 10 s, ${count(calls.inFlight)} in flight${attempts}`} />;
 }
 
 /** A summary statistic with the percentage of failed calls and the rates of failed and rejected calls. */
@@ -150,13 +150,7 @@ interface LoadedProps<T> {
 /** Renders the most recent data of a resource with its warnings, the failure of the last request, or a loading indicator. */
 export function Loaded<T>({ live, children }: LoadedProps<T>) {
   const { data, failure } = live;
-  const remedy = failure?.denied ? (
-    <button class="small" onClick={live.reload}>
-      Enter token
-    </button>
-  ) : (
-    failure?.transient && "Retrying every second."
-  );
+  const remedy = failure?.denied ? <EnterToken /> : failure?.transient && "Retrying every second.";
   if (data === undefined) {
     return failure ? (
       <div class="empty" role="alert">
@@ -175,8 +169,21 @@ export function Loaded<T>({ live, children }: LoadedProps<T>) {
         </p>
       )}
       <Warnings of={data} />
+      {(data as { redacted?: boolean }).redacted && (
+        <p class="notice">
+          Some details require a token with the write role. <EnterToken />
+        </p>
+      )}
       {children(data)}
     </Source.Provider>
+  );
+}
+
+function EnterToken() {
+  return (
+    <button class="small" onClick={enterToken}>
+      Enter token
+    </button>
   );
 }
 
@@ -256,6 +263,7 @@ interface DialogProps {
 export function Dialog({ title, onClose, children }: DialogProps) {
   const element = useRef<HTMLDialogElement>(null);
   const unmounted = useRef(false);
+  const id = useId();
   useEffect(() => {
     const dialog = element.current!;
     dialog.showModal();
@@ -265,8 +273,8 @@ export function Dialog({ title, onClose, children }: DialogProps) {
     };
   }, []);
   return (
-    <dialog ref={element} aria-labelledby="dialog-title" onClose={() => unmounted.current || onClose()}>
-      <h2 id="dialog-title">{title}</h2>
+    <dialog ref={element} aria-labelledby={id} onClose={() => unmounted.current || onClose()}>
+      <h2 id={id}>{title}</h2>
       {children}
     </dialog>
   );

@@ -1,6 +1,5 @@
-import { Chart } from "./chart";
-import { ago, count, failureRate, latency, rate, share } from "./format";
-import { coverageNote, record } from "./history";
+import { TrafficCharts } from "./chart";
+import { ago, count,  latency, rate, share } from "./format";
 import { KeysPanel } from "./keys";
 import { useLive } from "./live";
 import { REJECTED } from "./failures";
@@ -41,7 +40,7 @@ export function Service({ name }: { name: string }) {
             <KeysPanel name={name} endpoints={service.endpoints} />
             <div class="columns even">
               <div>
-                <Charts name={name} calls={service.calls} at={live.at} />
+                <TrafficCharts service={name} />
                 <Panel title="Operations">
                   <Operations operations={service.operations} />
                 </Panel>
@@ -144,24 +143,6 @@ function Queued({ hosted }: { hosted: Endpoint["hosted"] }) {
       {count(hosted.queued)}
       {hosted.queued > 0 && <span class="quiet"> for {latency(hosted.queueAgeMicros)}</span>}
     </>
-  );
-}
-
-function Charts({ name, calls, at }: { name: string; calls: Calls; at: number }) {
-  const history = record(`service ${name}`, at, [calls.callsPerSecond, failureRate(calls)]);
-  return (
-    <Panel title="Last five minutes" note={coverageNote(history)}>
-      <Chart
-        key={name}
-        label={`Calls per second, currently ${rate(calls.callsPerSecond)}, of which ${rate(failureRate(calls))} failed`}
-        history={history}
-        lines={[
-          { name: "calls per second", color: "accent" },
-          { name: "failed", color: "bad" },
-        ]}
-        value={rate}
-      />
-    </Panel>
   );
 }
 

@@ -40,7 +40,7 @@ export function TokenDialog() {
         <p>
           {prompt.reason
             ? `${prompt.reason} Enter a different token.`
-            : "This node requires a token. Tokens are in the file configured as actormesh.admin.token-file."}
+            : "Enter a token from actormesh.admin.token-file, or the one that meshctl token prints."}
         </p>
         <label>
           Token

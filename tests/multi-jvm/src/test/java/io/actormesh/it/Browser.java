@@ -91,6 +91,8 @@ final class Browser implements AutoCloseable {
                 .setIsMobile(phone)
                 .setHasTouch(phone)
                 .setColorScheme(colors)
+// The CA of a mesh secret is not in the profile's trust store.
+.setIgnoreHTTPSErrors(true)
                 .setLocale("en-GB"));
     context.setDefaultTimeout(TIMEOUT_MILLIS);
     context.onRequest(request -> hosts.add(URI.create(request.url()).getHost()));
@@ -124,6 +126,20 @@ final class Browser implements AutoCloseable {
   /** Returns the hosts that any page has sent a request to. */
   Set<String> hosts() {
     return Set.copyOf(hosts);
+  }
+
+  /** Submits the dashboard's token dialog. */
+  static void enterToken(Page page, String token) {
+    page.locator("dialog input[type=password]").fill(token);
+    page.locator("dialog button:text-is('Continue')").click();
+  }
+
+  /** Previews and applies settings on a service's page, and waits for the confirmation. */
+  static void applyPolicy(Page page, String settings) {
+    page.locator("textarea").fill(settings);
+    page.locator("button:text-is('Preview changes')").click();
+    page.locator("button:text-is('Apply')").click();
+    page.getByText("is active on").waitFor();
   }
 
   /** Saves a screenshot of the whole page under {@code target} for manual review. */

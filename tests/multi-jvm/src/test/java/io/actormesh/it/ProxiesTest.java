@@ -1,5 +1,7 @@
 package io.actormesh.it;
 
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.ColorScheme;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -87,6 +89,22 @@ class ProxiesTest {
 
     nodes.get(0).drain().toCompletableFuture().orTimeout(30, SECONDS).join();
     assertThat(servers(20)).containsExactly("b");
+  }
+
+  @Test
+  @Needs("chromium")
+  void dashboardReadsAndWritesUnderAPathPrefix() throws Exception {
+    runNginx(documentedConfig("```nginx"));
+    try (Browser browser = Browser.open();
+        Page page = browser.window(1280, ColorScheme.LIGHT)) {
+      page.navigate(uri("/mesh-a/").toString());
+      page.locator(".totals").waitFor();
+      page.locator("tr[data-row=probe] a").click();
+      Browser.applyPolicy(page, "deadline = 4 s");
+
+      assertThat(page.url()).isEqualTo(uri("/mesh-a/ui/#/services/probe").toString());
+      assertThat(browser.errors()).isEmpty();
+    }
   }
 
   @Test

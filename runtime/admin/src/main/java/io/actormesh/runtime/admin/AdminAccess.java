@@ -26,6 +26,9 @@ public final class AdminAccess {
   /** The minimum length of a token. Shorter tokens are too easy to guess. */
   public static final int MIN_TOKEN_LENGTH = 16;
 
+  static final HttpHeader CHALLENGE =
+      RawHeader.create("WWW-Authenticate", "Bearer realm=\"actormesh-admin\"");
+
   private static final String TOKEN_FILE = "actormesh.admin.token-file";
   private static final String SCHEME = "Bearer ";
   private static final Pattern LOOPBACK_ORIGIN =
@@ -263,7 +266,6 @@ public final class AdminAccess {
   }
 
   private static HttpResponse unauthorized(HttpRequest request, FailureCode code, String detail) {
-    return JsonResponses.problem(code, 401, detail, request.getUri().path())
-        .addHeader(RawHeader.create("WWW-Authenticate", "Bearer realm=\"actormesh-admin\""));
+    return JsonResponses.problem(code, 401, detail, request.getUri().path()).addHeader(CHALLENGE);
   }
 }

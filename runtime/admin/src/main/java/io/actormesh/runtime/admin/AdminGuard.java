@@ -55,7 +55,15 @@ final class AdminGuard {
       return authorize(request, delegate);
     }
     return CompletableFuture.supplyAsync(() -> hasRole(request, AdminRole.WRITE), executor)
-        .thenCompose(seesData -> authorize(request.addAttribute(SEES_DATA, seesData), delegate));
+        .thenCompose(
+            seesData ->
+                authorize(request.addAttribute(SEES_DATA, seesData), delegate)
+                    .thenApply(response -> seesData ? response : markRedacted(response)));
+  }
+
+  /** Adds a challenge, which signals that credentials affect the response (RFC 9110, 11.6.1). */
+  private static HttpResponse markRedacted(HttpResponse response) {
+    return response.status().isSuccess() ? response.addHeader(AdminAccess.CHALLENGE) : response;
   }
 
   /**

@@ -14,6 +14,9 @@ public interface MeshHistory {
   /** Returns the last removal of each node without a drain that this node has observed, by name. */
   Map<String, LostNode> lostNodes();
 
+  /** Collects the calls of the last five minutes to a service, or to all if it is empty. */
+  CompletionStage<TrafficHistoryPage> traffic(String service);
+
   /**
    * Collects the most recent failed calls from all nodes. The stage completes normally even if a
    * node does not respond.

@@ -79,6 +79,12 @@ final class MeshRoutes {
                     .run(AdminGuard.seesData(request))
                     .thenApplyAsync(MeshRoutes::ok, executor)),
         statistics("/mesh/v1/traffic", (scope, stats) -> TrafficPage.of(mesh, scope, stats)),
+        view(
+            "/mesh/v1/traffic/history",
+            (request, name) ->
+                history
+                    .traffic(request.getUri().query().getOrElse("service", ""))
+                    .thenApplyAsync(MeshRoutes::ok, executor)),
         document("/mesh/v1/timeline", () -> Map.of("events", history.timeline())),
         AdminRoute.redactedView("/mesh/v1/failures", (request, name) -> failures(request)));
   }

@@ -881,6 +881,21 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Traffic'}
         default: {$ref: '#/components/responses/Problem'}
+  /mesh/v1/traffic/history:
+    get:
+      summary: Get the calls of the last five minutes
+      parameters:
+      - name: service
+        in: query
+        description: The called service. By default, the calls to all services are included.
+        schema: {type: string}
+      responses:
+        '200':
+          description: The calls that the current members have made.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/TrafficHistory'}
+        default: {$ref: '#/components/responses/Problem'}
   /mesh/v1/timeline:
     get:
       summary: List the state changes of nodes
@@ -1927,6 +1942,29 @@ components:
           items: {type: string}
           description: The nodes whose data is not included because they did not respond within 2 s.
       required: [scope, services, edges, calls, missing]
+    TrafficHistory:
+      type: object
+      properties:
+        intervalSeconds: {type: integer, description: The length of an interval.}
+        calls: {type: integer, description: The number of calls in all intervals.}
+        failed: {type: integer, description: The number of failed calls in all intervals.}
+        intervals:
+          type: array
+          items:
+            type: object
+            properties:
+              calls: {type: integer, description: The number of completed calls. A retried call counts once.}
+              failed: {type: integer, description: 'The number of failed calls, excluding calls that the service rejected.'}
+              p99Micros:
+                type: [number, 'null']
+                description: The 99th percentile latency in microseconds, or null if no call completed.
+            required: [calls, failed, p99Micros]
+          description: The completed intervals, oldest first. There are at most 60.
+        missing:
+          type: array
+          items: {type: string}
+          description: The nodes whose data is not included because they did not respond within 2 s.
+      required: [intervalSeconds, calls, failed, intervals, missing]
     Timeline:
       type: object
       properties:

@@ -433,6 +433,14 @@ class AdminServerTest {
   }
 
   @Test
+  void addsUpTheTrafficHistoriesOfAllNodesByAge() throws Exception {
+    JsonNode history = json("/mesh/v1/traffic/history");
+
+    assertThat(history.get("intervals").findValuesAsText("calls")).containsExactly("0", "10");
+    assertThat(history.get("failed").asInt()).isEqualTo(2);
+  }
+
+  @Test
   void showsTimelineAndRecentFailures() throws Exception {
     assertThat(json("/mesh/v1/timeline").at("/events/0/state").asText()).isEqualTo("ready");
     JsonNode page = json("/mesh/v1/failures");

@@ -7,6 +7,7 @@ import io.actormesh.runtime.failure.Decision;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.FailureDetail;
 import io.actormesh.runtime.failure.Started;
+import io.actormesh.runtime.telemetry.CallInterval;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -54,5 +55,13 @@ final class FakeHistory implements MeshHistory {
   @Override
   public Map<String, LostNode> lostNodes() {
     return Map.of();
+  }
+
+  @Override
+  public CompletionStage<TrafficHistoryPage> traffic(String service) {
+    CallInterval busy = new CallInterval(5, 1, List.of(40L, 5L));
+    return CompletableFuture.completedFuture(
+        TrafficHistoryPage.of(
+            List.of(List.of(busy, CallInterval.EMPTY), List.of(busy)), List.of("n3")));
   }
 }

@@ -13,6 +13,7 @@ import io.actormesh.runtime.admin.PeerNode;
 import io.actormesh.runtime.admin.ReadinessChecks;
 import io.actormesh.runtime.admin.StatsCollector;
 import io.actormesh.runtime.admin.TelemetryCollector;
+import io.actormesh.runtime.admin.TrafficHistories;
 import io.actormesh.runtime.admin.WeightOrders;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.NodeSettings;
@@ -117,7 +118,10 @@ final class AdminStart implements AdminPort {
             new RoutedConsumerAdmin(node.system(), node.membership().registry()::snapshot),
             node.controller(),
             startTaps(),
-            NodeHistory.start(node, startFailureReports()),
+            NodeHistory.start(
+                node,
+                startFailureReports(),
+                new TrafficHistories(node.system(), node.metrics().history(), this::peers)),
             ClusterHttpRoutes.of(node.system())::apply);
     return AdminServer.start(
             node.system(),

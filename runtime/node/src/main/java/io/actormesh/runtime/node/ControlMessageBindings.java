@@ -31,6 +31,7 @@ final class ControlMessageBindings {
           "io.actormesh.membership.registry.Envelope",
           "io.actormesh.runtime.admin.DrainOrders",
           "io.actormesh.runtime.admin.FailureReports",
+          "io.actormesh.runtime.admin.TrafficHistories",
           "io.actormesh.runtime.admin.FiguresMessage",
           "io.actormesh.runtime.admin.WeightOrders",
           "io.actormesh.runtime.client.evidence.EvidenceExchange",

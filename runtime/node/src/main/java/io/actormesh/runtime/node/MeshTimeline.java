@@ -13,6 +13,7 @@ import io.actormesh.runtime.check.LostNode;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -82,8 +83,11 @@ final class MeshTimeline {
     return Map.copyOf(lost);
   }
 
+  /** Returns the events in time order. A renamed event keeps its time, but not its position. */
   synchronized List<NodeEvent> events() {
-    return List.copyOf(events);
+    return events.stream()
+        .sorted(Comparator.comparing(event -> Instant.parse(event.at())))
+        .toList();
   }
 
   /**

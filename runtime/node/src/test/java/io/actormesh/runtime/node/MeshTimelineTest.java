@@ -56,6 +56,15 @@ class MeshTimelineTest {
     assertThat(timeline.lostNodes()).isEmpty();
   }
 
+  @Test
+  void eventsAreInTimeOrder() {
+    update(members.with(member(MemberStatus.UP, true)));
+    seconds = -5;
+    update(members.with(member(MemberStatus.UP, false)));
+
+    assertThat(timeline.events()).extracting(NodeEvent::at).hasSize(2).isSorted();
+  }
+
   private void update(MembershipView next) {
     members = next;
     timeline.update(

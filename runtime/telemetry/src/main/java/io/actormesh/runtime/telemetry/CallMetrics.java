@@ -58,6 +58,7 @@ public final class CallMetrics implements Metered {
   private final IdempotencyStats idempotency = new IdempotencyStats();
   private final ReasonCounters ingressLimited = new ReasonCounters();
   private final FailedCalls failedCalls;
+  private final CallHistory history = new CallHistory();
   private final List<Metered> components = new CopyOnWriteArrayList<>();
   private final CertificateExpiries certificates = new CertificateExpiries();
   private final MetricSources sources = new MetricSources();
@@ -233,6 +234,12 @@ public final class CallMetrics implements Metered {
   public void tick() {
     allEdges().forEach(EdgeStats::tick);
     allInstances().forEach(HostStats::tick);
+    history.tick(allEdges());
+  }
+
+  /** Returns the outgoing calls of the last five minutes. */
+  public CallHistory history() {
+    return history;
   }
 
   /**

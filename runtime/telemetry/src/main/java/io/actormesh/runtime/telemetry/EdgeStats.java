@@ -33,6 +33,11 @@ public final class EdgeStats {
   private final StreamStats streams = new StreamStats();
   private volatile @Nullable Supplier<EdgeStats> successor;
 
+  // The totals at the end of the previous interval, guarded by the lock of the CallHistory.
+  private LatencyDistribution sampledLatency = LatencyDistribution.EMPTY;
+  private long sampledCalls;
+  private long sampledFailures;
+
   EdgeStats(EdgeId id, Ticker ticker) {
     this.id = id;
     this.ticker = ticker;
@@ -151,6 +156,26 @@ public final class EdgeStats {
    */
   void tick() {
     RecentSnapshot unused = advanceWindow(failureCounts(), latency());
+  }
+
+  /** Returns the calls that have completed since the previous invocation. */
+  CallInterval completeInterval() {
+    long retries = retried.sum();
+    Map<FailureCode, Long> failed = failureCounts();
+    LatencyDistribution latency = latency();
+    if (latency.count() == sampledLatency.count()) {
+      return CallInterval.EMPTY;
+    }
+    // A retry can be recorded one interval after its failed attempt, which lowers the totals.
+    long calls = Math.max(0, latency.count() - retries - sampledCalls);
+    long rejected = failed.getOrDefault(FailureCode.REJECTED, 0L);
+    long failedCalls = Math.max(0, total(failed) - rejected - retries - sampledFailures);
+    CallInterval interval =
+        new CallInterval(calls, failedCalls, latency.since(sampledLatency).sparse());
+    sampledLatency = latency;
+    sampledCalls += calls;
+    sampledFailures += failedCalls;
+    return interval;
   }
 
   private RecentSnapshot advanceWindow(Map<FailureCode, Long> failed, LatencyDistribution latency) {

@@ -26,6 +26,29 @@ class CallMetricsTest {
   }
 
   @Test
+  void historyKeepsFinalOutcomesForFiveMinutes() {
+    EdgeStats edge = edge(0);
+    edge.recordEnd(FailureCode.ENDPOINT_LOST, 1, 0, 0);
+    edge.recordRetried();
+    edge.recordEnd(FailureCode.REJECTED, 1, 0, 0);
+    edge(1).recordEnd(FailureCode.ENDPOINT_LOST, 1, 0, 0);
+    for (int second = 0; second < 300; second++) {
+      metrics.tick();
+    }
+
+    assertThat(metrics.history().intervals("stock").get(59))
+        .isEqualTo(metrics.history().intervals("").get(59))
+        .extracting(CallInterval::calls, CallInterval::failed)
+        .containsExactly(2L, 1L);
+    assertThat(metrics.history().intervals("cart")).containsOnly(CallInterval.EMPTY);
+
+    for (int second = 0; second < 5; second++) {
+      metrics.tick();
+    }
+    assertThat(metrics.history().intervals("")).hasSize(60).containsOnly(CallInterval.EMPTY);
+  }
+
+  @Test
   void endpointsOverLimitShareOverflowEdge() {
     for (int i = 0; i < 3; i++) {
       assertThat(edge(i).id().endpoint()).isEqualTo("n" + i + "/0");

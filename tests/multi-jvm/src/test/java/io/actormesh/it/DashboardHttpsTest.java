@@ -1,0 +1,78 @@
+package io.actormesh.it;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.ColorScheme;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import io.actormesh.membership.tls.MeshSecret;
+import io.actormesh.runtime.node.MeshNode;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the dashboard of a node in the prod profile, whose secret provides HTTPS and a token. */
+@Tag("full")
+class DashboardHttpsTest {
+
+  private static final String SECRET = "0123456789abcdef".repeat(4);
+
+  @TempDir Path folder;
+
+  @Test
+  void securedNodeAsksForItsTokenAndAcceptsAChange() {
+    MeshNode node = start();
+    try (Browser browser = Browser.open();
+        Page page = browser.window(1280, ColorScheme.LIGHT)) {
+      page.navigate("https://127.0.0.1:" + node.adminPort() + "/");
+      page.locator("dialog button:text-is('Cancel')").click();
+      assertThat(page.locator(".connection")).hasText("token required");
+      Browser.screenshot(page, "dashboard-without-token");
+      page.locator("button:text-is('Enter token')").click();
+      Browser.enterToken(page, "0123…");
+      assertThat(page.locator("dialog")).containsText("only ASCII");
+      Browser.enterToken(page, "a-token-that-is-wrong");
+      assertThat(page.locator("dialog")).containsText("Invalid admin token.");
+      Browser.enterToken(page, new MeshSecret(SECRET).adminToken());
+      assertThat(page.locator(".totals")).isVisible();
+
+      page.reload();
+      page.locator("tr[data-row=probe] a").click();
+      Browser.applyPolicy(page, "deadline = 4 s");
+      browser.discardErrors("401 (Unauthorized)");
+      assertThat(browser.errors()).isEmpty();
+    } finally {
+      node.kill().toCompletableFuture().orTimeout(30, SECONDS).join();
+    }
+  }
+
+  private MeshNode start() {
+    Config config =
+        ConfigFactory.parseString(
+                """
+                actormesh {
+                  profile = prod
+                  cluster { name = dashboard-https, host = "127.0.0.1", port = 0 }
+                  link.port = 0
+                  # On a loopback address, HTTPS is off by default.
+                  admin { port = 0, tls = on }
+                }
+                pekko.coordinated-shutdown { run-by-jvm-shutdown-hook = off, exit-jvm = off }
+                """)
+            .withFallback(
+                ConfigFactory.parseMap(Map.of("actormesh.policies.directory", folder.toString())))
+            .withFallback(ConfigFactory.parseResources("it.conf"))
+            .withFallback(ConfigFactory.load())
+            .resolve();
+    return MeshNode.builder()
+        .host(Probe.CONTRACT, () -> Probe.create("secured"))
+        .config(config)
+        .environment(Map.of("MESH_SECRET", SECRET))
+        .start();
+  }
+}
