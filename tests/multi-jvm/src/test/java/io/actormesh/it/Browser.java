@@ -91,8 +91,8 @@ final class Browser implements AutoCloseable {
                 .setIsMobile(phone)
                 .setHasTouch(phone)
                 .setColorScheme(colors)
-// The CA of a mesh secret is not in the profile's trust store.
-.setIgnoreHTTPSErrors(true)
+                // The CA of a mesh secret is not in the profile's trust store.
+                .setIgnoreHTTPSErrors(true)
                 .setLocale("en-GB"));
     context.setDefaultTimeout(TIMEOUT_MILLIS);
     context.onRequest(request -> hosts.add(URI.create(request.url()).getHost()));

@@ -1,12 +1,12 @@
 package io.actormesh.it;
 
-import com.microsoft.playwright.Page;
-import com.microsoft.playwright.options.ColorScheme;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.ColorScheme;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.node.MeshNode;
@@ -92,7 +92,6 @@ class ProxiesTest {
   }
 
   @Test
-  @Needs("chromium")
   void dashboardReadsAndWritesUnderAPathPrefix() throws Exception {
     runNginx(documentedConfig("```nginx"));
     try (Browser browser = Browser.open();
