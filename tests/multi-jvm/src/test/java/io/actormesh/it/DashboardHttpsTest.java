@@ -1,5 +1,13 @@
 package io.actormesh.it;
 
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.util.Optional;
+import java.util.UUID;
+import io.actormesh.test.Prerequisites;
+import io.actormesh.test.UnusedPorts;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -20,12 +28,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 class DashboardHttpsTest {
 
-  private static final String SECRET = "0123456789abcdef".repeat(4);
+  private static final String SECRET = (UUID.randomUUID() + "" + UUID.randomUUID()).replace("-", "");
 
   @TempDir Path folder;
 
   @Test
-  void securedNodeAsksForItsTokenAndAcceptsAChange() {
+  void securedNodeAsksForItsTokenAndAcceptsAChange() throws Exception {
     MeshNode node = start();
     try (Browser browser = Browser.open();
         Page page = browser.window(1280, ColorScheme.LIGHT)) {
@@ -51,16 +59,25 @@ class DashboardHttpsTest {
     }
   }
 
-  private MeshNode start() {
+  private MeshNode start() throws SocketException {
+    // The prod profile rejects a loopback address for the cluster port.
+    Optional<String> host =
+        NetworkInterface.networkInterfaces()
+            .flatMap(NetworkInterface::inetAddresses)
+            .filter(address -> address instanceof Inet4Address && !address.isLoopbackAddress())
+            .map(InetAddress::getHostAddress)
+            .findFirst();
+    Prerequisites.require(host.isPresent(), "an IPv4 address other than loopback");
+    String port = Integer.toString(UnusedPorts.next());
     Config config =
         ConfigFactory.parseString(
                 """
                 actormesh {
                   profile = prod
-                  cluster { name = dashboard-https, host = "127.0.0.1", port = 0 }
+                  cluster.name = dashboard-https
                   link.port = 0
                   # On a loopback address, HTTPS is off by default.
-                  admin { port = 0, tls = on }
+                  admin { bind-host = "127.0.0.1", port = 0, tls = on }
                 }
                 pekko.coordinated-shutdown { run-by-jvm-shutdown-hook = off, exit-jvm = off }
                 """)
@@ -72,7 +89,7 @@ class DashboardHttpsTest {
     return MeshNode.builder()
         .host(Probe.CONTRACT, () -> Probe.create("secured"))
         .config(config)
-        .environment(Map.of("MESH_SECRET", SECRET))
+        .environment(Map.of("MESH_SECRET", SECRET, "MESH_HOST", host.orElseThrow(), "MESH_PORT", port, "MESH_SEEDS", host.orElseThrow() + ":" + port))
         .start();
   }
 }
