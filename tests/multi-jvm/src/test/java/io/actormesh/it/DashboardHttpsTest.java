@@ -1,13 +1,5 @@
 package io.actormesh.it;
 
-import java.net.Inet4Address;
-import java.net.InetAddress;
-import java.net.NetworkInterface;
-import java.net.SocketException;
-import java.util.Optional;
-import java.util.UUID;
-import io.actormesh.test.Prerequisites;
-import io.actormesh.test.UnusedPorts;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -18,8 +10,16 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.membership.tls.MeshSecret;
 import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.test.Prerequisites;
+import io.actormesh.test.UnusedPorts;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,7 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 class DashboardHttpsTest {
 
-  private static final String SECRET = (UUID.randomUUID() + "" + UUID.randomUUID()).replace("-", "");
+  private static final String SECRET =
+      (UUID.randomUUID() + "" + UUID.randomUUID()).replace("-", "");
 
   @TempDir Path folder;
 
@@ -89,7 +90,16 @@ class DashboardHttpsTest {
     return MeshNode.builder()
         .host(Probe.CONTRACT, () -> Probe.create("secured"))
         .config(config)
-        .environment(Map.of("MESH_SECRET", SECRET, "MESH_HOST", host.orElseThrow(), "MESH_PORT", port, "MESH_SEEDS", host.orElseThrow() + ":" + port))
+        .environment(
+            Map.of(
+                "MESH_SECRET",
+                SECRET,
+                "MESH_HOST",
+                host.orElseThrow(),
+                "MESH_PORT",
+                port,
+                "MESH_SEEDS",
+                host.orElseThrow() + ":" + port))
         .start();
   }
 }
