@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -149,7 +150,11 @@ final class JdbcLaneStore implements LaneStore {
   }
 
   @Override
-  public void setLimits(RegisteredConsumer consumer, String lane, Optional<LaneLimits> limits) {
+  public boolean setLimits(
+      RegisteredConsumer consumer,
+      String lane,
+      Optional<LaneLimits> limits,
+      Predicate<Optional<LaneLimits>> precondition) {
     Optional<Rate> rate = limits.flatMap(LaneLimits::rate);
     List<@Nullable Object> values =
         Arrays.asList(
@@ -158,8 +163,17 @@ final class JdbcLaneStore implements LaneStore {
             rate.map(it -> it.period().toNanos()).orElse(null),
             rate.map(Rate::burst).orElse(null),
             null);
-    change(
-        consumer, false, it -> table.configure(it, consumer, lane, LIMITS, values, clock.millis()));
+    return inTransaction(
+        it -> {
+          table.lock(it, consumer, lane);
+          long now = clock.millis();
+          State state = table.read(it, consumer, List.of(lane), name -> Times.START, now).get(0);
+          boolean accepted = precondition.test(state.limits());
+          if (accepted) {
+            table.configure(it, consumer, lane, LIMITS, values, now);
+          }
+          return accepted;
+        });
   }
 
   @Override
@@ -168,7 +182,10 @@ final class JdbcLaneStore implements LaneStore {
     change(
         consumer,
         false,
-        it -> table.configure(it, consumer, lane, List.of("paused"), values, clock.millis()));
+        it -> {
+          table.lock(it, consumer, lane);
+          table.configure(it, consumer, lane, List.of("paused"), values, clock.millis());
+        });
   }
 
   @Override

@@ -155,7 +155,16 @@ final class LaneTable {
         new Times(row.getLong(10), row.getLong(11), row.getLong(12)));
   }
 
-  /** Locks a lane, and sets some of its columns. */
+  /** Locks a lane, and waits for it if necessary. */
+  void lock(Connection transaction, RegisteredConsumer consumer, String lane) throws SQLException {
+    lockInH2(transaction, consumer);
+    if (postgres) {
+      String sql = "SELECT pg_advisory_xact_lock(?, ?)";
+      Jdbc.run(transaction, sql, LOCK_SPACE + consumer.id(), lane.hashCode());
+    }
+  }
+
+  /** Sets some columns of a locked lane. */
   void configure(
       Connection transaction,
       RegisteredConsumer consumer,
@@ -164,11 +173,7 @@ final class LaneTable {
       List<@Nullable Object> values,
       long now)
       throws SQLException {
-    lockInH2(transaction, consumer);
-    if (postgres) {
-      String sql = "SELECT pg_advisory_xact_lock(?, ?)";
-      Jdbc.run(transaction, sql, LOCK_SPACE + consumer.id(), lane.hashCode());
-    }
+
     Object[] row = Stream.concat(values.stream(), Stream.of(consumer.id(), lane)).toArray();
     write(transaction, consumer, columns, Collections.singletonList(row), now);
   }

@@ -144,9 +144,10 @@ abstract class LaneStoreContract extends ConsumerStoreContract {
     add("d", "y");
     lanes.setPaused(consumer, "b", true);
     lanes.setPaused(consumer, "c", false);
-    lanes.setLimits(consumer, "a", Optional.of(TWO.withRate(Rate.perSecond(5))));
-    lanes.setLimits(consumer, "b", Optional.of(LaneLimits.concurrency(1)));
+    lanes.setLimits(consumer, "a", Optional.of(TWO.withRate(Rate.perSecond(5))), current -> true);
+    lanes.setLimits(consumer, "b", Optional.of(LaneLimits.concurrency(1)), current -> true);
 
+    assertThat(lanes.setLimits(consumer, "a", Optional.empty(), Optional::isEmpty)).isFalse();
     assertThat(request(all("b")))
         .isEqualTo(new Grant("b", List.of(), Optional.empty(), Optional.empty()));
     assertThat(readyLanes(consumer)).containsExactlyInAnyOrder("d", "ä");
@@ -161,7 +162,7 @@ abstract class LaneStoreContract extends ConsumerStoreContract {
 
     lanes.setPaused(consumer, "b", false);
     assertThat(claim("b")).hasSize(1);
-    lanes.setLimits(consumer, "b", Optional.empty());
+    lanes.setLimits(consumer, "b", Optional.empty(), current -> true);
     assertThat(claim("b")).hasSize(1);
   }
 
@@ -384,7 +385,8 @@ abstract class LaneStoreContract extends ConsumerStoreContract {
   }
 
   private void limit(String lane, Rate rate) {
-    lanes.setLimits(consumer, lane, Optional.of(LaneLimits.concurrency(9).withRate(rate)));
+    lanes.setLimits(
+        consumer, lane, Optional.of(LaneLimits.concurrency(9).withRate(rate)), current -> true);
   }
 
   private static Request all(String lane) {

@@ -20,6 +20,8 @@ import picocli.CommandLine.Spec;
 final class LanesCommand {
   private static final String OWNER = "The name of the workflow, consumer or subscription.";
   private static final String LANE = "The lane's name.";
+  private static final String REVISION =
+      "Applies the change only if the lane's 'revision' in the JSON output has this value.";
 
   private final CommandContext context;
 
@@ -89,9 +91,11 @@ final class LanesCommand {
               defaultValue = "",
               description =
                   "The number of attempts that can start at once after an idle period. Default: 1.")
-          String burst) {
+          String burst,
+      @Option(names = "--if-revision", paramLabel = "<revision>", description = REVISION)
+          @Nullable String revision) {
     AdminRequest request =
-        change(owner, lane, "limit")
+        ifRevision(change(owner, lane, "limit"), revision)
             .with("concurrency", Integer.toString(concurrency))
             .with("burst", burst);
     return execute(rate == null ? request : withRate(request, rate));
@@ -120,8 +124,18 @@ final class LanesCommand {
       description = {"Restores the declared limits of a lane.", "Requires the 'write' role."})
   int reset(
       @Parameters(index = "0", paramLabel = "<owner>", description = OWNER) String owner,
-      @Parameters(index = "1", paramLabel = "<lane>", description = LANE) String lane) {
-    return execute(change(owner, lane, "reset"));
+      @Parameters(index = "1", paramLabel = "<lane>", description = LANE) String lane,
+      @Option(names = "--if-revision", paramLabel = "<revision>", description = REVISION)
+          @Nullable String revision) {
+    return execute(ifRevision(change(owner, lane, "reset"), revision));
+  }
+
+  private AdminRequest ifRevision(AdminRequest request, @Nullable String revision) {
+    // An empty variable in a script must not remove the check.
+    if ("".equals(revision)) {
+      throw new ParameterException(spec.commandLine(), "--if-revision must not be empty.");
+    }
+    return revision == null ? request : request.with("revision", revision);
   }
 
   @Command(
@@ -178,31 +192,23 @@ final class LanesCommand {
     for (JsonNode lane : response.has("lanes") ? response.path("lanes") : List.of(response)) {
       table.row(
           printable(lane.path("name").asText()),
-          // The count stops at 100,000.
-          lane.path("waiting").asText() + (lane.path("waiting").asLong() < 100_000 ? "" : "+"),
-          TextFormats.age(lane, "oldest", context.now()),
+          lane.path("waiting").asText() + (lane.path("moreWaiting").asBoolean() ? "+" : ""),
+          lane.has("oldestMs") ? TextFormats.duration(lane.path("oldestMs").asLong()) : "-",
           lane.path("running").asText(),
           lane.path("failed").asText(),
           lane.path("concurrency").asText(),
-          rate(lane),
+          lane.path("rate").asText("-"),
           lane.path("customLimits").asBoolean() ? "custom" : "declared",
-          lane.path("paused").asBoolean() ? "paused" : "active");
+          lane.path("status").asText());
     }
     if (table.isEmpty()) {
       context.println("All lanes are idle, and have the declared limits.");
     } else {
       context.println(table);
     }
+    TextFormats.list(response.path("warnings")).forEach(context::println);
     if (!response.path("next").asText().isEmpty()) {
       context.println("To list more lanes, pass the last one as --after.");
     }
-  }
-
-  private static String rate(JsonNode lane) {
-    long millis = lane.path("periodMs").asLong();
-    String period = millis % 1000 == 0 ? millis / 1000 + " s" : millis + " ms";
-    return lane.has("permits")
-        ? lane.path("permits") + " per " + period + ", burst " + lane.path("burst")
-        : "-";
   }
 }

@@ -234,7 +234,8 @@ public final class AdminServer {
                 new ConsumerRoutes(sources.consumers(), sources.mesh()::applicationTime, executor)
                     .routes(),
                 new WorkflowRoutes(sources.consumers(), executor).routes(),
-                new LaneRoutes(sources.consumers(), executor).routes(),
+                new LaneRoutes(sources.consumers(), sources.mesh()::applicationTime, executor)
+                    .routes(),
                 new TapRoute(sources.calls()).routes(),
                 new PolicyRoutes(sources.mesh(), sources.policies(), executor).routes())
             .flatMap(List::stream)

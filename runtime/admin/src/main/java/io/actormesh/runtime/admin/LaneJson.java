@@ -1,23 +1,38 @@
 package io.actormesh.runtime.admin;
 
+import io.actormesh.runtime.events.admin.LaneRequest;
 import io.actormesh.runtime.events.admin.LaneRequest.Reply;
 import io.actormesh.runtime.lane.FailedInstance;
 import io.actormesh.runtime.lane.LaneStatus;
+import io.actormesh.runtime.state.LaneStore;
+import io.actormesh.throttle.Rate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
-/** Builds the response bodies of {@link LaneRoutes}. */
-final class LaneJson {
-  private LaneJson() {}
+/** The response bodies of {@link LaneRoutes}. */
+record LaneJson(Reply reply, Instant now) {
 
-  static Map<String, Object> lanes(Reply reply) {
-    return Map.of(
-        "lanes", reply.lanes().stream().map(LaneJson::lane).toList(), "next", reply.next());
+  Map<String, Object> lanes() {
+    Map<String, Object> json = new LinkedHashMap<>();
+    json.put("lanes", reply.lanes().stream().map(this::lane).toList());
+    json.put("next", reply.next());
+    json.put(
+        "warnings",
+        reply.owner().paused()
+            ? List.of("No lane starts attempts until the consumer or workflow is resumed.")
+            : List.of());
+    return json;
   }
 
-  static Map<String, Object> lane(LaneStatus lane) {
+  Map<String, Object> lane(LaneStatus lane) {
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("name", lane.name());
+    json.put("status", status(lane));
+    json.put("actions", actions(lane));
     json.put("concurrency", lane.limits().concurrency());
     lane.limits()
         .rate()
@@ -26,22 +41,75 @@ final class LaneJson {
               json.put("permits", rate.permits());
               json.put("periodMs", rate.period().toMillis());
               json.put("burst", rate.burst());
+              json.put("rate", describe(rate));
             });
     json.put("customLimits", lane.customLimits());
+    json.put("revision", LaneRequest.revisionOf(lane.limits(), lane.customLimits()));
     json.put("paused", lane.paused());
     json.put("waiting", lane.waiting());
+    json.put("moreWaiting", lane.waiting() >= LaneStore.MAX_COUNT);
     json.put("running", lane.running());
     json.put("failed", lane.failed());
     lane.oldest().ifPresent(time -> json.put("oldest", time.toString()));
+    lane.oldest()
+        .filter(time -> !time.isAfter(now))
+        .ifPresent(time -> json.put("oldestMs", Duration.between(time, now).toMillis()));
     return json;
   }
 
-  static Map<String, Object> failed(Reply reply) {
-    return Map.of(
-        "instances",
-        reply.failed().stream().map(LaneJson::instance).toList(),
-        "next",
-        reply.next());
+  private String status(LaneStatus lane) {
+    if (lane.paused() || reply.owner().paused()) {
+      return "paused";
+    }
+    if (lane.waiting() > 0 && lane.running() >= lane.limits().concurrency()) {
+      return "saturated";
+    }
+    return lane.waiting() + lane.running() > 0 ? "active" : "idle";
+  }
+
+  private List<String> actions(LaneStatus lane) {
+    List<String> actions = new ArrayList<>();
+    if (lane.paused()) {
+      actions.add("resume");
+    } else if (reply.owner().hasLanes()) {
+      actions.add("pause");
+    }
+    if (reply.owner().hasLanes()) {
+      actions.add("limit");
+    }
+    if (lane.customLimits()) {
+      actions.add("reset");
+    }
+    return actions;
+  }
+
+  private static String describe(Rate rate) {
+    long millis = rate.period().toMillis();
+    String period = millis % 1000 == 0 ? millis / 1000 + " s" : millis + " ms";
+    return rate.permits() + " per " + period + ", burst " + rate.burst();
+  }
+
+  /** Returns the error message for a change that has named another revision. */
+  String conflict() {
+    LaneStatus lane = reply.lanes().get(0);
+    return ("The limits of lane '" + lane.name() + "' have changed to a concurrency of ")
+        + (lane.limits().concurrency() + " and ")
+        + lane.limits().rate().map(it -> "a rate of " + describe(it)).orElse("no rate limit")
+        + ". Review them, and repeat the change if it is still needed.";
+  }
+
+  Map<String, Object> failed() {
+    boolean canRetry = !reply.owner().paused() && !reply.failed().isEmpty();
+    Map<String, Object> json = new LinkedHashMap<>();
+    json.put("instances", reply.failed().stream().map(LaneJson::instance).toList());
+    json.put("next", reply.next());
+    json.put("actions", canRetry ? List.of("retry") : List.of());
+    json.put(
+        "warnings",
+        reply.owner().paused()
+            ? List.of("No retry runs until the workflow is resumed.")
+            : List.of());
+    return json;
   }
 
   private static Map<String, Object> instance(FailedInstance instance) {

@@ -5,10 +5,13 @@ import io.actormesh.runtime.events.admin.ConsumerAdmin.Listing;
 import io.actormesh.runtime.events.admin.ConsumerAdmin.Registered;
 import io.actormesh.runtime.events.admin.LaneRequest;
 import io.actormesh.runtime.events.admin.LaneRequest.Action;
+import io.actormesh.runtime.events.admin.LaneRequest.Reply;
+import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.lane.LaneLimits;
 import io.actormesh.runtime.lane.LaneNames;
 import io.actormesh.throttle.Rate;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,14 +27,18 @@ import org.apache.pekko.http.javadsl.model.Query;
  * The routes for lanes and for failed instances. A lane's name is a query parameter, because it can
  * contain slashes and dots.
  */
-record LaneRoutes(ConsumerAdmin consumers, Executor executor) {
+record LaneRoutes(ConsumerAdmin consumers, InstantSource clock, Executor executor) {
 
   /** A route with its required role and the query parameters that it accepts. */
   private enum Route {
     // The names of lanes and errors are application data, so the read role does not see them.
     LIST("GET", "lanes/{name}", AdminRole.OPERATE, "lane after limit"),
-    LIMIT("POST", "lanes/{name}/limit", AdminRole.WRITE, "lane concurrency permits periodMs burst"),
-    RESET("POST", "lanes/{name}/reset", AdminRole.WRITE, "lane"),
+    LIMIT(
+        "POST",
+        "lanes/{name}/limit",
+        AdminRole.WRITE,
+        "lane revision concurrency permits periodMs burst"),
+    RESET("POST", "lanes/{name}/reset", AdminRole.WRITE, "lane revision"),
     PAUSE("POST", "lanes/{name}/pause", AdminRole.OPERATE, "lane"),
     RESUME("POST", "lanes/{name}/resume", AdminRole.OPERATE, "lane"),
     FAILED("GET", "workflows/{name}/failed", AdminRole.OPERATE, "lane after limit"),
@@ -77,23 +84,27 @@ record LaneRoutes(ConsumerAdmin consumers, Executor executor) {
     // An empty variable in a script must not select all lanes.
     String lane = query.get("lane").map(LaneNames::require).orElse("");
     String after = query.getOrElse("after", "");
+    String revision = query.getOrElse("revision", "");
+    if (query.get("revision").isPresent() && !revision.matches("[\\w.-]{1,100}")) {
+      throw new IllegalArgumentException(
+          "The revision is invalid (expected: the value of 'revision' in the lane)");
+    }
     if (route == Route.RETRY && !query.getOrElse("all", "").equals(lane.isEmpty() ? "true" : "")) {
       throw new IllegalArgumentException("Specify either lane=<lane> or all=true");
     }
     return switch (route) {
       case LIST ->
-          new LaneRequest(
+          LaneRequest.page(
               lane.isEmpty() ? Action.LIST : Action.STATUS,
               lane,
-              null,
               after,
               QueryParameters.limit(query));
-      case LIMIT -> LaneRequest.limit(lane, limits(query));
-      case RESET -> LaneRequest.limit(lane, null);
+      case LIMIT -> LaneRequest.limit(lane, limits(query)).ifRevision(revision);
+      case RESET -> LaneRequest.limit(lane, null).ifRevision(revision);
       case PAUSE -> LaneRequest.of(Action.PAUSE, lane);
       case RESUME -> LaneRequest.of(Action.RESUME, lane);
       case FAILED ->
-          new LaneRequest(Action.LIST_FAILED, lane, null, after, QueryParameters.limit(query));
+          LaneRequest.page(Action.LIST_FAILED, lane, after, QueryParameters.limit(query));
       case RETRY -> LaneRequest.of(Action.RETRY_FAILED, lane);
     };
   }
@@ -127,22 +138,32 @@ record LaneRoutes(ConsumerAdmin consumers, Executor executor) {
     }
     Registered owner = known.get(name);
     if (owner == null) {
-      String noun = onlyWorkflows ? "workflow" : "consumer";
+      List<String> names = List.copyOf(known.keySet());
+      String detail =
+          ("Unknown workflow or consumer '" + name + "'" + NameSuggestion.hint(name, names))
+              + "; /mesh/v1/workflows and /mesh/v1/consumers list the registered names.";
       return CompletableFuture.completedStage(
-          ConsumerRoutes.unknown(noun, name, List.copyOf(known.keySet()), listing, path));
+          onlyWorkflows || !listing.missing().isEmpty()
+              ? ConsumerRoutes.unknown(
+                  onlyWorkflows ? "workflow" : "the lanes of", name, names, listing, path)
+              : JsonResponses.problem(FailureCode.NOT_FOUND, 404, detail, path));
     }
     return consumers
         .lanes(owner, request)
-        .thenApplyAsync(
-            reply ->
-                JsonResponses.json(
-                    200,
-                    switch (route) {
-                      case LIST -> LaneJson.lanes(reply);
-                      case LIMIT, RESET, PAUSE, RESUME -> LaneJson.lane(reply.lanes().get(0));
-                      case FAILED -> LaneJson.failed(reply);
-                      case RETRY -> Map.of("count", reply.count());
-                    }),
-            executor);
+        .thenApplyAsync(reply -> respond(route, reply, path), executor);
+  }
+
+  private HttpResponse respond(Route route, Reply reply, String path) {
+    LaneJson json = new LaneJson(reply, clock.instant());
+    return reply.conflict()
+        ? JsonResponses.problem(FailureCode.BAD_REQUEST, 409, json.conflict(), path)
+        : JsonResponses.json(
+            200,
+            switch (route) {
+              case LIST -> json.lanes();
+              case LIMIT, RESET, PAUSE, RESUME -> json.lane(reply.lanes().get(0));
+              case FAILED -> json.failed();
+              case RETRY -> Map.of("count", reply.count());
+            });
   }
 }

@@ -787,6 +787,7 @@ paths:
       parameters:
       - {$ref: '#/components/parameters/LaneOwner'}
       - {name: lane, in: query, description: 'The name of the lane.', schema: {type: string}, required: true}
+      - {name: revision, in: query, description: 'The revision of the lane that the client has read. The status is 409 if the limits have changed since.', schema: {type: string}}
       - {name: concurrency, in: query, description: 'The maximum number of attempts in flight, from 1 to 1024.', schema: {type: integer}, required: true}
       - {name: permits, in: query, description: 'The maximum number of attempts per period. The default is no rate limit.', schema: {type: integer}}
       - {name: periodMs, in: query, description: 'The period. The default is 1000.', schema: {type: integer}}
@@ -806,6 +807,7 @@ paths:
       parameters:
       - {$ref: '#/components/parameters/LaneOwner'}
       - {name: lane, in: query, description: 'The name of the lane.', schema: {type: string}, required: true}
+      - {name: revision, in: query, description: 'The revision of the lane that the client has read. The status is 409 if the limits have changed since.', schema: {type: string}}
       responses:
         '200':
           description: The changed lane.
@@ -1788,7 +1790,9 @@ components:
               failedAt: {type: string, format: date-time, description: The time at which the last attempt failed.}
             required: [id, lane, step, attempts, error, failedAt]
         next: {type: string, description: 'The value of after for the next page, or an empty string on the last page.'}
-      required: [instances, next]
+        actions: {type: array, items: {type: string, enum: [retry]}, description: 'The actions that are possible for these instances, singly or in bulk.'}
+        warnings: {type: array, items: {type: string}, description: The conditions that the operator should know.}
+      required: [instances, next, actions, warnings]
     BulkRetry:
       type: object
       properties:
@@ -1802,11 +1806,16 @@ components:
           items: {$ref: '#/components/schemas/Lane'}
           description: One page of the lanes that have jobs, failed instances, their own limits or a pause.
         next: {type: string, description: 'The value of after for the next page, or an empty string on the last page.'}
-      required: [lanes, next]
+        warnings: {type: array, items: {type: string}, description: The conditions that the operator should know.}
+      required: [lanes, next, warnings]
     Lane:
       type: object
       properties:
         name: {type: string, description: The lane's name.}
+        status: {type: string, enum: [paused, saturated, active, idle], description: 'The state. A lane is also paused if its consumer or workflow is, and saturated if jobs wait while it is at its concurrency limit.'}
+        actions: {type: array, items: {type: string, enum: [pause, resume, limit, reset]}, description: The actions that are possible.}
+        revision: {type: string, description: An opaque value that identifies the current limits.}
+        rate: {type: string, description: 'The rate limit as text, if there is one.'}
         concurrency: {type: integer, description: The maximum number of attempts in flight.}
         permits: {type: integer, description: 'The maximum number of attempts per period. It is absent without a rate limit, as are periodMs and burst.'}
         periodMs: {type: integer, description: The period of the rate.}
@@ -1814,10 +1823,12 @@ components:
         customLimits: {type: boolean, description: Whether the limits have been set for this lane.}
         paused: {type: boolean, description: Whether the lane is paused.}
         waiting: {type: integer, description: 'The number of jobs that wait for their turn. From 100,000 on, it is a lower bound.'}
+        moreWaiting: {type: boolean, description: Whether waiting is a lower bound.}
         running: {type: integer, description: The number of attempts in flight.}
         failed: {type: integer, description: The number of a workflow's instances whose last retry has failed.}
         oldest: {type: string, format: date-time, description: 'The time since which the oldest job has been waiting, if any.'}
-      required: [name, concurrency, customLimits, paused, waiting, running, failed]
+        oldestMs: {type: integer, description: 'The age of the oldest job in milliseconds. It is absent if no job waits, or if all are in a backoff.'}
+      required: [name, status, actions, revision, concurrency, customLimits, paused, waiting, moreWaiting, running, failed]
     WorkflowChange:
       type: object
       properties:

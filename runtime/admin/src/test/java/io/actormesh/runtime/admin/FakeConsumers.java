@@ -103,6 +103,13 @@ record FakeConsumers(Map<String, String> missing) implements ConsumerAdmin {
     var limits = LaneLimits.concurrency(2).withRate(Rate.perSecond(5));
     var lane = new LaneStatus("ann", limits, true, false, 3, 2, 1, Optional.of(Instant.EPOCH));
     var failed = new FailedInstance("bob", "ann", "order", 2, "no", Instant.EPOCH);
-    return completedStage(new LaneRequest.Reply(List.of(lane), List.of(failed), "", 1));
+    return completedStage(
+        new LaneRequest.Reply(
+            new LaneRequest.Owner(true, false),
+            List.of(lane),
+            List.of(failed),
+            "",
+            1,
+            request.revision().equals("old")));
   }
 }

@@ -1,11 +1,9 @@
 package io.actormesh.runtime.events;
 
-import io.actormesh.runtime.lane.LaneLimits;
 import io.actormesh.runtime.replay.RetryState;
 import io.actormesh.runtime.state.ConsumerStore;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
@@ -62,8 +60,8 @@ public interface Consumers {
    */
   long tenure(String consumer, String key);
 
-  /** Returns the default limits of a consumer's lanes, if it runs on this node and declares any. */
-  Optional<LaneLimits> laneDefaults(String consumer);
+  /** Returns the lanes of a consumer, or {@link LaneSettings#NONE} unless it runs on this node. */
+  LaneSettings lanes(String consumer);
 
   /** Notifies a lane's node of new limits or a resumption. The message may be lost. */
   void wakeLane(String consumer, String lane);

@@ -29,6 +29,11 @@ public record LaneSettings(Selector selector, Optional<LaneLimits> limits) {
      * process it immediately. An exception or an invalid name parks the key.
      */
     @Nullable String laneOf(String key, Object event);
+
+    /** Returns the reason why no event can be assigned to a lane, if there is one. */
+    default Optional<String> problem(String lane) {
+      return Optional.empty();
+    }
   }
 
   /**
@@ -57,6 +62,15 @@ public record LaneSettings(Selector selector, Optional<LaneLimits> limits) {
       }
       int end = key.indexOf(separator);
       return end < 0 ? key : key.substring(0, end);
+    }
+
+    @Override
+    public Optional<String> problem(String lane) {
+      return lane.contains(separator)
+          ? Optional.of(
+              ("lane: '" + lane + "' (expected: the part of a key before the separator '")
+                  + (separator + "')"))
+          : Optional.empty();
     }
   }
 

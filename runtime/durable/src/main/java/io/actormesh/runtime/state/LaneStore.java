@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The lanes of consumers. Only the first pending event of a key can be in a lane, where it waits
@@ -187,8 +188,17 @@ public interface LaneStore {
       int limit,
       boolean withLaterEvents);
 
-  /** Sets the limits of a lane, or restores its default limits. Later claims respect them. */
-  void setLimits(RegisteredConsumer consumer, String lane, Optional<LaneLimits> limits);
+  /**
+   * Sets the limits of a lane, or restores its default limits. Later claims respect them.
+   *
+   * @param precondition tests the lane's own limits, atomically with the change
+   * @return false if the precondition has failed, so that nothing has changed
+   */
+  boolean setLimits(
+      RegisteredConsumer consumer,
+      String lane,
+      Optional<LaneLimits> limits,
+      Predicate<Optional<LaneLimits>> precondition);
 
   /** Pauses or resumes a lane. Its existing claims stay valid. */
   void setPaused(RegisteredConsumer consumer, String lane, boolean paused);

@@ -88,10 +88,9 @@ record HostedLanes(ServiceContract<Command> contract, Supplier<NodeClients> node
 
   private CompletionStage<FailedPage> listFailed(ListFailed list) {
     return serve(
-            new LaneRequest(
+            LaneRequest.page(
                 Action.LIST_FAILED,
                 list.id(),
-                null,
                 list.cursor().orElse(""),
                 list.limit().orElse(DEFAULT_PAGE_SIZE)))
         .thenApply(

@@ -305,9 +305,28 @@ class LaneInterfacesTest {
     assertThat(run("lanes", "limit", "hooks", "x", "--concurrency=1", "--rate=5"))
         .contains("/s, /min");
     assertThat(run("lanes", "pause", "hooks", "")).contains("lane has 0 characters");
-    assertThat(run("lanes", "list", "hoks")).contains("hooks").doesNotStartWith("0");
+    assertThat(run("lanes", "list", "hoks"))
+        .contains("Unknown workflow or consumer", "hooks")
+        .doesNotStartWith("0");
+    mesh.awaitConsumers(READING.name());
+    assertThat(run("lanes", "pause", READING.name(), "a/b")).contains("before the separator '/'");
+    assertThatThrownBy(() -> get(mesh.as("ops").lane(READING, "a/b").limit(DECLARED)))
+        .hasMessageContaining("before the separator '/'");
     assertThat(run("workflows", "retry-failed", "hooks", "--lane="))
         .contains("either --lane or --all");
+  }
+
+  @Test
+  void changeOfLimitsFailsIfTheyHaveAnotherRevision() {
+    String seen = "--if-revision=declared-32";
+    for (int repetition = 0; repetition < 2; repetition++) {
+      assertThat(run("lanes", "limit", "hooks", "r", "--concurrency=2", seen)).startsWith("0");
+    }
+
+    assertThat(run("lanes", "limit", "hooks", "r", "--concurrency=3", seen))
+        .contains("changed to a concurrency of 2");
+    assertThat(run("lanes", "reset", "hooks", "r", seen)).doesNotStartWith("0");
+    assertThat(run("lanes", "reset", "hooks", "r", "--if-revision=custom-2")).contains("declared");
   }
 
   @Test
@@ -340,7 +359,7 @@ class LaneInterfacesTest {
     get(client.start("m-1", new Job(), "z\u001b[2J"));
     assertThat(phase(client, "m-1")).isEqualTo(FAILED);
     assertThat(run("lanes", "limit", "guarded", "y", "--concurrency=2", "--rate=90/min"))
-        .containsPattern("y +0 +- +0 +0 +2 +90 per 60 s, burst 1 +custom +active");
+        .containsPattern("y +0 +- +0 +0 +2 +90 per 60 s, burst 1 +custom +idle");
     assertThat(run("lanes", "pause", "guarded", "zz")).startsWith("0");
     mesh.awaitConsumers("guarded.workflow-steps");
 

@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 import io.actormesh.runtime.client.Bookkeeping;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.events.Consumers;
+import io.actormesh.runtime.events.admin.LaneRequest.Owner;
 import io.actormesh.runtime.events.admin.LaneRequest.Reply;
 import io.actormesh.runtime.lane.FailedInstance;
 import io.actormesh.runtime.reminder.Reminders;
@@ -59,7 +60,10 @@ public record FailedInstances(
     return switch (request.action()) {
       case LIST_FAILED -> list(request.lane(), request.cursor(), request.limit());
       case RETRY_FAILED ->
-          retryAll(request.lane()).thenApply(count -> new Reply(List.of(), List.of(), "", count));
+          retryAll(request.lane())
+              .thenCombine(
+                  owner(),
+                  (count, owner) -> new Reply(owner, List.of(), List.of(), "", count, false));
       case LIST, STATUS, LIMIT, PAUSE, RESUME ->
           LaneOperations.serve(consumers, WorkflowProtocol.consumerOf(workflow), request);
     };
@@ -69,10 +73,16 @@ public record FailedInstances(
     long after = cursor.isEmpty() ? 0 : Long.parseLong(cursor);
     // The additional row reveals whether there is a next page.
     return query(index -> index.page(workflow, lane, after, Long.MAX_VALUE, limit + 1))
-        .thenApply(rows -> page(rows, limit));
+        .thenCombine(owner(), (rows, owner) -> page(owner, rows, limit));
   }
 
-  private static Reply page(List<Row> rows, int limit) {
+  private CompletionStage<Owner> owner() {
+    String name = WorkflowProtocol.consumerOf(workflow);
+    return consumers.query(
+        name, (store, it) -> new LaneOperations(store, it, consumers.lanes(name)).owner());
+  }
+
+  private static Reply page(Owner owner, List<Row> rows, int limit) {
     List<FailedInstance> page = new ArrayList<>();
     int chars = 0;
     while (page.size() < Math.min(limit, rows.size()) && chars < ConsumerServer.MAX_PAGE_CHARS) {
@@ -84,7 +94,7 @@ public record FailedInstances(
     }
     String next =
         page.size() < rows.size() ? Long.toString(rows.get(page.size() - 1).ordinal()) : "";
-    return new Reply(List.of(), page, next, 0);
+    return new Reply(owner, List.of(), page, next, 0, false);
   }
 
   /**

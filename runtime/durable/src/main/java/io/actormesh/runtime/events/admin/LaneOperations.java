@@ -2,7 +2,9 @@ package io.actormesh.runtime.events.admin;
 
 import io.actormesh.runtime.events.ConsumerSettings;
 import io.actormesh.runtime.events.Consumers;
+import io.actormesh.runtime.events.LaneSettings;
 import io.actormesh.runtime.events.admin.LaneRequest.Action;
+import io.actormesh.runtime.events.admin.LaneRequest.Owner;
 import io.actormesh.runtime.events.admin.LaneRequest.Reply;
 import io.actormesh.runtime.lane.LaneLimits;
 import io.actormesh.runtime.lane.LaneStatus;
@@ -22,8 +24,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 
 /** The operations on the lanes of a consumer that runs on this node. Its methods block. */
-record LaneOperations(
-    ConsumerStore store, RegisteredConsumer consumer, Optional<LaneLimits> declared) {
+record LaneOperations(ConsumerStore store, RegisteredConsumer consumer, LaneSettings settings) {
 
   /** The default limits of the lanes that remain after a release has removed their declaration. */
   private static final LaneLimits UNDECLARED =
@@ -34,8 +35,7 @@ record LaneOperations(
     return consumers
         .query(
             consumer,
-            (store, it) ->
-                new LaneOperations(store, it, consumers.laneDefaults(consumer)).serve(request))
+            (store, it) -> new LaneOperations(store, it, consumers.lanes(consumer)).serve(request))
         .thenApply(
             reply -> {
               if (request.action() == Action.LIMIT || request.action() == Action.RESUME) {
@@ -48,7 +48,8 @@ record LaneOperations(
   private Reply serve(LaneRequest request) {
     String lane = request.lane();
     // Jobs stay in their lanes if a release removes the declaration, so they can still be released.
-    if (declared.isEmpty() && (request.action() == Action.PAUSE || request.limits() != null)) {
+    if (settings.limits().isEmpty()
+        && (request.action() == Action.PAUSE || request.limits() != null)) {
       throw new IllegalArgumentException(
           workflow()
               .map(name -> "The workflow '" + name + "' has no lanes. Declare them with lanes(...)")
@@ -57,19 +58,51 @@ record LaneOperations(
                       + consumer.name()
                       + "' has no lanes. Declare them with withLanes(...)"));
     }
-    switch (request.action()) {
-      case LIST -> {
-        return list(request.cursor(), request.limit());
-      }
-      case LIMIT -> store.lanes().setLimits(consumer, lane, Optional.ofNullable(request.limits()));
-      case PAUSE, RESUME ->
-          store.lanes().setPaused(consumer, lane, request.action() == Action.PAUSE);
-      default -> {}
+    if (request.action() == Action.LIST) {
+      return list(request.cursor(), request.limit());
+    }
+    Optional<String> problem = settings.selector().problem(lane);
+    // A release with another separator can have left jobs or a pause in such a lane.
+    if (problem.isPresent() && isUnused(store.lanes().snapshot(consumer, lane))) {
+      throw new IllegalArgumentException(problem.get());
+    }
+    boolean conflict = request.action() == Action.LIMIT && !setLimits(request);
+    if (request.action() == Action.PAUSE || request.action() == Action.RESUME) {
+      store.lanes().setPaused(consumer, lane, request.action() == Action.PAUSE);
     }
     long failed =
         workflow().map(name -> failed().extent(name, lane, Long.MAX_VALUE).count()).orElse(0L);
-    return new Reply(
-        List.of(status(store.lanes().snapshot(consumer, lane), failed)), List.of(), "", 0);
+    LaneStatus status = status(store.lanes().snapshot(consumer, lane), failed);
+    return new Reply(owner(), List.of(status), List.of(), "", 0, conflict);
+  }
+
+  private static boolean isUnused(Snapshot lane) {
+    return lane.waiting() + lane.running() == 0 && !lane.paused() && lane.limits().isEmpty();
+  }
+
+  private boolean setLimits(LaneRequest request) {
+    Optional<LaneLimits> limits = Optional.ofNullable(request.limits());
+    return store
+        .lanes()
+        .setLimits(
+            consumer,
+            request.lane(),
+            limits,
+            own ->
+                request.revision().isEmpty()
+                    || request
+                        .revision()
+                        .equals(LaneRequest.revisionOf(effective(own), own.isPresent()))
+                    // A request whose response was lost must be safe to repeat.
+                    || own.equals(limits));
+  }
+
+  private LaneLimits effective(Optional<LaneLimits> own) {
+    return own.or(settings::limits).orElse(UNDECLARED);
+  }
+
+  Owner owner() {
+    return new Owner(settings.limits().isPresent(), store.paused().contains(consumer.id()));
   }
 
   /** Merges the lanes of the store with those that have only failed instances. */
@@ -89,19 +122,19 @@ record LaneOperations(
     int chars = 0;
     for (Snapshot lane : lanes.values()) {
       if (page.size() == limit || chars > ConsumerServer.MAX_PAGE_CHARS) {
-        return new Reply(page, List.of(), page.get(page.size() - 1).name(), 0);
+        return new Reply(owner(), page, List.of(), page.get(page.size() - 1).name(), 0, false);
       }
       // The fields without text take about 210 bytes, and a character up to 3.
       chars += 70 + lane.lane().length();
       page.add(status(lane, failed.getOrDefault(lane.lane(), 0L)));
     }
-    return new Reply(page, List.of(), "", 0);
+    return new Reply(owner(), page, List.of(), "", 0, false);
   }
 
   private LaneStatus status(Snapshot lane, long failed) {
     return new LaneStatus(
         lane.lane(),
-        lane.limits().or(() -> declared).orElse(UNDECLARED),
+        effective(lane.limits()),
         lane.limits().isPresent(),
         lane.paused(),
         lane.waiting(),

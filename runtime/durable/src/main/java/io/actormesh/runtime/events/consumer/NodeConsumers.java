@@ -11,6 +11,7 @@ import io.actormesh.runtime.events.ConsumerStats;
 import io.actormesh.runtime.events.ConsumerStatus;
 import io.actormesh.runtime.events.Consumers;
 import io.actormesh.runtime.events.EventProcessor;
+import io.actormesh.runtime.events.LaneSettings;
 import io.actormesh.runtime.events.ParkedKey;
 import io.actormesh.runtime.events.delivery.DeliveryEnvironment;
 import io.actormesh.runtime.events.delivery.Nudge;
@@ -19,7 +20,6 @@ import io.actormesh.runtime.fault.FaultSetup;
 import io.actormesh.runtime.fault.FaultSource;
 import io.actormesh.runtime.keyed.KeyedDefinition;
 import io.actormesh.runtime.keyed.PartitionOwnership;
-import io.actormesh.runtime.lane.LaneLimits;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.replay.RetryState;
 import io.actormesh.runtime.state.ConsumerStore;
@@ -97,7 +97,7 @@ public final class NodeConsumers implements Consumers {
     this.watch = new ConsumerWatch(consumers, sources::hasStarted, environment.timers(), blocking);
     this.operations =
         new ConsumerOperations(
-            () -> store, registry::snapshot, name -> laneDefaults(name).isPresent());
+            () -> store, registry::snapshot, name -> lanes(name).limits().isPresent());
   }
 
   /**
@@ -303,8 +303,9 @@ public final class NodeConsumers implements Consumers {
   }
 
   @Override
-  public Optional<LaneLimits> laneDefaults(String name) {
-    return Optional.ofNullable(consumers.get(name)).flatMap(it -> it.settings().lanes().limits());
+  public LaneSettings lanes(String name) {
+    LocalConsumer consumer = consumers.get(name);
+    return consumer == null ? LaneSettings.NONE : consumer.settings().lanes();
   }
 
   @Override

@@ -36,6 +36,11 @@ public final class RelayLabels {
     public @Nullable String laneOf(String key, Object event) {
       return GENERATED.matcher(key).matches() ? LaneNames.DEFAULT : ordered.laneOf(key, event);
     }
+
+    @Override
+    public Optional<String> problem(String lane) {
+      return lane.equals(LaneNames.DEFAULT) ? Optional.empty() : ordered.problem(lane);
+    }
   }
 
   private RelayLabels() {}

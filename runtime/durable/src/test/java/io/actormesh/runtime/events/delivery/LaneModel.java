@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** An in-memory model of the lanes of one consumer. Every rate has a burst of 1. */
@@ -311,8 +312,13 @@ final class LaneModel implements LaneStore {
   }
 
   @Override
-  public void setLimits(RegisteredConsumer consumer, String lane, Optional<LaneLimits> limits) {
+  public boolean setLimits(
+      RegisteredConsumer consumer,
+      String lane,
+      Optional<LaneLimits> limits,
+      Predicate<Optional<LaneLimits>> precondition) {
     lane(lane).limits = limits;
+    return true;
   }
 
   @Override

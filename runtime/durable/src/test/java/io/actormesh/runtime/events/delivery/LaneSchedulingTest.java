@@ -68,7 +68,7 @@ class LaneSchedulingTest {
   }
 
   private void limit(String lane, LaneLimits limits) {
-    mesh.database.setLimits(CONSUMER, lane, Optional.of(limits));
+    mesh.database.setLimits(CONSUMER, lane, Optional.of(limits), current -> true);
     mesh.nudge(List.of(lane), List.of());
   }
 
