@@ -1,15 +1,12 @@
 import { useEffect, useRef } from "preact/hooks";
 import uPlot from "uplot";
-import { clock, count, plural, rate, tick } from "./format";
+import { count, plural, rate, tick } from "./format";
 import { useLive } from "./live";
 import { LivePanel } from "./parts";
 import type { TrafficHistory } from "./types";
 
 const HEIGHT = 130;
-const RANGE_SECONDS = 300;
-/** The padding to the right of the chart, in pixels. */
-const RIGHT_PADDING = 14;
-const TIME_LABEL_WIDTH = 52;
+const MINUTES = 5;
 
 /** The calls of the last five minutes to one service, or to all services. */
 export function TrafficCharts({ service = "" }: { service?: string }) {
@@ -17,7 +14,7 @@ export function TrafficCharts({ service = "" }: { service?: string }) {
   return (
     <LivePanel title="Last five minutes" live={live}>
       {({ calls, failed, intervals, intervalSeconds }) => {
-        const times = intervals.map((_, index) => live.at / 1000 - (intervals.length - 1 - index) * intervalSeconds);
+        const times = intervals.map((_, index) => ((index + 1 - intervals.length) * intervalSeconds) / 60);
         const rates = (field: "calls" | "failed") => intervals.map((interval) => interval[field] / intervalSeconds);
         return (
           <>
@@ -45,7 +42,7 @@ export function TrafficCharts({ service = "" }: { service?: string }) {
 }
 
 interface ChartProps {
-  /** The times in epoch seconds, followed by the values of each line. */
+  /** The times in minutes relative to now, followed by the values of each line. */
   data: uPlot.AlignedData;
   /** The name and color of each line. The color is the name of a CSS variable. */
   lines: { name: string; color: string }[];
@@ -90,12 +87,6 @@ function isolatedPoints(plot: uPlot, series: number): number[] {
   return [...values.keys()].filter((at) => values[at] != null && values[at - 1] == null && values[at + 1] == null);
 }
 
-/** Returns whether a time label fits without being clipped or overlapping the y-axis. */
-function fits(plot: uPlot, at: number): boolean {
-  const position = plot.valToPos(at, "x");
-  return position > TIME_LABEL_WIDTH / 2 && position < plot.over.clientWidth + RIGHT_PADDING - TIME_LABEL_WIDTH / 2;
-}
-
 function options(element: HTMLElement, lines: ChartProps["lines"], value: ChartProps["value"]): uPlot.Options {
   const style = getComputedStyle(element);
   const color = (name: string) => style.getPropertyValue(`--${name}`).trim();
@@ -108,11 +99,11 @@ function options(element: HTMLElement, lines: ChartProps["lines"], value: ChartP
   return {
     width: element.clientWidth,
     height: HEIGHT,
-    padding: [8, RIGHT_PADDING, 0, 0],
+    padding: [8, 14, 0, 0],
     legend: { show: false },
     cursor: { show: false },
     scales: {
-      x: { range: () => [Date.now() / 1000 - RANGE_SECONDS, Date.now() / 1000] },
+      x: { time: false, range: [-MINUTES, 0] },
       y: { range: (_, __, max) => [0, Math.max(1, (max || 0) * 1.15)] },
     },
     axes: [
@@ -120,8 +111,9 @@ function options(element: HTMLElement, lines: ChartProps["lines"], value: ChartP
         ...axis,
         grid: { show: false },
         size: 24,
-        space: 84,
-        values: (plot, splits) => splits.map((at) => (fits(plot, at) ? clock(at * 1000) : "")),
+        incrs: [1],
+        space: 30,
+        values: (_, splits) => splits.map((at) => (at < 0 ? `${-at} min` : "now")),
       },
       { ...axis, size: 52, space: 32, values: (_, splits) => splits.map(value) },
     ],

@@ -24,10 +24,10 @@ export function Overview({ nodes: members }: { nodes: NodeStatus[] }) {
           ) : (
             <div class="columns">
               <div>
-                <Panel title="Calls between services" note="calls per second and 99th percentile, last 10 s">
+                <Panel title="Calls between services" note="calls per second in the last 10 s, and 99th percentile">
                   <Graph traffic={data} downNodes={unhealthyNodeNames(nodes)} />
                 </Panel>
-                <Panel title="Services" note="last 10 s">
+                <Panel title="Services" note="rates of the last 10 s">
                   <Services services={data.services} />
                 </Panel>
               </div>

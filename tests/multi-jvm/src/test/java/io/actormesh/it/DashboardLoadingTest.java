@@ -34,7 +34,10 @@ class DashboardLoadingTest {
   static void start() throws Exception {
     browser = Browser.open();
     mesh = ShopMesh.start("dashboard-loading", TOKEN);
-    mesh.buy(25);
+    // Concurrent calls to a cold JVM could be shed, which would change the counts.
+    for (int i = 0; i < 25; i++) {
+      mesh.buy(1);
+    }
     assertThat(mesh.callWithoutReply(Shop.PAYMENTS)).failsWithin(Duration.ofSeconds(20));
   }
 

@@ -2,6 +2,7 @@ package io.actormesh.runtime.admin;
 
 import io.actormesh.runtime.telemetry.CallHistory;
 import io.actormesh.runtime.telemetry.CallInterval;
+import io.actormesh.runtime.telemetry.LatencyDistribution;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -25,16 +26,17 @@ public record TrafficHistoryPage(
    */
   static TrafficHistoryPage of(List<List<CallInterval>> nodes, List<String> missing) {
     List<Interval> intervals = new ArrayList<>();
-    for (int age = nodes.stream().mapToInt(List::size).max().orElse(0) - 1; age >= 0; age--) {
-      int index = age;
-      CallInterval sum =
-          nodes.stream()
-              .filter(node -> index < node.size())
-              .map(node -> node.get(index))
-              .reduce(CallInterval.EMPTY, CallInterval::plus);
-      Double p99 =
-          LatencyHistograms.percentile(LatencyHistograms.merge(List.of(sum.latency())), 0.99);
-      intervals.add(new Interval(sum.calls(), sum.failed(), p99));
+    int length = nodes.stream().mapToInt(List::size).max().orElse(0);
+    CallInterval carry = CallInterval.EMPTY;
+    for (int age = 0; age < length; age++) {
+      CallInterval sum = carry;
+      for (List<CallInterval> node : nodes) {
+        sum = age < node.size() ? sum.plus(node.get(age)) : sum;
+      }
+      // A negative count corrects an earlier interval.
+      carry = new CallInterval(Math.min(0, sum.calls()), Math.min(0, sum.failed()), List.of());
+      Double p99 = LatencyHistograms.percentile(LatencyDistribution.ofSparse(sum.latency()), 0.99);
+      intervals.add(0, new Interval(Math.max(0, sum.calls()), Math.max(0, sum.failed()), p99));
     }
     return new TrafficHistoryPage(
         CallHistory.INTERVAL_SECONDS,

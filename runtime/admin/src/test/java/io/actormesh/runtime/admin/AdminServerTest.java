@@ -436,8 +436,8 @@ class AdminServerTest {
   void addsUpTheTrafficHistoriesOfAllNodesByAge() throws Exception {
     JsonNode history = json("/mesh/v1/traffic/history");
 
-    assertThat(history.get("intervals").findValuesAsText("calls")).containsExactly("0", "10");
-    assertThat(history.get("failed").asInt()).isEqualTo(2);
+    assertThat(history.get("intervals").findValuesAsText("calls")).containsExactly("9", "0");
+    assertThat(history.get("failed").asInt()).isEqualTo(1);
   }
 
   @Test

@@ -60,8 +60,9 @@ final class FakeHistory implements MeshHistory {
   @Override
   public CompletionStage<TrafficHistoryPage> traffic(String service) {
     CallInterval busy = new CallInterval(5, 1, List.of(40L, 5L));
+    CallInterval retried = new CallInterval(-1, -1, List.of());
     return CompletableFuture.completedFuture(
         TrafficHistoryPage.of(
-            List.of(List.of(busy, CallInterval.EMPTY), List.of(busy)), List.of("n3")));
+            List.of(List.of(retried, busy), List.of(CallInterval.EMPTY, busy)), List.of("n3")));
   }
 }

@@ -3,7 +3,8 @@ package io.actormesh.runtime.telemetry;
 import java.util.List;
 
 /**
- * The calls that completed in one interval of a {@link CallHistory}.
+ * The calls that completed in one interval of a {@link CallHistory}. A failed attempt counts as a
+ * call until its retry ends, and is then subtracted, so the counts of an interval can be negative.
  *
  * @param calls the number of calls. A retried call counts once.
  * @param failed the number of failed calls, excluding application errors

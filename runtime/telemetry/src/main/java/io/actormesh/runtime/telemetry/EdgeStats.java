@@ -163,18 +163,16 @@ public final class EdgeStats {
     long retries = retried.sum();
     Map<FailureCode, Long> failed = failureCounts();
     LatencyDistribution latency = latency();
-    if (latency.count() == sampledLatency.count()) {
-      return CallInterval.EMPTY;
-    }
-    // A retry can be recorded one interval after its failed attempt, which lowers the totals.
-    long calls = Math.max(0, latency.count() - retries - sampledCalls);
-    long rejected = failed.getOrDefault(FailureCode.REJECTED, 0L);
-    long failedCalls = Math.max(0, total(failed) - rejected - retries - sampledFailures);
+    long calls = latency.count() - retries;
+    long failedCalls = total(failed) - failed.getOrDefault(FailureCode.REJECTED, 0L) - retries;
     CallInterval interval =
-        new CallInterval(calls, failedCalls, latency.since(sampledLatency).sparse());
+        new CallInterval(
+            calls - sampledCalls,
+            failedCalls - sampledFailures,
+            latency.since(sampledLatency).sparse());
     sampledLatency = latency;
-    sampledCalls += calls;
-    sampledFailures += failedCalls;
+    sampledCalls = calls;
+    sampledFailures = failedCalls;
     return interval;
   }
 

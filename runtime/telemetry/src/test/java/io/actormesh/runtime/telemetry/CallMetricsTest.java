@@ -32,9 +32,7 @@ class CallMetricsTest {
     edge.recordRetried();
     edge.recordEnd(FailureCode.REJECTED, 1, 0, 0);
     edge(1).recordEnd(FailureCode.ENDPOINT_LOST, 1, 0, 0);
-    for (int second = 0; second < 300; second++) {
-      metrics.tick();
-    }
+    tick(300);
 
     assertThat(metrics.history().intervals("stock").get(59))
         .isEqualTo(metrics.history().intervals("").get(59))
@@ -42,10 +40,26 @@ class CallMetricsTest {
         .containsExactly(2L, 1L);
     assertThat(metrics.history().intervals("cart")).containsOnly(CallInterval.EMPTY);
 
-    for (int second = 0; second < 5; second++) {
+    tick(5);
+    assertThat(metrics.history().intervals("")).hasSize(60).containsOnly(CallInterval.EMPTY);
+  }
+
+  @Test
+  void historySubtractsAnAttemptWhoseRetryEndsInALaterInterval() {
+    edge(0).recordEnd(FailureCode.ENDPOINT_LOST, 1, 0, 0);
+    tick(5);
+    edge(0).recordRetried();
+    tick(5);
+
+    assertThat(metrics.history().intervals(""))
+        .extracting(CallInterval::failed)
+        .containsExactly(-1L, 1L);
+  }
+
+  private void tick(int seconds) {
+    for (int second = 0; second < seconds; second++) {
       metrics.tick();
     }
-    assertThat(metrics.history().intervals("")).hasSize(60).containsOnly(CallInterval.EMPTY);
   }
 
   @Test
