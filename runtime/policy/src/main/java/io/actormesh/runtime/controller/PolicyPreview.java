@@ -124,16 +124,19 @@ public record PolicyPreview(
   static List<Difference> between(EffectivePolicy current, EffectivePolicy proposed) {
     List<Difference> serviceDifferences = diffValues(current, current.values(), proposed.values());
     List<Difference> differences = new ArrayList<>(serviceDifferences);
-    proposed
-        .operations()
-        .forEach(
-            (name, values) ->
-                diffValues(
-                        current, current.operations().getOrDefault(name, current.values()), values)
-                    .stream()
-                    .filter(each -> !serviceDifferences.contains(each))
-                    .map(each -> each.forOperation(name))
-                    .forEach(differences::add));
+    // An external service has only the operations that its settings name, so either side may lack
+    // one.
+    Set<String> operations = new LinkedHashSet<>(proposed.operations().keySet());
+    operations.addAll(current.operations().keySet());
+    for (String name : operations) {
+      diffValues(
+              current,
+              current.operations().getOrDefault(name, current.values()),
+              proposed.operations().getOrDefault(name, proposed.values()))
+          .stream()
+          .filter(each -> !serviceDifferences.contains(each))
+          .forEach(each -> differences.add(each.forOperation(name)));
+    }
     return differences;
   }
 

@@ -3,6 +3,9 @@ package io.actormesh.runtime.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.runtime.controller.PolicyPreview.Difference;
+import io.actormesh.runtime.policy.EffectivePolicy;
+import io.actormesh.runtime.policy.EffectivePolicy.Level;
+import io.actormesh.runtime.policy.EffectivePolicy.Value;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -37,6 +40,19 @@ class MergedPreviewTest {
         "b:1",
         new PolicyPreview(List.of("not a number", "no such call"), List.of(), List.of(), Map.of()));
     assertThat(merged.result().problems()).containsExactly("not a number", "b: no such call");
+  }
+
+  @Test
+  void removedOperationReturnsToTheValuesOfItsService() {
+    Map<String, Value> service = Map.of("deadline", new Value("15 s", Level.DEFAULT, ""));
+    Map<String, Value> operation = Map.of("deadline", new Value("1 s", Level.OPERATION, ""));
+
+    assertThat(
+            PolicyPreview.between(
+                new EffectivePolicy("shop", service, Map.of("pay", operation)),
+                new EffectivePolicy("shop", service, Map.of())))
+        .containsExactly(
+            new Difference("shop", "operations.pay.deadline", "1 s", "15 s", List.of()));
   }
 
   @Test
