@@ -1,6 +1,7 @@
 package io.actormesh.state;
 
 import io.actormesh.runtime.state.ConsumerBacklog;
+import io.actormesh.runtime.state.Counted;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -51,30 +52,34 @@ final class Backlogs {
           failingKeys + other.failingKeys);
     }
 
-    ConsumerBacklog backlog() {
+    ConsumerBacklog backlog(long minFailingKeys) {
       Optional<Instant> oldest =
           oldestMillis == Long.MAX_VALUE
               ? Optional.empty()
               : Optional.of(Instant.ofEpochMilli(oldestMillis));
-      return new ConsumerBacklog(events, failingKeys, oldest, rows >= MAX_ROWS);
+      return new ConsumerBacklog(
+          events, Math.max(failingKeys, minFailingKeys), oldest, rows >= MAX_ROWS);
     }
   }
 
   private final Database database;
+  private final InstantSource clock;
   private final ScanCache<ConsumerBacklog> cache;
 
   Backlogs(Database database, InstantSource clock) {
     this.database = database;
+    this.clock = clock;
     this.cache = new ScanCache<>(clock);
   }
 
   /** Returns the backlog of a consumer. Blocks. */
-  ConsumerBacklog get(Connection connection, RegisteredConsumer consumer) throws SQLException {
-    return cache.get(consumer.id(), () -> scan(connection, consumer));
+  Counted<ConsumerBacklog> get(Connection connection, RegisteredConsumer consumer, Instant deadline)
+      throws SQLException {
+    return cache.get(consumer.id(), deadline, () -> scan(connection, consumer, deadline));
   }
 
-  private ScanCache.Scan<ConsumerBacklog> scan(Connection connection, RegisteredConsumer consumer)
-      throws SQLException {
+  private ScanCache.Scan<ConsumerBacklog> scan(
+      Connection connection, RegisteredConsumer consumer, Instant deadline) throws SQLException {
     Count count = Count.NONE;
     boolean hasLanes =
         Jdbc.exists(
@@ -84,10 +89,13 @@ final class Backlogs {
             LaneSchema.partition(consumer, Integer.MAX_VALUE));
     String oldest = (hasLanes ? OLDEST_OUTSIDE_LANES : "min(since)") + " AS oldest";
     PendingPages pages = new PendingPages(database, consumer.id(), AGGREGATES + oldest);
-    while (pages.hasNext() && count.rows() < MAX_ROWS) {
+    do {
       count = count.plus(pages.next(connection, Count::from));
-    }
-    return new ScanCache.Scan<>(count.backlog(), count.rows());
+    } while (pages.hasNext() && count.rows() < MAX_ROWS && clock.instant().isBefore(deadline));
+    long failing =
+        pages.hasNext() ? DeliveryFailures.countFirst(connection, consumer.id(), "TRUE") : 0;
+    return new ScanCache.Scan<>(
+        count.backlog(failing), count.rows(), pages.hasNext() && count.rows() < MAX_ROWS);
   }
 
   /** Discards a cached result after an operator has changed the backlog. */

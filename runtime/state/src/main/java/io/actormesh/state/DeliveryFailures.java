@@ -92,6 +92,19 @@ final class DeliveryFailures {
     Jdbc.update(connection, RECORD + " " + OF_EVENT.text(), arguments.toArray());
   }
 
+  /**
+   * Counts the failing keys that meet a condition, among the first {@link PendingPages#ROWS}
+   * failures. It uses their index, so it finds the failures that an interrupted scan has not
+   * reached.
+   */
+  static long countFirst(Connection connection, int consumerId, String condition)
+      throws SQLException {
+    String sql =
+        ("SELECT count(DISTINCT CASE WHEN " + condition + " THEN entity_key END) FROM (SELECT *")
+            + (" FROM actormesh_pending WHERE " + FAILED + " LIMIT " + PendingPages.ROWS + ") f");
+    return Jdbc.query(connection, sql, row -> row.getLong(1), consumerId).get(0);
+  }
+
   /** Implements {@link ConsumerStore#failingKeys}. */
   static List<PendingKey> page(Connection connection, int consumerId, String afterKey, int limit)
       throws SQLException {

@@ -7,6 +7,7 @@ import io.actormesh.runtime.state.ConsumerBacklog;
 import io.actormesh.runtime.state.ConsumerRegistration;
 import io.actormesh.runtime.state.ConsumerStore;
 import io.actormesh.runtime.state.ConsumerStore.Acknowledgement;
+import io.actormesh.runtime.state.Counted;
 import io.actormesh.runtime.state.DeliveryFailure;
 import io.actormesh.runtime.state.EventPosition;
 import io.actormesh.runtime.state.EventSource;
@@ -207,8 +208,8 @@ final class JdbcConsumerStore implements ConsumerStore {
   }
 
   @Override
-  public ConsumerBacklog backlog(RegisteredConsumer consumer) {
-    return runUpgraded(connection -> backlogs.get(connection, consumer));
+  public Counted<ConsumerBacklog> backlog(RegisteredConsumer consumer, Instant deadline) {
+    return runUpgraded(connection -> backlogs.get(connection, consumer, deadline));
   }
 
   @Override

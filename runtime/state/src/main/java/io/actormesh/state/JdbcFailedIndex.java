@@ -2,7 +2,6 @@ package io.actormesh.state;
 
 import io.actormesh.runtime.lane.FailedInstance;
 import io.actormesh.runtime.state.FailedIndex;
-import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -28,18 +27,16 @@ record JdbcFailedIndex(Database database, JdbcWorkflowIndex.Runner runner) imple
 
   @Override
   public Extent extent(String workflow, String lane, long upTo) {
-    return runner.run(connection -> extent(connection, workflow, lane, upTo));
-  }
-
-  Extent extent(Connection connection, String workflow, String lane, long upTo)
-      throws SQLException {
     var sql = new NumberedSql("SELECT count(*), max(ordinal)" + FROM + range(lane));
-    return Jdbc.query(
-            connection,
-            sql.text(),
-            row -> new Extent(row.getLong(1), row.getLong(2)),
-            sql.arguments(workflow, lane, 0L, upTo))
-        .get(0);
+    Object[] arguments = sql.arguments(workflow, lane, 0L, upTo);
+    return runner.run(
+        connection ->
+            Jdbc.query(
+                    connection,
+                    sql.text(),
+                    row -> new Extent(row.getLong(1), row.getLong(2)),
+                    arguments)
+                .get(0));
   }
 
   /** Only the index by lane can serve a comparison of rows, whatever the statistics are. */

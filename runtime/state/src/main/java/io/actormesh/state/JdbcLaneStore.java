@@ -1,6 +1,7 @@
 package io.actormesh.state;
 
 import io.actormesh.runtime.lane.LaneLimits;
+import io.actormesh.runtime.state.Counted;
 import io.actormesh.runtime.state.LaneStore;
 import io.actormesh.runtime.state.PendingKey;
 import io.actormesh.runtime.state.RegisteredConsumer;
@@ -225,18 +226,27 @@ final class JdbcLaneStore implements LaneStore {
   }
 
   @Override
-  public Totals totals(RegisteredConsumer consumer) {
-    return runner.run(connection -> totals.get(consumer.id(), () -> sum(connection, consumer)));
+  public boolean isPaused(RegisteredConsumer consumer, String lane) {
+    return runner.run(
+        connection -> count(connection, COUNT_PAUSED + " AND lane = ?", consumer.id(), lane) > 0);
   }
 
-  private ScanCache.Scan<Totals> sum(Connection connection, RegisteredConsumer consumer)
-      throws SQLException {
+  @Override
+  public Counted<Totals> totals(RegisteredConsumer consumer, Instant deadline) {
+    return runner.run(
+        connection ->
+            totals.get(consumer.id(), deadline, () -> sum(connection, consumer, deadline)));
+  }
+
+  private ScanCache.Scan<Totals> sum(
+      Connection connection, RegisteredConsumer consumer, Instant deadline) throws SQLException {
     long active = 0;
-    for (var rest = LaneScans.everywhere(consumer, ""); !rest.isEmpty(); ) {
+    var rest = LaneScans.everywhere(consumer, "");
+    do {
       LanePage page = scans.ready(connection, consumer, rest, 0);
       active += page.examined();
       rest = page.rest();
-    }
+    } while (!rest.isEmpty() && clock.instant().isBefore(deadline));
     String aggregates =
         "count(*) AS row_count, count(lane) AS in_lanes, count(CASE WHEN lane_queue = "
             + (LaneSchema.CLAIMED
@@ -249,11 +259,16 @@ final class JdbcLaneStore implements LaneStore {
       long[] page =
           pages.next(connection, it -> new long[] {it.getLong(4), it.getLong(5), it.getLong(6)});
       Arrays.setAll(sums, i -> sums[i] + page[i]);
+      if (!clock.instant().isBefore(deadline)) {
+        break;
+      }
     }
     long paused = count(connection, COUNT_PAUSED, consumer.id());
     // Finding a lane costs as much as counting ten rows.
     return new ScanCache.Scan<>(
-        new Totals(sums[1] - sums[2], sums[2], active, paused), sums[0] + 10 * active + paused);
+        new Totals(sums[1] - sums[2], sums[2], active, paused),
+        sums[0] + 10 * active + paused,
+        !rest.isEmpty() || (active > 0 && pages.hasNext()));
   }
 
   private static long count(Connection connection, String sql, Object... parameters)

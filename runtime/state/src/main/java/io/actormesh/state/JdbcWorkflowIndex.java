@@ -1,5 +1,6 @@
 package io.actormesh.state;
 
+import io.actormesh.runtime.state.Counted;
 import io.actormesh.runtime.state.DeliveryFailure;
 import io.actormesh.runtime.state.FailedIndex;
 import io.actormesh.runtime.state.PendingKey;
@@ -26,11 +27,18 @@ final class JdbcWorkflowIndex implements WorkflowIndex {
   /** The maximum number of reminders that a count reads. Every retained instance has one. */
   private static final int MAX_REMINDERS = 5_000_000;
 
+  /** The maximum number of reminders or failed instances that a count with a deadline reads. */
+  private static final int MAX_PROMPT_ROWS = 200_000;
+
   /** The query has no order, so that no plan sorts the rows, even with outdated statistics. */
   private static final String COUNT_REMINDERS =
       ("SELECT count(*), count(CASE WHEN " + IS_DUE + " THEN 1 END)")
-          + " FROM (SELECT name FROM actormesh_reminder WHERE service = ?"
-          + (" LIMIT " + MAX_REMINDERS + ") r");
+          + " FROM (SELECT name FROM actormesh_reminder WHERE service = ? LIMIT ?) r";
+
+  private static final String COUNT_FAILED =
+      "SELECT count(*) FROM (SELECT 1 AS one FROM "
+          + FailedRows.TABLE
+          + " WHERE service = ? LIMIT ?) f";
 
   /**
    * Merges one page of each partition, which the primary key has in order. The partitions are read
@@ -53,9 +61,13 @@ final class JdbcWorkflowIndex implements WorkflowIndex {
           "SELECT DISTINCT entity_key AS id FROM actormesh_pending WHERE consumer_id = ?1 AND entity_key > ?3",
           "actor_key");
 
-  private record Count(long rows, long running, long stuck) {
+  private record Count(long rows, long running, long stuck, boolean interrupted) {
     Count plus(Count other) {
-      return new Count(rows + other.rows, running + other.running, stuck + other.stuck);
+      return new Count(
+          rows + other.rows,
+          running + other.running,
+          stuck + other.stuck,
+          interrupted || other.interrupted);
     }
   }
 
@@ -81,27 +93,37 @@ final class JdbcWorkflowIndex implements WorkflowIndex {
   }
 
   @Override
-  public Counts count(RegisteredConsumer consumer) {
+  public Counted<Counts> count(RegisteredConsumer consumer, Instant deadline) {
     return runner.run(
         connection ->
-            counts.get(
-                consumer.id(),
-                () -> {
-                  Count all =
-                      countPending(connection, consumer).plus(countWaiting(connection, consumer));
-                  long failures =
-                      failed
-                          .extent(connection, consumer.source().service(), "", Long.MAX_VALUE)
-                          .count();
-                  long running =
-                      all.running()
-                          - (failures == 0 || all.running() == 0
-                              ? 0
-                              : countFailedWithLimit(connection, consumer));
-                  return new ScanCache.Scan<>(
-                      new Counts(Math.max(0, running), all.stuck(), failures),
-                      all.rows() + failures);
-                }));
+            counts.get(consumer.id(), deadline, () -> scan(connection, consumer, deadline)));
+  }
+
+  private ScanCache.Scan<Counts> scan(
+      Connection connection, RegisteredConsumer consumer, Instant deadline) throws SQLException {
+    boolean prompt = !deadline.equals(Counted.NO_DEADLINE);
+    Count pending = countPending(connection, consumer, deadline);
+    Count all = pending.plus(countWaiting(connection, consumer, prompt));
+    long maxFailures = prompt ? MAX_PROMPT_ROWS : Long.MAX_VALUE;
+    long failures =
+        Jdbc.query(
+                connection,
+                COUNT_FAILED,
+                row -> row.getLong(1),
+                consumer.source().service(),
+                maxFailures)
+            .get(0);
+    long running = all.running();
+    if (failures == maxFailures) {
+      // Any of the reminders may belong to a failed instance.
+      running = pending.running();
+    } else if (failures > 0 && running > pending.running()) {
+      running = Math.max(pending.running(), running - countFailedWithLimit(connection, consumer));
+    }
+    return new ScanCache.Scan<>(
+        new Counts(running, all.stuck(), failures),
+        all.rows() + failures,
+        all.interrupted() || failures == maxFailures);
   }
 
   @Override
@@ -135,7 +157,7 @@ final class JdbcWorkflowIndex implements WorkflowIndex {
   }
 
   /** Counts the instances with pending events, except those that {@link #countWaiting} counts. */
-  private Count countPending(Connection connection, RegisteredConsumer consumer)
+  private Count countPending(Connection connection, RegisteredConsumer consumer, Instant deadline)
       throws SQLException {
     String aggregates =
         // A job in a lane waits for no reminder, which saves a lookup for each row of a large
@@ -146,14 +168,20 @@ final class JdbcWorkflowIndex implements WorkflowIndex {
             + (" (SELECT service FROM actormesh_consumer WHERE id = ?1) AND r." + IS_DUE)
             + (" AND r.actor_key = p." + pendingKey + ") THEN entity_key END) AS running,")
             + (" count(DISTINCT CASE WHEN " + isStuck() + " THEN entity_key END) AS stuck");
-    Count count = new Count(0, 0, 0);
-    for (var pages = new PendingPages(database, consumer.id(), aggregates); pages.hasNext(); ) {
+    Count count = new Count(0, 0, 0, false);
+    var pages = new PendingPages(database, consumer.id(), aggregates);
+    do {
       count =
           count.plus(
               pages.next(
-                  connection, row -> new Count(row.getLong(4), row.getLong(5), row.getLong(6))));
+                  connection,
+                  row -> new Count(row.getLong(4), row.getLong(5), row.getLong(6), false)));
+    } while (pages.hasNext() && clock.instant().isBefore(deadline));
+    if (!pages.hasNext()) {
+      return count;
     }
-    return count;
+    long stuck = DeliveryFailures.countFirst(connection, consumer.id(), isStuck());
+    return new Count(count.rows(), count.running(), Math.max(count.stuck(), stuck), true);
   }
 
   /** Counts the failed instances that have a reminder for the limit of {@code giveUpAfter}. */
@@ -166,13 +194,16 @@ final class JdbcWorkflowIndex implements WorkflowIndex {
     return Jdbc.query(connection, sql, row -> row.getLong(1), consumer.source().service()).get(0);
   }
 
-  private static Count countWaiting(Connection connection, RegisteredConsumer consumer)
-      throws SQLException {
+  private static Count countWaiting(
+      Connection connection, RegisteredConsumer consumer, boolean prompt) throws SQLException {
     return Jdbc.query(
             connection,
             COUNT_REMINDERS,
-            row -> new Count(row.getLong(1), row.getLong(2), 0),
-            consumer.source().service())
+            row ->
+                new Count(
+                    row.getLong(1), row.getLong(2), 0, prompt && row.getLong(1) == MAX_PROMPT_ROWS),
+            consumer.source().service(),
+            prompt ? MAX_PROMPT_ROWS : MAX_REMINDERS)
         .get(0);
   }
 

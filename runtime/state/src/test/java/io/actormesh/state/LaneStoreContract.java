@@ -9,6 +9,7 @@ import io.actormesh.runtime.lane.LaneLimits;
 import io.actormesh.runtime.replay.RetryState;
 import io.actormesh.runtime.state.ApplicationClock;
 import io.actormesh.runtime.state.ConsumerBacklog;
+import io.actormesh.runtime.state.Counted;
 import io.actormesh.runtime.state.DeliveryFailure;
 import io.actormesh.runtime.state.EventSource;
 import io.actormesh.runtime.state.LaneStore;
@@ -82,7 +83,8 @@ abstract class LaneStoreContract extends ConsumerStoreContract {
     assertThat(keys(grants.get(2).claims())).containsExactly("q");
     assertThat(busy).noneMatch(Claim::hiddenAttempt);
     assertThat(claim("busy")).isEmpty();
-    assertThat(lanes.totals(consumer)).isEqualTo(new Totals(1, 3, 2, 0));
+    assertThat(lanes.totals(consumer, Counted.NO_DEADLINE).value())
+        .isEqualTo(new Totals(1, 3, 2, 0));
 
     assertThat(lanes.finish(consumer, List.of(handled(busy.get(0), false)))).isEmpty();
     assertThat(db.keys(consumer)).doesNotContain("c");
@@ -158,7 +160,8 @@ abstract class LaneStoreContract extends ConsumerStoreContract {
     assertThat(lanes.snapshot(consumer, "a").limits()).contains(TWO.withRate(Rate.perSecond(5)));
     assertThat(lanes.snapshot(consumer, "b"))
         .matches(it -> it.paused() && it.waiting() == 3 && it.oldest().isPresent());
-    assertThat(lanes.totals(consumer)).isEqualTo(new Totals(5, 0, 3, 1));
+    assertThat(lanes.totals(consumer, Counted.NO_DEADLINE).value())
+        .isEqualTo(new Totals(5, 0, 3, 1));
 
     lanes.setPaused(consumer, "b", false);
     assertThat(claim("b")).hasSize(1);

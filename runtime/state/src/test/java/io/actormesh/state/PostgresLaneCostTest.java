@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.runtime.lane.LaneLimits;
 import io.actormesh.runtime.state.ConsumerStore;
+import io.actormesh.runtime.state.Counted;
 import io.actormesh.runtime.state.EventPosition;
 import io.actormesh.runtime.state.EventSource;
 import io.actormesh.runtime.state.LaneStore;
@@ -149,7 +150,8 @@ class PostgresLaneCostTest {
     }
 
     // Each page of these counts must complete within the statement timeout.
-    assertThat(lanes.totals(consumer).activeLanes()).isGreaterThan(ROWS / 10 - 10);
+    assertThat(lanes.totals(consumer, Counted.NO_DEADLINE).value().activeLanes())
+        .isGreaterThan(ROWS / 10 - 10);
     assertThat(store.backlog(consumer).events()).isGreaterThan(ROWS / 2);
   }
 

@@ -23,11 +23,14 @@ final class ConsumerTables {
     } else if (missing.isEmpty()) {
       context.println("No consumers are registered.");
     }
-    printMissing(response);
+    printWarnings(response);
   }
 
-  /** Prints the nodes that failed to read their database. */
-  void printMissing(JsonNode response) {
+  /** Prints the warnings of a response, and the nodes that failed to read their database. */
+  void printWarnings(JsonNode response) {
+    for (String warning : TextFormats.list(response.path("warnings"))) {
+      context.println("! " + printable(warning));
+    }
     for (var node : response.path("missing").properties()) {
       context.println(
           "! Results are incomplete: "
@@ -39,14 +42,16 @@ final class ConsumerTables {
 
   void printDetails(JsonNode consumer) {
     printConsumers(List.of(consumer));
-    Table table = Table.of("KEY", ">EVENT", ">ATTEMPTS", "RETRY IN", "ERROR");
+    printWarnings(consumer);
+    Table table = Table.of("KEY", ">EVENT", ">ATTEMPTS", "STATUS", "NEXT ATTEMPT", "ERROR");
     for (JsonNode failure : consumer.path("failures")) {
-      Instant next = Instant.parse(failure.path("nextAttempt").asText());
+
       table.row(
           printable(failure.path("key").asText()),
           failure.path("sequenceNumber").asText(),
           failure.path("attempts").asText(),
-          TextFormats.duration(Duration.between(context.now(), next).toMillis()),
+          TextFormats.text(failure, "status"),
+          nextAttempt(failure, context.now()),
           printable(failure.path("error").asText().replaceAll("\\s*\\R\\s*", " ")));
     }
     if (!table.isEmpty()) {
@@ -59,25 +64,36 @@ final class ConsumerTables {
   }
 
   private void printConsumers(Iterable<JsonNode> consumers) {
-    Table table = Table.of("CONSUMER", "SERVICE", ">PENDING", ">OLDEST", ">FAILING KEYS", "NODES");
+    Table table =
+        Table.of("CONSUMER", "SERVICE", ">PENDING", ">OLDEST", ">FAILING KEYS", "NODES", "STATUS");
     for (JsonNode consumer : consumers) {
       long pending = consumer.path("pendingEvents").asLong();
       table.row(
           printable(consumer.path("name").asText()),
           consumer.path("service").asText(),
-          Long.toString(pending),
+          count(consumer, "pendingEvents"),
           pending == 0 ? "-" : TextFormats.duration(consumer.path("oldestPendingMs").asLong()),
-          consumer.path("failingKeys").asText(),
-          nodes(consumer));
+          count(consumer, "failingKeys"),
+          nodes(consumer),
+          TextFormats.text(consumer, "status"));
     }
     context.println(table);
   }
 
-  static String nodes(JsonNode consumer) {
-    return hosts(consumer) + (consumer.path("paused").asBoolean() ? " (paused)" : "");
+  /** Formats a count, with a plus sign if it is a lower bound. */
+  static String count(JsonNode row, String field) {
+    return TextFormats.text(row, field) + (row.path("lowerBounds").asBoolean() ? "+" : "");
   }
 
-  private static String hosts(JsonNode consumer) {
+  /** Formats the next attempt of a key or an instance, such as {@code in 8 s} or {@code now}. */
+  static String nextAttempt(JsonNode row, Instant now) {
+    String next = row.path("nextAttempt").asText("none");
+    return next.equals("now") || next.equals("none")
+        ? next
+        : "in " + TextFormats.duration(Duration.between(now, Instant.parse(next)).toMillis());
+  }
+
+  static String nodes(JsonNode consumer) {
     int running = consumer.path("runningOn").size();
     List<String> missing = TextFormats.list(consumer.path("missingOn"));
     if (running == 0) {

@@ -144,6 +144,7 @@ final class ConsumersCommand implements Callable<Integer> {
                 "Retired "
                     + consumer
                     + " and discarded "
+                    + (response.path("lowerBounds").asBoolean() ? "at least " : "")
                     + TextFormats.count(response.path("discardedEvents").asLong(), "pending event")
                     + "."));
   }

@@ -3,8 +3,6 @@ package io.actormesh.meshctl;
 import static io.actormesh.meshctl.TextFormats.printable;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.Locale;
 
 /** The text output of {@link WorkflowsCommand}. */
@@ -17,26 +15,28 @@ final class WorkflowTables {
   }
 
   void printWorkflows(JsonNode response) {
-    Table table = Table.of("WORKFLOW", ">RUNNING", ">FAILING", ">STUCK", ">FAILED", "NODES");
+    Table table =
+        Table.of("WORKFLOW", ">RUNNING", ">FAILING", ">STUCK", ">FAILED", "NODES", "STATUS");
     for (JsonNode workflow : response.path("workflows")) {
       table.row(
           cell(workflow, "name"),
-          cell(workflow, "running"),
-          cell(workflow, "failing"),
-          cell(workflow, "stuck"),
-          cell(workflow, "failed"),
-          ConsumerTables.nodes(workflow));
+          ConsumerTables.count(workflow, "running"),
+          ConsumerTables.count(workflow, "failing"),
+          ConsumerTables.count(workflow, "stuck"),
+          ConsumerTables.count(workflow, "failed"),
+          ConsumerTables.nodes(workflow),
+          cell(workflow, "status"));
     }
     if (!table.isEmpty()) {
       context.println(table);
     } else if (response.path("missing").isEmpty()) {
       context.println("No workflows are registered.");
     }
-    new ConsumerTables(context).printMissing(response);
+    new ConsumerTables(context).printWarnings(response);
   }
 
   void printInstances(JsonNode page, boolean stuck) {
-    Table table = Table.of("ID", "PHASE", "STEP", ">SINCE", ">ATTEMPTS", "ERROR");
+    Table table = Table.of("ID", "PHASE", "STEP", ">SINCE", ">ATTEMPTS", "STATUS", "ERROR");
     for (JsonNode instance : page.path("instances")) {
       table.row(
           cell(instance, "id"),
@@ -44,6 +44,7 @@ final class WorkflowTables {
           cell(instance, "step"),
           TextFormats.age(instance, "since", context.now()),
           cell(instance, "attempts"),
+          cell(instance, "status"),
           cell(instance, "error"));
     }
     String next = page.path("next").asText();
@@ -79,27 +80,20 @@ final class WorkflowTables {
   }
 
   void printInstance(JsonNode instance) {
-    context.println(
-        cell(instance, "id")
-            + " is "
-            + position(instance)
-            + (instance.path("stuck").asBoolean() ? ", and is stuck." : "."));
+    context.println(cell(instance, "id") + " is " + position(instance) + ".");
+    new ConsumerTables(context).printWarnings(instance);
+    printField("Status", instance.path("status").asText());
     printField("Lane", instance.path("lane").asText());
     printField("Since", instance.path("since").asText());
     printField("Until", instance.path("due").asText());
     printField("Reason", instance.path("reason").asText());
-    if (instance.has("nextAttempt")) {
-      Instant next = Instant.parse(instance.path("nextAttempt").asText());
-      printField(
-          "Attempts",
-          instance.path("attempts").asText()
-              + ", the next in "
-              + TextFormats.duration(Duration.between(context.now(), next).toMillis()));
-    } else if (instance.path("attempts").asInt() > 0) {
+    if (instance.path("attempts").asInt() > 0) {
       printField("Attempts", instance.path("attempts").asText());
+      printField("Next", ConsumerTables.nextAttempt(instance, context.now()));
     }
     printField("Error", instance.path("error").asText());
     printField("Remaining", String.join(", ", TextFormats.list(instance.path("remaining"))));
+    printField("Actions", String.join(", ", TextFormats.list(instance.path("actions"))));
     printField("State", instance.path("state").toString());
     Table table = Table.of("TIME", "STEP", "OUTCOME", "DETAIL");
     for (JsonNode entry : instance.path("history")) {

@@ -12,7 +12,7 @@ class ConsumersCommandTest {
   private static final String MAIL =
       """
       "name":"mail","service":"orders","pendingEvents":12,"oldestPendingMs":180000,"failingKeys":2,
-      "runningOn":["a","b"],"missingOn":["c"]\
+      "runningOn":["a","b"],"missingOn":["c"],"status":"failing"\
       """;
 
   private static FakeNode node;
@@ -38,8 +38,8 @@ class ConsumersCommandTest {
         .isEqualTo(node.meshctl("consumers", "list").out())
         .isEqualTo(
             """
-            CONSUMER  SERVICE  PENDING  OLDEST  FAILING KEYS  NODES
-            mail      orders        12   3 min             2  2 (not on c)
+            CONSUMER  SERVICE  PENDING  OLDEST  FAILING KEYS  NODES         STATUS
+            mail      orders        12   3 min             2  2 (not on c)  failing
             ! Results are incomplete: d: Connection refused
             """);
     assertThat(node.meshctl("consumers", "-o", "json").out()).contains("\"pendingEvents\" : 12");
@@ -49,7 +49,7 @@ class ConsumersCommandTest {
   void showPrintsKeysAndErrorsWithoutControlCharacters() {
     String failures =
         """
-        ,"next":"b","failures":[{"key":"a\\u001bb","sequenceNumber":7,"attempts":3,
+        ,"next":"b","failures":[{"key":"a\\u001bb","sequenceNumber":7,"attempts":3,"status":"failing",
         "nextAttempt":"2030-01-01T12:00:08Z","error":"No\\n  \\u009bway"}]}\
         """;
     node.on("GET /mesh/v1/consumers/a%2Fb?limit=1", 200, "{" + MAIL + failures);
@@ -57,10 +57,24 @@ class ConsumersCommandTest {
     assertThat(node.meshctl("consumers", "show", "a/b", "--limit", "1").out())
         .endsWith(
             """
-            KEY  EVENT  ATTEMPTS  RETRY IN  ERROR
-            a?b      7         3  8 s       No ?way
+            KEY  EVENT  ATTEMPTS  STATUS   NEXT ATTEMPT  ERROR
+            a?b      7         3  failing  in 8 s        No ?way
             More keys are failing. To list them, pass the last key as --after.
             """);
+  }
+
+  @Test
+  void pausedKeyHasNoNextAttemptAndLowerBoundsAreMarked() {
+    String rest =
+        """
+        ,"lowerBounds":true,"warnings":["Lower bounds."],"failures":[
+        {"key":"a","sequenceNumber":7,"attempts":3,"status":"paused","error":"No"},
+        {"key":"b","sequenceNumber":1,"attempts":1,"status":"failing","nextAttempt":"now","error":"No"}]}\
+        """;
+    node.on("GET /mesh/v1/consumers/mail?limit=100", 200, "{" + MAIL + rest);
+
+    assertThat(node.meshctl("consumers", "show", "mail").out())
+        .contains(" 12+ ", "! Lower bounds.", "paused   none", "failing  now");
   }
 
   @Test

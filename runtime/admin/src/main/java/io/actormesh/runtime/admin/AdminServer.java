@@ -233,7 +233,8 @@ public final class AdminServer {
                 new EntityRoutes(sources.mesh(), sources.entities(), executor).routes(),
                 new ConsumerRoutes(sources.consumers(), sources.mesh()::applicationTime, executor)
                     .routes(),
-                new WorkflowRoutes(sources.consumers(), executor).routes(),
+                new WorkflowRoutes(sources.consumers(), sources.mesh()::applicationTime, executor)
+                    .routes(),
                 new LaneRoutes(sources.consumers(), sources.mesh()::applicationTime, executor)
                     .routes(),
                 new TapRoute(sources.calls()).routes(),

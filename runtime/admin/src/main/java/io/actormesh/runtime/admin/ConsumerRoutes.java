@@ -27,7 +27,7 @@ final class ConsumerRoutes {
     LIST("GET", AdminRole.READ, ""),
     // Keys and error messages are application data, so the read role does not see them.
     DETAILS("GET", AdminRole.OPERATE, "after limit"),
-    RETRY("POST", AdminRole.OPERATE, "key all"),
+    RETRY("POST", AdminRole.OPERATE, "key all sequenceNumber"),
     SKIP("POST", AdminRole.WRITE, "key sequenceNumber"),
     PAUSE("POST", AdminRole.OPERATE, ""),
     RESUME("POST", AdminRole.OPERATE, ""),
@@ -113,7 +113,7 @@ final class ConsumerRoutes {
       return CompletableFuture.completedStage(unknown("consumer", name, known, listing, path));
     }
     return switch (route) {
-      case RETRY -> retry(consumer, query);
+      case RETRY -> retry(consumer, query, path);
       case SKIP -> skip(consumer, query, path);
       case RETIRE -> retire(consumer, path);
       case PAUSE, RESUME, REDELIVER, REEVALUATE ->
@@ -127,18 +127,32 @@ final class ConsumerRoutes {
       case LIST, DETAILS ->
           consumers
               .parked(consumer, query.getOrElse("after", ""), QueryParameters.limit(query))
-              .thenApplyAsync(
-                  page -> ok(ConsumerJson.details(consumer.status(), page, now)), executor);
+              .thenApplyAsync(page -> ok(ConsumerJson.details(consumer, page, now)), executor);
     };
   }
 
-  private CompletionStage<HttpResponse> retry(Registered consumer, Query query) {
+  private CompletionStage<HttpResponse> retry(Registered consumer, Query query, String path) {
     String key = query.getOrElse("key", "");
     // An empty variable in a script must not select all keys.
     if (!query.getOrElse("all", "").equals(key.isEmpty() ? "true" : "")) {
       throw new IllegalArgumentException("Specify either key=<key> or all=true");
     }
-    return consumers.retry(consumer, key).thenApply(count -> ok(Map.of("retriedKeys", count)));
+    long number = QueryParameters.number(query, "sequenceNumber", 0);
+    if (number != 0 && key.isEmpty()) {
+      throw new IllegalArgumentException("sequenceNumber requires key=<key> instead of all=true");
+    }
+    return consumers
+        .retry(consumer, key, number)
+        .thenApply(
+            count ->
+                count == 0 && number != 0
+                    ? conflict(notFailing("retried", key, number), path)
+                    : ok(Map.of("retriedKeys", count)));
+  }
+
+  private static String notFailing(String verb, String key, long number) {
+    return ("Nothing was " + verb + ", because key '" + key + "' is not failing at event " + number)
+        + ". The event may already have been delivered or skipped.";
   }
 
   private CompletionStage<HttpResponse> skip(Registered consumer, Query query, String path) {
@@ -148,11 +162,7 @@ final class ConsumerRoutes {
     String notFailing =
         all
             ? "Nothing was skipped, because key '" + key + "' has no pending events."
-            : "Nothing was skipped, because key '"
-                + key
-                + "' is not failing at event "
-                + number
-                + ". The event may already have been delivered or skipped.";
+            : notFailing("skipped", key, number);
     return consumers
         .skip(consumer, key, number)
         .thenApply(
@@ -179,7 +189,14 @@ final class ConsumerRoutes {
     }
     return consumers
         .retire(consumer)
-        .thenApply(done -> ok(Map.of("discardedEvents", status.pendingEvents())));
+        .thenApply(
+            done ->
+                ok(
+                    Map.of(
+                        "discardedEvents",
+                        status.pendingEvents(),
+                        "lowerBounds",
+                        status.lowerBounds())));
   }
 
   /** Returns the response for a name that is not among the known consumers or workflows. */

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.admin;
 
+import io.actormesh.runtime.events.ConsumerStatus;
 import io.actormesh.runtime.events.admin.ConsumerAdmin;
 import io.actormesh.runtime.events.admin.ConsumerAdmin.Listing;
 import io.actormesh.runtime.events.admin.ConsumerAdmin.Registered;
@@ -8,6 +9,7 @@ import io.actormesh.runtime.events.admin.WorkflowRequest;
 import io.actormesh.runtime.events.admin.WorkflowRequest.Action;
 import io.actormesh.runtime.events.admin.WorkflowRequest.Reply;
 import io.actormesh.runtime.failure.FailureCode;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -30,8 +32,8 @@ final class WorkflowRoutes {
     // IDs and errors require the role of a consumer's keys, and the state that of entities.
     INSTANCES("GET", "", AdminRole.OPERATE, "stuck after limit"),
     INSTANCE("GET", "/instance", AdminRole.WRITE, "id"),
-    RETRY("POST", "/retry", AdminRole.WRITE, "id"),
-    CANCEL("POST", "/cancel", AdminRole.WRITE, "id reason"),
+    RETRY("POST", "/retry", AdminRole.WRITE, "id step"),
+    CANCEL("POST", "/cancel", AdminRole.WRITE, "id step reason"),
     RESOLVE("POST", "/resolve", AdminRole.WRITE, "id step outcome reason");
 
     private final String method;
@@ -48,9 +50,11 @@ final class WorkflowRoutes {
   }
 
   private final ConsumerAdmin consumers;
+  private final InstantSource clock;
   private final Executor executor;
 
-  WorkflowRoutes(ConsumerAdmin consumers, Executor executor) {
+  WorkflowRoutes(ConsumerAdmin consumers, InstantSource clock, Executor executor) {
+    this.clock = clock;
     this.consumers = consumers;
     this.executor = executor;
   }
@@ -73,7 +77,9 @@ final class WorkflowRoutes {
     return CompletableFuture.completedStage(request)
         .thenApply(unused -> QueryParameters.of(request, List.of()))
         .thenCompose(query -> consumers.list())
-        .thenApplyAsync(listing -> JsonResponses.json(200, WorkflowJson.list(listing)), executor)
+        .thenApplyAsync(
+            listing -> JsonResponses.json(200, WorkflowJson.list(listing, clock.instant())),
+            executor)
         .exceptionally(failure -> JsonResponses.stateProblem(failure, PATH));
   }
 
@@ -94,6 +100,11 @@ final class WorkflowRoutes {
   private static WorkflowRequest parse(Route route, Query query) {
     String id = query.getOrElse("id", "");
     String reason = query.getOrElse("reason", "");
+    String step = query.getOrElse("step", "");
+    // An empty variable in a script must not match every step.
+    if (step.isEmpty() && (route == Route.RESOLVE || query.get("step").isPresent())) {
+      throw new IllegalArgumentException("step: '' (expected: the name of the current step)");
+    }
     return switch (route) {
       case INSTANCES ->
           WorkflowRequest.list(
@@ -101,13 +112,9 @@ final class WorkflowRoutes {
               query.getOrElse("after", ""),
               QueryParameters.limit(query));
       case INSTANCE -> new WorkflowRequest(Action.SHOW, id, 1, "", "");
-      case RETRY -> new WorkflowRequest(Action.RETRY, id, 1, "", "");
-      case CANCEL -> new WorkflowRequest(Action.CANCEL, id, 1, "", reason);
+      case RETRY -> new WorkflowRequest(Action.RETRY, id, 1, step, "");
+      case CANCEL -> new WorkflowRequest(Action.CANCEL, id, 1, step, reason);
       case RESOLVE -> {
-        String step = query.getOrElse("step", "");
-        if (step.isEmpty()) {
-          throw new IllegalArgumentException("step: '' (expected: the name of the current step)");
-        }
         boolean succeeded =
             isFirst("outcome", query.getOrElse("outcome", ""), "succeeded", "rejected");
         yield new WorkflowRequest(
@@ -140,13 +147,13 @@ final class WorkflowRoutes {
     }
     return consumers
         .workflow(workflow, request)
-        .thenApplyAsync(reply -> respond(route, name, request, reply, path), executor);
+        .thenApplyAsync(reply -> respond(route, workflow.status(), request, reply, path), executor);
   }
 
-  private static HttpResponse respond(
-      Route route, String name, WorkflowRequest request, Reply reply, String path) {
+  private HttpResponse respond(
+      Route route, ConsumerStatus workflow, WorkflowRequest request, Reply reply, String path) {
     if (route == Route.INSTANCES) {
-      return JsonResponses.json(200, WorkflowJson.page(reply));
+      return JsonResponses.json(200, WorkflowJson.page(workflow, reply, clock.instant()));
     }
     if (!reply.refusal().isEmpty()) {
       return JsonResponses.problem(FailureCode.BAD_REQUEST, 409, reply.refusal() + ".", path);
@@ -154,7 +161,7 @@ final class WorkflowRoutes {
     if (reply.instances().isEmpty()) {
       String detail =
           "Workflow "
-              + name
+              + workflow.service()
               + " has no instance '"
               + request.id()
               + "'. It has not been started, or its retention has ended.";
@@ -164,7 +171,7 @@ final class WorkflowRoutes {
     return JsonResponses.json(
         200,
         route == Route.INSTANCE
-            ? WorkflowJson.instance(instance)
+            ? WorkflowJson.instance(workflow, instance, clock.instant())
             : WorkflowJson.position(instance));
   }
 }

@@ -483,6 +483,10 @@ paths:
         in: query
         description: Set to true to retry all failing keys.
         schema: {type: boolean}
+      - name: sequenceNumber
+        in: query
+        description: The event that the caller saw. The status is 409 if the key is not failing at this event.
+        schema: {type: integer}
       responses:
         '200':
           description: The keys are due for delivery.
@@ -666,6 +670,10 @@ paths:
         description: The instance's ID.
         schema: {type: string}
         required: true
+      - name: step
+        in: query
+        description: The task that the caller saw. The status is 409 if the instance is at another one.
+        schema: {type: string}
       responses:
         '200':
           description: The step is due. The status is 409 instead if it is not failing.
@@ -688,6 +696,10 @@ paths:
       - name: reason
         in: query
         description: The reason, which the instance stores.
+        schema: {type: string}
+      - name: step
+        in: query
+        description: The task that the caller saw. The status is 409 if the instance is at another one.
         schema: {type: string}
       responses:
         '200':
@@ -1635,7 +1647,16 @@ components:
           type: object
           additionalProperties: {type: string}
           description: The nodes that failed to list the consumers in their database, each with the reason.
-      required: [consumers, missing]
+        warnings: {type: array, items: {type: string}, description: 'The notices that clients should show.'}
+      required: [consumers, missing, warnings]
+    WorkStatus:
+      type: string
+      enum: [not running, paused, stuck, failing, retry scheduled, partly running, running, waiting, compensating, failed, completed, compensated, abandoned, no response]
+      description: The status of a consumer, a key, a workflow or an instance. A key or an instance is paused if its consumer or its lane is.
+    WorkActions:
+      type: array
+      items: {type: string, enum: [retry, skip, pause, resume, retire, resolve-succeeded, resolve-rejected, cancel]}
+      description: The actions that currently have an effect. Those of a workflow apply to its consumer. The instances in a list have none.
     Consumer:
       type: object
       properties:
@@ -1653,7 +1674,11 @@ components:
           type: array
           items: {type: string}
           description: The nodes that host the service but do not run the consumer.
-      required: [name, service, pendingEvents, oldestPendingMs, failingKeys, runningOn, missingOn]
+        status: {$ref: '#/components/schemas/WorkStatus'}
+        actions: {$ref: '#/components/schemas/WorkActions'}
+        hasLanes: {type: boolean, description: Whether lanes are declared.}
+        lowerBounds: {type: boolean, description: 'Whether the counts are lower bounds, because counting stopped before the end of a large backlog.'}
+      required: [name, service, pendingEvents, oldestPendingMs, failingKeys, runningOn, missingOn, status, actions, hasLanes, lowerBounds]
     ConsumerDetails:
       allOf:
       - {$ref: '#/components/schemas/Consumer'}
@@ -1664,16 +1689,19 @@ components:
             items: {$ref: '#/components/schemas/FailingKey'}
             description: One page of the failing keys. It can be shorter than the limit if the errors are long.
           next: {type: string, description: 'The value of after for the next page, or an empty string on the last page.'}
-        required: [failures, next]
+          warnings: {type: array, items: {type: string}, description: 'The notices that clients should show.'}
+        required: [failures, next, warnings]
     FailingKey:
       type: object
       properties:
         key: {type: string, description: The key.}
         sequenceNumber: {type: integer, description: The sequence number of the failed event.}
         attempts: {type: integer, description: The number of failed deliveries of the event.}
-        nextAttempt: {type: string, format: date-time, description: The time of the next delivery.}
+        nextAttempt: {type: string, description: 'The time of the next attempt, or `now` if it is due. It is absent while the key is paused or its consumer does not run.'}
         error: {type: string, description: The error of the last delivery.}
-      required: [key, sequenceNumber, attempts, nextAttempt, error]
+        status: {$ref: '#/components/schemas/WorkStatus'}
+        actions: {$ref: '#/components/schemas/WorkActions'}
+      required: [key, sequenceNumber, attempts, error, status, actions]
     ConsumerRetry:
       type: object
       properties:
@@ -1694,7 +1722,8 @@ components:
       type: object
       properties:
         discardedEvents: {type: integer, description: The number of events that were pending when the request arrived.}
-      required: [discardedEvents]
+        lowerBounds: {type: boolean, description: Whether the number is a lower bound.}
+      required: [discardedEvents, lowerBounds]
     Workflows:
       type: object
       properties:
@@ -1706,7 +1735,8 @@ components:
           type: object
           additionalProperties: {type: string}
           description: The nodes that failed to list the workflows in their database, each with the reason.
-      required: [workflows, missing]
+        warnings: {type: array, items: {type: string}, description: 'The notices that clients should show.'}
+      required: [workflows, missing, warnings]
     Workflow:
       type: object
       properties:
@@ -1720,7 +1750,13 @@ components:
           items: {type: string}
           description: The nodes that run the workflow's steps.
         paused: {type: boolean, description: Whether an operator has paused the consumer that runs the steps.}
-      required: [name, running, failing, stuck, failed, runningOn, paused]
+        missingOn: {type: array, items: {type: string}, description: The nodes that host the workflow but do not run its steps.}
+        consumer: {type: string, description: The name of the consumer that runs the steps.}
+        status: {$ref: '#/components/schemas/WorkStatus'}
+        actions: {$ref: '#/components/schemas/WorkActions'}
+        hasLanes: {type: boolean, description: Whether lanes are declared.}
+        lowerBounds: {type: boolean, description: 'Whether the counts are lower bounds, because counting stopped before the end of a large backlog.'}
+      required: [name, running, failing, stuck, failed, runningOn, missingOn, paused, consumer, status, actions, hasLanes, lowerBounds]
     WorkflowInstances:
       type: object
       properties:
@@ -1739,10 +1775,13 @@ components:
         since: {type: string, format: date-time, description: 'The time at which the instance reached this step, or finished.'}
         attempts: {type: integer, description: The number of failed attempts of the current step.}
         error: {type: string, description: 'The error of the last attempt, or an empty string.'}
-        nextAttempt: {type: string, format: date-time, description: The time of the next attempt. It is absent unless the step is failing.}
+        nextAttempt: {type: string, description: 'The time of the next attempt, or `now` if it is due. It is absent unless the status is failing, stuck or retry scheduled.'}
         due: {type: string, format: date-time, description: The time at which the current wait or delay ends. It is absent for other steps.}
         stuck: {type: boolean, description: Whether the step is missing or is still failing after 1 minute.}
-      required: [id, phase, step, attempts, error, stuck]
+        task: {type: string, description: 'The value of the parameter step for an action: the step, with the prefix `undo:` for its compensation.'}
+        status: {$ref: '#/components/schemas/WorkStatus'}
+        actions: {$ref: '#/components/schemas/WorkActions'}
+      required: [id, phase, step, task, attempts, error, stuck, status, actions]
     WorkflowInstanceDetails:
       allOf:
       - {$ref: '#/components/schemas/WorkflowInstance'}
@@ -1759,7 +1798,8 @@ components:
             items: {type: string}
             description: 'The current and the later steps in order, with the prefix `undo:` for compensations.'
           state: {description: 'The state as a JSON value, or a notice if it has more than 40,000 characters.'}
-        required: [lane, reason, history, remaining, state]
+          warnings: {type: array, items: {type: string}, description: 'The notices that clients should show.'}
+        required: [lane, reason, history, remaining, state, warnings]
     WorkflowHistoryEntry:
       type: object
       properties:

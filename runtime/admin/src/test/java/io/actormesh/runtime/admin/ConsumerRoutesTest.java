@@ -30,6 +30,10 @@ class ConsumerRoutesTest {
           POST | /stock/retry?all=true                | 200 | "retriedKeys" : 1
           POST | /stock/retry?key=                    | 400 | either key=<key> or all=true
           POST | /stock/retry?key=ann&all=true        | 400 | either key=<key> or all=true
+          POST | /stock/retry?key=ann&sequenceNumber=7 | 200 | "retriedKeys" : 1
+          POST | /stock/retry?key=ann&sequenceNumber=8 | 409 | not failing at event 8
+          POST | /stock/retry?all=true&sequenceNumber=7 | 400 | requires key=<key>
+          GET  | ''                                   | 200 | The counts of stock are lower bounds and 60 s old
           POST | /stock/skip?key=ann                  | 400 | sequenceNumber
           POST | /stock/skip?key=ann&sequenceNumber=7 | 200 | "sequenceNumber" : 7
           POST | /stock/skip?key=bob&sequenceNumber=all | 409 | has no pending events

@@ -31,7 +31,18 @@ record FakeConsumers(Map<String, String> missing) implements ConsumerAdmin {
   public CompletionStage<Listing> list() {
     var status =
         new ConsumerStatus(
-            "stock", "cart", 3, Instant.EPOCH, 1, List.of("n1"), List.of(), false, null, null);
+            "stock",
+            "cart",
+            3,
+            Instant.EPOCH,
+            1,
+            List.of("n1"),
+            List.of(),
+            false,
+            null,
+            null,
+            Instant.ofEpochSecond(-55),
+            true);
     var steps =
         new ConsumerStatus(
             "stock.workflow-steps",
@@ -43,7 +54,9 @@ record FakeConsumers(Map<String, String> missing) implements ConsumerAdmin {
             List.of(),
             false,
             new WorkflowIndex.Counts(2, 1, 0),
-            null);
+            null,
+            null,
+            false);
     return completedStage(
         new Listing(
             List.of(new Registered(status, "n1:7355"), new Registered(steps, "n1:7355")), missing));
@@ -56,12 +69,13 @@ record FakeConsumers(Map<String, String> missing) implements ConsumerAdmin {
 
   @Override
   public CompletionStage<Page> parked(Registered consumer, String after, int limit) {
-    return completedStage(new Page(List.of(new ParkedKey("ann", 7, 2, Instant.EPOCH, "no")), ""));
+    return completedStage(
+        new Page(List.of(new ParkedKey("ann", 7, 2, Instant.EPOCH, "no", false)), ""));
   }
 
   @Override
-  public CompletionStage<Integer> retry(Registered consumer, String key) {
-    return completedStage(1);
+  public CompletionStage<Integer> retry(Registered consumer, String key, long sequenceNumber) {
+    return completedStage(sequenceNumber == 0 || sequenceNumber == 7 ? 1 : 0);
   }
 
   @Override
@@ -94,7 +108,18 @@ record FakeConsumers(Map<String, String> missing) implements ConsumerAdmin {
             "ann");
     var instance =
         new WorkflowReport(
-            "ann", "RUNNING", "order", Instant.EPOCH, 2, "no", Instant.EPOCH, null, true, details);
+            "ann",
+            "RUNNING",
+            "order",
+            Instant.EPOCH,
+            2,
+            "no",
+            Instant.EPOCH,
+            null,
+            true,
+            details,
+            false,
+            false);
     return completedStage(new WorkflowRequest.Reply(List.of(instance), "", ""));
   }
 

@@ -3,6 +3,7 @@ package io.actormesh.runtime.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
+import java.time.Instant;
 import java.util.Map;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
@@ -15,7 +16,9 @@ class WorkflowRoutesTest {
 
   private final AdminRoutes routes =
       new AdminRoutes(
-          new WorkflowRoutes(new FakeConsumers(Map.of()), Runnable::run).routes(),
+          new WorkflowRoutes(
+                  new FakeConsumers(Map.of()), () -> Instant.ofEpochSecond(5), Runnable::run)
+              .routes(),
           cluster -> fail("unexpected cluster request"));
 
   @ParameterizedTest
@@ -28,6 +31,8 @@ class WorkflowRoutesTest {
           GET  | /stock?stuck=true                                 | OPERATE | 200 | "stuck" : true
           GET  | /stock?stuck=yes                                  | OPERATE | 400 | true or false
           GET  | /stock/instance?id=ann                            | WRITE   | 200 | "state" : {}
+          GET  | /stock/instance?id=ann                            | WRITE   | 200 | "nextAttempt" : "now"
+          POST | /stock/cancel?id=ann&step=                        | WRITE   | 400 | the name of the current step
           POST | /stock/retry?key=ann                              | WRITE   | 400 | Unknown query parameter 'key'
           POST | /stock/cancel?id=ann                              | WRITE   | 200 | "step" : "order"
           POST | /stock/resolve?id=ann&outcome=succeeded           | WRITE   | 400 | the name of the current step

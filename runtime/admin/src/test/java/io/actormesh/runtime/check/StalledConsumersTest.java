@@ -64,7 +64,8 @@ class StalledConsumersTest {
   @Test
   void stuckInstancesAreNamedOnlyInADetailedCheck() {
     var instance =
-        new WorkflowReport("o-17", "COMPENSATING", "charge", NOW, 9, "Down", NOW, null, true, null);
+        new WorkflowReport(
+            "o-17", "COMPENSATING", "charge", NOW, 9, "Down", NOW, null, true, null, false, false);
     MeshSnapshot snapshot = workflow(3, A).withStuck(Map.of("orders", List.of(instance)));
 
     assertThat(MeshCheck.of(snapshot, true))
@@ -110,7 +111,9 @@ class StalledConsumersTest {
             NONE,
             false,
             new WorkflowIndex.Counts(7, stuck, 0),
-            null);
+            null,
+            null,
+            false);
     return new MeshSnapshot("a", NOW, List.of(), List.of(), List.of())
         .withConsumers(new Listing(List.of(new Registered(steps, "a:7355")), Map.of()));
   }
@@ -128,7 +131,9 @@ class StalledConsumersTest {
             missingOn,
             false,
             null,
-            null);
+            null,
+            null,
+            false);
     return check(new Listing(List.of(new Registered(consumer, "a:7355")), Map.of()));
   }
 

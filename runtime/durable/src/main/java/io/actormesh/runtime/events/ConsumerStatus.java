@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param instances the numbers of instances if the consumer runs the steps of a workflow, and
  *     otherwise null
  * @param lanes the totals of the consumer's lanes, or null if it has none
+ * @param countedAt the time of the counts, which may be cached, or null if an older node replied
+ * @param lowerBounds whether counting stopped before the end of the backlog
  * @hidden
  */
 @ApiStatus.Internal
@@ -34,7 +36,9 @@ public record ConsumerStatus(
     List<String> missingOn,
     boolean paused,
     WorkflowIndex.@Nullable Counts instances,
-    LaneStore.@Nullable Totals lanes) {
+    LaneStore.@Nullable Totals lanes,
+    @Nullable Instant countedAt,
+    boolean lowerBounds) {
 
   /** Returns the age of the oldest pending event, or zero if there is none. */
   public Duration oldestPendingAge(Instant now) {

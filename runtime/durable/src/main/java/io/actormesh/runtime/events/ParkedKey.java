@@ -9,8 +9,14 @@ import org.jetbrains.annotations.ApiStatus;
  * @param sequenceNumber the sequence number of the failed event
  * @param failures the number of failed deliveries of that event
  * @param error the description of the last failure
+ * @param lanePaused whether the event is in a paused lane
  * @hidden
  */
 @ApiStatus.Internal
 public record ParkedKey(
-    String key, long sequenceNumber, int failures, Instant nextAttempt, String error) {}
+    String key,
+    long sequenceNumber,
+    int failures,
+    Instant nextAttempt,
+    String error,
+    boolean lanePaused) {}

@@ -123,6 +123,12 @@ public interface ConsumerStore {
   /** Returns the lowest pending event of each key. Keys without pending events are omitted. */
   Map<String, PendingKey> firstPending(RegisteredConsumer consumer, Collection<String> keys);
 
+  /** Returns whether an event is the first pending event of its key, and has failed. */
+  default boolean isFailingAt(RegisteredConsumer consumer, String key, long sequenceNumber) {
+    PendingKey pending = firstPending(consumer, List.of(key)).get(key);
+    return pending != null && pending.first() == sequenceNumber && pending.failure().isPresent();
+  }
+
   /**
    * Returns at most {@code limit} pending events of a key in order, including events that the
    * entity has deleted in the meantime. The list is empty only if no such event is pending.
@@ -176,11 +182,13 @@ public interface ConsumerStore {
    */
   long skip(RegisteredConsumer consumer, String key, long upTo);
 
-  /**
-   * Returns the backlog of a consumer across all partitions. The result for more than 10,000 rows
-   * is cached for 50 times the duration of its query, so this method can be polled.
-   */
-  ConsumerBacklog backlog(RegisteredConsumer consumer);
+  /** Counts the backlog of a consumer across all partitions. */
+  Counted<ConsumerBacklog> backlog(RegisteredConsumer consumer, Instant deadline);
+
+  /** Counts the backlog of a consumer without a deadline. */
+  default ConsumerBacklog backlog(RegisteredConsumer consumer) {
+    return backlog(consumer, Counted.NO_DEADLINE).value();
+  }
 
   /**
    * Performs deferred work for up to about one second: it deletes the pending events of retired

@@ -203,6 +203,8 @@ public interface LaneStore {
   /** Pauses or resumes a lane. Its existing claims stay valid. */
   void setPaused(RegisteredConsumer consumer, String lane, boolean paused);
 
+  boolean isPaused(RegisteredConsumer consumer, String lane);
+
   Snapshot snapshot(RegisteredConsumer consumer, String lane);
 
   /**
@@ -212,6 +214,5 @@ public interface LaneStore {
    */
   List<Snapshot> list(RegisteredConsumer consumer, String after, int limit);
 
-  /** Returns the totals, which are cached like {@link ConsumerStore#backlog}. */
-  Totals totals(RegisteredConsumer consumer);
+  Counted<Totals> totals(RegisteredConsumer consumer, Instant deadline);
 }

@@ -32,11 +32,8 @@ public interface WorkflowIndex {
    */
   record Progress(Optional<DeliveryFailure> failure, boolean stuck, Optional<Instant> due) {}
 
-  /**
-   * Counts the instances. The result for more than 10,000 rows is cached for 50 times the duration
-   * of its queries, so this method can be polled.
-   */
-  Counts count(RegisteredConsumer consumer);
+  /** Counts the instances. */
+  Counted<Counts> count(RegisteredConsumer consumer, Instant deadline);
 
   /**
    * Returns the number of instances that had a wait or a delay up to 10 seconds ago, or empty if it

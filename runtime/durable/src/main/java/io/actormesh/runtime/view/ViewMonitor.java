@@ -194,7 +194,7 @@ final class ViewMonitor {
     }
     return environment
         .consumers()
-        .status()
+        .statusWithoutCounts()
         .thenApplyAsync(
             all -> {
               if (!runsOnAllHosts(all)) {

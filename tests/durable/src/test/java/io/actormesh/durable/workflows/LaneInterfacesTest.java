@@ -407,7 +407,7 @@ class LaneInterfacesTest {
     eventually(
         () ->
             assertThat(run("workflows", "show", "start-only", "s-1"))
-                .contains("Attempts:  1, the next in 2")
+                .contains("Status:    retry scheduled", "Attempts:  1", "Next:      in 2")
                 .doesNotContain("Until"));
 
     assertThat(run("workflows", "list", "start-only"))

@@ -140,7 +140,7 @@ class WorkflowCommandsTest {
     assertThat(run("workflows", "list", "orders", "--stuck"))
         .containsPattern("a +COMPENSATING +charge");
     assertThat(run("workflows", "show", "orders", "a"))
-        .contains("is stuck", "canceled: Fraud", "Cannot refund now", "{\"item\":\"book\"}")
+        .contains("Status:    stuck", "canceled: Fraud", "Cannot refund now", "{\"item\":\"book\"}")
         .containsPattern("reserve +SUCCEEDED");
     eventually(
         () ->

@@ -59,8 +59,8 @@ public interface ConsumerAdmin {
   CompletionStage<Listing> list();
 
   /**
-   * Lists the consumers in order to find one by its name. Their counts and pauses are not read, so
-   * a large backlog does not delay the result.
+   * Lists the consumers in order to find one by its name. Their counts are not read, so a large
+   * backlog does not delay the result.
    */
   CompletionStage<Listing> listWithoutCounts();
 
@@ -76,8 +76,9 @@ public interface ConsumerAdmin {
    * Ends the backoff of a parked key, and returns the number of affected keys.
    *
    * @param key a key, or an empty string for all parked keys
+   * @param sequenceNumber the event at which the key must be parked, or 0 for any event
    */
-  CompletionStage<Integer> retry(Registered consumer, String key);
+  CompletionStage<Integer> retry(Registered consumer, String key, long sequenceNumber);
 
   /**
    * Acknowledges an event without delivering it. Returns false if the key is not parked at that

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * and component names are part of the wire format.
  *
  * @param key the entity's key; for {@link Action#PARKED}, the last key of the previous page
- * @param number the page size, the sequence number of the event to skip, or {@link #WITHOUT_COUNTS}
+ * @param number the page size, the sequence number of the event to skip or retry, or {@link
+ *     #WITHOUT_COUNTS}
  * @param workflow the request of {@link Action#WORKFLOW}
  * @param lanes the request of {@link Action#LANES}
  * @param origin the caller to which access rules apply, or null for an operator

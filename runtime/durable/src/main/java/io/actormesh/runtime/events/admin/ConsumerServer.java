@@ -79,7 +79,7 @@ public final class ConsumerServer {
         // The additional key reveals whether there is a next page.
         yield consumers.parked(name, key, limit + 1).thenApply(keys -> page(keys, limit));
       }
-      case RETRY -> consumers.retry(name, key.isEmpty() ? null : key).thenApply(Reply::ofCount);
+      case RETRY -> retry(name, key, request.number()).thenApply(Reply::ofCount);
       case SKIP ->
           consumers
               .skip(name, key, request.number())
@@ -95,6 +95,17 @@ public final class ConsumerServer {
               .thenApply(Reply::ofWorkflow);
       case LANES -> lanes(name, Objects.requireNonNull(request.lanes()), request.origin());
     };
+  }
+
+  private CompletionStage<Integer> retry(String consumer, String key, long sequenceNumber) {
+    if (sequenceNumber == 0) {
+      return consumers.retry(consumer, key.isEmpty() ? null : key);
+    }
+    return consumers
+        .query(consumer, (store, it) -> store.isFailingAt(it, key, sequenceNumber))
+        .thenCompose(
+            failing ->
+                failing ? consumers.retry(consumer, key) : CompletableFuture.completedStage(0));
   }
 
   private WorkflowOperations workflow(String consumer) {

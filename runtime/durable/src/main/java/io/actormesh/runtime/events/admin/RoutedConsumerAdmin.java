@@ -107,8 +107,8 @@ public final class RoutedConsumerAdmin implements ConsumerAdmin {
   }
 
   @Override
-  public CompletionStage<Integer> retry(Registered consumer, String key) {
-    return send(validateUnlessEmpty("key", key), consumer, Action.RETRY, key, 0)
+  public CompletionStage<Integer> retry(Registered consumer, String key, long sequenceNumber) {
+    return send(validateUnlessEmpty("key", key), consumer, Action.RETRY, key, sequenceNumber)
         .thenApply(Reply::count);
   }
 

@@ -11,7 +11,6 @@ import io.actormesh.runtime.events.admin.WorkflowRequest.Action;
 import io.actormesh.runtime.events.admin.WorkflowRequest.Reply;
 import io.actormesh.runtime.failure.Rejected;
 import io.actormesh.runtime.failure.StageFailures;
-import io.actormesh.runtime.state.WorkflowIndex;
 import io.actormesh.runtime.workflow.WorkflowInstance.Phase;
 import io.actormesh.runtime.workflow.WorkflowProtocol.Attempts;
 import io.actormesh.runtime.workflow.WorkflowProtocol.Cancel;
@@ -73,6 +72,19 @@ public record WorkflowOperations(
 
   private CompletionStage<Reply> serve(WorkflowRequest request, Inspection instance) {
     String id = request.id();
+    Optional<String> mismatch =
+        request.step().isEmpty()
+            ? Optional.empty()
+            : WorkflowReports.mismatch(instance, request.step());
+    if (mismatch.isPresent()) {
+      String verb =
+          switch (request.action()) {
+            case RETRY -> "retried";
+            case CANCEL -> "canceled";
+            default -> "resolved";
+          };
+      return refuse("Nothing was " + verb + ", because " + mismatch.get());
+    }
     return switch (request.action()) {
       case SHOW, LIST, LIST_STUCK ->
           report(id, instance, true).thenApply(WorkflowOperations::replyWith);
@@ -105,10 +117,7 @@ public record WorkflowOperations(
                       default -> resume(id);
                     });
       }
-      case RESOLVE_SUCCEEDED, RESOLVE_REJECTED ->
-          WorkflowReports.mismatch(instance, request.step())
-              .map(WorkflowOperations::refuse)
-              .orElseGet(() -> resolve(request, instance.turn()));
+      case RESOLVE_SUCCEEDED, RESOLVE_REJECTED -> resolve(request, instance.turn());
     };
   }
 
@@ -173,28 +182,37 @@ public record WorkflowOperations(
 
   /** Returns the row of an instance in a list, or empty if it has finished or failed. */
   private CompletionStage<Optional<WorkflowReport>> summary(String id) {
-    return progress(id)
-        .thenCompose(
-            progress ->
-                inspect(id, true)
-                    .handle(
-                        (found, failure) ->
-                            failure == null
-                                ? found
-                                    .filter(
-                                        it -> !it.todo().isEmpty() && it.phase() != Phase.FAILED)
-                                    .map(it -> WorkflowReports.of(id, it, progress, false))
-                                : Optional.of(
-                                    WorkflowReports.unavailable(
-                                        id, progress, StageFailures.unwrap(failure)))));
+    return inspect(id, true)
+        .handle((found, failure) -> failure == null ? summary(id, found) : unavailable(id, failure))
+        .thenCompose(row -> row);
+  }
+
+  private CompletionStage<Optional<WorkflowReport>> summary(String id, Optional<Inspection> found) {
+    return found
+        .filter(it -> !it.todo().isEmpty() && it.phase() != Phase.FAILED)
+        .map(it -> report(id, it, false).thenApply(Optional::of))
+        .orElse(completedStage(Optional.empty()));
+  }
+
+  private CompletionStage<Optional<WorkflowReport>> unavailable(String id, Throwable failure) {
+    return consumers.query(
+        consumer,
+        (store, it) ->
+            Optional.of(
+                WorkflowReports.unavailable(
+                    id, store.workflows().progress(it, id), StageFailures.unwrap(failure))));
   }
 
   private CompletionStage<WorkflowReport> report(String id, Inspection instance, boolean detailed) {
-    return progress(id).thenApply(progress -> WorkflowReports.of(id, instance, progress, detailed));
-  }
-
-  private CompletionStage<WorkflowIndex.Progress> progress(String id) {
-    return consumers.query(consumer, (store, it) -> store.workflows().progress(it, id));
+    return consumers.query(
+        consumer,
+        (store, it) ->
+            WorkflowReports.of(
+                id,
+                instance,
+                store.workflows().progress(it, id),
+                instance.lane().filter(lane -> store.lanes().isPaused(it, lane)).isPresent(),
+                detailed));
   }
 
   private CompletionStage<Optional<Inspection>> inspect(String id, boolean brief) {

@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param nextAttempt the time of the next attempt, or null unless the step is failing
  * @param due the end of the current wait or delay, or null for other steps
  * @param details the details, or null in a list
+ * @param scheduled whether the next attempt follows the step's schedule, and not a backoff
+ * @param lanePaused whether the instance's lane is paused
  */
 public record WorkflowReport(
     String id,
@@ -26,7 +28,9 @@ public record WorkflowReport(
     @Nullable Instant nextAttempt,
     @Nullable Instant due,
     boolean stuck,
-    @Nullable Details details) {
+    @Nullable Details details,
+    boolean scheduled,
+    boolean lanePaused) {
 
   /**
    * The history and the state of an instance.

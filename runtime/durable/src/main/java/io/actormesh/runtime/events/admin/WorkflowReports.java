@@ -23,7 +23,8 @@ final class WorkflowReports {
 
   private WorkflowReports() {}
 
-  static WorkflowReport of(String id, Inspection instance, Progress progress, boolean detailed) {
+  static WorkflowReport of(
+      String id, Inspection instance, Progress progress, boolean lanePaused, boolean detailed) {
     // The failure of a resolved step stays in the database until the next delivery.
     Optional<DeliveryFailure> failure =
         progress.failure().filter(it -> it.sequenceNumber() >= instance.turn());
@@ -53,7 +54,9 @@ final class WorkflowReports {
                 .or(() -> progress.due().filter(due -> instance.waiting()))
                 .orElse(null),
         failure.isPresent() && progress.stuck(),
-        detailed ? details(instance) : null);
+        detailed ? details(instance) : null,
+        failure.isEmpty() && stored.flatMap(Attempts::next).isPresent(),
+        lanePaused);
   }
 
   /** Describes an instance that has not replied, with its stored error if it has one. */
@@ -70,7 +73,9 @@ final class WorkflowReports {
         failure.map(DeliveryFailure::nextAttempt).orElse(null),
         progress.due().orElse(null),
         progress.stuck(),
-        null);
+        null,
+        false,
+        false);
   }
 
   private static WorkflowReport.Details details(Inspection instance) {
@@ -112,24 +117,20 @@ final class WorkflowReports {
   /** Returns the reason why a name does not identify the current task of an instance, if any. */
   static Optional<String> mismatch(Inspection instance, String name) {
     if (instance.todo().isEmpty()) {
-      return Optional.of("Nothing was resolved, because the instance has finished");
+      return Optional.of("the instance has finished");
     }
     Task current = instance.todo().get(0);
-    // A late or repeated command for a step must never resolve that step's compensation.
+    // A late or repeated command for a step must never apply to that step's compensation.
     if (name.equals(nameOf(current))) {
       return Optional.empty();
     }
     return Optional.of(
         name.equals(current.step())
-            ? "Nothing was resolved, because the step '"
+            ? "the step '"
                 + name
-                + "' has ended and is being compensated. To resolve the compensation, name the step '"
+                + "' has ended and is being compensated. Its compensation is named '"
                 + nameOf(current)
                 + "'"
-            : "Nothing was resolved, because the instance is at '"
-                + nameOf(current)
-                + "', not at '"
-                + name
-                + "'");
+            : "the instance is at '" + nameOf(current) + "', not at '" + name + "'");
   }
 }

@@ -10,7 +10,7 @@ import java.util.Optional;
  *
  * @param id the instance's ID; for a list, the last ID of the previous page
  * @param limit the page size of a list
- * @param step the step whose outcome is declared
+ * @param step the step at which the instance must be for a change, or an empty string for any step
  * @param reason the reason for a cancellation or an outcome
  */
 public record WorkflowRequest(Action action, String id, int limit, String step, String reason) {

@@ -1,19 +1,27 @@
 package io.actormesh.runtime.events.consumer;
 
+import static io.actormesh.runtime.state.Counted.NO_DEADLINE;
+
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.runtime.events.ConsumerChange;
 import io.actormesh.runtime.events.ConsumerStatus;
 import io.actormesh.runtime.events.ParkedKey;
 import io.actormesh.runtime.state.ConsumerBacklog;
 import io.actormesh.runtime.state.ConsumerStore;
+import io.actormesh.runtime.state.Counted;
 import io.actormesh.runtime.state.DeliveryFailure;
 import io.actormesh.runtime.state.LaneStore;
 import io.actormesh.runtime.state.PendingKey;
 import io.actormesh.runtime.state.RegisteredConsumer;
-import io.actormesh.runtime.state.WorkflowIndex;
+import io.actormesh.runtime.state.WorkflowIndex.Counts;
 import io.actormesh.runtime.workflow.WorkflowProtocol;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -32,79 +40,94 @@ import org.jspecify.annotations.Nullable;
 record ConsumerOperations(
     Supplier<Optional<ConsumerStore>> stores,
     Supplier<RegistrySnapshot> registry,
-    Predicate<String> hasLanes) {
+    Predicate<String> hasLanes,
+    InstantSource clock) {
+
+  /** The time after which a list reports lower bounds, so that it arrives before its timeout. */
+  private static final Duration COUNT_TIME = Duration.ofMillis(1500);
 
   private static final ConsumerBacklog NO_BACKLOG =
       new ConsumerBacklog(0, 0, Optional.empty(), false);
 
   List<ConsumerStatus> status() {
-    return registered().stream().map(this::status).toList();
+    Instant deadline = clock.instant().plus(COUNT_TIME);
+    return list(
+        (it, paused) ->
+            status(
+                it,
+                paused,
+                store().backlog(it, deadline),
+                isWorkflow(it) ? store().workflows().count(it, deadline) : null,
+                hasLanes.test(it.name()) ? store().lanes().totals(it, deadline) : null));
   }
 
   List<ConsumerStatus> statusWithoutCounts() {
-    return registered().stream()
-        .map(
-            it ->
-                status(
-                    it, NO_BACKLOG, false, isWorkflow(it) ? WorkflowIndex.Counts.NONE : null, null))
-        .toList();
+    return list(
+        (it, paused) ->
+            status(
+                it, paused, known(NO_BACKLOG), isWorkflow(it) ? known(Counts.NONE) : null, null));
+  }
+
+  private List<ConsumerStatus> list(
+      BiFunction<RegisteredConsumer, Boolean, ConsumerStatus> status) {
+    List<RegisteredConsumer> all = registered();
+    Set<Integer> paused = all.isEmpty() ? Set.of() : store().paused();
+    return all.stream().map(it -> status.apply(it, paused.contains(it.id()))).toList();
   }
 
   private List<RegisteredConsumer> registered() {
     return stores.get().map(ConsumerStore::consumers).orElse(List.of());
   }
 
-  /** Returns the status without the pause, and from the last check if nothing was pending. */
+  /**
+   * Returns the status without the pause, and from the last check if nothing was pending. It counts
+   * without a deadline, so its cached counts replace the lower bounds of {@link #status()}.
+   */
   ConsumerStatus recentStatus(RegisteredConsumer consumer) {
     boolean quiet = store().hadNothingPending(consumer);
-    WorkflowIndex.Counts instances =
+    Counted<Counts> instances =
         isWorkflow(consumer)
             ? store()
                 .workflows()
                 .recentlyWaiting(consumer)
                 .filter(any -> quiet)
-                .map(waiting -> new WorkflowIndex.Counts(waiting, 0, 0))
-                .orElseGet(() -> store().workflows().count(consumer))
+                .map(waiting -> known(new Counts(waiting, 0, 0)))
+                .orElseGet(() -> store().workflows().count(consumer, NO_DEADLINE))
             : null;
     return status(
         consumer,
-        quiet ? NO_BACKLOG : store().backlog(consumer),
         false,
+        quiet ? known(NO_BACKLOG) : store().backlog(consumer, NO_DEADLINE),
         instances,
-        laneTotals(consumer));
+        hasLanes.test(consumer.name()) ? store().lanes().totals(consumer, NO_DEADLINE) : null);
   }
 
-  private ConsumerStatus status(RegisteredConsumer consumer) {
-    return status(
-        consumer,
-        store().backlog(consumer),
-        store().paused().contains(consumer.id()),
-        isWorkflow(consumer) ? store().workflows().count(consumer) : null,
-        laneTotals(consumer));
-  }
-
-  private LaneStore.@Nullable Totals laneTotals(RegisteredConsumer consumer) {
-    return hasLanes.test(consumer.name()) ? store().lanes().totals(consumer) : null;
+  private <T> Counted<T> known(T value) {
+    return new Counted<>(value, clock.instant(), false);
   }
 
   private ConsumerStatus status(
       RegisteredConsumer consumer,
-      ConsumerBacklog backlog,
       boolean paused,
-      WorkflowIndex.@Nullable Counts instances,
-      LaneStore.@Nullable Totals lanes) {
+      Counted<ConsumerBacklog> backlog,
+      @Nullable Counted<Counts> instances,
+      @Nullable Counted<LaneStore.Totals> lanes) {
     ConsumerHosts hosts = hosts(consumer);
+    // Only the metrics report the totals of lanes.
+    Counted<?> other = instances == null ? backlog : instances;
     return new ConsumerStatus(
         consumer.name(),
         consumer.source().service(),
-        backlog.events(),
-        backlog.oldest().orElse(null),
-        backlog.failingKeys(),
+        backlog.value().events(),
+        backlog.value().oldest().orElse(null),
+        backlog.value().failingKeys(),
         hosts.runningOn(),
         hosts.missingOn(),
         paused,
-        instances,
-        lanes);
+        instances == null ? null : instances.value(),
+        lanes == null ? null : lanes.value(),
+        backlog.time().isBefore(other.time()) ? backlog.time() : other.time(),
+        backlog.lowerBound() || backlog.value().truncated() || other.lowerBound());
   }
 
   /**
@@ -126,18 +149,23 @@ record ConsumerOperations(
 
   List<ParkedKey> parked(String name, String after, int limit) {
     RegisteredConsumer consumer = require(name);
+    Map<String, Boolean> pausedLanes = new HashMap<>();
+    Predicate<String> isPaused =
+        lane -> pausedLanes.computeIfAbsent(lane, it -> store().lanes().isPaused(consumer, it));
     return store().failingKeys(consumer, after, limit).stream()
-        .flatMap(key -> key.failure().map(failure -> parked(key, failure)).stream())
+        .flatMap(key -> key.failure().map(failure -> parked(key, failure, isPaused)).stream())
         .toList();
   }
 
-  private static ParkedKey parked(PendingKey key, DeliveryFailure failure) {
+  private static ParkedKey parked(
+      PendingKey key, DeliveryFailure failure, Predicate<String> isPaused) {
     return new ParkedKey(
         key.key(),
         failure.sequenceNumber(),
         failure.attempts(),
         failure.nextAttempt(),
-        failure.error());
+        failure.error(),
+        key.lane().filter(isPaused).isPresent());
   }
 
   int retry(String name, @Nullable String key) {
@@ -151,15 +179,8 @@ record ConsumerOperations(
   boolean skip(String name, String key, long sequenceNumber) {
     RegisteredConsumer consumer = require(name);
     refuseWorkflow(consumer, "Skipping an event would leave its instance unfinished forever");
-    if (sequenceNumber == Long.MAX_VALUE) {
-      return store().skip(consumer, key, sequenceNumber) > 0;
-    }
-    boolean parked =
-        Optional.ofNullable(store().firstPending(consumer, List.of(key)).get(key))
-            .filter(pending -> pending.first() == sequenceNumber)
-            .flatMap(PendingKey::failure)
-            .isPresent();
-    return parked && store().skip(consumer, key, sequenceNumber) > 0;
+    return (sequenceNumber == Long.MAX_VALUE || store().isFailingAt(consumer, key, sequenceNumber))
+        && store().skip(consumer, key, sequenceNumber) > 0;
   }
 
   int change(String name, ConsumerChange change, String key, long sequenceNumber) {

@@ -22,6 +22,7 @@ import io.actormesh.runtime.keyed.KeyedDefinition;
 import io.actormesh.runtime.keyed.PartitionOwnership;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.replay.RetryState;
+import io.actormesh.runtime.state.ApplicationClock;
 import io.actormesh.runtime.state.ConsumerStore;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.ScheduledTask;
@@ -97,7 +98,10 @@ public final class NodeConsumers implements Consumers {
     this.watch = new ConsumerWatch(consumers, sources::hasStarted, environment.timers(), blocking);
     this.operations =
         new ConsumerOperations(
-            () -> store, registry::snapshot, name -> lanes(name).limits().isPresent());
+            () -> store,
+            registry::snapshot,
+            name -> lanes(name).limits().isPresent(),
+            ApplicationClock.of(system));
   }
 
   /**

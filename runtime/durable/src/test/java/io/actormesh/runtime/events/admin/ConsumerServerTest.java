@@ -26,7 +26,7 @@ class ConsumerServerTest {
 
   private static List<ParkedKey> keys(int count, String error) {
     return IntStream.range(0, count)
-        .mapToObj(i -> new ParkedKey(Integer.toString(i), 1, 1, Instant.EPOCH, error))
+        .mapToObj(i -> new ParkedKey(Integer.toString(i), 1, 1, Instant.EPOCH, error, false))
         .toList();
   }
 }

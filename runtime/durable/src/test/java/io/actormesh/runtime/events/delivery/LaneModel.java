@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.lane.LaneLimits;
 import io.actormesh.runtime.state.ConsumerStore.Acknowledgement;
+import io.actormesh.runtime.state.Counted;
 import io.actormesh.runtime.state.EventPosition;
 import io.actormesh.runtime.state.EventSource;
 import io.actormesh.runtime.state.LaneStore;
@@ -337,7 +338,12 @@ final class LaneModel implements LaneStore {
   }
 
   @Override
-  public Totals totals(RegisteredConsumer consumer) {
+  public boolean isPaused(RegisteredConsumer consumer, String lane) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public Counted<Totals> totals(RegisteredConsumer consumer, Instant deadline) {
     throw new UnsupportedOperationException();
   }
 }
