@@ -1,7 +1,7 @@
 import type { ComponentChildren } from "preact";
-import { useState } from "preact/hooks";
-import { change, type Problem } from "./api";
-import { Dialog } from "./parts";
+import { change } from "./api";
+import { useChange } from "./live";
+import { Dialog, ErrorNotice } from "./parts";
 
 interface ConfirmationProps {
   title: string;
@@ -9,7 +9,7 @@ interface ConfirmationProps {
   action: string;
   /** The path of the POST request, relative to /mesh/v1/. */
   path: string;
-  onDone: () => void;
+  onDone?: () => void;
   onClose: () => void;
   /** The label of the button that closes the dialog without sending the request. */
   dismiss?: string;
@@ -19,31 +19,13 @@ interface ConfirmationProps {
 
 /** A dialog that asks for confirmation before it sends a request that cannot be undone. */
 export function Confirmation({ title, text, action, path, onDone, onClose, dismiss = "Cancel", children }: ConfirmationProps) {
-  const [problem, setProblem] = useState("");
-  const [busy, setBusy] = useState(false);
-  const submit = async () => {
-    if (busy) {
-      return;
-    }
-    setBusy(true);
-    try {
-      await change(path, { method: "POST" });
-      onClose();
-      onDone();
-    } catch (failure) {
-      setProblem((failure as Problem).message);
-      setBusy(false);
-    }
-  };
+  const { run, busy, failure } = useChange();
+  const submit = () => run(() => change(path, { method: "POST" }).then(() => (onClose(), onDone?.())));
   return (
     <Dialog title={title} onClose={onClose}>
       <p>{text}</p>
       {children}
-      {problem && (
-        <p class="notice bad" role="alert">
-          {problem}
-        </p>
-      )}
+      <ErrorNotice failure={failure} />
       <div class="buttons">
         <button onClick={onClose}>{dismiss}</button>
         <button class="danger" aria-disabled={busy} onClick={submit}>

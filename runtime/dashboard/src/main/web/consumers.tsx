@@ -1,7 +1,8 @@
-import { count, duration, plural } from "./format";
+import { duration } from "./format";
 import { useLive } from "./live";
-import { Empty, Loaded, Panel, State, Table } from "./parts";
+import { Empty, LivePanel, Table } from "./parts";
 import type { Consumer, Consumers as ConsumersPage } from "./types";
+import { counted, nodes, Status } from "./work";
 
 /** Polls the list of consumers. Each request queries the database, so the interval is longer than that of other pages. */
 export function useConsumers() {
@@ -10,37 +11,18 @@ export function useConsumers() {
 
 /** The event consumers of the mesh, including views and topic subscriptions. */
 export function Consumers() {
-  const live = useConsumers();
   return (
     <>
       <h1>Consumers</h1>
-      <Loaded live={live}>
-        {({ consumers, missing }) => (
-          <>
-            <Incomplete missing={missing} />
-            <Panel title="Backlog" note={"including views and topic subscriptions, refreshed every 3\u00a0s"}>
-              {consumers.length > 0 ? (
-                <ConsumerTable consumers={consumers} />
-              ) : (
-                <Empty title="No consumers found">A consumer appears here as soon as a node has registered it.</Empty>
-              )}
-            </Panel>
-          </>
-        )}
-      </Loaded>
-    </>
-  );
-}
-
-/** A warning for each node that failed to list the consumers in its database. */
-export function Incomplete({ missing }: { missing: Record<string, string> }) {
-  return (
-    <>
-      {Object.entries(missing).map(([node, reason]) => (
-        <p key={node} class="notice warn">
-          The list may be incomplete. {node}: {reason}
-        </p>
-      ))}
+      <LivePanel title="Backlog" note="including views and topic subscriptions" live={useConsumers()}>
+        {({ consumers }) =>
+          consumers.length > 0 ? (
+            <ConsumerTable consumers={consumers} />
+          ) : (
+            <Empty title="No consumers found">A consumer appears here as soon as a node has registered it.</Empty>
+          )
+        }
+      </LivePanel>
     </>
   );
 }
@@ -53,29 +35,13 @@ export function ConsumerTable({ consumers }: { consumers: Consumer[] }) {
       id={(consumer) => consumer.name}
       columns={[
         { name: "Consumer", cell: ({ name }) => <a href={`#/consumers/${encodeURIComponent(name)}`}>{name}</a> },
-        { name: "State", cell: (consumer) => <ConsumerState consumer={consumer} /> },
+        { name: "Status", cell: (consumer) => <Status of={consumer} /> },
         { name: "Service", cell: ({ service }) => <a href={`#/services/${encodeURIComponent(service)}`}>{service}</a> },
-        { name: "Pending", numeric: true, cell: (consumer) => count(consumer.pendingEvents) },
+        { name: "Pending", numeric: true, cell: (consumer) => counted(consumer.pendingEvents, consumer) },
         { name: "Oldest", numeric: true, cell: (consumer) => (consumer.pendingEvents ? duration(consumer.oldestPendingMs) : "–") },
-        { name: "Failing keys", numeric: true, cell: (consumer) => count(consumer.failingKeys) },
+        { name: "Failing keys", numeric: true, cell: (consumer) => counted(consumer.failingKeys, consumer) },
+        { name: "Nodes", numeric: true, cell: nodes },
       ]}
     />
-  );
-}
-
-function ConsumerState({ consumer }: { consumer: Consumer }) {
-  if (consumer.runningOn.length === 0) {
-    return <State tone="bad">not running</State>;
-  }
-  if (consumer.failingKeys > 0) {
-    return <State tone="bad">failing</State>;
-  }
-  if (consumer.paused) {
-    return <State tone="warn">paused</State>;
-  }
-  return consumer.missingOn.length > 0 ? (
-    <State tone="warn">not running on {consumer.missingOn.join(", ")}</State>
-  ) : (
-    <State tone="good">running on {plural(consumer.runningOn.length, "node")}</State>
   );
 }

@@ -1,53 +1,23 @@
 import type { ComponentChildren } from "preact";
 import { ago, duration, moment, plural } from "./format";
-import { State, type Tone } from "./parts";
+import type { Tone } from "./parts";
 import type { WorkflowHistoryEntry, WorkflowInstance, WorkflowInstanceDetails } from "./types";
-
-export function isFinished({ phase }: WorkflowInstance): boolean {
-  return phase === "COMPLETED" || phase === "COMPENSATED" || phase === "ABANDONED";
-}
-
-export function InstanceState({ instance }: { instance: WorkflowInstance }) {
-  const [tone, label] = statusOf(instance);
-  return <State tone={tone}>{label}</State>;
-}
-
-function statusOf(instance: WorkflowInstance): [Tone, string] {
-  if (instance.stuck) {
-    return ["bad", "stuck"];
-  }
-  if (instance.phase === "FAILED") {
-    return ["bad", "failed"];
-  }
-  if (instance.attempts > 0 && !isFinished(instance)) {
-    return ["warn", "failing"];
-  }
-  switch (instance.phase) {
-    case "RUNNING":
-      return instance.due ? ["idle", "waiting"] : ["good", "running"];
-    case "COMPLETED":
-      return ["good", "completed"];
-    case "UNKNOWN":
-      return ["warn", "no response"];
-    default:
-      return ["warn", instance.phase.toLowerCase()];
-  }
-}
+import { nextAttempt, toneOf } from "./work";
 
 /** The history of an instance, followed by its current step and the remaining ones, or by its result. */
 export function StepTimeline({ instance, now }: { instance: WorkflowInstanceDetails; now: number }) {
-  const [current = instance.step, ...later] = instance.remaining;
+  const { status, remaining } = instance;
   return (
     <ol class="steps" aria-label="Steps">
       {instance.history.map((entry) => (
         <PastStep entry={entry} />
       ))}
-      {isFinished(instance) ? (
-        <Item name={instance.phase.charAt(0) + instance.phase.slice(1).toLowerCase()} tone={statusOf(instance)[0]} time={instance.since} />
+      {remaining.length === 0 ? (
+        <Item name={status.charAt(0).toUpperCase() + status.slice(1)} tone={toneOf(status)} time={instance.since} />
       ) : (
-        <CurrentStep name={current} instance={instance} now={now} />
+        <CurrentStep instance={instance} now={now} />
       )}
-      {later.map((step) => (
+      {remaining.slice(1).map((step) => (
         <Item name={step} tone="pending" outcome="pending" />
       ))}
     </ol>
@@ -84,15 +54,15 @@ function PastStep({ entry }: { entry: WorkflowHistoryEntry }) {
   );
 }
 
-function CurrentStep({ name, instance, now }: { name: string; instance: WorkflowInstance; now: number }) {
-  const { since, attempts, error, nextAttempt, due } = instance;
-  const [tone, status] = statusOf(instance);
+function CurrentStep({ instance, now }: { instance: WorkflowInstance; now: number }) {
+  const { task, status, since, attempts, error, due } = instance;
+  const outcome = since ? `${status}, started ${ago(since, now)} ago` : status;
   return (
-    <Item name={name} tone={attempts > 0 ? tone : "active"} outcome={since ? `${status}, started ${ago(since, now)} ago` : status} current>
+    <Item name={task} tone={attempts > 0 ? toneOf(status) : "active"} outcome={outcome} current>
       {due && <p>The wait ends no later than {moment(due)}.</p>}
       {attempts > 0 && (
         <p>
-          {plural(attempts, "attempt")} failed.{nextAttempt && ` Next attempt: ${moment(nextAttempt)}.`}
+          {plural(attempts, "attempt")} failed. Next attempt: {nextAttempt(instance)}.
         </p>
       )}
       {error && <pre>{error}</pre>}

@@ -1,39 +1,37 @@
 import { useState } from "preact/hooks";
-import { Incomplete } from "./consumers";
 import { ago, count } from "./format";
-import { useOnDemand } from "./live";
-import { Empty, ErrorNotice, Loaded, Panel, Table } from "./parts";
+import { ON_DEMAND, useLive } from "./live";
+import { Empty, LivePanel, Loaded, Panel, Table } from "./parts";
+import { setQuery, useRoute } from "./route";
 import type { WorkflowInstances } from "./types";
-import { InstanceState } from "./workflow-timeline";
+import { Pager, pauseOffers, Status, useActions } from "./work";
 import { useWorkflows, workflowLink, WorkflowTable } from "./workflows";
 
 /** One workflow with its running instances and a lookup by ID. */
 export function Workflow({ name }: { name: string }) {
-  const live = useWorkflows();
+  const { buttons, outcome } = useActions();
   return (
     <>
       <p class="trail">
         <a href="#/workflows">Workflows</a> <span aria-hidden="true">/</span>
       </p>
       <h1>{name}</h1>
-      <Loaded live={live}>
-        {({ workflows, missing }) => {
+      <Loaded live={useWorkflows()}>
+        {({ workflows }) => {
           const workflow = workflows.find((each) => each.name === name);
-          return (
+          return workflow ? (
             <>
-              <Incomplete missing={missing} />
-              {workflow ? (
-                <>
-                  <Panel title="Summary">
-                    <WorkflowTable workflows={[workflow]} />
-                    <Lookup name={name} />
-                  </Panel>
-                  <Instances name={name} />
-                </>
-              ) : (
-                <Empty title="Workflow not found" />
-              )}
+              <Panel title="Summary">
+                <WorkflowTable workflows={[workflow]} />
+                <div class="tools">{buttons(workflow.actions, pauseOffers(workflow.consumer))}</div>
+                {outcome}
+                <Lookup name={name} />
+              </Panel>
+              {/* The key reloads the list if somebody else pauses or resumes the workflow. */}
+              <Instances key={workflow.paused} name={name} />
             </>
+          ) : (
+            <Empty title="Workflow not found" />
           );
         }}
       </Loaded>
@@ -41,7 +39,7 @@ export function Workflow({ name }: { name: string }) {
   );
 }
 
-/** A form that opens an instance by its ID. It is the only way to reach a finished or failed instance, because those are not listed. */
+/** A form that opens an instance by its ID. It is the only way to reach a finished instance, because those are not listed. */
 function Lookup({ name }: { name: string }) {
   const [id, setId] = useState("");
   return (
@@ -57,55 +55,55 @@ function Lookup({ name }: { name: string }) {
         onInput={(event) => setId(event.currentTarget.value)}
       />
       <button>Show</button>
-      <span class="note">Finished and failed instances are not listed below.</span>
+      <span class="note">Finished instances are not listed below.</span>
     </form>
   );
 }
 
 function Instances({ name }: { name: string }) {
-  const [{ stuck, after }, setQuery] = useState({ stuck: false, after: "" });
-  const path = `workflows/${encodeURIComponent(name)}?stuck=${stuck}&after=${encodeURIComponent(after)}`;
-  const { data: page, failure, reload } = useOnDemand<WorkflowInstances>(path);
+  const { query } = useRoute();
+  const { stuck = "", after = "" } = query;
+  const path = `workflows/${encodeURIComponent(name)}?stuck=${!!stuck}&after=${encodeURIComponent(after)}`;
+  const live = useLive<WorkflowInstances>(path, ON_DEMAND);
+  const filter = (
+    <label class="check">
+      <input type="checkbox" checked={!!stuck} onChange={() => setQuery({ ...query, stuck: stuck ? "" : "true", after: "" })} />
+      Only stuck instances
+    </label>
+  );
   return (
-    <Panel title="Running instances" note="ordered by ID">
-      <div class="tools">
-        <button onClick={reload}>Refresh</button>
-        {after && <button onClick={() => setQuery({ stuck, after: "" })}>First page</button>}
-        {page?.next && <button onClick={() => setQuery({ stuck, after: page.next })}>Next page</button>}
-        <label class="check">
-          <input type="checkbox" checked={stuck} onChange={() => setQuery({ stuck: !stuck, after: "" })} />
-          Only stuck instances
-        </label>
-      </div>
-      <ErrorNotice failure={failure} />
-      {page?.instances.length === 0 && (
-        <Empty title={`No ${stuck ? "stuck" : "running"} instances${after || page.next ? " on this page" : ""}`} />
-      )}
-      {page && page.instances.length > 0 && (
+    <LivePanel title="Running instances" note="ordered by ID" tools={filter} live={live}>
+      {({ instances, next }) => (
         <div class="instances">
-          <Table
-            label="Running instances"
-            rows={page.instances}
-            id={(instance) => instance.id}
-            tone={(instance) => (instance.stuck ? "bad" : undefined)}
-            columns={[
-              {
-                name: "Instance",
-                cell: ({ id }) => (
-                  <a href={workflowLink(name, id)}>
-                    <bdi>{id}</bdi>
-                  </a>
-                ),
-              },
-              { name: "State", cell: (instance) => <InstanceState instance={instance} /> },
-              { name: "Step", cell: ({ phase, step }) => <bdi>{phase === "COMPENSATING" ? `undo:${step}` : step || "–"}</bdi> },
-              { name: "Time in step", numeric: true, cell: ({ since }) => (since ? ago(since) : "–") },
-              { name: "Attempts", numeric: true, cell: ({ attempts }) => (attempts > 0 ? count(attempts) : "–") },
-              { name: "Error", cell: ({ error }) => error && <bdi>{error}</bdi> },
-            ]}
-          />
+          {instances.length === 0 ? (
+            <Empty title={`No ${stuck ? "stuck" : "running"} instances${after || next ? " on this page" : ""}`} />
+          ) : (
+            <Table
+              label="Running instances"
+              rows={instances}
+              id={(instance) => instance.id}
+              tone={(instance) => (instance.status === "stuck" ? "bad" : undefined)}
+              columns={[
+                {
+                  name: "Instance",
+                  cell: ({ id }) => (
+                    <a href={workflowLink(name, id)}>
+                      <bdi>{id}</bdi>
+                    </a>
+                  ),
+                },
+                { name: "Status", cell: (instance) => <Status of={instance} /> },
+                { name: "Step", cell: ({ task }) => <bdi>{task || "–"}</bdi> },
+                // The instance may have moved on since the list was loaded, so the time does not advance.
+                { name: "Time in step", numeric: true, cell: ({ since }) => (since ? ago(since, live.at) : "–") },
+                { name: "Attempts", numeric: true, cell: ({ attempts }) => (attempts > 0 ? count(attempts) : "–") },
+                { name: "Error", cell: ({ error }) => error && <bdi>{error}</bdi> },
+              ]}
+            />
+          )}
+          <Pager next={next} />
         </div>
       )}
-    </Panel>
+    </LivePanel>
   );
 }

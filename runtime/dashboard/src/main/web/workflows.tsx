@@ -1,8 +1,7 @@
-import { Incomplete } from "./consumers";
-import { count, plural } from "./format";
 import { useLive } from "./live";
-import { Empty, Loaded, Panel, State, Table } from "./parts";
+import { Empty, LivePanel, Table } from "./parts";
 import type { Workflow, Workflows as WorkflowsPage } from "./types";
+import { counted, nodes, Status } from "./work";
 
 /** Polls the list of workflows. Each request queries the database, so the interval is longer than that of other pages. */
 export function useWorkflows() {
@@ -16,24 +15,18 @@ export function workflowLink(...nameAndId: string[]): string {
 
 /** The workflows of the mesh with their numbers of unfinished instances. */
 export function Workflows() {
-  const live = useWorkflows();
   return (
     <>
       <h1>Workflows</h1>
-      <Loaded live={live}>
-        {({ workflows, missing }) => (
-          <>
-            <Incomplete missing={missing} />
-            <Panel title="Unfinished instances" note={"refreshed every 3\u00a0s"}>
-              {workflows.length > 0 ? (
-                <WorkflowTable workflows={workflows} />
-              ) : (
-                <Empty title="No workflows found">A workflow appears here as soon as a node has hosted it.</Empty>
-              )}
-            </Panel>
-          </>
-        )}
-      </Loaded>
+      <LivePanel title="Unfinished instances" live={useWorkflows()}>
+        {({ workflows }) =>
+          workflows.length > 0 ? (
+            <WorkflowTable workflows={workflows} />
+          ) : (
+            <Empty title="No workflows found">A workflow appears here as soon as a node has hosted it.</Empty>
+          )
+        }
+      </LivePanel>
     </>
   );
 }
@@ -46,29 +39,13 @@ export function WorkflowTable({ workflows }: { workflows: Workflow[] }) {
       id={(workflow) => workflow.name}
       columns={[
         { name: "Workflow", cell: ({ name }) => <a href={workflowLink(name)}>{name}</a> },
-        { name: "State", cell: (workflow) => <WorkflowState workflow={workflow} /> },
-        { name: "Running", numeric: true, cell: ({ running }) => count(running) },
-        { name: "Failing", numeric: true, cell: ({ failing }) => count(failing) },
-        { name: "Stuck", numeric: true, cell: ({ stuck }) => <span class={stuck > 0 ? "fails" : undefined}>{count(stuck)}</span> },
-        { name: "Failed", numeric: true, cell: ({ failed }) => count(failed) },
+        { name: "Status", cell: (row) => <Status of={row} /> },
+        { name: "Running", numeric: true, cell: (row) => counted(row.running, row) },
+        { name: "Failing", numeric: true, cell: (row) => counted(row.failing, row) },
+        { name: "Stuck", numeric: true, cell: (row) => <span class={row.stuck > 0 ? "fails" : undefined}>{counted(row.stuck, row)}</span> },
+        { name: "Failed", numeric: true, cell: (row) => counted(row.failed, row) },
+        { name: "Nodes", numeric: true, cell: nodes },
       ]}
     />
-  );
-}
-
-function WorkflowState({ workflow }: { workflow: Workflow }) {
-  if (workflow.runningOn.length === 0) {
-    return <State tone="bad">not running</State>;
-  }
-  if (workflow.paused) {
-    return <State tone="warn">paused</State>;
-  }
-  if (workflow.stuck > 0) {
-    return <State tone="bad">stuck</State>;
-  }
-  return workflow.failing > 0 ? (
-    <State tone="warn">failing</State>
-  ) : (
-    <State tone="good">running on {plural(workflow.runningOn.length, "node")}</State>
   );
 }

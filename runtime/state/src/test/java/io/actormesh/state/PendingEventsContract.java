@@ -10,10 +10,12 @@ import static org.awaitility.Awaitility.await;
 import io.actormesh.runtime.replay.RetryState;
 import io.actormesh.runtime.state.ConsumerBacklog;
 import io.actormesh.runtime.state.ConsumerStore;
+import io.actormesh.runtime.state.Counted;
 import io.actormesh.runtime.state.DeliveryFailure;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.StoreUnavailableException;
 import io.actormesh.runtime.state.StoredEvent;
+import io.actormesh.runtime.state.WorkflowIndex.Counts;
 import java.sql.Connection;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -100,6 +102,31 @@ abstract class PendingEventsContract extends ConsumerStoreContract {
 
     assertThat(applied).containsExactly(Set.of("a"), Set.of());
     assertThat(db.payloads(view, "a")).containsExactly("three");
+  }
+
+  @Test
+  void countStopsAtItsDeadlineButFindsTheFailures() throws Exception {
+    RegisteredConsumer consumer = fromNow();
+    int rows = PendingPages.ROWS + 2;
+    try (Connection connection = db.begin()) {
+      Jdbc.update(
+          connection,
+          "INSERT INTO actormesh_pending (consumer_id, partition_id, entity_key, first_number, last_number,"
+              + " since, failed_number) SELECT ?, 0, 'k' || (100000 + n), 1, 1, 1, CASE WHEN n = "
+              + (rows + " THEN 1 END FROM generate_series(1, " + rows + ") AS s(n)"),
+          consumer.id());
+      connection.commit();
+    }
+
+    Counted<ConsumerBacklog> backlog = store.backlog(consumer, Instant.EPOCH);
+    Counted<Counts> instances = store.workflows().count(consumer, Instant.EPOCH);
+
+    assertThat(backlog.lowerBound() && instances.lowerBound()).isTrue();
+    assertThat(backlog.value().events()).isEqualTo(PendingPages.ROWS);
+    assertThat(backlog.value().failingKeys()).isEqualTo(1);
+    assertThat(instances.value()).isEqualTo(new Counts(PendingPages.ROWS, 1, 0));
+    assertThat(store.backlog(consumer).events()).isEqualTo(rows);
+    assertThat(store.backlog(consumer, Instant.EPOCH).lowerBound()).isFalse();
   }
 
   @Test

@@ -25,14 +25,16 @@ class DashboardConsumersTest {
       """
       {"missing":{},"consumers":[
         {"name":"topic:a/b","service":"orders","pendingEvents":12,"oldestPendingMs":180000,
-         "failingKeys":1,"runningOn":["a"],"missingOn":[]},
+         "failingKeys":1,"runningOn":["a"],"missingOn":[],"status":"failing","actions":["retry"]},
         {"name":"unused","service":"orders","pendingEvents":3,"oldestPendingMs":9000,
-         "failingKeys":0,"runningOn":[],"missingOn":["a"]}]}
+         "failingKeys":0,"runningOn":[],"missingOn":["a"],"status":"not running",
+         "actions":["retire"]}]}
       """;
 
   private static final String DETAILS =
       """
       {"next":"","failures":[{"key":"<b>a&b</b>","sequenceNumber":7,"attempts":3,
+        "status":"failing","actions":["retry","skip"],
         "nextAttempt":"2030-01-01T12:00:08Z","error":"Invalid address: <i>none</i>"}]}
       """;
 
@@ -68,14 +70,14 @@ class DashboardConsumersTest {
       Browser.screenshot(page, "dashboard-consumer-" + width);
 
       page.locator("button:text-is('Retry')").click();
-      assertThat(page.getByText("Retrying 1 key.")).isVisible();
+      assertThat(page.getByText("Retrying event 7")).isVisible();
       page.locator("button:text-is('Skip')").click();
       page.locator("dialog button.danger").click();
       assertThat(page.getByText("Skipped event 7")).isVisible();
     }
     assertThat(changes)
         .containsExactly(
-            "topic%3Aa%2Fb/retry?key=%3Cb%3Ea%26b%3C%2Fb%3E",
+            "topic%3Aa%2Fb/retry?key=%3Cb%3Ea%26b%3C%2Fb%3E&sequenceNumber=7",
             "topic%3Aa%2Fb/skip?key=%3Cb%3Ea%26b%3C%2Fb%3E&sequenceNumber=7");
     assertThat(browser.errors()).isEmpty();
   }

@@ -137,7 +137,7 @@ class DashboardWorkflowsTest {
   void stuckInstanceIsCountedListedAndShownWithItsErrorAsText(int width, ColorScheme colors) {
     try (Page page = open("", width, colors)) {
       assertThat(page.locator("[data-row=orders] td"))
-          .hasText(new String[] {"stuck", "2", "1", "1", "0"});
+          .hasText(new String[] {"stuck", "2", "1", "1", "0", "1"});
       assertUsable(page, "workflows-" + colors);
 
       page.locator("a:text-is('orders')").click();
@@ -168,8 +168,7 @@ class DashboardWorkflowsTest {
           "charge succeeded",
           "approval waiting.*The wait ends",
           "ship pending");
-      assertThat(page.locator(".actions button"))
-          .hasText(new String[] {"Refresh", "Cancel instance"});
+      assertThat(page.locator(".actions button")).hasText(new String[] {"Cancel instance"});
       assertUsable(page, "instance-waiting");
     }
   }
@@ -179,7 +178,7 @@ class DashboardWorkflowsTest {
     try (Page page = open("/orders", 1280, ColorScheme.LIGHT)) {
       lookUp(page, "completed");
       assertThat(page.locator(".steps li").last()).containsText("Completed");
-      assertThat(page.locator(".actions button")).hasText(new String[] {"Refresh"});
+      assertThat(page.locator(".actions button")).hasCount(0);
       assertUsable(page, "instance-completed");
 
       page.goBack();
@@ -240,7 +239,7 @@ class DashboardWorkflowsTest {
           "undo:charge failing",
           "undo:reserve pending");
       assertThat(page.locator(".actions button"))
-          .hasText(new String[] {"Refresh", "Retry", "Resolve as succeeded"});
+          .hasText(new String[] {"Retry", "Resolve as succeeded"});
       assertUsable(page, "instance-compensating");
 
       page.locator("button:text-is('Resolve as succeeded')").click();
@@ -282,7 +281,7 @@ class DashboardWorkflowsTest {
         .atMost(TIMEOUT)
         .until(
             () -> {
-              page.locator("button:text-is('Refresh')").click();
+              page.locator("button:text-is('Refresh')").first().click();
               return page.locator(".steps").textContent().contains(text);
             });
   }
