@@ -2,7 +2,7 @@ import { useState } from "preact/hooks";
 import { Confirmation } from "./confirmation";
 import { ago, clock, duration } from "./format";
 import { useLive } from "./live";
-import { Empty, Panel, ShortenedName, State, Table, type Tone } from "./parts";
+import { Empty, Panel, ShortenedName, State, Table, type Tone, Warnings } from "./parts";
 import type { NodeStatus } from "./status";
 import type { MeshNode, NodeEvent, Nodes as NodesPage } from "./types";
 
@@ -27,6 +27,7 @@ export function Nodes({ nodes, events }: { nodes: NodeStatus[]; events: NodeEven
   return (
     <>
       <h1>Nodes</h1>
+      <Warnings of={stats.data} />
       <Panel title="Members">
         <Table
           label="Nodes"
@@ -40,7 +41,7 @@ export function Nodes({ nodes, events }: { nodes: NodeStatus[]; events: NodeEven
             { name: "Zone", cell: (node) => node.node?.zone || "–" },
             { name: "Version", cell: (node) => node.node?.version || "–" },
             { name: "Links", cell: (node) => links(statsByAddress.get(node.address), members) },
-            { name: "Warnings", cell: (node) => <Warnings node={statsByAddress.get(node.address)} /> },
+            { name: "Warnings", cell: (node) => <NodeWarnings node={statsByAddress.get(node.address)} /> },
             {
               name: "",
               numeric: true,
@@ -98,7 +99,7 @@ function links(node: MeshNode | undefined, members: Set<string>): string {
   return `${open} of ${memberLinks.length} up`;
 }
 
-function Warnings({ node }: { node?: MeshNode }) {
+function NodeWarnings({ node }: { node?: MeshNode }) {
   if (!node?.warnings?.length) {
     return <>–</>;
   }

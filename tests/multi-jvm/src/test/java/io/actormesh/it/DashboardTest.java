@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Page.ScreenshotOptions;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.ColorScheme;
 import io.actormesh.test.StartsJvms;
@@ -18,7 +17,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -29,7 +27,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -394,38 +391,6 @@ class DashboardTest {
     assertThat(page.headers().firstValue("Content-Security-Policy").orElseThrow())
         .contains("default-src 'none'", "script-src 'self'", "frame-ancestors 'none'")
         .doesNotContain("unsafe");
-  }
-
-  /**
-   * Takes the screenshots for the documentation after about 30 seconds of traffic. Run this test
-   * alone, because the other tests cause failed calls that would appear in the screenshots.
-   */
-  @Test
-  @EnabledIfSystemProperty(named = "docs.images", matches = "true")
-  void takesScreenshotsForDocumentation() throws Exception {
-    // Warm up the JVM, so that the slow first calls do not dominate the latency chart.
-    try (Page blank = browser.window(1280, ColorScheme.LIGHT)) {
-      for (int i = 0; i < 250; i++) {
-        mesh.buy(10);
-        blank.waitForTimeout(100);
-      }
-    }
-    try (Page overview = dashboard("", 1280, ColorScheme.LIGHT);
-        Page service = dashboard("#/services/pricing", 1280, ColorScheme.DARK);
-        Page phone = dashboard("", 390, ColorScheme.LIGHT)) {
-      for (int i = 0; i < 250; i++) {
-        mesh.buy(10 + (int) (4 * Math.sin(i / 20.0)));
-        overview.waitForTimeout(100);
-      }
-      Path images = Path.of("../..", "docs", "images");
-      save(overview, images.resolve("ui-overview-light.png"));
-      save(service, images.resolve("ui-service-dark.png"));
-      save(phone, images.resolve("ui-phone.png"));
-    }
-  }
-
-  private static void save(Page page, Path file) {
-    page.screenshot(new ScreenshotOptions().setPath(file).setFullPage(true));
   }
 
   private static Map<String, Long> callsByVersion() throws Exception {
