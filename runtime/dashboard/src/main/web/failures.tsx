@@ -1,35 +1,33 @@
 import { useState } from "preact/hooks";
-import { duration, latency, plural } from "./format";
-import { useLive } from "./live";
-import { Empty, Loaded, Missing, Panel } from "./parts";
-import type { Failure } from "./types";
+import { count, duration, latency, plural } from "./format";
+import { ON_DEMAND, useLive } from "./live";
+import { Empty, LivePanel, Loaded, Panel } from "./parts";
+import type { Failure, Failures as Page } from "./types";
 
-const MAX_OCCURRENCES = 8;
+type Count = Page["counts"][number];
 
 /** The failure code of calls that a service deliberately rejected with an application error. */
 export const REJECTED = "MESH-REJECTED";
 
-export function hasFailed(call: Failure): boolean {
-  return call.code !== REJECTED;
-}
+const failed = (page: Page) => page.counts.filter(({ code }) => code !== REJECTED);
+const rejected = (page: Page) => page.counts.filter(({ code }) => code === REJECTED);
 
-/** The page that lists recently failed calls with their attempts and routing decisions. */
+/** The page that counts failed calls by service and code, with examples of each. */
 export function Failures() {
-  const live = useLive<{ failures: Failure[]; missing: string[] }>("failures", 2000);
+  const live = useLive<Page>("failures", 2000);
   return (
     <>
       <h1>Failures</h1>
-      <p class="lead">Expand a failure to see its attempts and the candidate endpoints.</p>
+      <p class="lead">The counts cover all nodes. Expand a row to see recent calls with their attempts and candidate endpoints.</p>
       <Loaded live={live}>
-        {({ failures, missing }) => (
+        {(page) => (
           <>
-            <Missing nodes={missing} />
-            <Panel title="Failed calls" note="most recent on each node">
-              <FailureList failures={failures.filter(hasFailed)} />
+            <Panel title="Failed calls">
+              <Counts page={page} counts={failed(page)} />
             </Panel>
-            {!failures.every(hasFailed) && (
+            {rejected(page).length > 0 && (
               <Panel title="Rejected by services" note="application errors">
-                <FailureList failures={failures.filter((call) => !hasFailed(call))} />
+                <Counts page={page} counts={rejected(page)} />
               </Panel>
             )}
           </>
@@ -39,70 +37,78 @@ export function Failures() {
   );
 }
 
-/** A list of failures, grouped by failure code and operation, most recent first. */
-export function FailureList({ failures, maxGroups = Infinity }: { failures: Failure[]; maxGroups?: number }) {
-  if (failures.length === 0) {
-    return <Empty title="No failures">No call has failed since the nodes started.</Empty>;
-  }
-  const groups = new Map<string, Failure[]>();
-  for (const failure of [...failures].sort((a, b) => a.millisAgo - b.millisAgo)) {
-    const groupKey = `${failure.code} ${failure.service}/${failure.operation}`;
-    groups.set(groupKey, [...(groups.get(groupKey) ?? []), failure]);
-  }
+/** The overview's panel with the services that failed last. */
+export function RecentFailures() {
+  const live = useLive<Page>("failures", 3000);
   return (
+    <LivePanel title="Recent failures" note={<a href="#/failures">All</a>} live={live}>
+      {(page) => <Counts page={page} counts={failed(page).slice(0, 4)} />}
+    </LivePanel>
+  );
+}
+
+function Counts({ page, counts }: { page: Page; counts: Count[] }) {
+  return counts.length === 0 ? (
+    <Empty title="No failures">No call has failed since the nodes started.</Empty>
+  ) : (
     <ul class="failures">
-      {[...groups].slice(0, maxGroups).map(([groupKey, group]) => (
-        <li key={groupKey}>
-          <FailureGroup failures={group} />
-        </li>
+      {counts.map((row) => (
+        <Row key={`${row.service} ${row.code}`} page={page} row={row} />
       ))}
     </ul>
   );
 }
 
-function FailureGroup({ failures }: { failures: Failure[] }) {
-  const latest = failures[0]!;
-  // The selected failure is kept in state so that new failures do not replace it while the user is reading.
-  const [selected, select] = useState<Failure | null>(null);
-  const total = failures.reduce((sum, failure) => sum + 1 + failure.alike, 0);
+function examples(page: Page, { service, code }: Count): Failure[] {
+  return page.failures.filter((call) => call.service === service && call.code === code);
+}
+
+function Row({ page, row }: { page: Page; row: Count }) {
+  const [open, setOpen] = useState(false);
   return (
-    <details onToggle={(event) => select(event.currentTarget.open ? latest : null)}>
-      <summary>
-        <span class="code">{latest.code}</span>
-        <span class="where">
-          {latest.service}
-          {latest.operation && `/${latest.operation}`}
-        </span>
-        <span class="message">{latest.message}</span>
-        <span class="when">
-          {total > 1 && `${plural(total, "call")}, `}
-          <time>{duration(latest.millisAgo)} ago</time>
-        </span>
-      </summary>
-      {selected && (
-        <div class="record">
-          <FailureDetails failure={selected} />
-          {failures.length > 1 && <Occurrences failures={failures} selected={selected} select={select} />}
-        </div>
-      )}
-    </details>
+    <li>
+      <details onToggle={(event) => setOpen(event.currentTarget.open)}>
+        <summary>
+          <span class="code">{row.code}</span>
+          <span class="where">{row.service}</span>
+          <span class="message">{examples(page, row)[0]?.message}</span>
+          <span class="when">
+            <strong>{plural(row.count, "call")}</strong> in {duration(page.periodSeconds * 1000)},{" "}
+            {row.total > row.count && `${count(row.total)} since start, `}
+            latest <time>{duration(row.millisAgo)} ago</time>
+          </span>
+        </summary>
+        {open && <Examples row={row} />}
+      </details>
+    </li>
   );
 }
 
-function Occurrences(props: { failures: Failure[]; selected: Failure; select: (failure: Failure) => void }) {
+/** The sampled calls of one row. They are not polled, so that new failures do not replace them while the user is reading. */
+function Examples({ row }: { row: Count }) {
+  const live = useLive<Page>(`failures?service=${encodeURIComponent(row.service)}`, ON_DEMAND);
+  const [selected, select] = useState("");
+  const calls = live.data ? examples(live.data, row).slice(0, 20) : [];
+  const shown = calls.find((call) => id(call) === selected) ?? calls[0];
   return (
-    <>
-      <h3>Recent occurrences</h3>
-      <ul class="others">
-        {props.failures.slice(0, MAX_OCCURRENCES).map((failure) => (
-          <li key={id(failure)}>
-            <button class="small" aria-pressed={id(failure) === id(props.selected)} onClick={() => props.select(failure)}>
-              {duration(failure.millisAgo)} ago, {caller(failure)}
-            </button>
-          </li>
-        ))}
-      </ul>
-    </>
+    <div class="record">
+      <LivePanel title="Sampled calls" live={live}>
+        {() => (
+          <>
+            {shown ? <FailureDetails failure={shown} /> : <p>The nodes have no record of these calls.</p>}
+            <ul class="others">
+              {calls.map((call) => (
+                <li key={id(call)}>
+                  <button class="small" aria-pressed={call === shown} onClick={() => select(id(call))}>
+                    {duration(call.millisAgo)} ago, {call.operation}
+                  </button>
+                </li>
+              ))}
+            </ul>
+          </>
+        )}
+      </LivePanel>
+    </div>
   );
 }
 
@@ -124,45 +130,25 @@ function FailureDetails({ failure }: { failure: Failure }) {
       <p>{failure.message}</p>
       <p class="fix">{failure.fix}</p>
       <dl>
-        <dt>Caller</dt>
-        <dd>{caller(failure)}</dd>
-        <dt>Duration</dt>
-        <dd>{latency(failure.elapsedMicros)}</dd>
-        <dt>Started</dt>
-        <dd>{{ NO: "no, safe to retry", MAYBE: "maybe", YES: "yes" }[failure.started] ?? failure.started}</dd>
+        <Lines name="Operation" lines={[failure.operation]} />
+        <Lines name="Caller" lines={[caller(failure)]} />
+        <Lines name="Duration" lines={[latency(failure.elapsedMicros)]} />
+        <Lines name="Phase" lines={[failure.phase]} />
+        <Lines name="Started" lines={[{ NO: "no, safe to retry", MAYBE: "maybe", YES: "yes" }[failure.started]]} />
         <Lines name="Attempts" lines={failure.attempts} />
-        {failure.because && (
-          <>
-            <dt>Routing decision</dt>
-            <dd>{failure.because}</dd>
-          </>
-        )}
+        <Lines name="Routing decision" lines={[failure.because]} />
         <Lines name="Candidates" lines={failure.candidates} />
-        {failure.traceId && (
-          <>
-            <dt>Trace</dt>
-            <dd>
-              <code>{failure.traceId}</code>
-            </dd>
-          </>
-        )}
+        <Lines name="Trace" lines={[failure.traceId]} />
       </dl>
-      {failure.alike > 0 && <p class="quiet">{plural(failure.alike, "more call")} failed with this code shortly before.</p>}
     </>
   );
 }
 
-function Lines({ name, lines }: { name: string; lines: string[] }) {
-  return lines.length === 0 ? null : (
+function Lines({ name, lines }: { name: string; lines: (string | undefined)[] }) {
+  return !lines[0] ? null : (
     <>
       <dt>{name}</dt>
-      <dd>
-        <ol>
-          {lines.map((line) => (
-            <li>{line}</li>
-          ))}
-        </ol>
-      </dd>
+      <dd>{lines.map((line) => <div>{line}</div>)}</dd>
     </>
   );
 }

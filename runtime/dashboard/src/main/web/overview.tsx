@@ -1,11 +1,11 @@
 import { TrafficCharts } from "./chart";
-import { FailureList, hasFailed } from "./failures";
+import { RecentFailures } from "./failures";
 import { latency, plural, rate } from "./format";
 import { Graph } from "./graph";
 import { useLive } from "./live";
-import { CallStat, Empty, FailureRatio, FailureStat, LivePanel, Loaded, Panel, Rejected, Stat, State, Table } from "./parts";
+import { CallStat, Empty, FailureRatio, FailureStat, Loaded, Panel, Rejected, Stat, State, Table } from "./parts";
 import { markUnresponsive, type NodeStatus } from "./status";
-import type { Failure, ServiceTraffic, Traffic } from "./types";
+import type { ServiceTraffic, Traffic } from "./types";
 
 /** The overview page, which summarizes the whole mesh. */
 export function Overview({ nodes: members }: { nodes: NodeStatus[] }) {
@@ -123,14 +123,5 @@ function NodeList({ nodes }: { nodes: NodeStatus[] }) {
         </li>
       ))}
     </ul>
-  );
-}
-
-function RecentFailures() {
-  const live = useLive<{ failures: Failure[]; missing: string[] }>("failures", 3000);
-  return (
-    <LivePanel title="Recent failures" note={<a href="#/failures">All</a>} live={live}>
-      {({ failures }) => <FailureList failures={failures.filter(hasFailed)} maxGroups={4} />}
-    </LivePanel>
   );
 }

@@ -268,9 +268,9 @@ class DashboardContentTest {
             .reduce((a, b) -> a.path("millisAgo").asLong() <= b.path("millisAgo").asLong() ? a : b)
             .orElseThrow();
     assertThat(failure.locator(".code")).hasText(latest.path("code").asText());
-    assertThat(failure.locator(".where")).hasText("payments/buy");
-    long calls = stream(failures).mapToLong(each -> 1 + each.path("alike").asLong()).sum();
-    assertThat(failure.locator(".when")).containsText(calls > 1 ? calls + " calls, " : " ago");
+    assertThat(failure.locator(".where")).hasText("payments");
+    long calls = responses.json("failures").at("/counts/0/count").asLong();
+    assertThat(failure.locator(".when")).containsText(calls + " call");
     Locator record = failure.locator(".record");
     for (String field : List.of("message", "fix", "because")) {
       assertThat(record).containsText(latest.path(field).asText());
@@ -279,7 +279,7 @@ class DashboardContentTest {
     latest.path("attempts").forEach(line -> lines.add(line.asText()));
     latest.path("candidates").forEach(line -> lines.add(line.asText()));
     assertThat(lines).hasSizeGreaterThan(1);
-    assertThat(record.locator("ol li")).hasText(lines.toArray(String[]::new));
+    assertThat(record.locator("dd > div")).containsText(lines.toArray(String[]::new));
   }
 
   @Test

@@ -186,7 +186,7 @@ class DashboardTest {
   void failureShowsCandidateEndpoints() {
     assertThat(mesh.callWithoutReply(Shop.PAYMENTS)).failsWithin(Duration.ofSeconds(20));
     try (Page page = dashboard("#/failures", 1280, ColorScheme.LIGHT)) {
-      Locator failure = page.locator(".failures > li").filter(withText("payments/buy")).first();
+      Locator failure = page.locator(".failures > li").filter(withText("payments")).first();
       assertThat(failure).containsText("MESH-DEADLINE");
       failure.locator("summary").click();
       assertThat(failure.locator(".record")).containsText("Candidates");

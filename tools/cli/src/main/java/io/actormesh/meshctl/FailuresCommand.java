@@ -3,10 +3,11 @@ package io.actormesh.meshctl;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -16,10 +17,9 @@ import picocli.CommandLine.Option;
 @Command(
     name = "failures",
     description = {
-      "Lists recent failed calls across the mesh, with their attempts, causes and suggested"
-          + " fixes.",
-      "Repeated failures of the same kind are counted instead of listed. Application errors"
-          + " (MESH-REJECTED) are hidden by default."
+      "Counts the failed calls of all nodes by service and code, and shows recent examples with"
+          + " their attempts, causes and suggested fixes.",
+      "Application errors (MESH-REJECTED) are hidden by default."
     })
 final class FailuresCommand implements Callable<Integer> {
 
@@ -51,31 +51,50 @@ final class FailuresCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    ObjectNode response =
-        context.newClient().execute(AdminRequest.get("failures")).body().deepCopy();
-    ArrayNode matching = response.arrayNode();
-    response.path("failures").forEach(failure -> addIfMatches(failure, matching));
-    context.show(response.set("failures", matching), this::print);
+    AdminRequest request =
+        AdminRequest.get("failures").with("service", service).with("trace", trace);
+    ObjectNode response = context.newClient().execute(request).body().deepCopy();
+    // An older node ignores the parameters.
+    for (String list : List.of("counts", "failures")) {
+      ArrayNode matching = response.arrayNode();
+      response.path(list).forEach(each -> addIfMatches(each, matching));
+      response.set(list, matching);
+    }
+    context.show(response, this::print);
     return ExitStatus.SUCCESS.code();
   }
 
   private void print(JsonNode response) {
-    Map<String, String> fixes = new LinkedHashMap<>();
-    Map<List<String>, List<JsonNode>> kinds = new LinkedHashMap<>();
-    for (JsonNode failure : response.path("failures")) {
-      List<String> kind =
-          Stream.of("caller", "service", "operation", "code", "phase")
-              .map(field -> failure.path(field).asText())
-              .toList();
-      kinds.computeIfAbsent(kind, unused -> new ArrayList<>()).add(failure);
-      fixes.putIfAbsent(failure.path("code").asText(), failure.path("fix").asText());
+    String period = "LAST " + response.path("periodSeconds").asLong() / 60 + " MIN";
+    Table counts = Table.of("SERVICE", "CODE", ">" + period, ">SINCE NODE START", ">LATEST");
+    for (JsonNode each : response.path("counts")) {
+      counts.row(
+          TextFormats.text(each, "service"),
+          TextFormats.text(each, "code"),
+          each.path("count").asText(),
+          each.path("total").asText(),
+          TextFormats.duration(each.path("millisAgo").asLong()) + " ago");
     }
-    kinds.values().forEach(this::printLatest);
-    if (fixes.isEmpty()) {
+    if (!counts.isEmpty()) {
+      context.println(counts);
+      context.println("");
+    } else if (response.path("failures").isEmpty()) {
       context.println(
           "No recent failed calls" + (service.isEmpty() ? "." : " to " + service + "."));
     }
+    Map<String, String> fixes = new LinkedHashMap<>();
+    Set<List<String>> kinds = new HashSet<>();
+    for (JsonNode failure : response.path("failures")) {
+      if (kinds.add(
+          Stream.of("caller", "service", "operation", "code", "phase")
+              .map(field -> failure.path(field).asText())
+              .toList())) {
+        printRecord(failure);
+      }
+      fixes.putIfAbsent(failure.path("code").asText(), failure.path("fix").asText());
+    }
     fixes.forEach((code, fix) -> context.println("→ " + code + ": " + fix));
+    TextFormats.list(response.path("warnings")).forEach(warning -> context.println("! " + warning));
     context.printMissingNodes(response);
   }
 
@@ -89,10 +108,7 @@ final class FailuresCommand implements Callable<Integer> {
     }
   }
 
-  private void printLatest(List<JsonNode> similar) {
-    JsonNode failure = similar.get(0);
-    long similarCount =
-        similar.stream().mapToLong(each -> each.path("alike").asLong() + 1).sum() - 1;
+  private void printRecord(JsonNode failure) {
     String phase = failure.path("phase").asText();
     context.println(
         TextFormats.duration(failure.path("millisAgo").asLong())
@@ -106,8 +122,7 @@ final class FailuresCommand implements Callable<Integer> {
             + TextFormats.text(failure, "code")
             + " after "
             + TextFormats.latency(failure, "elapsedMicros")
-            + (phase.isEmpty() ? "" : " in phase " + phase)
-            + (similarCount == 0 ? "" : " (and " + similarCount + " similar)"));
+            + (phase.isEmpty() ? "" : " in phase " + phase));
     context.println("  " + TextFormats.text(failure, "message"));
     TextFormats.list(failure.path("attempts"))
         .forEach(attempt -> context.println("  tried " + attempt));

@@ -46,14 +46,32 @@ class MeshctlTest {
   }
 
   @Test
-  void failuresOfOneKindAreCounted() {
+  void failuresShowsTheCountsOfTheApiAndOneCallOfEachKind() {
     String failure =
-        "{\"caller\":\"a\",\"service\":\"b\",\"code\":\"MESH-DEADLINE\",\"phase\":\"queued\",\"alike\":2}";
-    node.on("GET /mesh/v1/failures", 200, "{\"failures\":[" + failure + "," + failure + "]}");
+        "{\"caller\":\"a\",\"service\":\"b\",\"code\":\"MESH-DEADLINE\",\"phase\":\"queued\"}";
+    node.on(
+        "GET /mesh/v1/failures",
+        200,
+        """
+        {"periodSeconds":900,"warnings":["Node c is older."],
+         "counts":[{"service":"b","code":"MESH-DEADLINE","count":25,"total":40,"millisAgo":4000},
+                   {"service":"b","code":"MESH-REJECTED","count":1,"total":1,"millisAgo":5000}],
+         "failures":[\
+        """
+            + failure
+            + ","
+            + failure
+            + "]}");
 
     assertThat(node.meshctl("failures").out())
+        .startsWith(
+            """
+            SERVICE  CODE           LAST 15 MIN  SINCE NODE START   LATEST
+            b        MESH-DEADLINE           25                40  4 s ago
+
+            """)
         .containsOnlyOnce("in phase queued")
-        .contains("(and 5 similar)");
+        .contains("! Node c is older.");
   }
 
   @Test
@@ -502,7 +520,7 @@ class MeshctlTest {
   @Test
   void failuresShowsAttemptsAndFix() {
     node.on(
-        "GET /mesh/v1/failures",
+        "GET /mesh/v1/failures?service=stock",
         200,
         """
         {"failures":[
@@ -518,7 +536,7 @@ class MeshctlTest {
     assertThat(node.meshctl("failures", "--service", "stock").out())
         .isEqualTo(
             """
-            4 s ago  cart → stock/reserve  MESH-OVERLOADED after 1.2 ms (and 3 similar)
+            4 s ago  cart → stock/reserve  MESH-OVERLOADED after 1.2 ms
               b/0 has a full queue.
               tried b/0: rejected after 1 ms
               candidate c/0: draining
@@ -528,6 +546,7 @@ class MeshctlTest {
 
             Results are incomplete: no response from d.
             """);
+    node.on("GET /mesh/v1/failures?trace=1", 200, "{\"failures\":[{\"traceId\":\"2\"}]}");
     assertThat(node.meshctl("failures", "--trace", "1").out()).startsWith("No recent failed calls");
     assertThat(node.meshctl("failures", "--service", "stock", "-o", "json").out())
         .contains("MESH-OVERLOADED")
@@ -546,6 +565,9 @@ class MeshctlTest {
 
   @Test
   void applicationErrorsCountAsRejectedNotFailed() {
+    String rejected =
+        "{\"failures\":[{\"service\":\"cart\",\"operation\":\"add\",\"traceId\":\"0af7\","
+            + "\"code\":\"MESH-REJECTED\",\"message\":\"sold out\"}],\"missing\":[]}";
     String calls =
         "\"calls\":{\"callsPerSecond\":4,\"failuresPerSecond\":3,\"rejectedPerSecond\":3,\"inFlight\":0}";
     node.on(
@@ -560,11 +582,7 @@ class MeshctlTest {
             "GET /mesh/v1/services/cart",
             200,
             "{\"endpoints\":[{\"endpoint\":\"a/0\",\"state\":\"READY\"," + calls + "}]}")
-        .on(
-            "GET /mesh/v1/failures",
-            200,
-            "{\"failures\":[{\"service\":\"cart\",\"operation\":\"add\",\"traceId\":\"0af7\","
-                + "\"code\":\"MESH-REJECTED\",\"message\":\"sold out\"}],\"missing\":[]}");
+        .on("GET /mesh/v1/failures", 200, rejected);
 
     assertThat(node.meshctl("top", "-n", "1").out())
         .isEqualTo(
@@ -576,6 +594,7 @@ class MeshctlTest {
     assertThat(node.meshctl("graph").out()).containsPattern("cart +4.0 +0 +- +- +0 +3.0\n");
     assertThat(node.meshctl("endpoints", "cart").out()).containsPattern("READY .* 4.0 +0 .* 3.0");
     assertThat(node.meshctl("failures").out()).startsWith("No recent failed calls");
+    node.on("GET /mesh/v1/failures?trace=0af7", 200, rejected);
     for (String option : List.of("--rejected", "--trace=0af7")) {
       assertThat(node.meshctl("failures", option).out()).contains("cart/add", "sold out");
     }

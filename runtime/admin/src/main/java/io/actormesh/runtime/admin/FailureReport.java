@@ -28,8 +28,8 @@ import java.util.stream.Stream;
  * @param attempts a short description of each attempt, in order
  * @param because the reason for the routing decision, or an empty string if no rule was applied
  * @param candidates the candidate endpoints, each with its load or the reason for its exclusion
- * @param alike the number of similar failures that occurred shortly before this one and were not
- *     recorded individually
+ * @param alike the number of failures with this service and code that the node skipped since its
+ *     previous record
  */
 public record FailureReport(
     String node,

@@ -1,17 +1,23 @@
 package io.actormesh.runtime.admin;
 
+import static java.util.Objects.requireNonNullElse;
+import static java.util.concurrent.CompletableFuture.completedStage;
+
 import io.actormesh.membership.registry.ControlMessage;
+import io.actormesh.membership.registry.PeerActor;
 import io.actormesh.membership.registry.PeerActors;
 import io.actormesh.runtime.stream.HttpThreads;
+import io.actormesh.runtime.telemetry.FailedCalls.Sum;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects recently failed calls from all nodes. Each node reports its failures through an actor
@@ -23,27 +29,26 @@ public final class FailureReports {
   /** The maximum time to wait for a peer's reply. It is shorter than typical client timeouts. */
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-  /**
-   * The maximum number of failures per reply. At about 1.5 KB per failure, a reply stays well below
-   * Artery's frame size of 256 KiB.
-   */
-  private static final int MAX_FAILURES = 60;
-
   private static final String NAME = "actormesh-failures";
 
-  private final Supplier<List<FailureReport>> localFailures;
+  private final LocalFailures local;
   private final Supplier<List<PeerNode>> peers;
   private final PeerActors<Ask> nodes;
 
-  record Ask(ActorRef<Report> replyTo) implements ControlMessage {}
+  /**
+   * A request for one part; see {@link LocalFailures#report}. An older node sends only {@code
+   * replyTo}.
+   */
+  record Ask(ActorRef<Report> replyTo, @Nullable FailureFilter filter, @Nullable String after)
+      implements ControlMessage {}
 
-  record Report(List<FailureReport> failures) implements ControlMessage {}
+  /** One part of a node's failures. An older node ignores the filter and sends no counts. */
+  record Report(List<FailureReport> failures, @Nullable List<Sum> counts)
+      implements ControlMessage {}
 
   private FailureReports(
-      ActorSystem<?> system,
-      Supplier<List<FailureReport>> localFailures,
-      Supplier<List<PeerNode>> peers) {
-    this.localFailures = localFailures;
+      ActorSystem<?> system, LocalFailures local, Supplier<List<PeerNode>> peers) {
+    this.local = local;
     this.peers = peers;
     this.nodes = new PeerActors<>(system, NAME);
   }
@@ -52,47 +57,72 @@ public final class FailureReports {
    * Starts the actor that reports this node's failures to its peers. Must be called only once per
    * actor system.
    *
-   * @param localFailures supplies the failures of this node, most recent first
    * @param peers supplies the other current members of the mesh
    */
   public static FailureReports start(
-      ActorSystem<?> system,
-      Supplier<List<FailureReport>> localFailures,
-      Supplier<List<PeerNode>> peers) {
-    var unused = system.systemActorOf(behavior(localFailures), NAME, HttpThreads.ADMIN.selector());
-    return new FailureReports(system, localFailures, peers);
+      ActorSystem<?> system, LocalFailures local, Supplier<List<PeerNode>> peers) {
+    var unused = system.systemActorOf(behavior(local), NAME, HttpThreads.ADMIN.selector());
+    return new FailureReports(system, local, peers);
   }
 
-  private static Behavior<Ask> behavior(Supplier<List<FailureReport>> localFailures) {
-    return Behaviors.receive(Ask.class)
-        .onMessage(
-            Ask.class,
-            ask -> {
-              ask.replyTo()
-                  .tell(new Report(localFailures.get().stream().limit(MAX_FAILURES).toList()));
-              return Behaviors.same();
-            })
-        .build();
+  private static Behavior<Ask> behavior(LocalFailures local) {
+    return Behaviors.receiveMessage(
+        ask -> {
+          FailureFilter filter = requireNonNullElse(ask.filter(), FailureFilter.ALL);
+          ask.replyTo().tell(local.report(filter, requireNonNullElse(ask.after(), "")));
+          return Behaviors.same();
+        });
   }
 
-  /** Collects the most recent failures from all nodes that respond in time. */
-  public CompletionStage<RecentFailuresPage> collect() {
+  /** Collects the failures of all nodes that respond in time. */
+  public CompletionStage<RecentFailuresPage> collect(FailureFilter filter) {
     CompletionStage<RecentFailuresPage> all =
-        CompletableFuture.completedStage(new RecentFailuresPage(localFailures.get(), List.of()));
+        read(local.node(), filter, after -> completedStage(local.report(filter, after)), "");
     for (PeerNode peer : peers.get()) {
-      all = all.thenCombine(ask(peer), RecentFailuresPage::plus);
+      all = all.thenCombine(ask(peer, filter), RecentFailuresPage::plus);
     }
     return all;
   }
 
-  private CompletionStage<RecentFailuresPage> ask(PeerNode peer) {
+  private CompletionStage<RecentFailuresPage> ask(PeerNode peer, FailureFilter filter) {
+    RecentFailuresPage missing =
+        RecentFailuresPage.of(List.of(), List.of(), List.of(peer.name()), List.of());
     if (!peer.reachable()) {
-      return CompletableFuture.completedStage(RecentFailuresPage.ofMissingNode(peer.name()));
+      return completedStage(missing);
     }
-    return nodes
-        .at(peer.address())
-        .<Report>ask(Ask::new, TIMEOUT)
-        .thenApply(report -> new RecentFailuresPage(report.failures(), List.of()))
-        .exceptionally(failure -> RecentFailuresPage.ofMissingNode(peer.name()));
+    PeerActor<Ask> actor = nodes.at(peer.address());
+    return read(
+            peer.name(),
+            filter,
+            after -> actor.ask(replyTo -> new Ask(replyTo, filter, after), TIMEOUT),
+            "")
+        .exceptionally(failure -> missing);
+  }
+
+  /** Reads the parts of one node that follow the given key. */
+  static CompletionStage<RecentFailuresPage> read(
+      String node,
+      FailureFilter filter,
+      Function<String, CompletionStage<Report>> parts,
+      String after) {
+    return parts
+        .apply(after)
+        .thenCompose(
+            report -> {
+              List<Sum> counts = report.counts();
+              if (counts == null) {
+                return completedStage(
+                    RecentFailuresPage.ofUncounted(
+                        node,
+                        report.failures().stream()
+                            .filter(each -> filter.matches(each.service(), each.traceId()))
+                            .toList()));
+              }
+              var part = RecentFailuresPage.of(counts, report.failures(), List.of(), List.of());
+              return counts.size() < LocalFailures.MAX_COUNTS
+                  ? completedStage(part)
+                  : read(node, filter, parts, counts.get(counts.size() - 1).key())
+                      .thenApply(part::plus);
+            });
   }
 }

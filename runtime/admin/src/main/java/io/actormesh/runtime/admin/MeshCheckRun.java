@@ -118,7 +118,7 @@ final class MeshCheckRun {
       return CompletableFuture.completedStage(snapshot);
     }
     return history
-        .failures()
+        .failures(FailureFilter.ALL)
         .thenApplyAsync(
             page ->
                 snapshot.withExternal(

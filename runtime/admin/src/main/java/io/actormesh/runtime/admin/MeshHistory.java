@@ -18,8 +18,8 @@ public interface MeshHistory {
   CompletionStage<TrafficHistoryPage> traffic(String service);
 
   /**
-   * Collects the most recent failed calls from all nodes. The stage completes normally even if a
-   * node does not respond.
+   * Collects the counts and a sample of the failed calls from all nodes. The stage completes
+   * normally even if a node does not respond.
    */
-  CompletionStage<RecentFailuresPage> failures();
+  CompletionStage<RecentFailuresPage> failures(FailureFilter filter);
 }

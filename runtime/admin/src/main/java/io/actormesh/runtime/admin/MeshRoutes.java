@@ -98,8 +98,9 @@ final class MeshRoutes {
   }
 
   private CompletionStage<HttpResponse> failures(HttpRequest request) {
+    var query = request.getUri().query();
     return history
-        .failures()
+        .failures(new FailureFilter(query.getOrElse("service", ""), query.getOrElse("trace", "")))
         .thenApplyAsync(
             page -> ok(AdminGuard.seesData(request) ? page : page.withoutData()), executor);
   }

@@ -922,7 +922,10 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /mesh/v1/failures:
     get:
-      summary: List the most recent failed calls of all nodes
+      summary: Count the failed calls of all nodes, and list a sample of them
+      parameters:
+      - {name: service, in: query, schema: {type: string}, description: Includes only the calls to this service.}
+      - {name: trace, in: query, schema: {type: string}, description: Lists only the calls with this trace ID.}
       responses:
         '200':
           description: The failed calls.
@@ -2038,6 +2041,19 @@ components:
     Failures:
       type: object
       properties:
+        periodSeconds: {type: integer, description: 'The period of the counts, which ends now. Its start advances in steps of 15 s.'}
+        counts:
+          type: array
+          items:
+            type: object
+            properties:
+              service: {type: string, description: The called service.}
+              code: {type: string, description: 'The stable failure code, such as MESH-DEADLINE.'}
+              count: {type: integer, description: The number of calls that failed in the period.}
+              total: {type: integer, description: The number of calls that failed since their nodes started.}
+              millisAgo: {type: integer, description: 'The time since the latest failure in milliseconds, accurate to 1 s.'}
+            required: [service, code, count, total, millisAgo]
+          description: The exact numbers of failed calls of all nodes by service and failure code, most recent first.
         failures:
           type: array
           items:
@@ -2069,16 +2085,20 @@ components:
                 type: array
                 items: {type: string}
                 description: The candidate endpoints, each with its load or the reason for its exclusion.
-              alike: {type: integer, description: The number of calls that failed with the same code shortly before and are not
-                  listed.}
+              alike: {type: integer, description: The number of failures with this service and code that the node skipped
+                  since its previous record.}
             required: [node, millisAgo, caller, service, operation, code, message, fix, started, elapsedMicros, traceId, attempts,
               because, candidates, alike]
-          description: The latest failed calls for each node and failure code, most recent first.
+          description: A sample of up to 60 failed calls per node, most recent first. It is spread evenly over the services and codes.
         missing:
           type: array
           items: {type: string}
           description: The nodes whose data is not included because they did not respond within 2 s.
-      required: [failures, missing]
+        warnings:
+          type: array
+          items: {type: string}
+          description: Other reasons for which the counts are too low.
+      required: [periodSeconds, counts, failures, missing, warnings]
     Check:
       type: object
       properties:

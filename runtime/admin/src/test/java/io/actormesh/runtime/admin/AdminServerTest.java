@@ -450,7 +450,10 @@ class AdminServerTest {
     assertThat(failure.at("/attempts/0").asText())
         .isEqualTo("n2/0: MESH-ENDPOINT-LOST after 12 ms");
     assertThat(failure.at("/candidates/0").asText()).isEqualTo("n2/0: 3 calls in flight");
-    assertThat(failure.get("alike").asInt()).isEqualTo(7);
+    assertThat(page.get("periodSeconds").asInt()).isEqualTo(900);
+    assertThat(page.at("/counts/0"))
+        .hasToString(
+            "{\"service\":\"stock\",\"code\":\"MESH-ENDPOINT-LOST\",\"count\":8,\"total\":9,\"millisAgo\":2000}");
     assertThat(page.at("/missing/0").asText()).isEqualTo("n3");
   }
 

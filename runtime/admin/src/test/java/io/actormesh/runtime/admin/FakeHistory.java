@@ -8,6 +8,7 @@ import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.FailureDetail;
 import io.actormesh.runtime.failure.Started;
 import io.actormesh.runtime.telemetry.CallInterval;
+import io.actormesh.runtime.telemetry.FailedCalls.Sum;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +37,7 @@ final class FakeHistory implements MeshHistory {
   }
 
   @Override
-  public CompletionStage<RecentFailuresPage> failures() {
+  public CompletionStage<RecentFailuresPage> failures(FailureFilter filter) {
     FailedCall call =
         new FailedCall(
             1_000_000_000,
@@ -48,8 +49,11 @@ final class FakeHistory implements MeshHistory {
             null,
             7);
     return CompletableFuture.completedFuture(
-        new RecentFailuresPage(
-            List.of(FailureReport.of("n1", call, 3_000_000_000L)), List.of("n3")));
+        RecentFailuresPage.of(
+            List.of(new Sum("stock", "MESH-ENDPOINT-LOST", 8, 9, 2000)),
+            List.of(FailureReport.of("n1", call, 3_000_000_000L)),
+            List.of("n3"),
+            List.of()));
   }
 
   @Override

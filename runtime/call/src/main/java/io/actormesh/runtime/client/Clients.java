@@ -10,7 +10,6 @@ import io.actormesh.runtime.call.InheritedValues;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.diagnostics.CallStats;
-import io.actormesh.runtime.client.diagnostics.FailedCall;
 import io.actormesh.runtime.client.diagnostics.RecentFailures;
 import io.actormesh.runtime.client.limit.CallerBytes;
 import io.actormesh.runtime.client.limit.RemainingQuota;
@@ -271,9 +270,9 @@ public final class Clients implements AutoCloseable {
         .anyMatch(endpoint -> endpoint.usable() || endpoint.lastResort());
   }
 
-  /** Returns a sample of this node's recently failed calls, newest first. */
-  public List<FailedCall> recentFailures() {
-    return failures.latest();
+  /** Returns the sample of this node's recently failed calls. */
+  public RecentFailures recentFailures() {
+    return failures;
   }
 
   /**

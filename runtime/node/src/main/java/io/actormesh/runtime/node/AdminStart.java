@@ -6,8 +6,8 @@ import io.actormesh.membership.formation.HostPort;
 import io.actormesh.runtime.admin.AdminAccess;
 import io.actormesh.runtime.admin.AdminServer;
 import io.actormesh.runtime.admin.DrainOrders;
-import io.actormesh.runtime.admin.FailureReport;
 import io.actormesh.runtime.admin.FailureReports;
+import io.actormesh.runtime.admin.LocalFailures;
 import io.actormesh.runtime.admin.NodeStats;
 import io.actormesh.runtime.admin.PeerNode;
 import io.actormesh.runtime.admin.ReadinessChecks;
@@ -190,10 +190,11 @@ final class AdminStart implements AdminPort {
   private FailureReports startFailureReports() {
     return FailureReports.start(
         node.system(),
-        () ->
-            node.clients().recentFailures().stream()
-                .map(call -> FailureReport.of(node.name(), call, node.timers().nowNanos()))
-                .toList(),
+        new LocalFailures(
+            node.name(),
+            node.metrics().failedCalls(),
+            node.clients().recentFailures(),
+            node.timers()),
         this::peers);
   }
 

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.runtime.admin.FailureFilter;
 import io.actormesh.runtime.admin.FailureReports;
 import io.actormesh.runtime.admin.MeshHistory;
 import io.actormesh.runtime.admin.NodeEvent;
@@ -35,8 +36,8 @@ record NodeHistory(MeshTimeline events, FailureReports reports, TrafficHistories
   }
 
   @Override
-  public CompletionStage<RecentFailuresPage> failures() {
-    return reports.collect();
+  public CompletionStage<RecentFailuresPage> failures(FailureFilter filter) {
+    return reports.collect(filter);
   }
 
   @Override

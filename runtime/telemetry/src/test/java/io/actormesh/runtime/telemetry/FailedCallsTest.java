@@ -46,6 +46,36 @@ class FailedCallsTest {
   }
 
   @Test
+  void sumsCountEachServiceOverAllCallersForThePeriod() {
+    fail(40, Duration.ZERO);
+    time.advance(Duration.ofMinutes(10));
+    failures.record("ingress", "stock", "MESH-DEADLINE");
+    failures.record("cart", "price", "MESH-DEADLINE");
+    time.advance(Duration.ofMinutes(5));
+    assertThat(failures.sums().values())
+        .containsExactly(
+            new FailedCalls.Sum("price", "MESH-DEADLINE", 1, 1, 300_000),
+            new FailedCalls.Sum("stock", "MESH-DEADLINE", 41, 41, 300_000));
+
+    time.advance(Duration.ofSeconds(15));
+    assertThat(failures.sums().lastEntry().getValue())
+        .isEqualTo(new FailedCalls.Sum("stock", "MESH-DEADLINE", 1, 41, 315_000));
+
+    fail(3600, Duration.ofSeconds(1));
+    assertThat(failures.sums().firstEntry().getValue().count()).isZero();
+    assertThat(failures.sums().lastEntry().getValue().count()).isBetween(900L, 915L);
+  }
+
+  @Test
+  void concurrentFailuresAreAllCounted() {
+    IntStream.range(0, 20_000)
+        .parallel()
+        .forEach(i -> failures.record("cart", "s" + i / 4, "MESH-DEADLINE"));
+
+    assertThat(failures.sums().values()).hasSize(5000).allMatch(sum -> sum.count() == 4);
+  }
+
+  @Test
   void callersBeyondTheLimitShareOneCounter() {
     IntStream.range(0, 1000)
         .forEach(caller -> failures.record("node-" + caller, "stock", "MESH-DEADLINE"));

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param detail the details of the failure
  * @param fix the suggested fix
  * @param phase the phase in which the deadline expired, or null for any other failure
- * @param suppressed the number of failures with the same code that were skipped since the previous
- *     recorded failure
+ * @param suppressed the number of failures with the same service and code that were skipped since
+ *     the previous recorded failure
  */
 public record FailedCall(
     long atNanos,

@@ -38,7 +38,7 @@ public final class CallLayers {
     Tracing tracing = environment.observation().tracing();
     Hedging hedging = new Hedging(environment);
     MirroredCalls mirroredCalls = new MirroredCalls(environment);
-    RecentFailures failures = new RecentFailures(ticker.nowNanos());
+    RecentFailures failures = new RecentFailures();
     List<CallLayer> layers = new ArrayList<>();
     if (tracing != null) {
       // Tracing is outermost, so that the span covers the entire call even if it is rejected.

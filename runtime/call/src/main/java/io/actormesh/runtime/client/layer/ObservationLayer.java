@@ -96,11 +96,13 @@ final class ObservationLayer implements CallLayer {
 
   private void sampleFailure(Call<?> call, MeshFailure failure) {
     long now = ticker.nowNanos();
-    long suppressed = failures.trySample(failure.code(), now);
+    String service = call.target.key().service();
+    long suppressed = failures.trySample(service, failure.code(), now);
     if (suppressed >= 0) {
       String traceId = call.trace == null ? "" : call.trace.traceId();
       long elapsed = now - call.startedNanos;
       failures.add(
+          service,
           new FailedCall(
               now,
               call.caller,
