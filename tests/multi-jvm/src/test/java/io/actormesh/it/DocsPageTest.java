@@ -150,6 +150,47 @@ class DocsPageTest {
   }
 
   @Test
+  void pathParameterThatWouldRemoveItsSegmentIsRefused() {
+    try (Page page = docs(1280)) {
+      Locator find = expand(page, "exhibits_find_get");
+      for (String shelf : List.of("", ".", "..")) {
+        find.getByLabel("shelf path").fill(shelf);
+        send(find);
+
+        assertThat(find.locator(".status.bad")).containsText("path parameter shelf");
+        assertThat(find.locator("pre.curl")).hasCount(0);
+      }
+    }
+  }
+
+  @Test
+  void messageWithAValidatingConstructorHasABodyToEdit() {
+    try (Page page = docs(1280)) {
+      assertThat(expand(page, "exhibits_refuse").getByLabel("Body"))
+          .hasValue(Pattern.compile("\"why\": \"sample2\""));
+      assertThat(expand(page, "exhibits_note").getByLabel("Body"))
+          .hasValue(Pattern.compile("\"text\": \"\""));
+    }
+  }
+
+  @Test
+  void addedHeadersAreSentAsTheCurlCommandShowsThem() {
+    try (Page page = docs(1280)) {
+      Locator greet = expand(page, "exhibits_greet");
+      String type = "application/json; charset=utf-8";
+      greet.locator("summary").filter(withText("Headers")).click();
+      greet.locator("textarea.more").fill("content-type: " + type + "\nCookie: a=b");
+
+      var request = page.waitForRequest("**/exhibits/greet", () -> send(greet));
+
+      assertThat(request.headerValue("Content-Type")).isEqualTo(type);
+      assertThat(greet.locator("pre.curl"))
+          .containsText("POST -H 'content-type: " + type + "' -H 'Cookie: a=b' --data-binary");
+      assertThat(greet.locator(".response")).containsText("The browser does not send Cookie");
+    }
+  }
+
+  @Test
   void showsStreamElementsUntilStopped() {
     try (Page page = docs(1280)) {
       Locator watch = expand(page, "exhibits_watch_get");

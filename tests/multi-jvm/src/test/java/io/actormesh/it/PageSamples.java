@@ -38,9 +38,21 @@ final class PageSamples {
 
   record Piece(String name, int year, Optional<Piece> after) {}
 
-  record Refuse(String why, ActorRef<StatusReply<Done>> replyTo) implements Command {}
+  record Refuse(String why, ActorRef<StatusReply<Done>> replyTo) implements Command {
+    Refuse {
+      if (why.contains(" ")) {
+        throw new IllegalArgumentException("why: expected one word");
+      }
+    }
+  }
 
-  record Note(String text) implements Command {}
+  record Note(String text) implements Command {
+    Note {
+      if (text.startsWith("sample")) {
+        throw new IllegalArgumentException("text: expected no generated value");
+      }
+    }
+  }
 
   /** Requests a stream that continues until the client cancels it. */
   record Watch(String id, ActorRef<Source<Tick, NotUsed>> replyTo) implements Command {}

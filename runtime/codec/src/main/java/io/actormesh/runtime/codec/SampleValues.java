@@ -107,7 +107,8 @@ final class SampleValues {
       return array;
     }
     if (type == String.class) {
-      return "sample " + round;
+      // Constructors of names and IDs often reject a space.
+      return (round % 2 == 0 ? "sample" : "sample ") + round;
     }
     return number(type).or(() -> time(type)).orElseGet(() -> otherScalar(type));
   }

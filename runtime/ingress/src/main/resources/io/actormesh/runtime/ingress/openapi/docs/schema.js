@@ -34,6 +34,20 @@ function nestedSchema(schema) {
   return values && values !== true ? nestedSchema(values) : undefined;
 }
 
+// Returns a value with the required fields of a schema, for a message whose constructor rejects every generated example.
+export function skeleton(api, node, depth = 0) {
+  const schema = resolve(api, node);
+  const variant = (schema.oneOf || schema.anyOf || schema.allOf || [])[0];
+  const type = [schema.type].flat()[0];
+  if (depth > 8) return null;
+  if (schema.enum) return schema.enum[0];
+  if (type === 'array') return [skeleton(api, schema.items, depth + 1)];
+  if (variant && !schema.properties) return skeleton(api, variant, depth + 1);
+  const fields = Object.entries(schema.properties || {}).filter(([name]) => (schema.required || []).includes(name));
+  return { string: '', integer: 0, number: 0, boolean: false }[type]
+    ?? Object.fromEntries(fields.map(([name, field]) => [name, skeleton(api, field, depth + 1)]));
+}
+
 export function schemaTree(api, schema) {
   const resolved = resolve(api, schema);
   const nested = nestedSchema(resolved);

@@ -1,7 +1,7 @@
 import { el, uniqueId } from './dom.js';
 import { authorization } from './login.js';
-import { resolve } from './schema.js';
-import { build, curl } from './request.js';
+import { resolve, skeleton } from './schema.js';
+import { build, curl, setHeader, unsentHeaders } from './request.js';
 import { isStream, read } from './stream.js';
 
 const BASE = new URL('.', document.baseURI);
@@ -9,7 +9,7 @@ const MAX_ELEMENTS = 1000;
 
 export function tryIt(api, method, path, operation) {
   const inputs = (operation.parameters || []).map((parameter) => input(api, resolve(api, parameter)));
-  const body = operation.requestBody && bodyInput(operation.requestBody);
+  const body = operation.requestBody && bodyInput(api, operation.requestBody);
   const accept = streamChoice(api, operation);
   const output = el('div', { class: 'response' });
   const send = el('button', { type: 'submit' }, 'Send');
@@ -22,19 +22,25 @@ export function tryIt(api, method, path, operation) {
     el('div', { class: 'buttons' }, send, stop), output);
   form.addEventListener('submit', async (event) => {
     event.preventDefault();
-    const request = build(BASE, method, path, inputs.map((field) => field.read()));
-    Object.assign(request.headers, readExtra(form));
-    const own = ['authorization', ...Object.keys(authorization())].map((name) => name.toLowerCase());
-    if (!Object.keys(request.headers).some((name) => own.includes(name.toLowerCase()))) {
-      Object.assign(request.headers, authorization());
+    let request;
+    try {
+      request = build(BASE, method, path, inputs.map((field) => field.read()));
+    } catch (invalid) {
+      output.replaceChildren(el('p', { class: 'status bad', role: 'status' }, invalid.message));
+      return;
     }
     if (accept) {
-      request.headers.Accept = accept.read();
+      setHeader(request.headers, 'Accept', accept.read());
       request.streams = true;
     }
     if (body) {
-      request.headers['Content-Type'] = body.type;
+      setHeader(request.headers, 'Content-Type', body.type);
       request.body = body.read();
+    }
+    addExtra(form, request.headers);
+    const own = ['authorization', ...Object.keys(authorization())].map((name) => name.toLowerCase());
+    if (!Object.keys(request.headers).some((name) => own.includes(name.toLowerCase()))) {
+      Object.assign(request.headers, authorization());
     }
     const controller = new AbortController();
     stop.onclick = () => controller.abort();
@@ -70,12 +76,13 @@ function select(id, choices, required) {
   return el('select', { id }, options.map((choice) => el('option', {}, choice)));
 }
 
-function bodyInput(requestBody) {
+function bodyInput(api, requestBody) {
   const [type, media] = Object.entries(requestBody.content)[0];
   const id = uniqueId('body');
   const area = el('textarea', { id, spellcheck: 'false', rows: 8 });
   const lines = isStream(type);
-  area.value = media.example === undefined ? '' : JSON.stringify(media.example, null, lines ? undefined : 2);
+  const example = media.example === undefined && /json/.test(type) ? skeleton(api, media.schema) : media.example;
+  area.value = example === undefined ? '' : JSON.stringify(example, null, lines ? undefined : 2);
   return {
     type,
     row: el('div', {}, el('label', { for: id }, 'Body ', el('span', { class: 'quiet' }, type)), area),
@@ -99,13 +106,11 @@ function extraHeaders() {
     el('textarea', { id, class: 'more', spellcheck: 'false' }));
 }
 
-function readExtra(form) {
-  const headers = {};
+function addExtra(form, headers) {
   for (const line of form.querySelector('textarea.more').value.split('\n')) {
     const colon = line.indexOf(':');
-    if (colon > 0) headers[line.slice(0, colon).trim()] = line.slice(colon + 1).trim();
+    if (colon > 0) setHeader(headers, line.slice(0, colon).trim(), line.slice(colon + 1).trim());
   }
-  return headers;
 }
 
 async function exchange(request, signal, output) {
@@ -113,6 +118,8 @@ async function exchange(request, signal, output) {
   const status = el('p', { class: 'status', role: 'status' }, 'Sending …');
   output.replaceChildren(status, el('h3', {}, 'curl'), el('pre', { class: 'curl', tabindex: '0' }, curl(request)));
   try {
+    const unsent = unsentHeaders(request);
+    if (unsent.length > 0) output.append(el('p', { class: 'quiet' }, `The browser does not send ${unsent.join(', ')}. Use the curl command.`));
     const { method, headers: requestHeaders, body } = request;
     const response = await fetch(request.url, { method, headers: requestHeaders, body, signal, credentials: 'omit', cache: 'no-store' });
     status.className = `status ${response.ok ? 'good' : 'bad'}`;
