@@ -6,6 +6,8 @@ import type { Failure, Failures as Page } from "./types";
 
 type Count = Page["counts"][number];
 
+const MAX_EXAMPLES = 20;
+
 /** The failure code of calls that a service deliberately rejected with an application error. */
 export const REJECTED = "MESH-REJECTED";
 
@@ -88,11 +90,11 @@ function Row({ page, row }: { page: Page; row: Count }) {
 function Examples({ row }: { row: Count }) {
   const live = useLive<Page>(`failures?service=${encodeURIComponent(row.service)}`, ON_DEMAND);
   const [selected, select] = useState("");
-  const calls = live.data ? examples(live.data, row).slice(0, 20) : [];
+  const calls = live.data ? examples(live.data, row).slice(0, MAX_EXAMPLES) : [];
   const shown = calls.find((call) => id(call) === selected) ?? calls[0];
   return (
     <div class="record">
-      <LivePanel title="Sampled calls" live={live}>
+      <LivePanel title={`Sample of ${row.code} from ${row.service}`} live={live}>
         {() => (
           <>
             {shown ? <FailureDetails failure={shown} /> : <p>The nodes have no record of these calls.</p>}
