@@ -11,6 +11,7 @@ import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,9 @@ final class StatusPoll<S> {
 
   private final CompletableFuture<HttpWorkflowStatus<S>> result = new CompletableFuture<>();
 
+  /** The latest query, which would otherwise be retried after the wait has been canceled. */
+  private volatile Future<?> inFlight = result;
+
   StatusPoll(
       WorkflowCalls calls,
       Duration timeout,
@@ -51,7 +55,8 @@ final class StatusPoll<S> {
 
   /** Returns the final status. Canceling the future ends the queries. */
   CompletableFuture<HttpWorkflowStatus<S>> start() {
-    query(0);
+    var unused = result.whenComplete((found, failure) -> inFlight.cancel(false));
+    query(0, null);
     return result;
   }
 
@@ -59,20 +64,29 @@ final class StatusPoll<S> {
     return timeout.minusNanos(calls.transport.timers.nowNanos() - startNanos);
   }
 
-  private void query(int count) {
+  private void query(int count, @Nullable MeshFailure cause) {
     if (!result.isDone()) {
-      Duration left = Collections.max(List.of(remaining(), MIN_DEADLINE));
+      // A query that follows a failure would spend the additional time on retries.
+      Duration left =
+          cause != null ? remaining() : Collections.max(List.of(remaining(), MIN_DEADLINE));
+      if (left.compareTo(Duration.ZERO) <= 0) {
+        Transport.EXECUTOR.execute(() -> repeat(count, cause));
+        return;
+      }
+      var query = status.apply(Collections.min(List.of(left, calls.deadline)));
+      inFlight = query;
+      if (result.isDone()) {
+        query.cancel(false);
+      }
       var unused =
-          status
-              .apply(Collections.min(List.of(left, calls.deadline)))
-              .whenComplete(
-                  (found, failure) -> {
-                    if (failure == null) {
-                      onStatus(found, count);
-                    } else {
-                      onFailure(StageFailures.unwrap(failure), count);
-                    }
-                  });
+          query.whenComplete(
+              (found, failure) -> {
+                if (failure == null) {
+                  onStatus(found, count);
+                } else {
+                  onFailure(StageFailures.unwrap(failure), count);
+                }
+              });
     }
   }
 
@@ -110,6 +124,7 @@ final class StatusPoll<S> {
             .after(count)
             .plus(
                 Optional.ofNullable(cause).flatMap(MeshFailure::retryAfter).orElse(Duration.ZERO));
-    calls.transport.timers.schedule(Collections.min(List.of(pause, left)), () -> query(count + 1));
+    calls.transport.timers.schedule(
+        Collections.min(List.of(pause, left)), () -> query(count + 1, cause));
   }
 }

@@ -94,6 +94,15 @@ class WorkflowCallsTest {
   }
 
   @Test
+  void resultSendsNoQueryAfterItsTimeoutDuringAnOutage() throws Exception {
+    var result = hooks(a.url()).result("m", Duration.ofMillis(5));
+    a.next().fail(FailureCode.DEADLINE, "maybe");
+    time.runNext(PAUSE);
+
+    assertThatThrownBy(() -> reply(result)).hasCauseInstanceOf(TimeoutException.class);
+  }
+
+  @Test
   void resultEndsAtItsTimeout() throws Exception {
     var result = hooks(a.url()).result("m", Duration.ZERO);
     a.next().reply(status("RUNNING"));

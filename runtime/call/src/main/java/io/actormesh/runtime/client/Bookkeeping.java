@@ -5,6 +5,7 @@ import io.actormesh.router.resilience.RetrySettings;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.policy.AutoLimits;
 import io.actormesh.runtime.policy.OperationPolicy;
 import io.actormesh.runtime.policy.ServicePolicy;
@@ -15,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The calls that the runtime makes for itself, such as the report of a workflow step's outcome.
@@ -44,6 +46,13 @@ public final class Bookkeeping {
    */
   public static <C> ServiceClient<C> of(ServiceClient<C> client) {
     return client instanceof RoutedClient<C> routed ? routed.forBookkeeping() : client;
+  }
+
+  /** Returns the {@link RequestBinding#endOfWait} of a client's request, or null if it has none. */
+  public static @Nullable MeshFailure endOfWait(ServiceClient<?> client, String operation) {
+    return client instanceof RoutedClient<?> routed && !routed.defaults().detached()
+        ? routed.defaults().binding().endOfWait(client.contract().name(), operation)
+        : null;
   }
 
   /** Returns the fixed policy, which takes only the codec and unused values from the given one. */

@@ -128,6 +128,12 @@ public final class MeshRequest {
     return WorkScope.runningAs(origin()).call(task);
   }
 
+  /** Returns whether the caller has stopped waiting, unless the work is meant to outlive it. */
+  boolean isAbandoned() {
+    RequestOrigin current = hasDeadline ? origin() : null;
+    return current != null && current.isAbandoned();
+  }
+
   @Nullable RequestOrigin origin() {
     return origin.get();
   }

@@ -3,8 +3,15 @@ package io.actormesh.runtime.client;
 import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.context.BindingRules;
 import io.actormesh.runtime.context.Continuation;
+import io.actormesh.runtime.context.RequestOrigin;
+import io.actormesh.runtime.failure.DeadlineExceeded;
+import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.failure.FailureDetail;
+import io.actormesh.runtime.failure.MeshFailure;
+import io.actormesh.runtime.failure.Phase;
 import java.util.Objects;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +43,33 @@ public record RequestBinding(@Nullable BindingRules rules, @Nullable MeshRequest
   /** Returns the parent of the calls, or null. */
   public @Nullable CallContext parent() {
     return request == null ? null : request.contextOf(request.origin());
+  }
+
+  /**
+   * Returns the failure that ends a wait because the bound request has expired or its caller has
+   * gone, or null if the wait may continue.
+   */
+  public @Nullable MeshFailure endOfWait(String service, String operation) {
+    RequestOrigin origin = request == null ? null : request.origin();
+    if (request == null || origin == null) {
+      return null;
+    }
+    // A late reply lifts the deadline of the parent context, but nobody receives it.
+    boolean abandoned = request.isAbandoned();
+    CallContext context = abandoned ? origin.context() : requireNonNull(request.contextOf(origin));
+    if (context.deadlineNanos() - Ticker.system().nowNanos() <= 0) {
+      String message = "The deadline of the request expired during the wait.";
+      return new DeadlineExceeded(
+          FailureDetail.of(FailureCode.DEADLINE, service, operation, message), Phase.RUNNING);
+    }
+    return abandoned
+        ? MeshFailure.of(
+            FailureDetail.of(
+                FailureCode.CANCELLED,
+                service,
+                operation,
+                "The caller of the request has stopped waiting."))
+        : null;
   }
 
   /** Returns whether the calls are declared to belong to no request. */

@@ -16,11 +16,17 @@ import org.jetbrains.annotations.ApiStatus;
  * @param flow the hash that identifies the client in per-caller limits
  * @param route the label of the route, which the conditions of limits can name
  * @param awaited returns whether the response is still outstanding
+ * @param timedOut returns whether the request has timed out before the route responded
  * @hidden
  */
 @ApiStatus.Internal
 public record RequestScope(
-    CallContext context, boolean hasPriority, int flow, String route, BooleanSupplier awaited)
+    CallContext context,
+    boolean hasPriority,
+    int flow,
+    String route,
+    BooleanSupplier awaited,
+    BooleanSupplier timedOut)
     implements RequestOrigin {
 
   /** The route label that all of the application's Pekko HTTP routes share. */
@@ -34,6 +40,11 @@ public record RequestScope(
   @Override
   public boolean isAnswered() {
     return !isAwaited();
+  }
+
+  @Override
+  public boolean isAbandoned() {
+    return timedOut.getAsBoolean();
   }
 
   /** Runs a task with the MDC entries of this request. */

@@ -25,6 +25,13 @@ import org.jspecify.annotations.Nullable;
  */
 @ApiStatus.Internal
 public final class ScopedStages {
+  /**
+   * The result of an operation that ends when the application cancels its future.
+   *
+   * @hidden
+   */
+  public static final class Cancelable<T> extends CompletableFuture<T> {}
+
   private final CallbackLanes lanes;
   private final CallDefaults defaults;
 
@@ -79,10 +86,12 @@ public final class ScopedStages {
     }
     if (result instanceof CompletionStage<?> stage) {
       Completions lane = lanes.of(defaults);
+      MeshFuture<Object> future = new MeshFuture<>(lane.executor(), defaults.continuation());
+      if (stage instanceof Cancelable<?> operation) {
+        future.onCancel(() -> operation.cancel(false));
+      }
       return relay(
-          stage,
-          new MeshFuture<>(lane.executor(), defaults.continuation()),
-          stage.toCompletableFuture().isDone() ? Runnable::run : lane.others);
+          stage, future, stage.toCompletableFuture().isDone() ? Runnable::run : lane.others);
     }
     return type.isInstance(result) ? wrap(type, result) : result;
   }
@@ -93,7 +102,7 @@ public final class ScopedStages {
   }
 
   private static <T> CompletableFuture<T> relay(
-      CompletionStage<T> stage, MeshFuture<T> future, Executor executor) {
+      CompletionStage<? extends T> stage, MeshFuture<T> future, Executor executor) {
     var unused =
         stage.handleAsync(
             (value, failure) ->

@@ -25,6 +25,11 @@ public interface RequestOrigin {
     return false;
   }
 
+  /** Returns whether the caller has stopped waiting without a reply from the application. */
+  default boolean isAbandoned() {
+    return false;
+  }
+
   /** Returns the span of the request, or null if it is not traced. */
   default @Nullable MeshSpan span() {
     return null;

@@ -2,6 +2,7 @@ package io.actormesh.runtime.view;
 
 import static java.util.Objects.requireNonNull;
 
+import io.actormesh.runtime.client.RequestBinding;
 import io.actormesh.runtime.failure.MeshFailure;
 import java.time.Duration;
 import java.util.Collection;
@@ -23,11 +24,13 @@ import org.jspecify.annotations.Nullable;
  * The client that reads a view from this node's database.
  *
  * @param denial supplies the reason why the current caller may not query the view, or null
+ * @param binding the request with which a wait for a key ends
  * @param sources the queried version, followed by the versions that it replaces
  */
 record LocalViewClient<R>(
     ViewReads reads,
     Supplier<@Nullable String> denial,
+    RequestBinding binding,
     List<ViewSource<?, R>> sources,
     List<AwaitedKey.Request> awaited,
     Selection selection)
@@ -40,6 +43,7 @@ record LocalViewClient<R>(
     return new LocalViewClient<>(
         reads,
         denial,
+        binding,
         sources,
         Stream.concat(awaited.stream(), Stream.of(added)).toList(),
         selection);
@@ -93,7 +97,7 @@ record LocalViewClient<R>(
   }
 
   private ViewQuery<R> with(Selection next) {
-    return new LocalViewClient<>(reads, denial, sources, awaited, next);
+    return new LocalViewClient<>(reads, denial, binding, sources, awaited, next);
   }
 
   @Override
@@ -205,6 +209,13 @@ record LocalViewClient<R>(
         newest().state().table(),
         maxWait,
         elapsed -> {
+          MeshFailure end =
+              keys.isEmpty()
+                  ? null
+                  : binding.endOfWait(newest().state().table().service(), "awaiting");
+          if (end != null) {
+            throw end;
+          }
           ViewSource<?, R> source = readySource();
           return keys.stream().allMatch(key -> key.isApplied(source.state(), elapsed))
               ? Optional.of(query.apply(source))

@@ -2,6 +2,7 @@ package io.actormesh.runtime.view;
 
 import io.actormesh.runtime.access.CallOrigin;
 import io.actormesh.runtime.access.StoredDataAccess;
+import io.actormesh.runtime.client.RequestBinding;
 import io.actormesh.runtime.events.Consumers;
 import io.actormesh.runtime.policy.OperationNames;
 import io.actormesh.runtime.state.StateDatabase;
@@ -152,11 +153,12 @@ public final class LocalViews {
    * @throws IllegalArgumentException if this node does not declare the view
    */
   public <R> ViewClient<R> client(
-      View<R> view, StoredDataAccess access, Supplier<CallOrigin> origin) {
+      View<R> view, StoredDataAccess access, Supplier<CallOrigin> origin, RequestBinding binding) {
     String service = view.table().service();
     return new LocalViewClient<>(
         reads,
         () -> access.denial(service, OperationNames.READ_VIEWS, origin.get()),
+        binding,
         ViewSource.allOf(view, this::stateOf),
         List.of(),
         Selection.ALL);

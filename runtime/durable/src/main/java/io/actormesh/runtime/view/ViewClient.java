@@ -28,7 +28,8 @@ public interface ViewClient<R> extends ViewQuery<R> {
   /**
    * Returns a client whose reads first wait until the view contains all events that the given key
    * had persisted when the read began. A caller uses it to read its own write. A read fails with
-   * {@code MESH-VIEW-BEHIND} if the timeout expires first.
+   * {@code MESH-VIEW-BEHIND} if the timeout expires first. The wait also ends when its future is
+   * canceled, and when the request to which the client is bound expires or is canceled.
    *
    * @param timeout the maximum time to wait, at most 1 minute
    * @throws IllegalArgumentException if the timeout is negative or too long

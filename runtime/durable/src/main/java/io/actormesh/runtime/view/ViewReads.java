@@ -1,5 +1,6 @@
 package io.actormesh.runtime.view;
 
+import io.actormesh.runtime.client.ScopedStages;
 import io.actormesh.runtime.memory.DefaultLimits;
 import io.actormesh.runtime.state.StoreUnavailableException;
 import io.actormesh.runtime.state.view.ViewTable;
@@ -73,7 +74,8 @@ final class ViewReads {
                   limit.reportRejection(now))));
     }
     CompletableFuture<T> outcome = new CompletableFuture<>();
-    CompletableFuture<T> result = new CompletableFuture<>();
+    CompletableFuture<T> result = new ScopedStages.Cancelable<>();
+    var unusedCancel = result.whenComplete((value, failure) -> outcome.cancel(false));
     var unused =
         environment
             .timers()

@@ -2,6 +2,7 @@ package io.actormesh.runtime.workflow;
 
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.client.Bookkeeping;
+import io.actormesh.runtime.client.MeshFuture;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.StageFailures;
@@ -11,6 +12,7 @@ import io.actormesh.runtime.workflow.WorkflowProtocol.GetStatus;
 import io.actormesh.runtime.workflow.WorkflowProtocol.InstanceStatus;
 import java.time.Duration;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
@@ -23,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * would delay drains, and would count as the service's latency. The result completes in the
  * callback of a query, so the application's code never runs on the timer's thread.
  *
- * <p>A wait counts as one call: after the first reply, the queries are {@link Bookkeeping}.
+ * <p>A wait counts as one call: after the first reply, the queries are {@link Bookkeeping}. It ends
+ * with the request to which its client is bound.
  */
 public final class ResultPoll {
 
@@ -34,6 +37,7 @@ public final class ResultPoll {
   /** The statuses of the failures that an outage, a move or an overload causes. */
   private static final Set<Integer> TEMPORARY = Set.of(429, 502, 503, 504);
 
+  private final ServiceClient<Command> bound;
   private volatile ServiceClient<Command> client;
   private final String id;
   private final Duration timeout;
@@ -42,6 +46,7 @@ public final class ResultPoll {
   private final CompletableFuture<InstanceStatus> result = new CompletableFuture<>();
 
   private ResultPoll(ServiceClient<Command> client, String id, Duration timeout) {
+    this.bound = client;
     this.client = client;
     this.id = id;
     this.timeout = timeout;
@@ -82,37 +87,36 @@ public final class ResultPoll {
     long leftNanos = Math.max(endNanos - timers.nowNanos(), 2 * MAX_DELAY_NANOS);
     ServiceClient<Command> bounded =
         client.withDeadline(Duration.ofNanos(Math.min(leftNanos, 20 * MAX_DELAY_NANOS)));
+    MeshFuture<Optional<InstanceStatus>> reply = bounded.ask(GetStatus::new, id);
     var unused =
-        bounded
-            .ask(GetStatus::new, id)
-            .whenComplete(
-                (status, failure) -> {
-                  if (failure != null) {
-                    onFailure(StageFailures.unwrap(failure), delayNanos);
-                  } else if (status.isEmpty()) {
-                    result.completeExceptionally(
-                        new NoSuchElementException(
-                            "No instance of "
-                                + client.contract().name()
-                                + " has this ID. It has not been started, or has expired"));
-                  } else if (status.get().hasResult()) {
-                    result.complete(status.get());
-                  } else {
-                    client = forPolls(client);
-                    repeat(delayNanos, null);
-                  }
-                });
+        reply.whenComplete(
+            (status, failure) -> {
+              if (failure != null) {
+                onFailure(reply, StageFailures.unwrap(failure), delayNanos);
+              } else if (status.isEmpty()) {
+                result.completeExceptionally(
+                    new NoSuchElementException(
+                        "No instance of "
+                            + client.contract().name()
+                            + " has this ID. It has not been started, or has expired"));
+              } else if (status.get().hasResult()) {
+                result.complete(status.get());
+              } else {
+                client = forPolls(client);
+                repeat(reply, delayNanos, null);
+              }
+            });
   }
 
-  private void onFailure(Throwable failure, long delayNanos) {
+  private void onFailure(MeshFuture<?> reply, Throwable failure, long delayNanos) {
     if (failure instanceof MeshFailure mesh && TEMPORARY.contains(mesh.code().httpStatus())) {
-      repeat(delayNanos, failure);
+      repeat(reply, delayNanos, failure);
     } else {
       result.completeExceptionally(failure);
     }
   }
 
-  private void repeat(long delayNanos, @Nullable Throwable cause) {
+  private void repeat(MeshFuture<?> reply, long delayNanos, @Nullable Throwable cause) {
     long leftNanos = endNanos - timers.nowNanos();
     if (leftNanos <= 0) {
       String message =
@@ -124,7 +128,15 @@ public final class ResultPoll {
         Duration.ofNanos(Math.min(delayNanos, leftNanos)),
         () -> {
           try {
-            query(Math.min(delayNanos * 3 / 2, MAX_DELAY_NANOS));
+            MeshFailure end = Bookkeeping.endOfWait(bound, "result");
+            if (end == null) {
+              query(Math.min(delayNanos * 3 / 2, MAX_DELAY_NANOS));
+            } else {
+              var unused =
+                  reply.handleAsync(
+                      (status, failure) -> result.completeExceptionally(end),
+                      reply.defaultExecutor());
+            }
           } catch (RuntimeException e) {
             result.completeExceptionally(e);
           }

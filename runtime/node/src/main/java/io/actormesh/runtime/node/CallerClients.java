@@ -71,7 +71,7 @@ final class CallerClients implements ServiceClients {
   @Override
   public <R> ViewClient<R> view(View<R> view) {
     return scoped(
-        ViewClient.class, node.views().client(view, node.access(), origin("the " + view)));
+        ViewClient.class, node.views().client(view, node.access(), origin("the " + view), binding));
   }
 
   @Override

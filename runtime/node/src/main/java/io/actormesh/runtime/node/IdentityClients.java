@@ -4,6 +4,7 @@ import io.actormesh.runtime.access.CallOrigin;
 import io.actormesh.runtime.call.Authorities;
 import io.actormesh.runtime.call.Identity;
 import io.actormesh.runtime.client.MeshRequest;
+import io.actormesh.runtime.client.RequestBinding;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.entity.Entities;
@@ -59,7 +60,7 @@ record IdentityClients(NodeClients node, String name, String identity, Authoriti
 
   @Override
   public <R> ViewClient<R> view(View<R> view) {
-    return node.views().client(view, node.access(), this::origin);
+    return node.views().client(view, node.access(), this::origin, RequestBinding.INTERNAL);
   }
 
   @Override

@@ -198,7 +198,8 @@ public final class WorkflowClient<S> {
    * Waits until an instance has finished or failed, without a thread and through failovers. The
    * future fails with {@link java.util.concurrent.TimeoutException} after the timeout, which does
    * not affect the instance, and with {@link java.util.NoSuchElementException} if no instance has
-   * the ID.
+   * the ID. A wait on behalf of a request also fails, like a call, when that request's deadline
+   * expires or its caller cancels it.
    */
   public CompletableFuture<WorkflowStatus<S>> result(String id, Duration timeout) {
     CompletableFuture<InstanceStatus> finished =

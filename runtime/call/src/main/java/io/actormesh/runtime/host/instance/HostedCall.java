@@ -69,6 +69,7 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable, Re
   private volatile @Nullable HostedStream replyStream;
   private volatile @Nullable Future<?> pendingReply;
   private volatile boolean replySent;
+  private volatile boolean abandoned;
   private @Nullable MeshSpan span;
 
   /** The actor whose handler returned without completing this call. Only that actor writes it. */
@@ -167,6 +168,11 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable, Re
   public boolean isAnswered() {
     Future<?> reply = pendingReply;
     return answered || state == CallState.COMPLETED || (reply != null && reply.isDone());
+  }
+
+  @Override
+  public boolean isAbandoned() {
+    return abandoned;
   }
 
   /**
@@ -389,6 +395,7 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable, Re
       return false;
     }
     if (replyRef != null) {
+      abandoned = true;
       replyRef.onCallOverdue();
     }
     return true;
@@ -564,6 +571,8 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable, Re
                 RefusalReason.RECALLED,
                 "the call was canceled while it was queued; the call did not run"));
     if (!wasQueued && state == CallState.STARTED) {
+      // The retry of a deduplicated call receives the outcome of this one, so it must continue.
+      abandoned = guard == null && !oneWay();
       failRequestStream();
     }
   }

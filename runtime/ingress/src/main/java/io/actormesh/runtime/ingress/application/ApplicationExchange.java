@@ -53,7 +53,7 @@ public final class ApplicationExchange {
 
   /** A factory for the scopes of one request, whose deadline a route can change. */
   interface Scopes {
-    RequestScope create(long deadlineNanos, BooleanSupplier awaited);
+    RequestScope create(long deadlineNanos, BooleanSupplier awaited, BooleanSupplier timedOut);
   }
 
   public final RequestExchange exchange;
@@ -62,6 +62,10 @@ public final class ApplicationExchange {
   private final @Nullable BoundCallGuard guard;
   private final CompletableFuture<Done> ended = new CompletableFuture<>();
   private volatile boolean downloading;
+
+  /** Whether the timeout, and not the route, has completed the request. */
+  volatile boolean timedOut;
+
   private boolean started;
   private boolean completing;
   private long bodyBytes;
@@ -97,7 +101,7 @@ public final class ApplicationExchange {
 
   /** Returns the scope in which the route's calls have the given deadline. */
   public RequestScope scope(long deadlineNanos) {
-    return scopes.create(deadlineNanos, this::isAwaited);
+    return scopes.create(deadlineNanos, this::isAwaited, () -> timedOut);
   }
 
   private synchronized boolean isAwaited() {

@@ -159,6 +159,7 @@ final class RouteExecution {
     if (!request.tryComplete()) {
       return;
     }
+    request.timedOut = true;
     HttpResponse custom;
     try {
       custom = timeout.customResponse();

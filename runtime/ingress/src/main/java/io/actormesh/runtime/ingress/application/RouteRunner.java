@@ -135,7 +135,7 @@ final class RouteRunner {
         attached.timeout() != null || exchange.request.entity().isStrict()
             ? null
             : new UploadClock(context.wiring().ticker(), UploadTimeout.UNLIMITED);
-    return (deadlineNanos, awaited) ->
+    return (deadlineNanos, awaited, timedOut) ->
         new RequestScope(
             new CallContext(
                 "",
@@ -152,6 +152,7 @@ final class RouteRunner {
             priority != null,
             flow,
             label,
-            awaited);
+            awaited,
+            timedOut);
   }
 }
