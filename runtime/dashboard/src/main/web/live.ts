@@ -13,9 +13,9 @@ export interface Live<T> {
   failure?: Problem;
   /** The time of the last successful response, in epoch milliseconds. */
   at: number;
-  onDemand?: boolean;
+  onDemand: boolean;
   /** Loads the resource now. */
-  reload?: () => void;
+  reload: () => void;
 }
 
 /**
@@ -25,7 +25,7 @@ export interface Live<T> {
  * @param path the path relative to /mesh/v1/
  * @param intervalMillis the delay between a response and the next request, or {@link ON_DEMAND}
  */
-export function useLive<T>(path: string, intervalMillis = 1000, reviver?: Reviver): Live<T> & { reload: () => void } {
+export function useLive<T>(path: string, intervalMillis = 1000, reviver?: Reviver): Live<T> {
   const [state, setState] = useState<{ path: string; data?: T; failure?: Problem; at: number }>({ path, at: 0 });
   const [reloads, setReloads] = useState(0);
   const restart = () => setReloads((count) => count + 1);
@@ -56,10 +56,6 @@ export function useLive<T>(path: string, intervalMillis = 1000, reviver?: Revive
     onDemand: intervalMillis === ON_DEMAND,
     reload: restart,
   };
-}
-
-export function useOnDemand<T>(path: string, reviver?: Reviver): Live<T> & { reload: () => void } {
-  return useLive<T>(path, ON_DEMAND, reviver);
 }
 
 /** The state of a form or button that sends changes. `run` ignores an action while the previous one is in flight. */

@@ -64,7 +64,6 @@ export function Nodes({ nodes, events }: { nodes: NodeStatus[]; events: NodeEven
           text="The node stops accepting calls, completes the calls in flight, and leaves the mesh. Its process then exits."
           action={`Drain ${nodeToDrain.name}`}
           path={`nodes/${encodeURIComponent(nodeToDrain.address)}/drain`}
-          onDone={() => {}}
           onClose={() => setNodeToDrain(null)}
         />
       )}

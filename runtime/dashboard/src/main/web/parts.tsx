@@ -125,14 +125,6 @@ export function Empty({ title, children }: { title: string; children?: Component
   );
 }
 
-export function Loading() {
-  return (
-    <div class="loading" role="status">
-      <span class="hidden">Loading</span>
-    </div>
-  );
-}
-
 /** The message of a failed request, if there is one. */
 export function ErrorNotice({ failure }: { failure?: Problem }) {
   return failure ? (
@@ -158,7 +150,9 @@ export function Loaded<T>({ live, children }: LoadedProps<T>) {
         <p>{remedy}</p>
       </div>
     ) : (
-      <Loading />
+      <div class="loading" role="status">
+        <span class="hidden">Loading</span>
+      </div>
     );
   }
   return (
@@ -194,13 +188,6 @@ export function Warnings({ of }: { of: unknown }) {
     ? missing.slice(0, 1).map(() => `Data is missing for ${missing.join(", ")}, which did not respond in time.`)
     : Object.entries(missing).map(([node, reason]) => `${node}: ${reason}`);
   return <>{[...warnings, ...gaps].map((text) => <p class="notice warn">{text}</p>)}</>;
-}
-
-/** A warning that lists the nodes whose statistics are missing. */
-export function Missing({ nodes }: { nodes: string[] }) {
-  return nodes.length === 0 ? null : (
-    <p class="notice warn">Statistics are missing for {nodes.join(", ")}, which did not respond in time.</p>
-  );
 }
 
 export interface Column<T> {
