@@ -29,6 +29,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -72,6 +73,13 @@ class BoundWaitTest {
         .expose(ORDERS)
         .host(WALLETS, Wallet.placement(), id -> new Wallet(WALLETS, id, () -> {}))
         .view(STUCK)
+        .route(
+            "GET /wait/{target}",
+            (request, clients) -> {
+              Target target = Target.valueOf(request.pathParameter("target"));
+              return HttpResponse.create()
+                  .withEntity(start(target, clients).handle((result, failure) -> "ended").join());
+            })
         .hostWith(
             WAITER,
             clients ->
@@ -81,12 +89,17 @@ class BoundWaitTest {
                     .build());
   }
 
-  private static CompletableFuture<String> handle(Wait message, ServiceClients clients) {
+  private static CompletableFuture<?> start(Target target, ServiceClients clients) {
     CompletableFuture<?> wait =
-        message.target() == Target.WORKFLOW
+        target == Target.WORKFLOW
             ? ORDERS.client(clients).result("o", LONG)
             : clients.view(STUCK).awaiting("w", LONG).get("w").toCompletableFuture();
     WAITS.add(wait);
+    return wait;
+  }
+
+  private static CompletableFuture<String> handle(Wait message, ServiceClients clients) {
+    CompletableFuture<?> wait = start(message.target(), clients);
     return message.inBackground()
         ? CompletableFuture.completedFuture("started")
         : wait.thenApply(result -> "done");
@@ -106,6 +119,15 @@ class BoundWaitTest {
 
     assertFails(WAITS.poll(10, TimeUnit.SECONDS), FailureCode.DEADLINE);
     assertFails(call, FailureCode.DEADLINE);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void waitOfAPlainHandlerEndsAtItsDeadline(Target target, MeshCluster mesh) throws Exception {
+    var request = HttpRequest.newBuilder(mesh.uri("/wait/" + target)).header("Mesh-Deadline", "1s");
+    HTTP.send(request.build(), BodyHandlers.discarding());
+
+    assertFails(WAITS.poll(10, TimeUnit.SECONDS), FailureCode.DEADLINE);
   }
 
   @ParameterizedTest
