@@ -1,6 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { ConsumerTable, useConsumers } from "./consumers";
 import { count, plural } from "./format";
+import { Lanes } from "./lanes";
 import { ON_DEMAND, useLive } from "./live";
 import { Empty, LivePanel, Loaded, Panel, Table } from "./parts";
 import { useRoute } from "./route";
@@ -67,6 +68,7 @@ function Details({ consumer }: { consumer: ConsumerStatus }) {
       </Panel>
       {/* The key reloads the list if somebody else pauses or resumes the consumer. */}
       {consumer.failingKeys > 0 && <FailingKeys key={consumer.status} path={path} buttons={keyButtons} />}
+      {consumer.hasLanes && <Lanes key={consumer.paused} owner={consumer.name} />}
     </>
   );
 }

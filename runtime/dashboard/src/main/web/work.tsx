@@ -38,13 +38,18 @@ export function nodes({ runningOn, missingOn }: { runningOn: string[]; missingOn
   return runningOn.length + (runningOn.length > 0 && missingOn.length > 0 ? ` (not on ${missingOn.join(", ")})` : "");
 }
 
-/** The buttons that page through a list whose cursor is the URL's `after`. */
-export function Pager({ next }: { next?: string }) {
+/** The buttons that page through a list. `cursor` is the parameter of the URL that holds the list's position. */
+export function Pager({ next, cursor = "after", of }: { next?: string; cursor?: string; of?: string }) {
   const { query } = useRoute();
-  return query.after || next ? (
+  const button = (label: string, value: string) => (
+    <button aria-label={of && `${label} of ${of}`} onClick={() => setQuery({ ...query, [cursor]: value })}>
+      {label}
+    </button>
+  );
+  return query[cursor] || next ? (
     <div class="tools">
-      {query.after && <button onClick={() => setQuery({ ...query, after: "" })}>First page</button>}
-      {next && <button onClick={() => setQuery({ ...query, after: next })}>Next page</button>}
+      {query[cursor] && button("First page", "")}
+      {next && button("Next page", next)}
     </div>
   ) : null;
 }

@@ -1,5 +1,8 @@
+import { Fragment } from "preact";
 import { useState } from "preact/hooks";
+import { FailedInstances } from "./failed-instances";
 import { ago, count } from "./format";
+import { Lanes } from "./lanes";
 import { ON_DEMAND, useLive } from "./live";
 import { Empty, LivePanel, Loaded, Panel, Table } from "./parts";
 import { setQuery, useRoute } from "./route";
@@ -27,8 +30,12 @@ export function Workflow({ name }: { name: string }) {
                 {outcome}
                 <Lookup name={name} />
               </Panel>
-              {/* The key reloads the list if somebody else pauses or resumes the workflow. */}
-              <Instances key={workflow.paused} name={name} />
+              {/* The key reloads the lists if somebody else pauses or resumes the workflow. */}
+              <Fragment key={workflow.paused}>
+                {workflow.hasLanes && <Lanes owner={workflow.consumer} />}
+                {(workflow.hasLanes || workflow.failed > 0) && <FailedInstances workflow={name} />}
+                <Instances name={name} />
+              </Fragment>
             </>
           ) : (
             <Empty title="Workflow not found" />

@@ -95,24 +95,32 @@ record LaneJson(Reply reply, Instant now) {
     return ("The limits of lane '" + lane.name() + "' have changed to a concurrency of ")
         + (lane.limits().concurrency() + " and ")
         + lane.limits().rate().map(it -> "a rate of " + describe(it)).orElse("no rate limit")
-        + ". Review them, and repeat the change if it is still needed.";
+        + ". Nothing was changed. Start again from the current limits.";
   }
 
   Map<String, Object> failed() {
-    boolean canRetry = !reply.owner().paused() && !reply.failed().isEmpty();
     Map<String, Object> json = new LinkedHashMap<>();
-    json.put("instances", reply.failed().stream().map(LaneJson::instance).toList());
+    json.put("instances", reply.failed().stream().map(this::instance).toList());
     json.put("next", reply.next());
-    json.put("actions", canRetry ? List.of("retry") : List.of());
+    json.put(
+        "actions", reply.failed().stream().flatMap(it -> actions(it).stream()).distinct().toList());
     json.put(
         "warnings",
         reply.owner().paused()
             ? List.of("No retry runs until the workflow is resumed.")
-            : List.of());
+            : reply.owner().pausedLanes().stream()
+                .map(lane -> "No retry runs in lane '" + lane + "' until it is resumed.")
+                .toList());
     return json;
   }
 
-  private static Map<String, Object> instance(FailedInstance instance) {
+  private List<String> actions(FailedInstance instance) {
+    return reply.owner().paused() || reply.owner().pausedLanes().contains(instance.lane())
+        ? List.of()
+        : List.of("retry");
+  }
+
+  private Map<String, Object> instance(FailedInstance instance) {
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("id", instance.id());
     json.put("lane", instance.lane());
@@ -120,6 +128,7 @@ record LaneJson(Reply reply, Instant now) {
     json.put("attempts", instance.attempts());
     json.put("error", instance.error());
     json.put("failedAt", instance.failedAt().toString());
+    json.put("actions", actions(instance));
     return json;
   }
 }

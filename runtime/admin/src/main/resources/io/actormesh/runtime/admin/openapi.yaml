@@ -1831,9 +1831,10 @@ components:
               attempts: {type: integer, description: The number of the step's attempts.}
               error: {type: string, description: 'The error of the last attempt, as callers see it.'}
               failedAt: {type: string, format: date-time, description: The time at which the last attempt failed.}
-            required: [id, lane, step, attempts, error, failedAt]
+              actions: {type: array, items: {type: string, enum: [retry]}, description: The actions that are possible. There are none during a pause.}
+            required: [id, lane, step, attempts, error, failedAt, actions]
         next: {type: string, description: 'The value of after for the next page, or an empty string on the last page.'}
-        actions: {type: array, items: {type: string, enum: [retry]}, description: 'The actions that are possible for these instances, singly or in bulk.'}
+        actions: {type: array, items: {type: string, enum: [retry]}, description: The actions that are possible in bulk.}
         warnings: {type: array, items: {type: string}, description: The conditions that the operator should know.}
       required: [instances, next, actions, warnings]
     BulkRetry:

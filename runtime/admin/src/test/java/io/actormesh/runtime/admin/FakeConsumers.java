@@ -130,7 +130,7 @@ record FakeConsumers(Map<String, String> missing) implements ConsumerAdmin {
     var failed = new FailedInstance("bob", "ann", "order", 2, "no", Instant.EPOCH);
     return completedStage(
         new LaneRequest.Reply(
-            new LaneRequest.Owner(true, false),
+            new LaneRequest.Owner(true, false, List.of()),
             List.of(lane),
             List.of(failed),
             "",

@@ -62,7 +62,7 @@ public record FailedInstances(
       case RETRY_FAILED ->
           retryAll(request.lane())
               .thenCombine(
-                  owner(),
+                  owner(List.of()),
                   (count, owner) -> new Reply(owner, List.of(), List.of(), "", count, false));
       case LIST, STATUS, LIMIT, PAUSE, RESUME ->
           LaneOperations.serve(consumers, WorkflowProtocol.consumerOf(workflow), request);
@@ -73,16 +73,16 @@ public record FailedInstances(
     long after = cursor.isEmpty() ? 0 : Long.parseLong(cursor);
     // The additional row reveals whether there is a next page.
     return query(index -> index.page(workflow, lane, after, Long.MAX_VALUE, limit + 1))
-        .thenCombine(owner(), (rows, owner) -> page(owner, rows, limit));
+        .thenCompose(rows -> page(rows, limit));
   }
 
-  private CompletionStage<Owner> owner() {
+  private CompletionStage<Owner> owner(List<FailedInstance> listed) {
     String name = WorkflowProtocol.consumerOf(workflow);
     return consumers.query(
-        name, (store, it) -> new LaneOperations(store, it, consumers.lanes(name)).owner());
+        name, (store, it) -> new LaneOperations(store, it, consumers.lanes(name)).owner(listed));
   }
 
-  private static Reply page(Owner owner, List<Row> rows, int limit) {
+  private CompletionStage<Reply> page(List<Row> rows, int limit) {
     List<FailedInstance> page = new ArrayList<>();
     int chars = 0;
     while (page.size() < Math.min(limit, rows.size()) && chars < ConsumerServer.MAX_PAGE_CHARS) {
@@ -94,7 +94,7 @@ public record FailedInstances(
     }
     String next =
         page.size() < rows.size() ? Long.toString(rows.get(page.size() - 1).ordinal()) : "";
-    return new Reply(owner, List.of(), page, next, 0, false);
+    return owner(page).thenApply(owner -> new Reply(owner, List.of(), page, next, 0, false));
   }
 
   /**

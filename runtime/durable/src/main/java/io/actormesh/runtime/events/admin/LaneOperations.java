@@ -6,6 +6,7 @@ import io.actormesh.runtime.events.LaneSettings;
 import io.actormesh.runtime.events.admin.LaneRequest.Action;
 import io.actormesh.runtime.events.admin.LaneRequest.Owner;
 import io.actormesh.runtime.events.admin.LaneRequest.Reply;
+import io.actormesh.runtime.lane.FailedInstance;
 import io.actormesh.runtime.lane.LaneLimits;
 import io.actormesh.runtime.lane.LaneStatus;
 import io.actormesh.runtime.state.ConsumerStore;
@@ -101,8 +102,19 @@ record LaneOperations(ConsumerStore store, RegisteredConsumer consumer, LaneSett
     return own.or(settings::limits).orElse(UNDECLARED);
   }
 
-  Owner owner() {
-    return new Owner(settings.limits().isPresent(), store.paused().contains(consumer.id()));
+  private Owner owner() {
+    return owner(List.of());
+  }
+
+  Owner owner(List<FailedInstance> listed) {
+    return new Owner(
+        settings.limits().isPresent(),
+        store.paused().contains(consumer.id()),
+        listed.stream()
+            .map(FailedInstance::lane)
+            .distinct()
+            .filter(lane -> store.lanes().isPaused(consumer, lane))
+            .toList());
   }
 
   /** Merges the lanes of the store with those that have only failed instances. */

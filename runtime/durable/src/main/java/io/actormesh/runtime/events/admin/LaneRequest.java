@@ -43,8 +43,9 @@ public record LaneRequest(
    * The state of the consumer or workflow to which the lanes belong.
    *
    * @param hasLanes whether the release that runs it declares lanes
+   * @param pausedLanes the paused lanes among those of the reply's failed instances
    */
-  public record Owner(boolean hasLanes, boolean paused) {}
+  public record Owner(boolean hasLanes, boolean paused, List<String> pausedLanes) {}
 
   /**
    * The reply to any action. Components that the action does not use are empty or zero.
