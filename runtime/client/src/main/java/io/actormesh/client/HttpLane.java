@@ -46,6 +46,7 @@ public final class HttpLane {
    *
    * @param customLimits whether the limits have been set for this lane
    * @param waiting the number of jobs that wait for their turn, and not for a scheduled retry
+   * @param retrying the number of instances whose step has failed and has a retry left
    * @param failed the number of instances whose last retry has failed
    * @param oldest the time since which the oldest job has been waiting
    */
@@ -56,6 +57,7 @@ public final class HttpLane {
       boolean paused,
       long waiting,
       long running,
+      long retrying,
       long failed,
       Optional<Instant> oldest) {}
 

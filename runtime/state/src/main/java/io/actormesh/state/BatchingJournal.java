@@ -12,6 +12,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -274,16 +275,19 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
                     .map(event -> JournalRow.of(event, now, serialization).with(write.origin()))
                     .toList());
     List<@Nullable FollowUp> followUps = new ArrayList<>();
-    ExtraRow indexRow = null;
+    Map<String, ExtraRow> indexRows = Map.of();
     for (PersistentRepr event : events) {
       PreparedEvent prepared = event.payload() instanceof PreparedEvent own ? own : null;
       followUps.add(prepared == null ? null : prepared.followUp());
-      // One statement cannot change a row twice, and only the last change matters.
-      indexRow = prepared == null || prepared.indexRow() == null ? indexRow : prepared.indexRow();
+      if (prepared != null && !prepared.indexRows().isEmpty()) {
+        // One statement cannot change a row twice, and only the last change matters.
+        indexRows = new HashMap<>(indexRows);
+        indexRows.putAll(prepared.indexRows());
+      }
     }
     List<ExtraRow> extraRows = FollowUp.rowsOf(stored, followUps);
-    if (indexRow != null) {
-      extraRows.add(indexRow);
+    if (!indexRows.isEmpty()) {
+      extraRows.addAll(indexRows.values());
     }
     for (int i = 0; i < stored.size(); i++) {
       rows.add(new Insert(stored.get(i), expectedHighest, i == 0 ? extraRows : List.of()));

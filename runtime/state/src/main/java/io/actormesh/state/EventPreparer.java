@@ -77,7 +77,7 @@ final class EventPreparer {
             expiry.delay().toMillis(),
             serialize(expiry.event()),
             expiry.event() instanceof FinalExpiry),
-        event.indexRow());
+        event.indexRows());
   }
 
   /** Returns the copies of an event or a state, or the object itself if it has no serializer. */

@@ -5,11 +5,12 @@ import io.actormesh.runtime.state.FailedIndex.Failure;
 import io.actormesh.runtime.state.FailedIndex.Indexed;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
-/** The changes of the table of failed instances. */
+/** The changes of the table of failed and retrying instances. */
 final class FailedRows {
   static final String TABLE = "actormesh_failed";
 
@@ -43,17 +44,35 @@ final class FailedRows {
 
   private FailedRows() {}
 
-  /** Returns the row that commits with a change of an entity's state, or null if it needs none. */
-  static @Nullable ExtraRow change(String service, String key, Object before, Object after) {
+  /** Returns the value of {@code service} for retrying instances. No service has such a name. */
+  static String retrying(String workflow) {
+    return workflow + "/retrying";
+  }
+
+  /** Returns the rows that commit with a change of an entity's state, by their {@code service}. */
+  static Map<String, ExtraRow> changes(String service, String key, Object before, Object after) {
     if (!(before instanceof Indexed from && after instanceof Indexed to)) {
-      return null;
+      return Map.of();
     }
+    Map<String, ExtraRow> rows = new HashMap<>();
     Optional<Failure> failure = to.indexedFailure(key);
-    if (failure.equals(from.indexedFailure(key))) {
-      return null;
+    if (!failure.equals(from.indexedFailure(key))) {
+      rows.put(service, change(service, key, failure.map(it -> values(service, it))));
     }
-    return failure.isPresent()
-        ? new ExtraRow(PUT, values(service, failure.get()), committed -> {})
+    if (!to.retryingIn().equals(from.retryingIn())) {
+      // The row has only the lane, so that later attempts need no write.
+      String owner = retrying(service);
+      rows.put(
+          owner,
+          change(
+              owner, key, to.retryingIn().map(it -> List.of(owner, key, it, 0L, 0L, "", 0, ""))));
+    }
+    return rows;
+  }
+
+  private static ExtraRow change(String service, String key, Optional<List<Object>> values) {
+    return values.isPresent()
+        ? new ExtraRow(PUT, values.get(), committed -> {})
         : new ExtraRow(REMOVE, List.of(service, key), committed -> {});
   }
 
@@ -81,6 +100,7 @@ final class FailedRows {
   static int erase(Connection transaction, String service, String key) throws SQLException {
     return Tables.existsInTransaction(transaction, TABLE)
         ? Jdbc.update(transaction, REMOVE.portable(), service, key)
+            + Jdbc.update(transaction, REMOVE.portable(), retrying(service), key)
         : 0;
   }
 }

@@ -17,6 +17,7 @@ import io.actormesh.state.EventPreparer.Prepared;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -255,12 +256,12 @@ final class FunctionEntity<S> extends EventSourcedBehavior<Object, Object, S> {
       checkReplay(state, events);
       Object reply = step.reply();
       List<Object> written = map(events, Prepared::written);
-      ExtraRow indexRow =
+      Map<String, ExtraRow> indexRows =
           written.isEmpty()
-              ? null
-              : FailedRows.change(functions.service(), key, previous, step.state());
-      if (indexRow != null && written.get(0) instanceof PreparedEvent first) {
-        written.set(0, first.withIndexRow(indexRow));
+              ? Map.of()
+              : FailedRows.changes(functions.service(), key, previous, step.state());
+      if (!indexRows.isEmpty() && written.get(0) instanceof PreparedEvent first) {
+        written.set(0, first.withIndexRows(indexRows));
       }
       if (step.ending() != null) {
         addEnding(step.ending(), written, state);

@@ -2,9 +2,11 @@ package io.actormesh.state;
 
 import io.actormesh.runtime.lane.FailedInstance;
 import io.actormesh.runtime.state.FailedIndex;
+import io.actormesh.runtime.state.LaneStore;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -80,6 +82,38 @@ record JdbcFailedIndex(Database database, JdbcWorkflowIndex.Runner runner) imple
                     limit))
         .stream()
         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+  }
+
+  @Override
+  public long retrying(String workflow, String lane) {
+    String sql =
+        ("SELECT count(*) FROM (SELECT 1 AS one FROM " + FailedRows.TABLE)
+            + " WHERE service = ? AND lane = ? ORDER BY service, lane, ordinal LIMIT ?) f";
+    Object[] arguments = {FailedRows.retrying(workflow), lane, LaneStore.MAX_COUNT};
+    return inIndexOrder(it -> Jdbc.query(it, sql, row -> row.getLong(1), arguments)).get(0);
+  }
+
+  @Override
+  public List<String> retryingLanes(String workflow, String after, int limit) {
+    String sql =
+        ("SELECT lane FROM " + FailedRows.TABLE)
+            + " WHERE service = ? AND lane >= ? ORDER BY service, lane, ordinal LIMIT 1";
+    return inIndexOrder(
+        connection -> {
+          List<String> lanes = new ArrayList<>();
+          // Each query skips the remaining rows of the previous lane.
+          for (String last = after; lanes.size() < limit; ) {
+            List<String> next =
+                Jdbc.strings(
+                    connection, sql, FailedRows.retrying(workflow), LaneScans.successor(last));
+            if (next.isEmpty()) {
+              break;
+            }
+            last = next.get(0);
+            lanes.add(last);
+          }
+          return lanes;
+        });
   }
 
   @Override

@@ -105,14 +105,9 @@ final class JdbcWorkflowIndex implements WorkflowIndex {
     Count pending = countPending(connection, consumer, deadline);
     Count all = pending.plus(countWaiting(connection, consumer, prompt));
     long maxFailures = prompt ? MAX_PROMPT_ROWS : Long.MAX_VALUE;
-    long failures =
-        Jdbc.query(
-                connection,
-                COUNT_FAILED,
-                row -> row.getLong(1),
-                consumer.source().service(),
-                maxFailures)
-            .get(0);
+    String service = consumer.source().service();
+    long failures = countFailed(connection, service, maxFailures);
+    long retrying = countFailed(connection, FailedRows.retrying(service), maxFailures);
     long running = all.running();
     if (failures == maxFailures) {
       // Any of the reminders may belong to a failed instance.
@@ -121,9 +116,14 @@ final class JdbcWorkflowIndex implements WorkflowIndex {
       running = Math.max(pending.running(), running - countFailedWithLimit(connection, consumer));
     }
     return new ScanCache.Scan<>(
-        new Counts(running, all.stuck(), failures),
-        all.rows() + failures,
-        all.interrupted() || failures == maxFailures);
+        new Counts(Math.max(running, retrying), retrying, all.stuck(), failures),
+        all.rows() + failures + retrying,
+        all.interrupted() || failures == maxFailures || retrying == maxFailures);
+  }
+
+  private static long countFailed(Connection connection, String service, long limit)
+      throws SQLException {
+    return Jdbc.query(connection, COUNT_FAILED, row -> row.getLong(1), service, limit).get(0);
   }
 
   @Override

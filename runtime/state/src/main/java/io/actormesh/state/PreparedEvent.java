@@ -4,6 +4,7 @@ import io.actormesh.runtime.state.DeletionMarker;
 import io.actormesh.runtime.state.EventOrigin;
 import io.actormesh.runtime.state.StateSerializer;
 import io.actormesh.state.JournalRow.Value;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,26 +12,26 @@ import org.jspecify.annotations.Nullable;
  * each has its own origin.
  *
  * @param followUp the expiry or erasure that the event schedules, or null
- * @param indexRow the change of the table of failed instances that commits with the event, or null
+ * @param indexRows the {@linkplain FailedRows#changes changes} that commit with the event
  */
 record PreparedEvent(
     Value value,
     @Nullable EventOrigin origin,
     @Nullable FollowUp followUp,
-    @Nullable ExtraRow indexRow) {
+    Map<String, ExtraRow> indexRows) {
 
   PreparedEvent(Value value, @Nullable EventOrigin origin) {
-    this(value, origin, null, null);
+    this(value, origin, null, Map.of());
   }
 
-  PreparedEvent withIndexRow(ExtraRow row) {
-    return new PreparedEvent(value, origin, followUp, row);
+  PreparedEvent withIndexRows(Map<String, ExtraRow> rows) {
+    return new PreparedEvent(value, origin, followUp, rows);
   }
 
   /** Returns a deletion marker. It has no origin, because it outlasts the erasure. */
   static PreparedEvent deletion(String service, String key) {
     Value marker = new Value(StateSerializer.IDENTIFIER, DeletionMarker.MANIFEST, new byte[0]);
     return new PreparedEvent(
-        marker, EventOrigin.NONE, new FollowUp(service, key, 0, marker, true), null);
+        marker, EventOrigin.NONE, new FollowUp(service, key, 0, marker, true), Map.of());
   }
 }

@@ -124,7 +124,7 @@ abstract class PendingEventsContract extends ConsumerStoreContract {
     assertThat(backlog.lowerBound() && instances.lowerBound()).isTrue();
     assertThat(backlog.value().events()).isEqualTo(PendingPages.ROWS);
     assertThat(backlog.value().failingKeys()).isEqualTo(1);
-    assertThat(instances.value()).isEqualTo(new Counts(PendingPages.ROWS, 1, 0));
+    assertThat(instances.value()).isEqualTo(new Counts(PendingPages.ROWS, 0, 1, 0));
     assertThat(store.backlog(consumer).events()).isEqualTo(rows);
     assertThat(store.backlog(consumer, Instant.EPOCH).lowerBound()).isFalse();
   }

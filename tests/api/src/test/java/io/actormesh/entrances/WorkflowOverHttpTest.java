@@ -182,7 +182,7 @@ class WorkflowOverHttpTest {
 
     assertThat(lane.limit(limits).join().limits()).isEqualTo(limits);
     assertThat(lane.pause().join())
-        .isEqualTo(new HttpLane.Status("slow", limits, true, true, 0, 0, 0, Optional.empty()));
+        .isEqualTo(new HttpLane.Status("slow", limits, true, true, 0, 0, 0, 0, Optional.empty()));
     assertThat(lane.resume().join().paused()).isFalse();
     assertThat(lane.resetLimit().join().limits()).isEqualTo(HttpLane.Limits.concurrency(8));
     assertThatThrownBy(() -> lane.limit(HttpLane.Limits.concurrency(0)).join())

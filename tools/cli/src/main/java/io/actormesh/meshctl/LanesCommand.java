@@ -34,7 +34,7 @@ final class LanesCommand {
   @Command(
       name = "list",
       description = {
-        "Lists the lanes that have jobs, failed instances, their own limits or a pause.",
+        "Lists the lanes that have jobs, retrying or failed instances, their own limits or a pause.",
         "Requires the 'operate' role."
       })
   int list(
@@ -184,6 +184,7 @@ final class LanesCommand {
             ">WAITING",
             ">OLDEST",
             ">RUNNING",
+            ">RETRYING",
             ">FAILED",
             ">CONCURRENCY",
             "RATE",
@@ -195,6 +196,7 @@ final class LanesCommand {
           lane.path("waiting").asText() + (lane.path("moreWaiting").asBoolean() ? "+" : ""),
           lane.has("oldestMs") ? TextFormats.duration(lane.path("oldestMs").asLong()) : "-",
           lane.path("running").asText(),
+          lane.path("retrying").asText() + (lane.path("moreRetrying").asBoolean() ? "+" : ""),
           lane.path("failed").asText(),
           lane.path("concurrency").asText(),
           lane.path("rate").asText("-"),

@@ -16,11 +16,20 @@ final class WorkflowTables {
 
   void printWorkflows(JsonNode response) {
     Table table =
-        Table.of("WORKFLOW", ">RUNNING", ">FAILING", ">STUCK", ">FAILED", "NODES", "STATUS");
+        Table.of(
+            "WORKFLOW",
+            ">RUNNING",
+            ">RETRYING",
+            ">FAILING",
+            ">STUCK",
+            ">FAILED",
+            "NODES",
+            "STATUS");
     for (JsonNode workflow : response.path("workflows")) {
       table.row(
           cell(workflow, "name"),
           ConsumerTables.count(workflow, "running"),
+          ConsumerTables.count(workflow, "retrying"),
           ConsumerTables.count(workflow, "failing"),
           ConsumerTables.count(workflow, "stuck"),
           ConsumerTables.count(workflow, "failed"),

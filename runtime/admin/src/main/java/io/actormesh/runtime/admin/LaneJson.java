@@ -49,6 +49,8 @@ record LaneJson(Reply reply, Instant now) {
     json.put("waiting", lane.waiting());
     json.put("moreWaiting", lane.waiting() >= LaneStore.MAX_COUNT);
     json.put("running", lane.running());
+    json.put("retrying", lane.retrying());
+    json.put("moreRetrying", lane.retrying() >= LaneStore.MAX_COUNT);
     json.put("failed", lane.failed());
     lane.oldest().ifPresent(time -> json.put("oldest", time.toString()));
     lane.oldest()
@@ -64,7 +66,9 @@ record LaneJson(Reply reply, Instant now) {
     if (lane.waiting() > 0 && lane.running() >= lane.limits().concurrency()) {
       return "saturated";
     }
-    return lane.waiting() + lane.running() > 0 ? "active" : "idle";
+    return lane.waiting() + lane.running() > 0
+        ? "active"
+        : lane.retrying() > 0 ? "retrying" : "idle";
   }
 
   private List<String> actions(LaneStatus lane) {

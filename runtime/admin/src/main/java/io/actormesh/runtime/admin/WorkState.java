@@ -26,7 +26,8 @@ record WorkState(Status status, @Nullable String nextAttempt, List<Action> actio
     PAUSED,
     STUCK,
     FAILING,
-    RETRY_SCHEDULED,
+    HAS_FAILED_INSTANCES,
+    RETRYING,
     PARTLY_RUNNING,
     RUNNING,
     WAITING,
@@ -77,6 +78,9 @@ record WorkState(Status status, @Nullable String nextAttempt, List<Action> actio
     if (consumer.parkedKeys() > 0) {
       return Status.FAILING;
     }
+    if (instances != null && instances.failed() + instances.retrying() > 0) {
+      return instances.failed() > 0 ? Status.HAS_FAILED_INSTANCES : Status.RETRYING;
+    }
     return consumer.missingOn().isEmpty() ? Status.RUNNING : Status.PARTLY_RUNNING;
   }
 
@@ -105,7 +109,7 @@ record WorkState(Status status, @Nullable String nextAttempt, List<Action> actio
           default -> halt != null ? halt : instance.stuck() ? Status.STUCK : Status.NO_RESPONSE;
         };
     boolean retrying =
-        status == Status.STUCK || status == Status.FAILING || status == Status.RETRY_SCHEDULED;
+        status == Status.STUCK || status == Status.FAILING || status == Status.RETRYING;
     return new WorkState(
         status,
         retrying ? nextAttempt(instance.nextAttempt(), now) : null,
@@ -124,7 +128,7 @@ record WorkState(Status status, @Nullable String nextAttempt, List<Action> actio
       return Status.STUCK;
     }
     if (instance.attempts() > 0) {
-      return instance.scheduled() ? Status.RETRY_SCHEDULED : Status.FAILING;
+      return instance.scheduled() ? Status.RETRYING : Status.FAILING;
     }
     return Status.valueOf(instance.phase());
   }

@@ -33,6 +33,7 @@ final class WorkflowJson {
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("name", consumer.service());
     json.put("running", counts.running());
+    json.put("retrying", counts.retrying());
     json.put("failing", consumer.parkedKeys());
     json.put("stuck", counts.stuck());
     json.put("failed", counts.failed());
@@ -61,6 +62,7 @@ final class WorkflowJson {
   static Map<String, Object> instance(
       ConsumerStatus workflow, WorkflowReport instance, Instant now) {
     Map<String, Object> json = position(instance);
+    json.put("lane", Objects.requireNonNullElse(instance.lane(), ""));
     json.put("task", WorkState.task(instance));
     putTime(json, "since", instance.since());
     json.put("attempts", instance.attempts());
@@ -70,7 +72,6 @@ final class WorkflowJson {
     json.put("stuck", instance.stuck());
     WorkflowReport.Details details = instance.details();
     if (details != null) {
-      json.put("lane", Objects.requireNonNullElse(details.lane(), ""));
       json.put("reason", details.reason());
       json.put("history", details.history().stream().map(WorkflowJson::entry).toList());
       json.put("remaining", details.remaining());
@@ -85,7 +86,7 @@ final class WorkflowJson {
     List<String> warnings = new ArrayList<>();
     if (!details.remaining().isEmpty() && (workflow.paused() || instance.lanePaused())) {
       warnings.add(
-          (workflow.paused() ? "The workflow" : "The lane '" + details.lane() + "'")
+          (workflow.paused() ? "The workflow" : "The lane '" + instance.lane() + "'")
               + " is paused, so no attempt starts until it is resumed.");
     }
     if (!details.reason().isEmpty() && !instance.phase().equals("COMPLETED")) {

@@ -9,7 +9,9 @@ import io.actormesh.runtime.events.admin.WorkflowRequest;
 import io.actormesh.runtime.events.admin.WorkflowRequest.Action;
 import io.actormesh.runtime.events.admin.WorkflowRequest.Reply;
 import io.actormesh.runtime.failure.FailureCode;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -32,7 +34,7 @@ final class WorkflowRoutes {
     // IDs and errors require the role of a consumer's keys, and the state that of entities.
     INSTANCES("GET", "", AdminRole.OPERATE, "stuck after limit"),
     INSTANCE("GET", "/instance", AdminRole.WRITE, "id"),
-    RETRY("POST", "/retry", AdminRole.WRITE, "id step"),
+    RETRY("POST", "/retry", AdminRole.WRITE, "id step failedAt"),
     CANCEL("POST", "/cancel", AdminRole.WRITE, "id step reason"),
     RESOLVE("POST", "/resolve", AdminRole.WRITE, "id step outcome reason");
 
@@ -111,16 +113,40 @@ final class WorkflowRoutes {
               isFirst("stuck", query.getOrElse("stuck", "false"), "true", "false"),
               query.getOrElse("after", ""),
               QueryParameters.limit(query));
-      case INSTANCE -> new WorkflowRequest(Action.SHOW, id, 1, "", "");
-      case RETRY -> new WorkflowRequest(Action.RETRY, id, 1, step, "");
-      case CANCEL -> new WorkflowRequest(Action.CANCEL, id, 1, step, reason);
+      case INSTANCE -> new WorkflowRequest(Action.SHOW, id, 1, "", "", null);
+      case RETRY ->
+          new WorkflowRequest(
+              Action.RETRY,
+              id,
+              1,
+              step,
+              "",
+              query.get("failedAt").map(WorkflowRoutes::failedAt).orElse(null));
+      case CANCEL -> new WorkflowRequest(Action.CANCEL, id, 1, step, reason, null);
       case RESOLVE -> {
         boolean succeeded =
             isFirst("outcome", query.getOrElse("outcome", ""), "succeeded", "rejected");
         yield new WorkflowRequest(
-            succeeded ? Action.RESOLVE_SUCCEEDED : Action.RESOLVE_REJECTED, id, 1, step, reason);
+            succeeded ? Action.RESOLVE_SUCCEEDED : Action.RESOLVE_REJECTED,
+            id,
+            1,
+            step,
+            reason,
+            null);
       }
     };
+  }
+
+  private static Instant failedAt(String text) {
+    try {
+      return Instant.parse(text);
+    } catch (DateTimeParseException e) {
+      throw new IllegalArgumentException(
+          "failedAt: '"
+              + text
+              + "' (expected: the value of 'failedAt' in the list of failed instances)",
+          e);
+    }
   }
 
   /** Returns whether a parameter has the first of its two valid values. */

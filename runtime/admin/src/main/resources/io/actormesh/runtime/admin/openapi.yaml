@@ -674,6 +674,10 @@ paths:
         in: query
         description: The task that the caller saw. The status is 409 if the instance is at another one.
         schema: {type: string}
+      - name: failedAt
+        in: query
+        description: The time of the failure that the caller saw in the list of failed instances. The status is 409 if the instance is no longer at that failure.
+        schema: {type: string, format: date-time}
       responses:
         '200':
           description: The step is due. The status is 409 instead if it is not failing.
@@ -1654,7 +1658,7 @@ components:
       required: [consumers, missing, warnings]
     WorkStatus:
       type: string
-      enum: [not running, paused, stuck, failing, retry scheduled, partly running, running, waiting, compensating, failed, completed, compensated, abandoned, no response]
+      enum: [not running, paused, stuck, failing, has failed instances, retrying, partly running, running, waiting, compensating, failed, completed, compensated, abandoned, no response]
       description: The status of a consumer, a key, a workflow or an instance. A key or an instance is paused if its consumer or its lane is.
     WorkActions:
       type: array
@@ -1745,6 +1749,7 @@ components:
       properties:
         name: {type: string, description: The workflow's name.}
         running: {type: integer, description: 'The number of unfinished instances, including those that wait, compensate or are stuck, but not the failed ones.'}
+        retrying: {type: integer, description: The number of instances whose current step has failed and has a retry left in its schedule.}
         failing: {type: integer, description: The number of instances whose current step has failed and is being retried without a schedule.}
         stuck: {type: integer, description: The number of failing instances whose step is missing or is still failing after 1 minute.}
         failed: {type: integer, description: The number of instances whose last retry has failed.}
@@ -1759,7 +1764,7 @@ components:
         actions: {$ref: '#/components/schemas/WorkActions'}
         hasLanes: {type: boolean, description: Whether lanes are declared.}
         lowerBounds: {type: boolean, description: 'Whether the counts are lower bounds, because counting stopped before the end of a large backlog.'}
-      required: [name, running, failing, stuck, failed, runningOn, missingOn, paused, consumer, status, actions, hasLanes, lowerBounds]
+      required: [name, running, retrying, failing, stuck, failed, runningOn, missingOn, paused, consumer, status, actions, hasLanes, lowerBounds]
     WorkflowInstances:
       type: object
       properties:
@@ -1778,19 +1783,19 @@ components:
         since: {type: string, format: date-time, description: 'The time at which the instance reached this step, or finished.'}
         attempts: {type: integer, description: The number of failed attempts of the current step.}
         error: {type: string, description: 'The error of the last attempt, or an empty string.'}
-        nextAttempt: {type: string, description: 'The time of the next attempt, or `now` if it is due. It is absent unless the status is failing, stuck or retry scheduled.'}
+        nextAttempt: {type: string, description: 'The time of the next attempt, or `now` if it is due. It is absent unless the status is failing, stuck or retrying.'}
         due: {type: string, format: date-time, description: The time at which the current wait or delay ends. It is absent for other steps.}
         stuck: {type: boolean, description: Whether the step is missing or is still failing after 1 minute.}
+        lane: {type: string, description: 'The lane, or an empty string if the workflow has none or the instance did not reply.'}
         task: {type: string, description: 'The value of the parameter step for an action: the step, with the prefix `undo:` for its compensation.'}
         status: {$ref: '#/components/schemas/WorkStatus'}
         actions: {$ref: '#/components/schemas/WorkActions'}
-      required: [id, phase, step, task, attempts, error, stuck, status, actions]
+      required: [id, phase, step, lane, task, attempts, error, stuck, status, actions]
     WorkflowInstanceDetails:
       allOf:
       - {$ref: '#/components/schemas/WorkflowInstance'}
       - type: object
         properties:
-          lane: {type: string, description: 'The lane, or an empty string if the workflow has none.'}
           reason: {type: string, description: 'The reason for the compensation or for a pending cancellation, or an empty string.'}
           history:
             type: array
@@ -1802,7 +1807,7 @@ components:
             description: 'The current and the later steps in order, with the prefix `undo:` for compensations.'
           state: {description: 'The state as a JSON value, or a notice if it has more than 40,000 characters.'}
           warnings: {type: array, items: {type: string}, description: 'The notices that clients should show.'}
-        required: [lane, reason, history, remaining, state, warnings]
+        required: [reason, history, remaining, state, warnings]
     WorkflowHistoryEntry:
       type: object
       properties:
@@ -1848,7 +1853,7 @@ components:
         lanes:
           type: array
           items: {$ref: '#/components/schemas/Lane'}
-          description: One page of the lanes that have jobs, failed instances, their own limits or a pause.
+          description: One page of the lanes that have jobs, retrying or failed instances, their own limits or a pause.
         next: {type: string, description: 'The value of after for the next page, or an empty string on the last page.'}
         warnings: {type: array, items: {type: string}, description: The conditions that the operator should know.}
       required: [lanes, next, warnings]
@@ -1856,7 +1861,7 @@ components:
       type: object
       properties:
         name: {type: string, description: The lane's name.}
-        status: {type: string, enum: [paused, saturated, active, idle], description: 'The state. A lane is also paused if its consumer or workflow is, and saturated if jobs wait while it is at its concurrency limit.'}
+        status: {type: string, enum: [paused, saturated, active, retrying, idle], description: 'The state. A lane is also paused if its consumer or workflow is, and saturated if jobs wait while it is at its concurrency limit.'}
         actions: {type: array, items: {type: string, enum: [pause, resume, limit, reset]}, description: The actions that are possible.}
         revision: {type: string, description: An opaque value that identifies the current limits.}
         rate: {type: string, description: 'The rate limit as text, if there is one.'}
@@ -1868,11 +1873,13 @@ components:
         paused: {type: boolean, description: Whether the lane is paused.}
         waiting: {type: integer, description: 'The number of jobs that wait for their turn. From 100,000 on, it is a lower bound.'}
         moreWaiting: {type: boolean, description: Whether waiting is a lower bound.}
-        running: {type: integer, description: The number of attempts in flight.}
+        running: {type: integer, description: 'The number of attempts in flight, including those that have timed out and still hold their slots.'}
+        retrying: {type: integer, description: 'The number of instances that follow their retry schedule. Once a retry is due, it also counts as waiting or running.'}
+        moreRetrying: {type: boolean, description: 'Whether retrying is a lower bound, which it is from 100,000 on.'}
         failed: {type: integer, description: The number of a workflow's instances whose last retry has failed.}
         oldest: {type: string, format: date-time, description: 'The time since which the oldest job has been waiting, if any.'}
         oldestMs: {type: integer, description: 'The age of the oldest job in milliseconds. It is absent if no job waits, or if all are in a backoff.'}
-      required: [name, status, actions, revision, concurrency, customLimits, paused, waiting, moreWaiting, running, failed]
+      required: [name, status, actions, revision, concurrency, customLimits, paused, waiting, moreWaiting, running, retrying, moreRetrying, failed]
     WorkflowChange:
       type: object
       properties:

@@ -53,7 +53,7 @@ record FakeConsumers(Map<String, String> missing) implements ConsumerAdmin {
             List.of("n1"),
             List.of(),
             false,
-            new WorkflowIndex.Counts(2, 1, 0),
+            new WorkflowIndex.Counts(2, 0, 1, 0),
             null,
             null,
             false);
@@ -104,8 +104,7 @@ record FakeConsumers(Map<String, String> missing) implements ConsumerAdmin {
                 new WorkflowReport.Entry(
                     Instant.EPOCH, Instant.EPOCH, "count", "STEP", "SUCCEEDED", "")),
             List.of("order"),
-            "{}",
-            "ann");
+            "{}");
     var instance =
         new WorkflowReport(
             "ann",
@@ -119,6 +118,7 @@ record FakeConsumers(Map<String, String> missing) implements ConsumerAdmin {
             true,
             details,
             false,
+            "ann",
             false);
     return completedStage(new WorkflowRequest.Reply(List.of(instance), "", ""));
   }
@@ -126,7 +126,7 @@ record FakeConsumers(Map<String, String> missing) implements ConsumerAdmin {
   @Override
   public CompletionStage<LaneRequest.Reply> lanes(Registered consumer, LaneRequest request) {
     var limits = LaneLimits.concurrency(2).withRate(Rate.perSecond(5));
-    var lane = new LaneStatus("ann", limits, true, false, 3, 2, 1, Optional.of(Instant.EPOCH));
+    var lane = new LaneStatus("ann", limits, true, false, 3, 2, 0, 1, Optional.of(Instant.EPOCH));
     var failed = new FailedInstance("bob", "ann", "order", 2, "no", Instant.EPOCH);
     return completedStage(
         new LaneRequest.Reply(
@@ -135,6 +135,7 @@ record FakeConsumers(Map<String, String> missing) implements ConsumerAdmin {
             List.of(failed),
             "",
             1,
-            request.revision().equals("old")));
+            request.revision().equals("old"),
+            Map.of()));
   }
 }

@@ -26,6 +26,8 @@ class WorkStateTest {
           ''                            | running, [pause]
           partial                       | partly running, [pause]
           failing partial               | failing, [retry, pause]
+          workflow scheduled            | retrying, [pause]
+          workflow scheduled dead       | has failed instances, [pause]
           workflow failing stuck        | stuck, [retry, pause]
           workflow failing stuck paused | paused, [resume]
           failing stopped               | not running, [retire]
@@ -64,7 +66,7 @@ class WorkStateTest {
           failing                      | RUNNING      | failing, now, [retry, resolve-succeeded, resolve-rejected, cancel]
           failing stuck canceled       | RUNNING      | stuck, now, [retry, resolve-succeeded, resolve-rejected]
           failing stuck paused         | RUNNING      | paused, [resolve-succeeded, resolve-rejected, cancel]
-          failing scheduled later      | RUNNING      | retry scheduled, 2030-01-01T00:00:08Z, [retry, resolve-succeeded, resolve-rejected, cancel]
+          failing scheduled later      | RUNNING      | retrying, 2030-01-01T00:00:08Z, [retry, resolve-succeeded, resolve-rejected, cancel]
           failing scheduled lanePaused | RUNNING      | paused, [resolve-succeeded, resolve-rejected, cancel]
           failing                      | FAILED       | failed, [retry, resolve-succeeded, resolve-rejected, cancel]
           undo                         | COMPENSATING | compensating, []
@@ -80,8 +82,7 @@ class WorkStateTest {
             facts.contains("finished")
                 ? List.of()
                 : List.of(facts.contains("undo") ? "undo:pay" : "pay"),
-            "{}",
-            null);
+            "{}");
     var instance =
         new WorkflowReport(
             "ann",
@@ -95,9 +96,14 @@ class WorkStateTest {
             facts.contains("stuck"),
             details,
             facts.contains("scheduled"),
+            null,
             facts.contains("lanePaused"));
 
     assertState(WorkState.of(consumer("workflow " + facts), instance, NOW), expected);
+  }
+
+  private static int count(String facts, String fact) {
+    return facts.contains(fact) ? 1 : 0;
   }
 
   private static Instant next(String facts) {
@@ -114,7 +120,9 @@ class WorkStateTest {
         facts.contains("stopped") ? List.of() : List.of("n1"),
         facts.contains("partial") ? List.of("n2") : List.of(),
         facts.contains("paused"),
-        facts.contains("workflow") ? new Counts(1, facts.contains("stuck") ? 1 : 0, 0) : null,
+        facts.contains("workflow")
+            ? new Counts(1, count(facts, "scheduled"), count(facts, "stuck"), count(facts, "dead"))
+            : null,
         null,
         NOW,
         false);

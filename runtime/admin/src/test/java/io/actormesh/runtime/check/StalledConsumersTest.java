@@ -65,7 +65,19 @@ class StalledConsumersTest {
   void stuckInstancesAreNamedOnlyInADetailedCheck() {
     var instance =
         new WorkflowReport(
-            "o-17", "COMPENSATING", "charge", NOW, 9, "Down", NOW, null, true, null, false, false);
+            "o-17",
+            "COMPENSATING",
+            "charge",
+            NOW,
+            9,
+            "Down",
+            NOW,
+            null,
+            true,
+            null,
+            false,
+            null,
+            false);
     MeshSnapshot snapshot = workflow(3, A).withStuck(Map.of("orders", List.of(instance)));
 
     assertThat(MeshCheck.of(snapshot, true))
@@ -110,7 +122,7 @@ class StalledConsumersTest {
             runningOn,
             NONE,
             false,
-            new WorkflowIndex.Counts(7, stuck, 0),
+            new WorkflowIndex.Counts(7, 0, stuck, 0),
             null,
             null,
             false);

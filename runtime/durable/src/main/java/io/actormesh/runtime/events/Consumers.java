@@ -4,6 +4,7 @@ import io.actormesh.runtime.replay.RetryState;
 import io.actormesh.runtime.state.ConsumerStore;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
@@ -62,6 +63,9 @@ public interface Consumers {
 
   /** Returns the lanes of a consumer, or {@link LaneSettings#NONE} unless it runs on this node. */
   LaneSettings lanes(String consumer);
+
+  /** Returns the number of attempts that have timed out on this node and hold a slot, by lane. */
+  Map<String, Integer> overruns(String consumer);
 
   /** Notifies a lane's node of new limits or a resumption. The message may be lost. */
   void wakeLane(String consumer, String lane);

@@ -6,16 +6,19 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The failed instances of workflows. The journal maintains the index in the transactions of their
- * events, so it never lags behind the status of an instance. An empty lane selects all lanes. All
- * methods block, are thread-safe, and throw {@link StoreUnavailableException} if the database
- * fails.
+ * The failed and the retrying instances of workflows. The journal maintains the index in the
+ * transactions of their events, so it never lags behind the status of an instance. An empty lane
+ * selects all lanes. All methods block, are thread-safe, and throw {@link
+ * StoreUnavailableException} if the database fails.
  */
 public interface FailedIndex {
   /** The state of an entity that is in the index while it has a failure. It must be immutable. */
   interface Indexed {
     /** Returns the failure of the entity with the given key, if it has one. */
     Optional<Failure> indexedFailure(String key);
+
+    /** Returns the lane of the entity from its first failed attempt until its schedule ends. */
+    Optional<String> retryingIn();
   }
 
   /** A failed instance with the turn at which it has failed. */
@@ -35,6 +38,12 @@ public interface FailedIndex {
 
   /** Counts the rows of the first lanes whose names follow {@code after}. */
   Map<String, Long> countsByLane(String workflow, String after, int limit);
+
+  /** Counts the retrying instances of one lane, up to {@link LaneStore#MAX_COUNT}. */
+  long retrying(String workflow, String lane);
+
+  /** Returns the first lanes with retrying instances whose names follow {@code after}. */
+  List<String> retryingLanes(String workflow, String after, int limit);
 
   /** Returns the names of the reminders of one of the workflow's keys. */
   List<String> reminders(String workflow, String key);

@@ -16,11 +16,11 @@ public interface WorkflowIndex {
   Duration STUCK_AFTER = Duration.ofMinutes(1);
 
   /**
-   * The numbers of a workflow's running instances, of the stuck ones among them, and of its failed
-   * ones.
+   * The numbers of a workflow's running instances, of the retrying and the stuck ones among them,
+   * and of its failed ones.
    */
-  record Counts(long running, long stuck, long failed) {
-    public static final Counts NONE = new Counts(0, 0, 0);
+  record Counts(long running, long retrying, long stuck, long failed) {
+    public static final Counts NONE = new Counts(0, 0, 0, 0);
   }
 
   /**

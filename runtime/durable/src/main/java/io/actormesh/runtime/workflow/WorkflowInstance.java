@@ -201,11 +201,6 @@ public record WorkflowInstance(
       return Optional.empty();
     }
     FailedAttempts attempts = failures.orElseThrow();
-    Instant time =
-        history.stream()
-            .filter(entry -> entry.outcome() == Outcome.FAILED)
-            .map(HistoryEntry::to)
-            .reduce(position.since(), (earlier, later) -> later);
     var instance =
         new FailedInstance(
             id,
@@ -213,8 +208,24 @@ public record WorkflowInstance(
             position.task().orElseThrow().step(),
             attempts.count(),
             attempts.error(),
-            time);
+            lastFailure(history, position.since()));
     return Optional.of(new FailedIndex.Failure(instance, position.turn()));
+  }
+
+  /** Returns the time of the last failed attempt in a history, or {@code otherwise}. */
+  public static Instant lastFailure(List<HistoryEntry> history, Instant otherwise) {
+    return history.stream()
+        .filter(entry -> entry.outcome() == Outcome.FAILED)
+        .map(HistoryEntry::to)
+        .reduce(otherwise, (earlier, later) -> later);
+  }
+
+  @Override
+  public Optional<String> retryingIn() {
+    return failures.isPresent()
+            && (position.phase() == Phase.RUNNING || position.phase() == Phase.COMPENSATING)
+        ? Optional.of(lane.orElse(LaneNames.DEFAULT))
+        : Optional.empty();
   }
 
   /** Returns whether the current task waits for its next attempt, or has failed. */

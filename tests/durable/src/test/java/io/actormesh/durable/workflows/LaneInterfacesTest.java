@@ -83,6 +83,7 @@ class LaneInterfacesTest {
       posting("start-only").retries(ofDays(1)).lanes(DECLARED).build();
   private final Workflow<Job> guarded =
       posting("guarded").retries(ofMillis(1)).lanes(DECLARED).build();
+  private final Workflow<Job> daily = posting("daily").retries(ofDays(1)).lanes(DECLARED).build();
   private final Workflow<Job> plain = posting("plain").build();
   private final Workflow<Job> limited =
       posting("limited")
@@ -145,7 +146,7 @@ class LaneInterfacesTest {
                         .expose(startOnly)
                         .expose(plain);
                   } else {
-                    List.of(hooks, startOnly, guarded, plain, limited).forEach(node::host);
+                    List.of(hooks, startOnly, guarded, daily, plain, limited).forEach(node::host);
                     node.host(NEWS)
                         .host(READER, Behaviors::ignore)
                         .subscribe(READING, (message, clients) -> completedFuture(Done.done()));
@@ -359,12 +360,12 @@ class LaneInterfacesTest {
     get(client.start("m-1", new Job(), "z\u001b[2J"));
     assertThat(phase(client, "m-1")).isEqualTo(FAILED);
     assertThat(run("lanes", "limit", "guarded", "y", "--concurrency=2", "--rate=90/min"))
-        .containsPattern("y +0 +- +0 +0 +2 +90 per 60 s, burst 1 +custom +idle");
+        .containsPattern("y +0 +- +0 +0 +0 +2 +90 per 60 s, burst 1 +custom +idle");
     assertThat(run("lanes", "pause", "guarded", "zz")).startsWith("0");
     mesh.awaitConsumers("guarded.workflow-steps");
 
     assertThat(run("lanes", "list", "guarded", "--after=y", "--limit=1"))
-        .containsPattern("z\\?\\[2J +0 +- +0 +1 +32")
+        .containsPattern("z\\?\\[2J +0 +- +0 +0 +1 +32")
         .contains("--after")
         .doesNotContain("zz");
     assertThat(run("workflows", "failed", "guarded"))
@@ -395,7 +396,7 @@ class LaneInterfacesTest {
     assertThat(phase(client, "l-1")).isEqualTo(FAILED);
     mesh.awaitConsumers("limited.workflow-steps");
 
-    assertThat(run("workflows")).containsPattern("limited +0 +0 +0 +1 ");
+    assertThat(run("workflows")).containsPattern("limited +0 +0 +0 +0 +1 .*has failed instances");
     assertThat(run("workflows", "list", "limited")).contains("No instances are running");
     assertThat(get(client.failed("default", 1)).instances()).hasSize(1);
   }
@@ -407,12 +408,51 @@ class LaneInterfacesTest {
     eventually(
         () ->
             assertThat(run("workflows", "show", "start-only", "s-1"))
-                .contains("Status:    retry scheduled", "Attempts:  1", "Next:      in 2")
+                .contains("Status:    retrying", "Attempts:  1", "Next:      in 2")
                 .doesNotContain("Until"));
 
     assertThat(run("workflows", "list", "start-only"))
         .containsPattern("s-1 +RUNNING +post .* 1 .*down");
     assertThat(run("workflows", "cancel", "start-only", "s-1")).contains("which is abandoned.");
+  }
+
+  @Test
+  void retryingInstancesAreCountedUntilTheyEnd() throws Exception {
+    WorkflowClient<Job> client = daily.client(mesh);
+    for (String id : List.of("d-1", "d-2", "d-3")) {
+      get(client.start(id, new Job(), id.equals("d-3") ? "b" : "a"));
+    }
+    eventually(
+        () -> {
+          assertThat(run("workflows")).containsPattern("daily +3 +3 +0 +0 +0 .*retrying");
+          assertThat(run("lanes", "list", "daily"))
+              .containsPattern("a +0 +- +0 +2 +0 .*retrying\\s+b +0 +- +0 +1 +0 .*retrying");
+        });
+    assertThat(run("lanes", "list", "daily", "--after=a")).doesNotContainPattern("(?m)^a ");
+
+    healthy.add("d-1");
+    get(client.retry("d-1"));
+    get(client.cancel("d-2", "obsolete"));
+    assertThat(phase(client, "d-1")).isEqualTo(COMPLETED);
+    mesh.awaitConsumers("daily.workflow-steps");
+    assertThat(run("entities", "erase", "daily", "d-3")).startsWith("0");
+    assertThat(run("lanes", "list", "daily")).contains("All lanes are idle");
+    assertThat(run("workflows")).containsPattern("daily +0 +0 +0 +0 +0 .*running");
+  }
+
+  @Test
+  void retryOfAnEarlierFailureIsRefused() throws Exception {
+    fail("seen", "seen");
+    String path = "/mesh/v1/workflows/hooks/retry?id=seen&failedAt=";
+    String retry = "http://127.0.0.1:" + mesh.node(0).adminPort() + path;
+    URI seen = URI.create(retry + get(jobs.failed("seen", 1)).instances().get(0).failedAt());
+
+    assertThat(send("POST", seen, "")).startsWith("200");
+    assertThat(phase(jobs, "seen")).isEqualTo(FAILED);
+    assertThat(send("POST", seen, "")).startsWith("409");
+    assertThat(send("POST", URI.create(retry), "")).startsWith("400").contains("failedAt");
+    assertThat(attempts).containsEntry("seen", 4);
+    assertThat(get(jobs.lane("seen").status()).retrying()).isZero();
   }
 
   private void fail(String lane, String id) throws Exception {

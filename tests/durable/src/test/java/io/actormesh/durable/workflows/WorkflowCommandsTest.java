@@ -136,7 +136,7 @@ class WorkflowCommandsTest {
     assertThat(run("check"))
         .contains("CHECK-STUCK-WORKFLOW", "a at 'undo:charge'", "meshctl workflows resolve orders")
         .doesNotContain("skip");
-    assertThat(run("workflows")).containsPattern("orders +1 +1 +1 +0 +1");
+    assertThat(run("workflows")).containsPattern("orders +1 +0 +1 +1 +0 +1");
     assertThat(run("workflows", "list", "orders", "--stuck"))
         .containsPattern("a +COMPENSATING +charge");
     assertThat(run("workflows", "show", "orders", "a"))
@@ -177,7 +177,7 @@ class WorkflowCommandsTest {
     assertThat(performed).contains("release a").doesNotContain("refund a");
     assertThat(run("workflows", "show", "orders", "a"))
         .containsPattern("undo:charge +SUCCEEDED .*By hand");
-    eventually(() -> assertThat(run("workflows")).containsPattern("orders +0 +0 +0 +0 +1"));
+    eventually(() -> assertThat(run("workflows")).containsPattern("orders +0 +0 +0 +0 +0 +1"));
   }
 
   @Test
@@ -197,7 +197,7 @@ class WorkflowCommandsTest {
     assertThat(first.findValuesAsText("id")).isEqualTo(ids.subList(0, 18));
     assertThat(second.findValuesAsText("id")).isEqualTo(ids.subList(18, 21));
     assertThat(second.path("next").asText()).isEmpty();
-    assertThat(run("workflows")).containsPattern("orders +21 +1 ");
+    assertThat(run("workflows")).containsPattern("orders +21 +0 +1 ");
     assertThat(run("workflows", "retry", "orders", "c10")).contains("Nothing was retried");
 
     failing.clear();

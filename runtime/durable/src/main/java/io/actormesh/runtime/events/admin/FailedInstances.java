@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -63,8 +64,9 @@ public record FailedInstances(
           retryAll(request.lane())
               .thenCombine(
                   owner(List.of()),
-                  (count, owner) -> new Reply(owner, List.of(), List.of(), "", count, false));
-      case LIST, STATUS, LIMIT, PAUSE, RESUME ->
+                  (count, owner) ->
+                      new Reply(owner, List.of(), List.of(), "", count, false, Map.of()));
+      case LIST, STATUS, LIMIT, PAUSE, RESUME, OVERRUNS ->
           LaneOperations.serve(consumers, WorkflowProtocol.consumerOf(workflow), request);
     };
   }
@@ -94,7 +96,8 @@ public record FailedInstances(
     }
     String next =
         page.size() < rows.size() ? Long.toString(rows.get(page.size() - 1).ordinal()) : "";
-    return owner(page).thenApply(owner -> new Reply(owner, List.of(), page, next, 0, false));
+    return owner(page)
+        .thenApply(owner -> new Reply(owner, List.of(), page, next, 0, false, Map.of()));
   }
 
   /**

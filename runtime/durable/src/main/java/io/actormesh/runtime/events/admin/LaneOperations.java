@@ -17,11 +17,14 @@ import io.actormesh.runtime.workflow.WorkflowProtocol;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** The operations on the lanes of a consumer that runs on this node. Its methods block. */
@@ -33,6 +36,13 @@ record LaneOperations(ConsumerStore store, RegisteredConsumer consumer, LaneSett
 
   /** Serves a valid request without blocking. */
   static CompletionStage<Reply> serve(Consumers consumers, String consumer, LaneRequest request) {
+    if (request.action() == Action.OVERRUNS) {
+      Map<String, Integer> overruns = new HashMap<>(consumers.overruns(consumer));
+      overruns.keySet().retainAll(Set.copyOf(request.names()));
+      Owner unread = new Owner(false, false, List.of());
+      return CompletableFuture.completedStage(
+          new Reply(unread, List.of(), List.of(), "", 0, false, overruns));
+    }
     return consumers
         .query(
             consumer,
@@ -42,7 +52,7 @@ record LaneOperations(ConsumerStore store, RegisteredConsumer consumer, LaneSett
               if (request.action() == Action.LIMIT || request.action() == Action.RESUME) {
                 consumers.wakeLane(consumer, request.lane());
               }
-              return reply;
+              return reply.plus(consumers.overruns(consumer));
             });
   }
 
@@ -74,7 +84,7 @@ record LaneOperations(ConsumerStore store, RegisteredConsumer consumer, LaneSett
     long failed =
         workflow().map(name -> failed().extent(name, lane, Long.MAX_VALUE).count()).orElse(0L);
     LaneStatus status = status(store.lanes().snapshot(consumer, lane), failed);
-    return new Reply(owner(), List.of(status), List.of(), "", 0, conflict);
+    return new Reply(owner(), List.of(status), List.of(), "", 0, conflict, Map.of());
   }
 
   private static boolean isUnused(Snapshot lane) {
@@ -117,7 +127,7 @@ record LaneOperations(ConsumerStore store, RegisteredConsumer consumer, LaneSett
             .toList());
   }
 
-  /** Merges the lanes of the store with those that have only failed instances. */
+  /** Merges the lanes of the store with those that have only failed or retrying instances. */
   private Reply list(String after, int limit) {
     // The additional lane reveals whether there is a next page.
     Map<String, Long> failed =
@@ -125,7 +135,9 @@ record LaneOperations(ConsumerStore store, RegisteredConsumer consumer, LaneSett
     // PostgreSQL orders the names by their code points.
     SortedMap<String, Snapshot> lanes =
         new TreeMap<>((a, b) -> Arrays.compare(a.codePoints().toArray(), b.codePoints().toArray()));
-    for (String lane : failed.keySet()) {
+    List<String> indexed = new ArrayList<>(failed.keySet());
+    workflow().ifPresent(name -> indexed.addAll(failed().retryingLanes(name, after, limit + 1)));
+    for (String lane : indexed) {
       lanes.put(
           lane, new Snapshot(lane, Optional.empty(), false, 0, 0, Optional.empty(), Instant.EPOCH));
     }
@@ -134,13 +146,14 @@ record LaneOperations(ConsumerStore store, RegisteredConsumer consumer, LaneSett
     int chars = 0;
     for (Snapshot lane : lanes.values()) {
       if (page.size() == limit || chars > ConsumerServer.MAX_PAGE_CHARS) {
-        return new Reply(owner(), page, List.of(), page.get(page.size() - 1).name(), 0, false);
+        return new Reply(
+            owner(), page, List.of(), page.get(page.size() - 1).name(), 0, false, Map.of());
       }
-      // The fields without text take about 210 bytes, and a character up to 3.
-      chars += 70 + lane.lane().length();
+      // The fields without text take about 225 bytes, and a character up to 3.
+      chars += 75 + lane.lane().length();
       page.add(status(lane, failed.getOrDefault(lane.lane(), 0L)));
     }
-    return new Reply(owner(), page, List.of(), "", 0, false);
+    return new Reply(owner(), page, List.of(), "", 0, false, Map.of());
   }
 
   private LaneStatus status(Snapshot lane, long failed) {
@@ -151,6 +164,7 @@ record LaneOperations(ConsumerStore store, RegisteredConsumer consumer, LaneSett
         lane.paused(),
         lane.waiting(),
         lane.running(),
+        workflow().map(name -> failed().retrying(name, lane.lane())).orElse(0L),
         failed,
         lane.oldest());
   }

@@ -6,6 +6,7 @@ import io.actormesh.runtime.lane.LaneNames;
 import io.actormesh.runtime.lane.LaneStatus;
 import io.actormesh.runtime.policy.OperationNames;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  *     empty string for any
  * @param cursor the {@link Reply#next} of the previous page, or an empty string
  * @param limit the page size
+ * @param names the lanes of {@link Action#OVERRUNS}
  */
 public record LaneRequest(
     Action action,
@@ -26,7 +28,8 @@ public record LaneRequest(
     @Nullable LaneLimits limits,
     String revision,
     String cursor,
-    int limit) {
+    int limit,
+    List<String> names) {
 
   /** The operations. */
   public enum Action {
@@ -36,7 +39,9 @@ public record LaneRequest(
     PAUSE,
     RESUME,
     LIST_FAILED,
-    RETRY_FAILED
+    RETRY_FAILED,
+    /** Counts the attempts that have timed out and still hold slots on the receiving node. */
+    OVERRUNS
   }
 
   /**
@@ -54,6 +59,7 @@ public record LaneRequest(
    * @param next the cursor of the next page, or an empty string on the last page
    * @param count the number of instances that a bulk retry covers
    * @param conflict whether the limits were not changed because they have another revision
+   * @param overruns the result of {@link Action#OVERRUNS}, by lane
    */
   public record Reply(
       Owner owner,
@@ -61,7 +67,29 @@ public record LaneRequest(
       List<FailedInstance> failed,
       String next,
       long count,
-      boolean conflict) {}
+      boolean conflict,
+      Map<String, Integer> overruns) {
+
+    /** Returns a copy in which a node's overruns count as running. They have no stored claim. */
+    Reply plus(Map<String, Integer> more) {
+      List<LaneStatus> sums =
+          lanes.stream()
+              .map(
+                  it ->
+                      new LaneStatus(
+                          it.name(),
+                          it.limits(),
+                          it.customLimits(),
+                          it.paused(),
+                          it.waiting(),
+                          it.running() + more.getOrDefault(it.name(), 0),
+                          it.retrying(),
+                          it.failed(),
+                          it.oldest()))
+              .toList();
+      return new Reply(owner, sums, failed, next, count, conflict, overruns);
+    }
+  }
 
   /** Returns a request that has neither limits nor pages. */
   public static LaneRequest of(Action action, String lane) {
@@ -69,17 +97,21 @@ public record LaneRequest(
   }
 
   public static LaneRequest page(Action action, String lane, String cursor, int limit) {
-    return new LaneRequest(action, lane, null, "", cursor, limit);
+    return new LaneRequest(action, lane, null, "", cursor, limit, List.of());
   }
 
   /** Returns the request that sets the limits of a lane, or resets them if they are null. */
   public static LaneRequest limit(String lane, @Nullable LaneLimits limits) {
-    return new LaneRequest(Action.LIMIT, lane, limits, "", "", 1);
+    return new LaneRequest(Action.LIMIT, lane, limits, "", "", 1, List.of());
+  }
+
+  static LaneRequest overruns(List<String> names) {
+    return new LaneRequest(Action.OVERRUNS, "", null, "", "", 1, names);
   }
 
   /** Returns a copy that changes the limits only if they have the given revision. */
   public LaneRequest ifRevision(String expected) {
-    return new LaneRequest(action, lane, limits, expected, cursor, limit);
+    return new LaneRequest(action, lane, limits, expected, cursor, limit, List.of());
   }
 
   /**

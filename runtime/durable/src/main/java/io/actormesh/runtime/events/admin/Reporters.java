@@ -5,8 +5,8 @@ import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.membership.ServiceInstance;
 import io.actormesh.runtime.events.Consumers;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -28,15 +28,16 @@ final class Reporters {
     return reporters;
   }
 
-  /** Returns the first choice among the hosts of a service that run a consumer. */
-  static Optional<NodeEntry> running(RegistrySnapshot registry, String service, String consumer) {
+  /** Returns the hosts of a service that run a consumer, starting with the first choice. */
+  static List<NodeEntry> running(RegistrySnapshot registry, String service, String consumer) {
     return hosts(registry, service)
         .filter(
             host ->
                 ("," + host.instance().labels().get(Consumers.LABEL) + ",")
                     .contains("," + consumer + ","))
-        .findFirst()
-        .map(ServiceInstance::node);
+        .map(ServiceInstance::node)
+        .distinct()
+        .toList();
   }
 
   private static Stream<ServiceInstance> hosts(RegistrySnapshot registry, String service) {

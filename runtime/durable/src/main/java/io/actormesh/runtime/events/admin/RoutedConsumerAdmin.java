@@ -15,6 +15,7 @@ import io.actormesh.runtime.events.admin.ConsumerRequest.Status;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.FailureDetail;
 import io.actormesh.runtime.failure.MeshFailure;
+import io.actormesh.runtime.lane.LaneStatus;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -43,6 +44,8 @@ public final class RoutedConsumerAdmin implements ConsumerAdmin {
 
   /** The timeout of other requests. It is long enough for a database statement to time out. */
   private static final Duration TIMEOUT = Duration.ofSeconds(15);
+
+  private static final Duration OVERRUNS_TIMEOUT = Duration.ofSeconds(1);
 
   private final PeerActors<ConsumerRequest> servers;
   private final Supplier<RegistrySnapshot> registry;
@@ -161,14 +164,14 @@ public final class RoutedConsumerAdmin implements ConsumerAdmin {
     if (problem.isPresent()) {
       return CompletableFuture.failedStage(new IllegalArgumentException(problem.get()));
     }
-    Optional<NodeEntry> node = Reporters.running(registry.get(), service, consumer);
-    if (node.isEmpty()) {
+    List<NodeEntry> nodes = Reporters.running(registry.get(), service, consumer);
+    if (nodes.isEmpty()) {
       return CompletableFuture.failedStage(
           new IllegalStateException(
               "No node runs the consumer '" + consumer + "'. Retry when one has started"));
     }
     return ask(
-            node.get().id().address(),
+            nodes.get(0).id().address(),
             TIMEOUT,
             replyTo ->
                 new ConsumerRequest(Action.LANES, consumer, "", 0, null, request, origin, replyTo))
@@ -180,7 +183,32 @@ public final class RoutedConsumerAdmin implements ConsumerAdmin {
                         FailureCode.FORBIDDEN, service, request.operation(), reply.problem()));
               }
               return requireNonNull(orThrow(reply).lanes());
-            });
+            })
+        .thenCompose(reply -> withOverruns(reply, consumer, nodes.subList(1, nodes.size())));
+  }
+
+  /** Adds the overruns of the other nodes. A node that does not reply in time adds none. */
+  private CompletionStage<LaneRequest.Reply> withOverruns(
+      LaneRequest.Reply page, String consumer, List<NodeEntry> others) {
+    CompletionStage<LaneRequest.Reply> sum = CompletableFuture.completedStage(page);
+    if (page.lanes().isEmpty()) {
+      return sum;
+    }
+    LaneRequest request =
+        LaneRequest.overruns(page.lanes().stream().map(LaneStatus::name).toList());
+    for (NodeEntry node : others) {
+      sum =
+          sum.thenCombine(
+              ask(
+                  node.id().address(),
+                  OVERRUNS_TIMEOUT,
+                  replyTo ->
+                      new ConsumerRequest(
+                          Action.LANES, consumer, "", 0, null, request, null, replyTo)),
+              (total, reply) ->
+                  reply.lanes() == null ? total : total.plus(reply.lanes().overruns()));
+    }
+    return sum;
   }
 
   static Optional<String> validatePage(String after, int limit) {

@@ -11,6 +11,7 @@ import io.actormesh.runtime.events.admin.WorkflowRequest.Action;
 import io.actormesh.runtime.events.admin.WorkflowRequest.Reply;
 import io.actormesh.runtime.failure.Rejected;
 import io.actormesh.runtime.failure.StageFailures;
+import io.actormesh.runtime.workflow.LaneProtocol.RetryTurn;
 import io.actormesh.runtime.workflow.WorkflowInstance.Phase;
 import io.actormesh.runtime.workflow.WorkflowProtocol.Attempts;
 import io.actormesh.runtime.workflow.WorkflowProtocol.Cancel;
@@ -21,6 +22,7 @@ import io.actormesh.runtime.workflow.WorkflowProtocol.InstanceStatus;
 import io.actormesh.runtime.workflow.WorkflowProtocol.Resolve;
 import io.actormesh.runtime.workflow.WorkflowProtocol.Retry;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -65,7 +67,7 @@ public record WorkflowOperations(
               (store, it) -> store.workflows().ids(it, onlyStuck, id, request.limit() + 1))
           .thenCompose(ids -> page(request, ids, new ArrayList<>(), deadline));
     }
-    return inspect(id, request.action() != Action.SHOW)
+    return inspect(id, request.action() != Action.SHOW && request.failedAt() == null)
         .thenCompose(
             found -> found.map(it -> serve(request, it)).orElse(completedStage(NOT_FOUND)));
   }
@@ -84,6 +86,14 @@ public record WorkflowOperations(
             default -> "resolved";
           };
       return refuse("Nothing was " + verb + ", because " + mismatch.get());
+    }
+    Instant failedAt = request.failedAt();
+    if (failedAt != null) {
+      return WorkflowReports.hasFailedAt(instance, failedAt)
+          ? client().ask(RetryTurn::new, id, instance.turn()).thenCompose(done -> resume(id))
+          : refuse(
+              "Nothing was retried, because the instance has been retried, resolved or canceled since its failure at "
+                  + failedAt);
     }
     return switch (request.action()) {
       case SHOW, LIST, LIST_STUCK ->

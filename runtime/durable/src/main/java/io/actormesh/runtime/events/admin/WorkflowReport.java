@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param due the end of the current wait or delay, or null for other steps
  * @param details the details, or null in a list
  * @param scheduled whether the next attempt follows the step's schedule, and not a backoff
+ * @param lane the lane, or null if the workflow has none or the instance did not reply
  * @param lanePaused whether the instance's lane is paused
  */
 public record WorkflowReport(
@@ -30,20 +31,15 @@ public record WorkflowReport(
     boolean stuck,
     @Nullable Details details,
     boolean scheduled,
+    @Nullable String lane,
     boolean lanePaused) {
 
   /**
    * The history and the state of an instance.
    *
    * @param state the application's state as JSON text
-   * @param lane the lane, or null if the workflow has none
    */
-  public record Details(
-      String reason,
-      List<Entry> history,
-      List<String> remaining,
-      String state,
-      @Nullable String lane) {}
+  public record Details(String reason, List<Entry> history, List<String> remaining, String state) {}
 
   /** An entry of the history, which lasted from {@code since} to {@code time}. */
   public record Entry(

@@ -3,14 +3,18 @@ package io.actormesh.runtime.events.admin;
 import io.actormesh.runtime.state.DeliveryFailure;
 import io.actormesh.runtime.state.WorkflowIndex.Progress;
 import io.actormesh.runtime.workflow.InstanceViews;
+import io.actormesh.runtime.workflow.WorkflowInstance;
 import io.actormesh.runtime.workflow.WorkflowInstance.HistoryEntry;
+import io.actormesh.runtime.workflow.WorkflowInstance.Phase;
 import io.actormesh.runtime.workflow.WorkflowInstance.Task;
 import io.actormesh.runtime.workflow.WorkflowProtocol;
 import io.actormesh.runtime.workflow.WorkflowProtocol.Attempts;
 import io.actormesh.runtime.workflow.WorkflowProtocol.Inspection;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Describes workflow instances for an operator. The methods have no side effects. */
@@ -55,7 +59,8 @@ final class WorkflowReports {
                 .orElse(null),
         failure.isPresent() && progress.stuck(),
         detailed ? details(instance) : null,
-        failure.isEmpty() && stored.flatMap(Attempts::next).isPresent(),
+        failure.isEmpty() && stored.isPresent(),
+        instance.lane().orElse(null),
         lanePaused);
   }
 
@@ -75,6 +80,7 @@ final class WorkflowReports {
         progress.stuck(),
         null,
         false,
+        null,
         false);
   }
 
@@ -101,8 +107,7 @@ final class WorkflowReports {
         history,
         instance.todo().stream().map(WorkflowReports::nameOf).toList(),
         // A node that stores format 1 sends the whole state.
-        InstanceViews.shortened(instance.state()),
-        instance.lane().orElse(null));
+        InstanceViews.shortened(instance.state()));
   }
 
   private static String nameOf(Task task) {
@@ -111,7 +116,19 @@ final class WorkflowReports {
 
   /** Returns the approximate length of a serialized report without details. */
   static int length(WorkflowReport report) {
-    return 100 + report.id().length() + report.step().length() + report.error().length();
+    return 100
+        + report.id().length()
+        + report.step().length()
+        + report.error().length()
+        + Objects.toString(report.lane(), "").length();
+  }
+
+  /** Returns whether an instance is failed since a time, in the precision of the index. */
+  static boolean hasFailedAt(Inspection instance, Instant time) {
+    return instance.phase() == Phase.FAILED
+        && WorkflowInstance.lastFailure(instance.history(), instance.since())
+            .truncatedTo(ChronoUnit.MILLIS)
+            .equals(time);
   }
 
   /** Returns the reason why a name does not identify the current task of an instance, if any. */

@@ -1,8 +1,10 @@
 package io.actormesh.runtime.events.admin;
 
 import io.actormesh.router.keyed.HeldPartitions;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An operator's request for the instances of a workflow. The component names are part of the wire
@@ -12,8 +14,10 @@ import java.util.Optional;
  * @param limit the page size of a list
  * @param step the step at which the instance must be for a change, or an empty string for any step
  * @param reason the reason for a cancellation or an outcome
+ * @param failedAt the time of the failure that a retry requires, or null for any failure
  */
-public record WorkflowRequest(Action action, String id, int limit, String step, String reason) {
+public record WorkflowRequest(
+    Action action, String id, int limit, String step, String reason, @Nullable Instant failedAt) {
 
   private static final int MAX_REASON_LENGTH = 500;
 
@@ -39,7 +43,8 @@ public record WorkflowRequest(Action action, String id, int limit, String step, 
 
   /** Returns the request for a page of the unfinished or of the stuck instances. */
   public static WorkflowRequest list(boolean onlyStuck, String after, int limit) {
-    return new WorkflowRequest(onlyStuck ? Action.LIST_STUCK : Action.LIST, after, limit, "", "");
+    return new WorkflowRequest(
+        onlyStuck ? Action.LIST_STUCK : Action.LIST, after, limit, "", "", null);
   }
 
   boolean isList() {

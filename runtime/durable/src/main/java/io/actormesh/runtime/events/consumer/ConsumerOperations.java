@@ -80,8 +80,9 @@ record ConsumerOperations(
   }
 
   /**
-   * Returns the status without the pause, and from the last check if nothing was pending. It counts
-   * without a deadline, so its cached counts replace the lower bounds of {@link #status()}.
+   * Returns the status for the metrics, without the pause, and from the last check if nothing was
+   * pending. It counts without a deadline, so its cached counts replace the lower bounds of {@link
+   * #status()}.
    */
   ConsumerStatus recentStatus(RegisteredConsumer consumer) {
     boolean quiet = store().hadNothingPending(consumer);
@@ -91,7 +92,7 @@ record ConsumerOperations(
                 .workflows()
                 .recentlyWaiting(consumer)
                 .filter(any -> quiet)
-                .map(waiting -> known(new Counts(waiting, 0, 0)))
+                .map(waiting -> known(new Counts(waiting, 0, 0, 0)))
                 .orElseGet(() -> store().workflows().count(consumer, NO_DEADLINE))
             : null;
     return status(

@@ -15,6 +15,7 @@ import io.actormesh.runtime.state.StoreUnavailableException;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -229,6 +230,12 @@ final class LocalConsumer {
   long tenure(String key) {
     DeliveryEngine running = engine;
     return running == null ? RetryState.NO_TENURE : running.tenure(key);
+  }
+
+  /** Implements {@link Consumers#overruns}. */
+  Map<String, Integer> overruns() {
+    DeliveryEngine running = engine;
+    return running == null ? Map.of() : running.overruns();
   }
 
   void setPaused(boolean value) {

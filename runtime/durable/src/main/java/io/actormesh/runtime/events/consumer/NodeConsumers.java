@@ -313,6 +313,12 @@ public final class NodeConsumers implements Consumers {
   }
 
   @Override
+  public Map<String, Integer> overruns(String name) {
+    LocalConsumer consumer = consumers.get(name);
+    return consumer == null ? Map.of() : consumer.overruns();
+  }
+
+  @Override
   public void wakeLane(String name, String lane) {
     LocalConsumer consumer = consumers.get(name);
     if (consumer != null) {

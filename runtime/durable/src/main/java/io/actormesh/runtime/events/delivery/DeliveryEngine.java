@@ -192,6 +192,13 @@ public final class DeliveryEngine {
     }
   }
 
+  /** Returns the number of attempts that have timed out and still hold a slot, by lane. */
+  public Map<String, Integer> overruns() {
+    synchronized (scheduler) {
+      return scheduler.lanes().attempts.overruns();
+    }
+  }
+
   private final class Commits implements ConsumerStore.Listener {
     @Override
     public void onCommitted(List<StoredEvent> events, boolean contiguous) {

@@ -256,6 +256,18 @@ final class LaneAttempts {
     }
   }
 
+  /** Counts the blocked attempts of each lane whose claims have ended. */
+  Map<String, Integer> overruns() {
+    Map<String, Integer> counts = new HashMap<>();
+    blocked.forEach(
+        (id, attempt) -> {
+          if (attempt.seat != null && attempt.outcome == null && !inFlight.containsKey(id)) {
+            counts.merge(attempt.claim.lane(), 1, Integer::sum);
+          }
+        });
+    return counts;
+  }
+
   void onStored(ClaimedAttempt attempt, Outcome outcome, long now) {
     byKey.remove(attempt.key(), attempt);
     attempt.outcome = null;

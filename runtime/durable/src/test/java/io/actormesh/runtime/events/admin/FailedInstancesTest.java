@@ -8,11 +8,14 @@ import io.actormesh.runtime.client.MeshFuture;
 import io.actormesh.runtime.client.ScopedStages;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.events.Consumers;
+import io.actormesh.runtime.events.LaneSettings;
 import io.actormesh.runtime.events.admin.LaneRequest.Action;
 import io.actormesh.runtime.lane.FailedInstance;
 import io.actormesh.runtime.reminder.Reminders;
 import io.actormesh.runtime.state.ConsumerStore;
+import io.actormesh.runtime.state.EventSource;
 import io.actormesh.runtime.state.FailedIndex;
+import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.WorkflowIndex;
 import io.actormesh.runtime.workflow.LaneProtocol.ContinueRetry;
 import io.actormesh.runtime.workflow.WorkflowProtocol.Command;
@@ -24,6 +27,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
@@ -53,17 +57,31 @@ class FailedInstancesTest {
   FailedInstancesTest() {
     IntStream.range(0, COUNT).forEach(i -> fail("i-" + i));
     WorkflowIndex workflows = stub(WorkflowIndex.class, (proxy, method, args) -> new Index());
-    ConsumerStore store = stub(ConsumerStore.class, (proxy, method, args) -> workflows);
+    ConsumerStore store =
+        stub(
+            ConsumerStore.class,
+            (proxy, method, args) -> method.getName().equals("paused") ? Set.of() : workflows);
+    var consumer =
+        new RegisteredConsumer(
+            1,
+            "hooks.workflow-steps",
+            new EventSource("hooks", "hooks|", 1),
+            RegisteredConsumer.Phase.ACTIVE,
+            now,
+            0,
+            Optional.empty());
     failed =
         new FailedInstances(
             "hooks",
             stub(
                 Consumers.class,
                 (proxy, method, args) ->
-                    completedFuture(
-                        BiFunction.class
-                            .getMethod("apply", Object.class, Object.class)
-                            .invoke(args[1], store, null))),
+                    method.getName().equals("lanes")
+                        ? LaneSettings.NONE
+                        : completedFuture(
+                            BiFunction.class
+                                .getMethod("apply", Object.class, Object.class)
+                                .invoke(args[1], store, consumer))),
             () ->
                 stub(
                     Client.class,
@@ -190,6 +208,16 @@ class FailedInstancesTest {
     public Extent extent(String workflow, String lane, long upTo) {
       var covered = rows.headMap(upTo, true);
       return new Extent(covered.size(), covered.isEmpty() ? 0 : covered.lastKey());
+    }
+
+    @Override
+    public long retrying(String workflow, String lane) {
+      return 0;
+    }
+
+    @Override
+    public List<String> retryingLanes(String workflow, String after, int limit) {
+      return List.of();
     }
 
     @Override
