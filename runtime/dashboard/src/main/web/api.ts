@@ -27,6 +27,16 @@ export class Problem extends Error {
   }
 }
 
+/** A write without a reply, which the node may have applied. */
+export class LostReply extends Problem {
+  constructor(readonly reconnected = false) {
+    super(0, `${reconnected ? "The reply was lost" : "The node has not replied"}, so the change may have been applied. Check before you repeat it.`);
+  }
+}
+
+/** Dispatches "response" after each successful read. */
+export const responses = new EventTarget();
+
 /** Dispatches "invalidate" when loaded data may be outdated: after a change, even a failed one, and after a new token. */
 export const invalidations = new EventTarget();
 const invalidate = () => invalidations.dispatchEvent(new Event("invalidate"));
@@ -35,6 +45,8 @@ export interface Change {
   method: "PUT" | "POST" | "DELETE";
   body?: string;
   headers?: Record<string, string>;
+  /** Whether the request only previews a change. */
+  dryRun?: boolean;
 }
 
 /** Prompts the user for a token. `reason` explains why the current token was rejected; it is empty if there is no token. */
@@ -65,7 +77,13 @@ export function get<T>(path: string, signal?: AbortSignal, reviver?: Reviver): P
 
 export function change<T>(path: string, request: Change): Promise<T> {
   promptDismissed = false;
-  return send<T>(path, request).finally(invalidate);
+  return send<T>(path, request)
+    .catch((failure: Problem) => {
+      // An error without a body is from a proxy, which may have forwarded the request.
+      const lost = failure.status === 0 || (failure.status >= 500 && failure.body === null);
+      throw lost && !request.dryRun ? new LostReply() : failure;
+    })
+    .finally(invalidate);
 }
 
 async function send<T>(path: string, request: Change | null, signal?: AbortSignal, reviver?: Reviver): Promise<T> {
@@ -77,9 +95,12 @@ async function send<T>(path: string, request: Change | null, signal?: AbortSigna
       .then((text) => JSON.parse(text, reviver))
       .catch(() => null);
     if (response.ok) {
-      if (!request && body === null) {
+      if (body === null) {
         // The body can be truncated, for example if the user navigates away. Do not treat it as a valid response.
         throw new Problem(0, "The node's response was incomplete.");
+      }
+      if (!request) {
+        responses.dispatchEvent(new Event("response"));
       }
       // A challenge in a successful response means that a token with a higher role would reveal more.
       return response.headers.has("WWW-Authenticate") ? { ...body, redacted: true } : body;

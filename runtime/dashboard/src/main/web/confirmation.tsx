@@ -1,5 +1,5 @@
 import type { ComponentChildren } from "preact";
-import { change } from "./api";
+import { change, type Problem } from "./api";
 import { useChange } from "./live";
 import { Dialog, ErrorNotice } from "./parts";
 
@@ -10,6 +10,8 @@ interface ConfirmationProps {
   /** The path of the POST request, relative to /mesh/v1/. */
   path: string;
   onDone?: () => void;
+  /** Handles a failed request, and returns the failure to show. */
+  onFailure?: (failure: Problem) => Promise<Problem>;
   onClose: () => void;
   /** The label of the button that closes the dialog without sending the request. */
   dismiss?: string;
@@ -18,9 +20,15 @@ interface ConfirmationProps {
 }
 
 /** A dialog that asks for confirmation before it sends a request that cannot be undone. */
-export function Confirmation({ title, text, action, path, onDone, onClose, dismiss = "Cancel", children }: ConfirmationProps) {
+export function Confirmation({ title, text, action, path, onDone, onFailure, onClose, dismiss = "Cancel", children }: ConfirmationProps) {
   const { run, busy, failure } = useChange();
-  const submit = () => run(() => change(path, { method: "POST" }).then(() => (onClose(), onDone?.())));
+  const submit = () =>
+    run(() =>
+      change(path, { method: "POST" }).then(
+        () => (onClose(), onDone?.()),
+        async (problem) => Promise.reject((await onFailure?.(problem)) ?? problem),
+      ),
+    );
   return (
     <Dialog title={title} onClose={onClose}>
       <p>{text}</p>

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { change, type Change, type Problem } from "./api";
+import { change, type Change, LostReply, type Problem } from "./api";
 import { setting, settings } from "./format";
 import { useChange } from "./live";
 import { ErrorNotice, Table, Warnings } from "./parts";
@@ -62,7 +62,10 @@ interface ChangeFormProps extends EditorProps {
 export function ChangeForm({ action, path, request, current, base, onApplied, onCancel, children }: ChangeFormProps) {
   const [author, setAuthor] = useState(localStorage.getItem(AUTHOR_KEY) ?? "");
   const [previewed, setPreviewed] = useState<{ subject: string; preview: Preview }>();
+  /** The revision that a write without a reply would have created. */
+  const [unconfirmed, setUnconfirmed] = useState<number>();
   const { run, busy, failure } = useChange();
+  const maybeOwn = current.revision === unconfirmed;
   const subject = JSON.stringify([path, request, current.revision]);
   const preview = previewed?.subject === subject ? previewed.preview : undefined;
   const send = <T,>(dryRun: boolean) => {
@@ -71,7 +74,7 @@ export function ChangeForm({ action, path, request, current, base, onApplied, on
       "If-Match": `"${current.revision}"`,
       "X-Author": `UTF-8''${encodeURIComponent(author.trim() || "dashboard")}`,
     };
-    return change<T>(dryRun ? `${path}${path.includes("?") ? "&" : "?"}dryRun=true` : path, { ...request, headers });
+    return change<T>(dryRun ? `${path}${path.includes("?") ? "&" : "?"}dryRun=true` : path, { ...request, headers, dryRun });
   };
   const loadPreview = () =>
     run(async () => {
@@ -80,17 +83,24 @@ export function ChangeForm({ action, path, request, current, base, onApplied, on
     });
   const apply = () =>
     run(async () => {
-      onApplied(await send<Applied>(false));
+      const applied = await send<Applied>(false).catch((problem) => {
+        setUnconfirmed((earlier) => (problem instanceof LostReply ? current.revision + 1 : earlier));
+        throw problem;
+      });
+      setUnconfirmed(undefined);
+      onApplied(applied);
       setPreviewed(undefined);
     });
   useEffect(() => onCancel && loadPreview(), []);
   return (
     <form class="editor" onSubmit={(event) => (event.preventDefault(), loadPreview())}>
       {children}
-      <ErrorNotice failure={failure} />
+      <ErrorNotice failure={maybeOwn && failure instanceof LostReply ? undefined : failure} />
       {current.revision > base && !busy && (
         <p class="notice warn" role="status">
-          Meanwhile, {current.author} has applied revision {current.revision}. Your change would replace it.
+          {maybeOwn
+            ? `The reply was lost, so your change may have been applied: revision ${current.revision} by ${current.author} is now active.`
+            : `Meanwhile, ${current.author} has applied revision ${current.revision}. Your change would replace it.`}
         </p>
       )}
       {preview && <Findings preview={preview} />}

@@ -23,11 +23,10 @@ export function FailedInstances({ workflow }: { workflow: string }) {
       text: "Each instance that has failed so far restarts its retry schedule, including those on other pages. The limits and pause of its lane apply.",
     },
   };
-  // The request names no step, because the list has the first name of a renamed step, which the API would refuse.
-  const retry = (id: string) => ({
+  const retry = ({ id, failedAt }: FailedPage["instances"][number]) => ({
     label: "Retry",
     name: `Retry ${id}`,
-    path: `${base}/retry?id=${encodeURIComponent(id)}`,
+    path: `${base}/retry?${new URLSearchParams({ id, failedAt })}`,
     done: `Retrying ${id}.`,
   });
   return (
@@ -58,7 +57,7 @@ export function FailedInstances({ workflow }: { workflow: string }) {
                   { name: "Failed at", cell: ({ failedAt }) => moment(failedAt) },
                   { name: "Attempts", numeric: true, cell: ({ attempts }) => count(attempts) },
                   { name: "Error", cell: ({ error }) => <bdi>{error}</bdi> },
-                  { name: "", cell: (row) => <div class="row-buttons">{buttons(row.actions, { retry: retry(row.id) })}</div> },
+                  { name: "", cell: (row) => <div class="row-buttons">{buttons(row.actions, { retry: retry(row) })}</div> },
                 ]}
               />
             )}

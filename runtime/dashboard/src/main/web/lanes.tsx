@@ -1,15 +1,15 @@
 import { useState } from "preact/hooks";
-import { change } from "./api";
+import { change, get, type Problem } from "./api";
 import { Confirmation } from "./confirmation";
 import { count, duration } from "./format";
-import { LaneLimits } from "./lane-limits";
+import { CurrentLimits, LaneLimits } from "./lane-limits";
 import { ON_DEMAND, useChange, useLive } from "./live";
 import { Empty, ErrorNotice, LivePanel, State, Table, type Tone } from "./parts";
 import { setQuery, useRoute } from "./route";
 import type { Lane, Lanes as LanePage } from "./types";
 import { Pager } from "./work";
 
-const TONES: Record<Lane["status"], Tone> = { paused: "warn", saturated: "warn", active: "good", idle: "idle" };
+const TONES: Record<Lane["status"], Tone> = { paused: "warn", saturated: "warn", active: "good", retrying: "warn", idle: "idle" };
 const LABELS: Record<Lane["actions"][number], string> = { pause: "Pause", resume: "Resume", limit: "Limit", reset: "Reset" };
 
 /** A page of the lanes of a consumer, or the lane that the URL selects. `owner` is the consumer's name. */
@@ -24,6 +24,14 @@ export function Lanes({ owner }: { owner: string }) {
   const act = (action: string, lane: Lane) =>
     action === "limit" || action === "reset" ? setDialog({ action, lane }) : run(() => change(path(action, lane), { method: "POST" }));
   const checkedPath = dialog ? `${path(dialog.action, dialog.lane)}&revision=${encodeURIComponent(dialog.lane.revision)}` : "";
+  // After a conflict, the dialog shows the new limits, and its next request names their revision.
+  const onFailure = async (problem: Problem) => {
+    if (problem.status === 409) {
+      const { lanes } = await get<LanePage>(`${base}?lane=${encodeURIComponent(dialog!.lane.name)}`);
+      setDialog((open) => (open && open === dialog ? { ...open, lane: lanes[0]! } : open));
+    }
+    return problem;
+  };
   const close = () => setDialog(undefined);
   return (
     <>
@@ -32,7 +40,7 @@ export function Lanes({ owner }: { owner: string }) {
           <>
             <ErrorNotice failure={failure} />
             {lanes.length === 0 ? (
-              <Empty title="No lanes to show">A lane is listed while it has jobs, failed instances, its own limits or a pause.</Empty>
+              <Empty title="No lanes to show">A lane is listed while it has jobs, retrying or failed instances, its own limits or a pause.</Empty>
             ) : (
               <LaneTable lanes={lanes} onAction={act} />
             )}
@@ -40,15 +48,18 @@ export function Lanes({ owner }: { owner: string }) {
           </>
         )}
       </LivePanel>
-      {dialog?.action === "limit" && <LaneLimits lane={dialog.lane} path={checkedPath} onClose={close} />}
+      {dialog?.action === "limit" && <LaneLimits lane={dialog.lane} path={checkedPath} onFailure={onFailure} onClose={close} />}
       {dialog?.action === "reset" && (
         <Confirmation
           title={`Reset the limits of ${dialog.lane.name}?`}
           text="The lane returns to the limits that the application declares."
           action="Reset limits"
           path={checkedPath}
+          onFailure={onFailure}
           onClose={close}
-        />
+        >
+          <CurrentLimits lane={dialog.lane} />
+        </Confirmation>
       )}
     </>
   );
@@ -89,6 +100,7 @@ function LaneTable({ lanes, onAction }: { lanes: Lane[]; onAction: (action: stri
         { name: "Waiting", numeric: true, cell: (lane) => count(lane.waiting) + (lane.moreWaiting ? "+" : "") },
         { name: "Oldest", numeric: true, cell: ({ oldestMs }) => (oldestMs === undefined ? "–" : duration(oldestMs)) },
         { name: "Running", numeric: true, cell: (lane) => `${count(lane.running)} of ${count(lane.concurrency)}` },
+        { name: "Retrying", numeric: true, cell: (lane) => count(lane.retrying) + (lane.moreRetrying ? "+" : "") },
         { name: "Failed", numeric: true, cell: ({ failed }) => <span class={failed > 0 ? "fails" : undefined}>{count(failed)}</span> },
         { name: "Rate", cell: (lane) => lane.rate ?? "unlimited" },
         { name: "Limits", cell: (lane) => (lane.customLimits ? "custom" : "declared") },

@@ -1,5 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
-import { get, invalidations, type Problem, type Reviver } from "./api";
+import { get, invalidations, LostReply, type Problem, responses, type Reviver } from "./api";
 
 /** The interval of a resource that is not polled, because each request for it is written to the audit log. */
 export const ON_DEMAND = Infinity;
@@ -70,5 +70,14 @@ export function useChange() {
       );
     }
   };
+  useEffect(() => {
+    // A response ends the outage, but does not reveal the outcome of a lost write.
+    const failure = state.failure instanceof LostReply ? new LostReply(true) : undefined;
+    const recover = () => setState((latest) => (latest === state ? { busy: false, failure } : latest));
+    if (state.failure?.status === 0 && state.failure.message !== failure?.message) {
+      responses.addEventListener("response", recover);
+    }
+    return () => responses.removeEventListener("response", recover);
+  }, [state]);
   return { ...state, run };
 }

@@ -1,6 +1,6 @@
 import "./app.css";
-import { render } from "preact";
-import { useEffect, useRef } from "preact/hooks";
+import { type ComponentChildren, render } from "preact";
+import { useEffect, useErrorBoundary, useRef } from "preact/hooks";
 import { Check } from "./check";
 import { Consumer } from "./consumer";
 import { Consumers } from "./consumers";
@@ -69,7 +69,9 @@ function App() {
         <MissingMajority nodes={nodes.data?.nodes ?? []} />
         <Loaded live={nodes}>
           {({ nodes: members }) => (
-            <Page route={route} nodes={nodeStatuses(members, events)} events={events} />
+            <Boundary key={JSON.stringify(route)}>
+              <Page route={route} nodes={nodeStatuses(members, events)} events={events} />
+            </Boundary>
           )}
         </Loaded>
       </main>
@@ -82,14 +84,20 @@ function isCurrentPage(route: string[], path: string): boolean {
   return route[0] === path || (path === "" && route[0] === "services");
 }
 
+/** Replaces a page that fails to render, whose elements would otherwise remain on later pages. */
+function Boundary({ children }: { children: ComponentChildren }) {
+  const [error] = useErrorBoundary(console.error);
+  return <>{error ? <Empty title="The page could not be shown">{String(error)}</Empty> : children}</>;
+}
+
 function Page(props: { route: string[]; nodes: ReturnType<typeof nodeStatuses>; events: NodeEvent[] }) {
   const [page, name, id] = props.route;
-  if (page === "services" && name) {
-    return <Service key={name} name={name} />;
-  }
-  switch (page) {
+  // The browser would resolve these names in the path of a request, and so load another resource.
+  switch (name === "." || name === ".." ? undefined : page) {
     case "":
       return <Overview nodes={props.nodes} />;
+    case "services":
+      return name ? <Service key={name} name={name} /> : <NotFound />;
     case "nodes":
       return <Nodes nodes={props.nodes} events={props.events} />;
     case "failures":
@@ -104,12 +112,16 @@ function Page(props: { route: string[]; nodes: ReturnType<typeof nodeStatuses>; 
     case "check":
       return <Check />;
     default:
-      return (
-        <Empty title="Page not found">
-          <a href="#/">Go to the overview</a>
-        </Empty>
-      );
+      return <NotFound />;
   }
+}
+
+function NotFound() {
+  return (
+    <Empty title="Page not found">
+      <a href="#/">Go to the overview</a>
+    </Empty>
+  );
 }
 
 /** Shows which node serves the data and whether that node is still responding. */

@@ -1,6 +1,6 @@
 import { type ComponentChildren, createContext } from "preact";
 import { useContext, useEffect, useId, useRef, useState } from "preact/hooks";
-import { enterToken, type Problem } from "./api";
+import { enterToken, LostReply, type Problem } from "./api";
 import type { Live } from "./live";
 import { clock, count, duration, failureRate, rate, share } from "./format";
 import type { Calls } from "./types";
@@ -20,6 +20,9 @@ export function State({ tone, children }: { tone: Tone; children: ComponentChild
 
 /** The resource from which the enclosed panels take their data. */
 const Source = createContext<Live<unknown> | null>(null);
+
+/** Whether an enclosing {@link Loaded} reports an outage, which the enclosed ones then do not repeat. */
+const OutageShown = createContext(false);
 
 interface PanelProps {
   title: string;
@@ -128,7 +131,7 @@ export function Empty({ title, children }: { title: string; children?: Component
 /** The message of a failed request, if there is one. */
 export function ErrorNotice({ failure }: { failure?: Problem }) {
   return failure ? (
-    <p class="notice bad" role="alert">
+    <p class={`notice ${failure instanceof LostReply && failure.reconnected ? "warn" : "bad"}`} role="alert">
       {failure.message}
     </p>
   ) : null;
@@ -141,7 +144,9 @@ interface LoadedProps<T> {
 
 /** Renders the most recent data of a resource with its warnings, the failure of the last request, or a loading indicator. */
 export function Loaded<T>({ live, children }: LoadedProps<T>) {
-  const { data, failure } = live;
+  const outageShown = useContext(OutageShown);
+  const { data } = live;
+  const failure = outageShown && live.failure?.transient ? undefined : live.failure;
   const remedy = failure?.denied ? <EnterToken /> : failure?.transient && "Retrying every second.";
   if (data === undefined) {
     return failure ? (
@@ -168,7 +173,7 @@ export function Loaded<T>({ live, children }: LoadedProps<T>) {
           Some details require a token with the write role. <EnterToken />
         </p>
       )}
-      {children(data)}
+      <OutageShown.Provider value={outageShown || !!failure?.transient}>{children(data)}</OutageShown.Provider>
     </Source.Provider>
   );
 }

@@ -6,7 +6,7 @@ import { Lanes } from "./lanes";
 import { ON_DEMAND, useLive } from "./live";
 import { Empty, LivePanel, Loaded, Panel, Table } from "./parts";
 import { setQuery, useRoute } from "./route";
-import type { WorkflowInstances } from "./types";
+import type { WorkflowInstance, WorkflowInstances } from "./types";
 import { Pager, pauseOffers, Status, useActions } from "./work";
 import { useWorkflows, workflowLink, WorkflowTable } from "./workflows";
 
@@ -34,7 +34,7 @@ export function Workflow({ name }: { name: string }) {
               <Fragment key={workflow.paused}>
                 {workflow.hasLanes && <Lanes owner={workflow.consumer} />}
                 {(workflow.hasLanes || workflow.failed > 0) && <FailedInstances workflow={name} />}
-                <Instances name={name} />
+                <Instances name={name} hasLanes={workflow.hasLanes} />
               </Fragment>
             </>
           ) : (
@@ -67,7 +67,7 @@ function Lookup({ name }: { name: string }) {
   );
 }
 
-function Instances({ name }: { name: string }) {
+function Instances({ name, hasLanes }: { name: string; hasLanes: boolean }) {
   const { query } = useRoute();
   const { stuck = "", after = "" } = query;
   const path = `workflows/${encodeURIComponent(name)}?stuck=${!!stuck}&after=${encodeURIComponent(after)}`;
@@ -79,7 +79,7 @@ function Instances({ name }: { name: string }) {
     </label>
   );
   return (
-    <LivePanel title="Running instances" note="ordered by ID" tools={filter} live={live}>
+    <LivePanel title="Running instances" note={`${hasLanes ? "in all lanes, " : ""}ordered by ID`} tools={filter} live={live}>
       {({ instances, next }) => (
         <div class="instances">
           {instances.length === 0 ? (
@@ -99,6 +99,7 @@ function Instances({ name }: { name: string }) {
                     </a>
                   ),
                 },
+                ...(hasLanes ? [{ name: "Lane", cell: ({ lane }: WorkflowInstance) => <bdi>{lane || "–"}</bdi> }] : []),
                 { name: "Status", cell: (instance) => <Status of={instance} /> },
                 { name: "Step", cell: ({ task }) => <bdi>{task || "–"}</bdi> },
                 // The instance may have moved on since the list was loaded, so the time does not advance.

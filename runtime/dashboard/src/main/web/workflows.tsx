@@ -41,6 +41,7 @@ export function WorkflowTable({ workflows }: { workflows: Workflow[] }) {
         { name: "Workflow", cell: ({ name }) => <a href={workflowLink(name)}>{name}</a> },
         { name: "Status", cell: (row) => <Status of={row} /> },
         { name: "Running", numeric: true, cell: (row) => counted(row.running, row) },
+        { name: "Retrying", numeric: true, cell: (row) => counted(row.retrying, row) },
         { name: "Failing", numeric: true, cell: (row) => counted(row.failing, row) },
         { name: "Stuck", numeric: true, cell: (row) => <span class={row.stuck > 0 ? "fails" : undefined}>{counted(row.stuck, row)}</span> },
         { name: "Failed", numeric: true, cell: (row) => counted(row.failed, row) },

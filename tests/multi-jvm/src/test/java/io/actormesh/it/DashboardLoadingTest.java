@@ -14,6 +14,7 @@ import com.microsoft.playwright.options.ColorScheme;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -104,6 +105,24 @@ class DashboardLoadingTest {
       assertThat(page.locator("h1")).hasText("50%");
       page.navigate(mesh.uri("/ui/") + "#/50%");
       assertThat(page.getByText("Page not found")).isVisible();
+      for (String route : List.of("services/..", "services/%2E", "workflows/../a", "consumers/.")) {
+        page.navigate(mesh.uri("/ui/") + "#/nodes");
+        assertThat(page.locator("h1")).hasText("Nodes");
+        page.navigate(mesh.uri("/ui/") + "#/" + route);
+        assertThat(page.getByText("Page not found")).isVisible();
+      }
+    }
+  }
+
+  @Test
+  void outageIsReportedOnce() {
+    try (Page page = browser.window(1280, ColorScheme.LIGHT)) {
+      page.navigate(mesh.uri("/ui/#/services/pricing").toString());
+      assertThat(page.locator("textarea")).isVisible();
+      page.route("**/mesh/v1/**", Route::abort);
+      assertThat(page.locator(".connection"))
+          .containsText(Pattern.compile("no response for [4-9]"));
+      assertThat(page.getByText("The node is not responding.")).hasCount(1);
     }
   }
 

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterAll;
@@ -39,7 +40,7 @@ class DashboardPolicyTest {
   record Greet(ActorRef<String> replyTo) implements Command {}
 
   private static final List<String> SERVICES =
-      List.of("first1280", "first390", "rollback", "conflict", "preview", "typing", "kept");
+      List.of("first1280", "first390", "rollback", "conflict", "preview", "typing", "kept", "lost");
 
   private static Browser browser;
   private static MeshNode node;
@@ -91,6 +92,26 @@ class DashboardPolicyTest {
       assertThat(page.locator("textarea")).hasValue("");
       assertThat(deadline(service)).isEqualTo(configured);
     }
+  }
+
+  @Test
+  void changeWithoutAReplyMayHaveBeenApplied() {
+    try (Page page = open(node, "lost", 1280)) {
+      preview(page, "deadline = 7 s");
+      page.route("**/mesh/v1/**", Route::abort);
+      apply(page).click();
+      assertThat(page.locator(".editor .bad")).containsText("may have been applied");
+      page.unroute("**/mesh/v1/**");
+      assertThat(page.locator(".editor .bad")).hasCount(0);
+
+      Route write = hold(page, apply(page));
+      write.fetch().dispose();
+      write.abort();
+      assertThat(page.locator(".editor .notice"))
+          .hasText(Pattern.compile("your change may have been applied: revision 1"));
+      assertThat(deadline("lost")).isEqualTo(Duration.ofSeconds(7));
+    }
+    browser.discardErrors("ERR_FAILED");
   }
 
   @Test

@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Request;
 import com.microsoft.playwright.options.ColorScheme;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.events.Subscription;
@@ -53,6 +54,13 @@ class DashboardQueuesTest {
   private static final Set<String> HEALTHY = ConcurrentHashMap.newKeySet();
   private static final Workflow<Job> HOOKS = queue("hooks");
   private static final Workflow<Job> MAIL = queue("mail");
+  private static final Workflow<Job> HANGING =
+      Workflow.builder("hanging", Job.class)
+          .lanes(LaneLimits.concurrency(2))
+          .stepTimeout(Duration.ofSeconds(2))
+          .step("post", (job, run) -> new CompletableFuture<>())
+          .retries(Duration.ofSeconds(1))
+          .build();
   private static final Topic<Job> NEWS = Topic.of("news", Job.class);
   private static final ServiceContract<Ping> READER =
       ServiceContract.builder("reader", Ping.class).build();
@@ -91,6 +99,7 @@ class DashboardQueuesTest {
                   if (index > 0) {
                     node.host(HOOKS)
                         .host(MAIL)
+                        .host(HANGING)
                         .host(NEWS)
                         .host(READER, Behaviors::ignore)
                         .subscribe(READING, (message, clients) -> completedFuture(Done.done()));
@@ -150,7 +159,8 @@ class DashboardQueuesTest {
       String id = failed(page).first().locator("a").innerText();
       HEALTHY.addAll(ids);
       HEALTHY.add("other");
-      click(page, "Retry " + id);
+      Request retry = page.waitForRequest("**/retry?*", () -> click(page, "Retry " + id));
+      assertThat(retry.url()).contains("failedAt=");
       assertThat(page.getByText("Retrying " + id + ".")).isVisible();
       assertThat(phase(hooks, id)).isEqualTo(COMPLETED);
 
@@ -196,6 +206,34 @@ class DashboardQueuesTest {
   }
 
   @Test
+  void timedOutAttemptsSaturateTheirLanesAndCountAsRetrying() {
+    WorkflowClient<Job> client = HANGING.client(mesh);
+    // With several lanes, each host holds some.
+    List<String> lanes = List.of("a", "b", "c", "d", "e", "f");
+    lanes.forEach(
+        it -> IntStream.range(0, 3).forEach(i -> client.start(it + i, new Job(), it).join()));
+    await()
+        .atMost(TIMEOUT)
+        .until(
+            () ->
+                lanes.stream()
+                    .map(it -> client.lane(it).status().join())
+                    .allMatch(it -> it.retrying() == 2 && it.waiting() == 3 && it.running() == 2));
+    try (Page page = open("workflows/hanging?lane=a", 1280)) {
+      assertThat(page.locator("[data-row=hanging] [data-name=Status]")).hasText("retrying");
+      assertThat(page.locator("[data-row=hanging] [data-name=Retrying]")).hasText("12");
+      assertThat(page.locator(".instances .state:text-is('retrying')")).hasCount(12);
+      assertThat(page.locator("[data-row=f0] [data-name=Lane]")).hasText("f");
+      page.getByText("All lanes", new Page.GetByTextOptions().setExact(true)).click();
+      for (String lane : lanes) {
+        assertThat(cell(page, lane, "Status")).hasText("saturated");
+        assertThat(cell(page, lane, "Running")).hasText("2 of 2");
+      }
+      checkLayout(page, "dashboard-timeouts", 1280);
+    }
+  }
+
+  @Test
   void changeOfLimitsFailsIfSomebodyHasChangedThem() {
     Lane lane = MAIL.client(mesh).lane("bank");
     try (Page page = open("workflows/mail?lane=bank", 390)) {
@@ -205,10 +243,14 @@ class DashboardQueuesTest {
       page.locator("dialog button.danger").click();
       assertThat(page.locator("dialog")).containsText("have changed to a concurrency of 5");
       assertThat(lane.status().join().limits()).isEqualTo(LaneLimits.concurrency(5));
-      page.locator("dialog button:text-is('Cancel')").click();
-      assertThat(cell(page, "bank", "Running")).hasText("0 of 5");
+      assertThat(page.locator("dialog")).containsText("now allows 5 in flight");
+      page.locator("dialog button.danger").click();
+      assertThat(cell(page, "bank", "Running")).hasText("0 of 2");
 
       click(page, "Limit bank");
+      page.getByLabel("Attempts per period").fill("5/s");
+      page.locator("dialog button.danger").click();
+      assertThat(page.locator("dialog .bad")).containsText("Attempts per period: '5/s' (expected");
       page.getByLabel("Attempts per period").fill("90");
       page.getByLabel("Period in seconds").fill("60");
       checkLayout(page, "dashboard-lane-limits", 390);

@@ -124,7 +124,7 @@ class DashboardStatesTest {
   void scheduledRetryIsPausedWithItsLane() {
     try (Page page = open("workflows/hooks/h-1")) {
       assertThat(page.locator("[aria-current=step]"))
-          .containsText(Pattern.compile("post retry scheduled.*Next attempt: \\d"));
+          .containsText(Pattern.compile("post retrying.*Next attempt: \\d"));
 
       HOOKS.client(mesh).lane("shop").pause().join();
       click(page, "Refresh");

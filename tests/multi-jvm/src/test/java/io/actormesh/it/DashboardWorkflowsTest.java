@@ -137,7 +137,7 @@ class DashboardWorkflowsTest {
   void stuckInstanceIsCountedListedAndShownWithItsErrorAsText(int width, ColorScheme colors) {
     try (Page page = open("", width, colors)) {
       assertThat(page.locator("[data-row=orders] td"))
-          .hasText(new String[] {"stuck", "2", "1", "1", "0", "1"});
+          .hasText(new String[] {"stuck", "2", "0", "1", "1", "0", "1"});
       assertUsable(page, "workflows-" + colors);
 
       page.locator("a:text-is('orders')").click();
